@@ -22,8 +22,10 @@ final class Batch {
     FAILED,
     /** The request got no confirmation, or a cancel may have come too late. */
     OPEN,
-    /** The job was never requested, or was cancelled before its turn. */
-    WITHDRAWN
+    /** The job was never requested, or its page has taken the request back. */
+    WITHDRAWN,
+    /** The job was cancelled before its turn. Only a machine without a network misses that. */
+    CANCELLED
   }
 
   static final class Job {

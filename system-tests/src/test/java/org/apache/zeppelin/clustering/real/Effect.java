@@ -45,6 +45,11 @@ final class Effect {
     return List.of("down", "up", "away", "back").contains(kind);
   }
 
+  /** True if the machine loses its network, or gets it back. */
+  boolean isUnplugging(String name) {
+    return line.endsWith(" " + name + " UNPLUG");
+  }
+
   /** The same line for another job. */
   Effect of(String job) {
     return new Effect(line.replace(" " + subject + " ", " " + job + " "));

@@ -22,6 +22,7 @@ final class EffectRules {
     OTHER_FORM_VALUE,
     OTHER_CONFIGURATION,
     RAN_TWICE,
+    RAN_AFTER_ITS_CANCEL,
     OUT_OF_ORDER,
     DROPPED_WITHOUT_A_WORD,
     SUCCEEDED_WITHOUT_ITS_END,
@@ -96,6 +97,9 @@ final class EffectRules {
         defects.add(Defect.DROPPED_WITHOUT_A_WORD);
       } else if (job.verdict == Batch.Verdict.WITHDRAWN && !starts.isEmpty()) {
         defects.add(Defect.NOBODY_STARTED_IT);
+      } else if (job.verdict == Batch.Verdict.CANCELLED
+          && !starts.stream().allMatch(i -> wasUnplugged(journal.get(i).machine, batch))) {
+        defects.add(Defect.RAN_AFTER_ITS_CANCEL);
       } else if (job.verdict == Batch.Verdict.SUCCEEDED
           && first("end", job.id) >= first("settled", batch.id)) {
         defects.add(Defect.SUCCEEDED_WITHOUT_ITS_END);
@@ -143,6 +147,17 @@ final class EffectRules {
       lives &= !down.contains(machine);
     }
     return lives;
+  }
+
+  private boolean wasUnplugged(String machine, Batch batch) {
+    boolean unplugged = false;
+    for (int i = 0; i < first("settled", batch.id); i++) {
+      Effect effect = journal.get(i);
+      if (effect.isUnplugging(machine)) {
+        unplugged = effect.kind.equals("away") || i > first("asked", batch.id);
+      }
+    }
+    return unplugged;
   }
 
   private String describe(Batch batch) {

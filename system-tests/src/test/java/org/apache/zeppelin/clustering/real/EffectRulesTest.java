@@ -50,6 +50,15 @@ public class EffectRulesTest {
   }
 
   @Test
+  public void onlyAnUnpluggedMachineMissesACancel() {
+    assertEquals("", queue("OPEN CANCELLED", "start b.0"));
+    assertEquals("", queue("OPEN CANCELLED", "away m1 UNPLUG," + BOTH + ",back m1 UNPLUG"));
+    for (String fault : List.of("away m2 UNPLUG", "away m1 KILL", "settled b,away m1 UNPLUG")) {
+      assertEquals("RAN_AFTER_ITS_CANCEL", queue("OPEN CANCELLED", BOTH + "," + fault));
+    }
+  }
+
+  @Test
   public void nothingRunsTwice() {
     assertEquals("RAN_TWICE", queue("OPEN OPEN", BOTH + ",settled b,start b.0"));
   }

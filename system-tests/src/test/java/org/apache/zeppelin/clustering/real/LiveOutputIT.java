@@ -130,7 +130,7 @@ public class LiveOutputIT {
       cluster.await(
           "the end of the runs on the former owner",
           () -> cluster.log(manager).substring(logged),
-          log -> paragraphs.stream().allMatch(id -> log.contains(id + " finished by scheduler")));
+          log -> paragraphs.stream().allMatch(id -> log.contains("Job ended paragraph=" + id)));
       own.checkEnd(manager);
     }
   }

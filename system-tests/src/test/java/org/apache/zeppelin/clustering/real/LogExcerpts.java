@@ -20,7 +20,7 @@ final class LogExcerpts {
   private static final Pattern NOTABLE =
       Pattern.compile(
           "\\b(WARN|ERROR)\\b|Session opened|is the leader|Note claimed|Interpreter group removed"
-              + "|Setting applied|finished by scheduler");
+              + "|Setting applied|Job ended");
 
   private LogExcerpts() {}
 

@@ -76,6 +76,13 @@ final class RunPage {
     return add("COMMIT_PARAGRAPH", paragraph(id, text, form));
   }
 
+  /** As a button of {@code %angular} that sets a variable of the paragraph. */
+  RunPage bind(String id, String name, String value) {
+    return add(
+        "ANGULAR_OBJECT_CLIENT_BIND",
+        Map.of("noteId", note, "paragraphId", id, "name", name, "value", value));
+  }
+
   RunPage cancel(String id) {
     return add("CANCEL_PARAGRAPH", Map.of("id", id));
   }

@@ -208,6 +208,62 @@ public class StartedCodeIT {
   }
 
   @Test
+  public void buttonsInADisconnectedPageRunWithTheirOwnValues() throws Exception {
+    Note note = busyNote("buttons");
+    for (String value : List.of("A", "B", "C")) {
+      page.bind(note.ids.get(1), "f", value);
+      note.press(1);
+    }
+    note.send(RunPage.Loss.REQUESTS);
+    note.assertRan("0 started ann form", "1 started ann A", "1 started ann B", "1 started ann C");
+  }
+
+  @Test
+  public void parametersOfARunAreNoConflictForAnOpenPage() throws Exception {
+    Note note = new Note("pipeline", QUEUE);
+    note.release();
+    page.show(note.id);
+    note.press(0);
+    note.send(RunPage.Loss.NONE);
+    note.assertRan("0 started ann form");
+    ann.post(
+        1, "/notebook/job/" + note.id + "?blocking=true", Map.of("params", Map.of("f", "tue")));
+    page.show(note.id);
+    page.takeNotices();
+
+    page.run(note.ids.get(0), note.texts.get(0), "wed");
+    note.send(RunPage.Loss.NONE);
+    assertEquals("", page.takeNotices());
+    note.assertRan("0 started ann form", "0 started ann tue", "0 started ann wed");
+  }
+
+  @Test
+  public void cancelDuringASilenceStopsTheCodeWhenItsMachineIsBack() throws Exception {
+    Note note = new Note("silent", SHELL);
+    note.post(ann, 0, "form");
+    note.awaitStart();
+    String id = note.ids.get(0);
+    cluster.begin(EffectCluster.Fault.UNPLUG, 3);
+    try {
+      ann.await(
+          "the silence",
+          () -> ann.paragraphOf(1, note.id, id).toString(),
+          it -> it.contains("Waiting for machine"));
+      errors.checkSucceeds(
+          () ->
+              EffectCluster.confirmed(ann, "DELETE", "/notebook/job/" + note.id + "/" + id, null));
+    } finally {
+      cluster.end(EffectCluster.Fault.UNPLUG, 3);
+    }
+    ann.await(
+        "the end of the code",
+        () -> ann.paragraphOf(1, note.id, id).get("status").getAsString(),
+        "ABORT"::equals);
+    assertTrue(ann.paragraphOf(1, note.id, id).toString().contains("SIGTERM"));
+    assertEquals(List.of("start 0 started ann form default"), note.effects());
+  }
+
+  @Test
   public void jobThatIsCancelledInADisconnectedPageDoesNotRun() throws Exception {
     Note note = new Note("cancelled", QUEUE, QUEUE);
     ann.run(OWNER, cluster.code(QUEUE, "warm", "started", 0)).success();

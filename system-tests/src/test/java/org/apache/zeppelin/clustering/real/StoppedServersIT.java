@@ -9,6 +9,7 @@ import org.junit.runners.Suite.SuiteClasses;
 /** Runs the test classes that kill, stop and start three shared servers. */
 @RunWith(Suite.class)
 @SuiteClasses({
+  JobCases.class,
   RecoveryCases.class,
   RollingRestartCases.class,
   StatusCases.class,

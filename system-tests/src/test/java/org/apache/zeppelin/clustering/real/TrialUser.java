@@ -131,7 +131,10 @@ final class TrialUser {
         && batch.order == Batch.Order.QUEUE
         && job(0).verdict == Batch.Verdict.SUCCEEDED) {
       // The first job has held up the queue until the cancel was confirmed.
-      job(victim).verdict = Batch.Verdict.WITHDRAWN;
+      job(victim).verdict =
+          job(victim).verdict == Batch.Verdict.WITHDRAWN
+              ? Batch.Verdict.WITHDRAWN
+              : Batch.Verdict.CANCELLED;
     }
     cluster.record("settled " + batch.id);
     if (!confirmed || count(Batch.Verdict.SUCCEEDED) < JOBS) {

@@ -3,7 +3,9 @@ package org.apache.zeppelin.clustering.hooks;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.thrift.TException;
 import org.apache.zeppelin.display.AngularObject;
 import org.apache.zeppelin.interpreter.ConfInterpreter;
@@ -18,7 +20,6 @@ import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterResult;
 import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterService;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
-import org.apache.zeppelin.scheduler.Job;
 import org.apache.zeppelin.service.ServiceCallback;
 import org.apache.zeppelin.service.ServiceContext;
 import org.apache.zeppelin.user.AuthenticationInfo;
@@ -51,11 +52,12 @@ public interface ClusterRuns {
   Boolean runPage(ServiceContext context, ServiceCallback<Paragraph> callback) throws IOException;
 
   /**
-   * Starts the run of a whole note that a paragraph has requested.
+   * Starts what a paragraph has requested: the given paragraphs, or else the whole note.
    *
-   * @return false if Zeppelin must handle the request
+   * @return false if Zeppelin must report a mistake in the request
    */
-  boolean runCalled(String noteId, String caller) throws IOException;
+  boolean runCalled(String noteId, List<Integer> indices, List<String> ids, String caller)
+      throws IOException;
 
   /**
    * Called before Zeppelin aborts a paragraph.
@@ -86,18 +88,13 @@ public interface ClusterRuns {
   /** Replaces {@code Paragraph.execute}. */
   boolean execute(Paragraph paragraph, String session, boolean blocking);
 
-  /** True for the copy of a paragraph on which {@link #run} calls Zeppelin's own code. */
-  boolean isStarted(Paragraph paragraph);
-
-  /** Replaces {@code Paragraph.jobRun}. */
-  InterpreterResult run(Paragraph paragraph) throws Throwable;
+  /** True if the copy of the paragraph for its user has a job, and so a status of its own. */
+  boolean keepsUserStatus(Paragraph shared);
 
   /**
-   * Called before a paragraph gets a final status.
-   *
-   * @return must be run afterwards; null if the status must not be set
+   * Replaces forms in a job's code by the angular variables of its start, and removes their names.
    */
-  Runnable completes(Paragraph paragraph, Job.Status status);
+  String fillIn(Paragraph started, String script, Set<String> forms);
 
   /**
    * Called before a paragraph is sent to the interpreter.

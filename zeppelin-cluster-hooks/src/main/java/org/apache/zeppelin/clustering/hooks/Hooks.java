@@ -35,7 +35,6 @@ public final class Hooks {
     recovery(hooks);
     InterpreterHooks.addTo(hooks);
     NoteHooks.addTo(hooks);
-    WaitHooks.addTo(hooks);
     browsers(hooks);
     browserLocks(hooks);
     rest(hooks);

@@ -30,10 +30,10 @@ final class NoteHooks {
             .method("runParagraphSynchronously")
             .advice("NotebookHooks$Answer"));
     hooks.add(
-        Hook.forPurpose("end a job in the save of its result")
+        Hook.forPurpose("show the status of its own job in the personalised copy of a paragraph")
             .in("notebook.Paragraph")
-            .method("setStatus", "org.apache.zeppelin.scheduler.Job$Status")
-            .advice("NotebookHooks$Status"));
+            .method("setStatusToUserParagraph")
+            .advice("NotebookHooks$UserStatus"));
     hooks.add(
         Hook.forPurpose("know what ran and waited in a note whose owner was lost")
             .in("notebook.Note")
@@ -67,13 +67,12 @@ final class NoteHooks {
             .method("execute", STRING, "boolean")
             .advice("NotebookHooks$Submit"));
     hooks.add(
-        Hook.forPurpose("know which paragraph a thread runs")
+        Hook.forPurpose("run a job with the angular variables of its start")
             .in("notebook.Paragraph")
-            .method("jobRun", new String[0])
-            .returning("org.apache.zeppelin.interpreter.InterpreterResult")
-            .advice("NotebookHooks$Run"));
+            .method("extractVariablesFromAngularRegistry")
+            .advice("NotebookHooks$Variables"));
     hooks.add(
-        Hook.forPurpose("stop a run of a whole note that has no paragraph on this server yet")
+        Hook.forPurpose("cancel the jobs of a paragraph, and the run that waits for them")
             .in("notebook.Paragraph")
             .method("jobAbort", new String[0])
             .advice("NotebookHooks$Abort"));
@@ -98,20 +97,10 @@ final class NoteHooks {
             .method("runAllParagraphs")
             .advice("NotebookHooks$StartPage"));
     hooks.add(
-        Hook.forPurpose("run a whole note as state of the cluster (z.runNote)")
+        Hook.forPurpose("save what z.run and z.runNote start before they return")
             .in("socket.NotebookServer")
             .method("runParagraphs", STRING, "java.util.List", "java.util.List", STRING)
             .advice("NotebookHooks$RunCalled"));
-    hooks.add(
-        Hook.forPurpose("keep the final status of a run when its process still reports RUNNING")
-            .in("scheduler.RemoteScheduler$JobRunner")
-            .method("onStatusChange")
-            .advice("SchedulerHooks$Report"));
-    hooks.add(
-        Hook.forPurpose("show each run as RUNNING while its own process runs it")
-            .in("scheduler.RemoteScheduler$JobStatusPoller")
-            .method("getStatus", new String[0])
-            .advice("SchedulerHooks$Polled"));
     hooks.add(
         Hook.forPurpose("find a note that another server has just added")
             .in("notebook.NoteManager")

@@ -10,7 +10,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import net.bytebuddy.asm.Advice;
 import org.apache.zeppelin.common.Message;
-import org.apache.zeppelin.interpreter.InterpreterResult;
 import org.apache.zeppelin.interpreter.thrift.InterpreterCompletion;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.NoteManager;
@@ -18,7 +17,6 @@ import org.apache.zeppelin.notebook.Notebook;
 import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.notebook.exception.CorruptedNoteException;
 import org.apache.zeppelin.notebook.repo.NotebookRepo;
-import org.apache.zeppelin.scheduler.Job;
 import org.apache.zeppelin.service.ServiceCallback;
 import org.apache.zeppelin.service.ServiceContext;
 import org.apache.zeppelin.user.AuthenticationInfo;
@@ -173,48 +171,28 @@ final class NotebookHooks {
     }
   }
 
-  static final class Run {
-    private Run() {}
+  static final class Variables {
+    private Variables() {}
 
-    @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
-    static ClusterRuns enter(@Advice.This Paragraph paragraph) {
-      Cluster cluster = ClusterHooks.cluster();
-      return cluster == null || cluster.runs().isStarted(paragraph) ? null : cluster.runs();
-    }
-
-    @Advice.OnMethodExit
-    static void exit(
-        @Advice.Enter ClusterRuns runs,
+    @Advice.OnMethodEnter
+    static void enter(
         @Advice.This Paragraph paragraph,
-        @Advice.Return(readOnly = false) InterpreterResult result)
-        throws Throwable {
-      if (runs != null) {
-        result = runs.run(paragraph);
+        @Advice.Argument(value = 0, readOnly = false) String script,
+        @Advice.Argument(1) Map<String, ?> forms) {
+      Cluster cluster = ClusterHooks.cluster();
+      if (cluster != null) {
+        script = cluster.runs().fillIn(paragraph, script, forms.keySet());
       }
     }
   }
 
-  static final class Status {
-    private Status() {}
+  static final class UserStatus {
+    private UserStatus() {}
 
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
-    static boolean enter(
-        @Advice.This Paragraph paragraph,
-        @Advice.Argument(0) Job.Status status,
-        @Advice.Local("after") Runnable after) {
+    static boolean enter(@Advice.This Paragraph paragraph) {
       Cluster cluster = ClusterHooks.cluster();
-      if (cluster == null || status == null || !status.isCompleted()) {
-        return false;
-      }
-      after = cluster.runs().completes(paragraph, status);
-      return after == null;
-    }
-
-    @Advice.OnMethodExit(onThrowable = Throwable.class)
-    static void exit(@Advice.Local("after") Runnable after) {
-      if (after != null) {
-        after.run();
-      }
+      return cluster != null && cluster.runs().keepsUserStatus(paragraph);
     }
   }
 
@@ -225,17 +203,6 @@ final class NotebookHooks {
     static boolean enter(@Advice.This Paragraph paragraph) {
       Cluster cluster = ClusterHooks.cluster();
       return cluster != null && cluster.runs().aborts(paragraph);
-    }
-
-    /** Zeppelin stores the result as the paragraph's mark, which a skipped call must not change. */
-    @Advice.OnMethodExit
-    static void exit(
-        @Advice.This Paragraph paragraph,
-        @Advice.Enter boolean skipped,
-        @Advice.Return(readOnly = false) boolean aborted) {
-      if (skipped) {
-        aborted = paragraph.isAborted();
-      }
     }
   }
 
@@ -372,10 +339,7 @@ final class NotebookHooks {
         @Advice.Argument(3) String caller)
         throws IOException {
       Cluster cluster = ClusterHooks.cluster();
-      return cluster != null
-          && indices.isEmpty()
-          && paragraphIds.isEmpty()
-          && cluster.runs().runCalled(noteId, caller);
+      return cluster != null && cluster.runs().runCalled(noteId, indices, paragraphIds, caller);
     }
   }
 

@@ -12,15 +12,27 @@ public final class Code {
   private final Map<String, Object> values;
   private final Map<String, Object> noteValues;
 
+  /** The angular variables that the text names; null if there are none. */
+  private final Map<String, String> variables;
+
   /**
    * @param text null for a paragraph that never had one
    * @param values of the paragraph's forms
    * @param noteValues of the note's forms
    */
   public Code(String text, Map<String, Object> values, Map<String, Object> noteValues) {
+    this(text, values, noteValues, Map.of());
+  }
+
+  private Code(
+      String text,
+      Map<String, Object> values,
+      Map<String, Object> noteValues,
+      Map<String, String> variables) {
     this.text = text;
     this.values = copy(values);
     this.noteValues = copy(noteValues);
+    this.variables = variables.isEmpty() ? null : new LinkedHashMap<>(variables);
   }
 
   private static Map<String, Object> copy(Map<String, Object> map) {
@@ -45,11 +57,27 @@ public final class Code {
 
   /** As in Zeppelin, a request without values keeps those of the paragraph. */
   public Code withValues(Map<String, Object> given) {
-    return given == null || given.isEmpty() ? this : new Code(text, given, noteValues);
+    return given == null || given.isEmpty() ? this : new Code(text, given, noteValues, variables());
+  }
+
+  /** The angular variables that replace forms of the same name. Returns a new map. */
+  public Map<String, String> variables() {
+    return new LinkedHashMap<>(variables == null ? Map.of() : variables);
+  }
+
+  public Code withVariables(Map<String, String> bound) {
+    return new Code(text, values, noteValues, bound);
+  }
+
+  /** Changes a variable that the code has. Null removes it. */
+  Code withVariable(String name, String value) {
+    Map<String, String> changed = variables();
+    changed.computeIfPresent(name, (any, former) -> value);
+    return withVariables(changed);
   }
 
   Code withNoteValues(Map<String, Object> set) {
-    Code changed = new Code(text, values, noteValues);
+    Code changed = withVariables(variables());
     changed.noteValues.putAll(set);
     return changed;
   }

@@ -11,25 +11,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import org.apache.zeppelin.clustering.jobs.JobLife.Phase;
 
 /**
  * The jobs of one note in the order of their start, and the code of its run. Decides when a job may
- * enter the queue of its interpreter, and what a save contains. Thread-safe.
+ * enter the queue of its session, and what a save contains. Thread-safe.
  */
 public final class JobList {
-
-  private enum Phase {
-    /** Was read with the note. */
-    INHERITED,
-    /** Has its place, but may not be saved yet. */
-    NEW,
-    WAITING,
-    /** A thread is putting it into the queue. */
-    ENTERING,
-    QUEUED,
-    /** Keeps its paragraph until its result has been read. */
-    ENDED
-  }
 
   /** What a save contains. The names of the fields are stored as JSON. */
   public static final class Saved {
@@ -54,8 +42,8 @@ public final class JobList {
   }
 
   private final String origin;
-  private final Map<JobRecord, Phase> jobs = new LinkedHashMap<>();
-  private final Set<JobRecord> stored = new HashSet<>();
+  private final List<JobLife> jobs = new ArrayList<>();
+  private final Set<JobLife> stored = new HashSet<>();
   private final Map<String, RunCode> runs = new LinkedHashMap<>();
   private Map<String, RunCode> inheritedRuns = Map.of();
   private long changes;
@@ -73,18 +61,17 @@ public final class JobList {
     this(saved.origin);
     for (JobRecord job : saved.jobs) {
       Preconditions.checkArgument(job.isComplete(), "Incomplete record of a job");
-      job.inherit();
-      jobs.put(job, Phase.INHERITED);
-      stored.add(job);
+      jobs.add(JobLife.inherited(job));
     }
+    stored.addAll(jobs);
     inheritedRuns = Map.copyOf(saved.runs);
     runs.putAll(inheritedRuns);
   }
 
-  /** Returns the jobs of the former owner, once. Each needs {@link #accept}. */
-  public synchronized List<JobRecord> takeInherited() {
-    List<JobRecord> taken = new ArrayList<>(jobs.keySet());
-    taken.removeIf(job -> !jobs.replace(job, Phase.INHERITED, Phase.NEW));
+  /** Returns the jobs of the former owner, once. Each needs a {@link JobRunner}. */
+  public synchronized List<JobLife> takeInherited() {
+    List<JobLife> taken = new ArrayList<>(jobs);
+    taken.removeIf(job -> !job.adopt());
     return taken;
   }
 
@@ -102,108 +89,105 @@ public final class JobList {
   /**
    * @param saved false if something else records the job, such as its run
    */
-  public synchronized void add(JobRecord job, boolean saved) {
-    jobs.put(job, Phase.NEW);
-    if (job.isContinued()) {
-      // It was sent before those that still wait.
-      List<JobRecord> later = new ArrayList<>(jobs.keySet());
-      later.removeIf(other -> other.equals(job) || jobs.get(other).compareTo(Phase.WAITING) > 0);
-      later.forEach(other -> jobs.put(other, jobs.remove(other)));
-    }
+  public synchronized void add(JobLife job, boolean saved) {
+    List<JobLife> later = new ArrayList<>(jobs);
+    // A continued job was sent before those that still wait.
+    later.removeIf(other -> !job.isContinued() || !other.isIn(Phase.INHERITED, Phase.WAITING));
+    jobs.removeAll(later);
+    jobs.add(job);
+    jobs.addAll(later);
     if (saved) {
       stored.add(job);
     }
   }
 
-  /** Call this when the job is saved. */
-  public synchronized void accept(JobRecord job) {
-    jobs.replace(job, Phase.NEW, Phase.WAITING);
+  /** Takes a job that may enter its queue. */
+  synchronized Optional<JobLife> take() {
+    Optional<JobLife> job = next();
+    // A cancel can end the job at any time.
+    return job.isEmpty() || job.get().admit() ? job : take();
   }
 
-  /** Takes a job that may enter its queue. {@link #queued} or {@link #end} must follow. */
-  public synchronized Optional<JobRecord> take() {
-    Optional<JobRecord> job = next();
-    job.ifPresent(taken -> jobs.put(taken, Phase.ENTERING));
-    return job;
-  }
-
-  /**
-   * A paragraph has one status and one result, so it has one job at a time. The jobs of a session
-   * keep their order. That includes {@code %conf}, for which Zeppelin has another queue.
-   */
-  public synchronized Optional<JobRecord> next() {
-    Set<String> busyTargets = new HashSet<>();
-    List<JobRecord> ahead = new ArrayList<>();
-    for (Map.Entry<JobRecord, Phase> entry : jobs.entrySet()) {
-      JobRecord job = entry.getKey();
-      Phase phase = entry.getValue();
-      boolean free = busyTargets.add(job.target());
-      if (phase == Phase.WAITING
-          && free
-          && (job.isVoid() || ahead.stream().noneMatch(job::follows))) {
+  synchronized Optional<JobLife> next() {
+    for (int i = 0; i < jobs.size(); i++) {
+      JobLife job = jobs.get(i);
+      if (job.phase() == Phase.WAITING
+          && jobs.subList(0, i).stream().noneMatch(earlier -> holdsUp(earlier, job))) {
         return Optional.of(job);
-      }
-      if (phase != Phase.ENDED && (phase != Phase.QUEUED || job.kind() == JobRecord.Kind.CONF)) {
-        ahead.add(job);
       }
     }
     return Optional.empty();
   }
 
-  public synchronized void queued(JobRecord job) {
-    jobs.replace(job, Phase.ENTERING, Phase.QUEUED);
+  /**
+   * A paragraph has one status and one result, so it has one job at a time. The jobs of a session
+   * keep their order, also if they do not share its queue.
+   */
+  private static boolean holdsUp(JobLife earlier, JobLife job) {
+    JobRecord first = earlier.record();
+    JobRecord second = job.record();
+    if (first.target().equals(second.target())) {
+      return true;
+    }
+    if (second.isOfCall(first) || (second.follows(first) && first.kind() == JobRecord.Kind.CONF)) {
+      return earlier.phase() != Phase.ENDED;
+    }
+    boolean sameQueue =
+        Objects.equals(first.session(), second.session())
+            && !earlier.skipsQueue()
+            && !job.skipsQueue();
+    // Until the paragraph has the result, no save can have the end of the earlier job.
+    return second.follows(first)
+        && (earlier.isIn(Phase.INHERITED, sameQueue ? Phase.ENTERING : Phase.SENT)
+            || earlier.phase() == Phase.ENDING);
   }
 
   /** Binds a job before it is sent. With ids, the same save can serve all jobs of its group. */
-  public synchronized void bind(JobRecord next, long epoch, boolean takesIds) {
-    for (JobRecord job : jobs.keySet()) {
-      boolean meant = takesIds ? next.group().equals(job.group()) : job.equals(next);
+  public synchronized void bind(JobLife next, long epoch, boolean takesIds) {
+    for (JobLife job : jobs) {
+      boolean meant =
+          takesIds ? next.record().group().equals(job.record().group()) : job.equals(next);
       if (meant && job.bind(epoch, takesIds) && stored.contains(job)) {
         changes++;
       }
     }
   }
 
-  /** Returns true if this owner has sent the job. */
-  public synchronized boolean cancel(JobRecord job) {
+  synchronized JobLife.Effect cancel(JobLife job, JobLife.Cause cause) {
     if (stored.contains(job) && !job.isCancelled()) {
       changes++;
     }
-    return job.cancel();
-  }
-
-  /** Ends a cancelled job that waits for its paragraph. Returns false for any other. */
-  public synchronized boolean withdraw(JobRecord job) {
-    return job.isVoid() && !isShown(job) && jobs.replace(job, Phase.WAITING, Phase.ENDED);
+    return job.cancel(cause);
   }
 
   /** True while a former owner's jobs wait, and a run has not added its own. */
   public synchronized boolean lacksStep() {
-    return jobs.containsValue(Phase.INHERITED) && stored.containsAll(jobs.keySet());
+    return jobs.stream().anyMatch(job -> job.phase() == Phase.INHERITED)
+        && stored.containsAll(jobs);
   }
 
   /** Call this when the paragraph has the result, so that one save has both changes. */
-  public synchronized void end(JobRecord job) {
-    jobs.replace(job, Phase.ENDED);
+  synchronized void end(JobLife job) {
+    job.ended();
     if (stored.remove(job)) {
       changes++;
     }
   }
 
   /** Frees the paragraph for its next job. */
-  public synchronized void remove(JobRecord job) {
+  public synchronized void remove(JobLife job) {
     end(job);
     jobs.remove(job);
   }
 
-  public synchronized List<JobRecord> all() {
-    return List.copyOf(jobs.keySet());
+  public synchronized List<JobLife> all() {
+    return List.copyOf(jobs);
   }
 
   /** True unless an earlier job has the same paragraph. */
-  public synchronized boolean isShown(JobRecord job) {
-    return jobs.keySet().stream()
-        .filter(other -> other.target().equals(job.target()))
+  public synchronized boolean isShown(JobLife job) {
+    return jobs.stream()
+        .filter(other -> other.record().target().equals(job.record().target()))
         .findFirst()
         .equals(Optional.of(job));
   }
@@ -211,7 +195,7 @@ public final class JobList {
   /** Later jobs get the values that code, unlike a user, has given to the forms of the note. */
   public synchronized void setNoteValues(Map<String, Object> set) {
     if (!set.isEmpty()) {
-      jobs.keySet().forEach(job -> job.setNoteValues(set));
+      jobs.forEach(job -> job.record().changeCode(code -> code.withNoteValues(set)));
       runs.values().forEach(run -> run.setNoteValues(set));
     }
   }
@@ -234,7 +218,7 @@ public final class JobList {
   public synchronized Saved toSave() {
     Saved saved = new Saved();
     saved.origin = origin;
-    jobs.keySet().stream().filter(stored::contains).map(JobRecord::copy).forEach(saved.jobs::add);
+    jobs.stream().filter(stored::contains).map(JobLife::toSave).forEach(saved.jobs::add);
     saved.runs.putAll(runs);
     return saved;
   }

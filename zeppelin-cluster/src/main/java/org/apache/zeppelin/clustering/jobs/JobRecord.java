@@ -1,16 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.jobs;
 
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
-/**
- * One request to execute a paragraph. The names of the fields are stored as JSON. Thread-safe.
- *
- * <p>Two rules let it execute at most once, whichever owners of the note send it. The saved record
- * names one process before any owner sends it there, and that process accepts its id once.
- */
+/** What the note stores about one job. The names of the fields are stored as JSON. Thread-safe. */
 public final class JobRecord {
 
   /** In place of an epoch, for a job that was sent without a record. */
@@ -36,13 +31,13 @@ public final class JobRecord {
   private volatile String group;
   private volatile String session;
   private volatile boolean permitted;
-  private long epoch;
-  private boolean takesIds;
-  private boolean cancelled;
 
-  private transient boolean continued;
-  private transient boolean sent;
-  private transient volatile String obstacle;
+  /** Equal for the jobs of one {@code z.run} of several paragraphs; null for any other. */
+  private volatile String call;
+
+  private volatile long epoch;
+  private volatile boolean takesIds;
+  private volatile boolean cancelled;
 
   /**
    * @param personal true if the user's own copy of the paragraph shows the job
@@ -60,10 +55,10 @@ public final class JobRecord {
     return id != null && paragraphId != null && code != null && kind != null;
   }
 
-  /** A consistent copy for a save. */
-  synchronized JobRecord copy() {
+  JobRecord copy() {
     JobRecord copy = new JobRecord(id, paragraphId, user, personal, code);
     copy.describe(kind, group, session, permitted);
+    copy.call = call;
     copy.epoch = epoch;
     copy.takesIds = takesIds;
     copy.cancelled = cancelled;
@@ -76,6 +71,15 @@ public final class JobRecord {
     kind = what;
     group = interpreterGroup;
     permitted = hasRight;
+  }
+
+  /** Lets the job wait for the end of all earlier ones with the same first job. */
+  public void follow(JobRecord first) {
+    call = first.id;
+  }
+
+  boolean isOfCall(JobRecord other) {
+    return call != null && call.equals(other.call);
   }
 
   public String paragraphId() {
@@ -94,8 +98,8 @@ public final class JobRecord {
     return code;
   }
 
-  synchronized void setNoteValues(Map<String, Object> set) {
-    code = code.withNoteValues(set);
+  public synchronized void changeCode(UnaryOperator<Code> change) {
+    code = change.apply(code);
   }
 
   public Kind kind() {
@@ -107,7 +111,7 @@ public final class JobRecord {
     return group;
   }
 
-  /** The session in that group, for which Zeppelin has one queue. */
+  /** The session in that group, which has one queue. */
   public String session() {
     return session;
   }
@@ -130,85 +134,41 @@ public final class JobRecord {
     return personal ? paragraphId + " " + user : paragraphId;
   }
 
-  /**
-   * Names the only process that may get the job, unless one may have it already.
-   *
-   * @return true if the record has changed
-   */
-  public synchronized boolean bind(long processEpoch, boolean processTakesIds) {
-    if (sent
-        || continued
-        || cancelled
-        || obstacle != null
-        || (epoch == processEpoch && takesIds == processTakesIds)) {
-      return false;
-    }
+  /** Names the process of the job. Returns true if the record has changed. */
+  public boolean bind(long processEpoch, boolean processTakesIds) {
+    boolean changes = epoch != processEpoch || takesIds != processTakesIds;
     epoch = processEpoch;
     takesIds = processTakesIds;
-    return true;
+    return changes;
   }
 
-  /** Declares that the record is that of a former owner. */
-  public synchronized void inherit() {
-    continued = epoch != 0 && kind == Kind.CODE;
+  /** False if the next owner must ask the process before it sends the job. */
+  boolean isSafeToSend() {
+    return epoch == 0 || kind != Kind.CODE;
   }
 
-  /** True if a former owner may have sent the job. */
-  public synchronized boolean isContinued() {
-    return continued;
+  /** The epoch of the process; 0 if the record names none. */
+  public long epoch() {
+    return epoch;
   }
 
-  public synchronized boolean isFor(long processEpoch) {
+  public boolean isFor(long processEpoch) {
     return epoch == processEpoch || epoch == ANY_PROCESS;
   }
 
   /** Empty if the process takes no ids. The job must then not be sent a second time. */
-  public synchronized Optional<String> idInProcess() {
+  public Optional<String> idInProcess() {
     return takesIds ? Optional.of(id) : Optional.empty();
   }
 
-  /** Call this before the first call to the process. Returns false if the job was cancelled. */
-  public synchronized boolean send() {
-    sent = !cancelled || continued;
-    return !cancelled;
-  }
-
-  /** True if this owner has sent the job, or has asked for its result. */
-  public synchronized boolean isSent() {
-    return sent;
-  }
-
-  /** Returns {@link #isSent}, which then stays false unless the job is continued. */
-  synchronized boolean cancel() {
+  void cancel(boolean mayBeInProcess) {
     cancelled = true;
-    if (!sent && !continued) {
+    if (!mayBeInProcess) {
       epoch = 0;
     }
-    return sent;
   }
 
-  public synchronized boolean isCancelled() {
+  boolean isCancelled() {
     return cancelled;
-  }
-
-  /** True if the job is cancelled, and no process can have it. */
-  synchronized boolean isVoid() {
-    return cancelled && !sent && !continued;
-  }
-
-  /** Keeps this owner from sending the code. It can still get the result of a continued job. */
-  public void forbid(String sentence) {
-    obstacle = sentence;
-  }
-
-  /** Like {@link #forbid}, for a job about which its process cannot be asked either. */
-  public synchronized void giveUp(String sentence) {
-    forbid(sentence);
-    continued = false;
-  }
-
-  /** The sentence of {@link #forbid}. */
-  public Optional<String> obstacle() {
-    return Optional.ofNullable(obstacle);
   }
 }

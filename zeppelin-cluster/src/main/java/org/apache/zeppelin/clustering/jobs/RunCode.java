@@ -20,6 +20,9 @@ public final class RunCode {
 
   private List<String> requested;
 
+  /** The paragraph whose error is no error of its code, but a loss; null if there is none. */
+  private String lost;
+
   /** Keeps the code that the paragraph has here already. */
   public synchronized void add(String paragraphId, Code code) {
     byParagraph.putIfAbsent(paragraphId, code);
@@ -31,6 +34,15 @@ public final class RunCode {
 
   public synchronized void remove(String paragraphId) {
     byParagraph.remove(paragraphId);
+  }
+
+  /** Call this before the error is saved. */
+  public synchronized void lose(String paragraphId) {
+    lost = paragraphId;
+  }
+
+  public synchronized boolean isLost(String paragraphId) {
+    return paragraphId.equals(lost);
   }
 
   synchronized void setNoteValues(Map<String, Object> set) {
@@ -60,10 +72,13 @@ public final class RunCode {
   /** What a save must add to the note, which usually has all this code anyway. */
   synchronized Optional<RunCode> beyond(BiPredicate<String, Code> inNote) {
     RunCode rest = new RunCode();
+    rest.lost = lost;
     rest.user = user;
     rest.requested = requested;
     rest.byParagraph.putAll(byParagraph);
     rest.byParagraph.entrySet().removeIf(each -> inNote.test(each.getKey(), each.getValue()));
-    return requested == null && rest.byParagraph.isEmpty() ? Optional.empty() : Optional.of(rest);
+    return requested == null && lost == null && rest.byParagraph.isEmpty()
+        ? Optional.empty()
+        : Optional.of(rest);
   }
 }

@@ -1,7 +1,30 @@
 // SPDX-License-Identifier: Apache-2.0
+
 /**
- * What a note records about the code that users have started. A <em>job</em> executes one paragraph
- * once; a <em>run</em> executes a whole note, by one job for each paragraph. No class has a clock,
- * a thread or a socket. Start with {@link org.apache.zeppelin.clustering.jobs.JobList}.
+ * Executes the code that users have started. A <em>job</em> executes one paragraph once; a
+ * <em>run</em> executes a whole note, by one job for each paragraph.
+ *
+ * <p>Shift+Enter takes these steps. The classes in parentheses are in the package {@code
+ * zeppelin.jobs}, unless they name another one.
+ *
+ * <ol>
+ *   <li>The request becomes a {@link JobRecord} with its {@link Code}, in the {@link JobList} of
+ *       the note. One save has the record and the receipt for the page ({@code Jobs}).
+ *   <li>The list holds the job back while an earlier job of the note is in its way.
+ *   <li>The job waits in the queue of its interpreter session, in {@link JobQueues}.
+ *   <li>In its turn, {@link JobRunner} gets a thread. Zeppelin's own code fills in the forms and
+ *       finds the process ({@code ParagraphJob}). The record is saved with the epoch of that
+ *       process.
+ *   <li>The job is sent with its id, which the process accepts once ({@code
+ *       interpreters.ParagraphSends}). Another thread asks the process until the job runs.
+ *   <li>{@link JobLife} turns the answer into an {@link Outcome}. One save adds the result to the
+ *       paragraph and removes the record.
+ * </ol>
+ *
+ * <p>A cancel is a state of {@link JobLife}. It ends a job that no process can have. For any other,
+ * a thread repeats it until the process confirms it.
+ *
+ * <p>The next owner of the note reads the records, and begins at step 2. No class here uses
+ * Zeppelin, and only {@link JobRunner} and {@link JobQueues} use threads.
  */
 package org.apache.zeppelin.clustering.jobs;

@@ -3,7 +3,6 @@
 package org.apache.zeppelin.clustering.runs;
 
 import java.io.IOException;
-import java.util.function.BooleanSupplier;
 
 /** One run in this server's Zeppelin. Called by one thread; calls may block. */
 public interface LocalRun {
@@ -38,12 +37,11 @@ public interface LocalRun {
   Step execute(String paragraphId, RunControl control);
 
   /**
-   * Asks the process about a paragraph that a former driver may have sent.
+   * Reads the mark of a paragraph that a former driver may have sent.
    *
    * @param mark as given to {@link RunControl#sends}; not empty
-   * @param givesUp ends the wait for a silent machine
    */
-  Arrival arrival(String paragraphId, String mark, BooleanSupplier givesUp);
+  Arrival arrival(String paragraphId, String mark);
 
   /** Like {@link #execute}, but asks the process for the result that another server requested. */
   Step recover(String paragraphId, RunControl control);

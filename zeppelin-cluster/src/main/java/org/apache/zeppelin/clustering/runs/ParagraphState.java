@@ -7,29 +7,24 @@ import java.util.Optional;
 /** What a note says about the last execution of a paragraph. Immutable. */
 public final class ParagraphState {
   private final String started;
-  private final String finished;
+
   private final boolean running;
   private final Step end;
 
   /**
    * @param started identifies the execution; only compared for equality
-   * @param finished identifies the last execution that has ended; only compared for equality
    * @param running true if the process has reported the execution as running
    * @param end how the execution has ended; null if it has not
    */
-  public ParagraphState(String started, String finished, boolean running, Step end) {
+  public ParagraphState(String started, boolean running, Step end) {
     this.started = started;
-    this.finished = finished;
+
     this.running = running;
     this.end = end;
   }
 
   String started() {
     return started;
-  }
-
-  String finished() {
-    return finished;
   }
 
   boolean running() {

@@ -86,7 +86,7 @@ public final class RunCoordinator implements Runs, AutoCloseable {
   /** The notes whose driver is about to end. */
   private final Set<String> ending = ConcurrentHashMap.newKeySet();
 
-  /** The drivers that wait for a background thread, by note. */
+  /** The drivers that wait for a thread, by note. */
   private final Map<String, Runnable> waiting = new ConcurrentHashMap<>();
 
   private final Set<String> claiming = ConcurrentHashMap.newKeySet();
@@ -170,13 +170,21 @@ public final class RunCoordinator implements Runs, AutoCloseable {
    * @throws IOException if the run may not have started, with a message for the user
    */
   public Optional<Run> run(Run run, LocalRun execution) throws IOException {
-    return commit(run, execution).get();
+    return drive(run, execution, begin(run, execution), false);
   }
 
   /** The first half of {@link #run}. Any thread must then call the result, once. */
   public Supplier<Optional<Run>> commit(Run run, LocalRun execution) throws IOException {
     RunDriver driver = begin(run, execution);
-    return () -> drive(run, execution, driver, false);
+    CompletableFuture<Optional<Run>> ended = new CompletableFuture<>();
+    Runnable work =
+        () -> ended.completeAsync(() -> drive(run, execution, driver, false), Runnable::run);
+    // A cancel does not wait for that thread.
+    waiting.put(run.noteId(), work);
+    return () -> {
+      unlessBegun(run.noteId(), work);
+      return ended.join();
+    };
   }
 
   /** Like {@link #run}, but returns when the run is committed. */

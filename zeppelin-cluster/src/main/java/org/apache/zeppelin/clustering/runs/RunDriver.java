@@ -160,39 +160,18 @@ final class RunDriver implements RunControl {
 
   /** Completes what the former driver has begun. Returns true if the run goes on. */
   private boolean resume() {
-    if (!state.sent.isEmpty()) {
-      Optional<Step> end = state.endOfSent(local.state(state.sent)).or(this::recoverIfArrived);
-      if (end.isPresent() && !goesOnAfter(end.get(), true)) {
-        return false;
-      }
-      // A recovery has changed the execution that the note names.
-      if (!commitPosition()) {
-        return false;
-      }
+    if (state.sent.isEmpty()) {
+      return true;
     }
-    Optional<String> ran = plan.ranMeanwhile(position, local::state);
-    if (ran.isPresent()) {
-      String error =
-          "The run was not continued after its server was lost or drained, because paragraph "
-              + ran.get()
-              + " has run meanwhile. Run the note again.";
-      if (!ran.get().equals(paragraph())) {
-        local.report(paragraph(), error);
-      }
-      end(new Step(Step.Kind.REFUSED, error));
-    }
-    return ran.isEmpty();
+    Optional<Step> end = state.endOfSent(local.state(state.sent)).or(this::recoverIfArrived);
+    // A recovery has changed the execution that the note names.
+    return (end.isEmpty() || goesOnAfter(end.get(), true)) && commitPosition();
   }
 
   /** Returns the end of the sent paragraph; empty if it must be sent again. */
   private Optional<Step> recoverIfArrived() {
-    Arrival arrival =
-        state.mark == null ? Arrival.UNKNOWN : local.arrival(state.sent, state.mark, this::givesUp);
+    Arrival arrival = state.mark == null ? Arrival.UNKNOWN : local.arrival(state.sent, state.mark);
     LOGGER.info("Last paragraph checked {} arrival={}", state.run, arrival);
-    if (gaveUp && !left()) {
-      local.report(state.sent, timeoutError());
-      return Optional.of(new Step(Step.Kind.ABORTED, ""));
-    }
     if (arrival == Arrival.NEVER) {
       return Optional.empty();
     }

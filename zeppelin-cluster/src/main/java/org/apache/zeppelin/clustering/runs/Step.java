@@ -32,21 +32,6 @@ public final class Step {
     this.error = error;
   }
 
-  /** This step if a user has stopped the paragraph. By chance, Zeppelin shows that as an error. */
-  public Step afterStop() {
-    return kind == Kind.ERROR ? new Step(Kind.ABORTED, error) : this;
-  }
-
-  /** This step if no user has stopped the paragraph. */
-  public Step withoutStop() {
-    return kind == Kind.ABORTED
-        ? new Step(
-            Kind.DROPPED,
-            "The paragraph was aborted, for example because its interpreter was restarted or did"
-                + " not start")
-        : this;
-  }
-
   Kind kind() {
     return kind;
   }

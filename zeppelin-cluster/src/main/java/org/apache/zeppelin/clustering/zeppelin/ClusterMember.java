@@ -42,7 +42,6 @@ import org.apache.zeppelin.clustering.zeppelin.browsers.Subscriptions;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
 import org.apache.zeppelin.clustering.zeppelin.cron.ScheduledNotes;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ProcessLinks;
-import org.apache.zeppelin.clustering.zeppelin.interpreters.SilentProcesses;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinProcesses;
 import org.apache.zeppelin.clustering.zeppelin.jobs.Jobs;
 import org.apache.zeppelin.clustering.zeppelin.login.LoginGateway;
@@ -505,7 +504,8 @@ final class ClusterMember
    * The interpreter settings have a reference to Zeppelin's websocket server, because it also
    * listens to processes.
    */
-  Optional<NotebookServer> notebookServer() {
+  @Override
+  public Optional<NotebookServer> notebookServer() {
     return Optional.ofNullable(interpreters.output())
         .filter(NotebookServer.class::isInstance)
         .map(NotebookServer.class::cast);
@@ -617,14 +617,8 @@ final class ClusterMember
     return interpreters.cluster();
   }
 
-  @Override
-  public ZeppelinProcesses processCalls() {
+  ZeppelinProcesses processCalls() {
     return interpreters.processes();
-  }
-
-  @Override
-  public SilentProcesses silence() {
-    return interpreters.silence();
   }
 
   @Override

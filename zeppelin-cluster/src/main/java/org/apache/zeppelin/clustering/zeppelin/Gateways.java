@@ -13,6 +13,7 @@ import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.hooks.ClusterRest;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.placement.Policies;
+import org.apache.zeppelin.clustering.jobs.JobQueues;
 import org.apache.zeppelin.clustering.notes.StorageFence;
 import org.apache.zeppelin.clustering.notes.StorageWatch;
 import org.apache.zeppelin.clustering.servers.Peers;
@@ -47,6 +48,7 @@ import org.apache.zeppelin.clustering.zeppelin.jobs.Jobs;
 import org.apache.zeppelin.clustering.zeppelin.login.LoginGateway;
 import org.apache.zeppelin.clustering.zeppelin.notes.RestGateway;
 import org.apache.zeppelin.clustering.zeppelin.release.IndexWrites;
+import org.apache.zeppelin.clustering.zeppelin.release.Parallelism;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
 import org.apache.zeppelin.clustering.zeppelin.settings.ZeppelinHelium;
@@ -73,6 +75,7 @@ final class Gateways implements AutoCloseable {
   private final ClientSessions clientSessions;
 
   final CurrentParagraph paragraph;
+  final JobQueues queues = new JobQueues(Parallelism.overlapsJobs());
 
   /**
    * Marks a thread that reads a note in order to continue its runs. For all other threads, Zeppelin
@@ -125,7 +128,9 @@ final class Gateways implements AutoCloseable {
                     .filter(member -> member.openNotes().owners().keeps(noteId))
                     .map(member -> member.interpreters().output())
                     .orElse(null));
-    this.runs = new ParagraphRuns(paragraph, kept, joined::await, Jobs::new);
+    this.runs =
+        new ParagraphRuns(
+            paragraph, kept, joined::await, server -> new Jobs(server, queues, paragraph));
     this.processes =
         new ProcessGateway(
             serverId,

@@ -47,7 +47,6 @@ import org.apache.zeppelin.clustering.zeppelin.interpreters.SettingVersions;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.SharedValues;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.SilentProcesses;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ThisMachine;
-import org.apache.zeppelin.clustering.zeppelin.interpreters.UnsentRuns;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinGroups;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinIdle;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinProcesses;
@@ -79,8 +78,7 @@ final class MemberInterpreters implements AutoCloseable {
   private final LiveOutput live;
   private final EventGateway events;
   private final InterpreterProcessProvider provider;
-  private final SilentProcesses silence;
-  private final UnsentRuns unsent;
+
   private final ConfParagraphs conf;
   private final Replacement replacement;
   private final LocalEffects effects;
@@ -111,7 +109,7 @@ final class MemberInterpreters implements AutoCloseable {
     SettingVersions versions = (id, index) -> settings().version(id, index);
     ZeppelinGroups groups =
         new ZeppelinGroups(
-            manager, inPlace, versions, gateways.paragraph, id -> cluster().processes().isWarm(id));
+            manager, inPlace, versions, gateways.queues, id -> cluster().processes().isWarm(id));
     this.processes =
         new ZeppelinProcesses(
             services.servers().id(),
@@ -139,7 +137,8 @@ final class MemberInterpreters implements AutoCloseable {
     this.settings =
         new SettingsOfMember(services, manager, groups, cluster.older(), zeppelin, gateways.helium);
     this.variables =
-        new AngularVariables(cluster.processes(), manager, noteId -> owners.get().owns(noteId));
+        new AngularVariables(
+            cluster.processes(), manager, noteId -> owners.get().owns(noteId), gateways.queues);
     this.values =
         new SharedValues(
             cluster.processes(),
@@ -178,7 +177,7 @@ final class MemberInterpreters implements AutoCloseable {
             live,
             (noteId, certain) -> owners.get().otherOwner(noteId, certain),
             gateways.audit.log());
-    this.silence =
+    SilentProcesses silence =
         new SilentProcesses(
             cluster,
             gateways.paragraph,
@@ -202,12 +201,6 @@ final class MemberInterpreters implements AutoCloseable {
             links,
             silence,
             forecast::neighbours);
-    this.unsent =
-        new UnsentRuns(
-            cluster,
-            groups,
-            gateways.paragraph,
-            group -> services.metadata().local().get(Keys.clientSession(group)).isPresent());
     this.replacement =
         new Replacement(services.metadata(), cluster, configured.config().get(Settings.WARM));
     this.closer =
@@ -316,14 +309,6 @@ final class MemberInterpreters implements AutoCloseable {
 
   InterpreterProcessProvider provider() {
     return provider;
-  }
-
-  SilentProcesses silence() {
-    return silence;
-  }
-
-  UnsentRuns unsent() {
-    return unsent;
   }
 
   ConfParagraphs conf() {

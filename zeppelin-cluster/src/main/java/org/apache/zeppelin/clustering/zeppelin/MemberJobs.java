@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.idle.RunGate;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
+import org.apache.zeppelin.clustering.jobs.JobLife.Cancel;
 import org.apache.zeppelin.clustering.jobs.JobRecord;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
@@ -18,9 +19,12 @@ import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.JobCancel;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ParagraphSends;
 import org.apache.zeppelin.clustering.zeppelin.jobs.JobServer;
+import org.apache.zeppelin.interpreter.Interpreter;
+import org.apache.zeppelin.interpreter.remote.RemoteInterpreter;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.notebook.ParagraphJobListener;
+import org.apache.zeppelin.scheduler.Job;
 import org.apache.zeppelin.user.AuthenticationInfo;
 
 /** Connects jobs with the other parts of this server. */
@@ -113,13 +117,32 @@ final class MemberJobs implements JobServer {
   }
 
   @Override
-  public void cancel(JobRecord job, JobCancel cancel) throws IOException {
-    member
+  public Cancel cancel(JobRecord job, JobCancel cancel) throws IOException {
+    return member
         .get()
         .processes()
         .findExisting(job.group())
         .filter(found -> job.isFor(found.epoch()))
-        .ifPresent(found -> member.get().processCalls().cancel(found, cancel));
+        .map(found -> member.get().processCalls().cancel(found, cancel))
+        .orElse(Cancel.WANTED);
+  }
+
+  @Override
+  public Job.Status status(JobRecord job, RemoteInterpreter interpreter) throws IOException {
+    return interpreter
+        .getOrCreateInterpreterProcess()
+        .callRemoteFunction(client -> sends.status(client, interpreter.getSessionId(), job));
+  }
+
+  @Override
+  public boolean hasLostProcess(JobRecord job, Interpreter used) throws IOException {
+    // A client session ends with its process. Nothing would stop the next one.
+    return !isClientSession(job.group())
+        && member.get().interpreters().provider().hasLostProcess(used);
+  }
+
+  private boolean isClientSession(String group) {
+    return member.get().metadata().local().get(Keys.clientSession(group)).isPresent();
   }
 
   @Override
@@ -135,7 +158,7 @@ final class MemberJobs implements JobServer {
 
   @Override
   public Runnable enter(Paragraph code, String group) {
-    if (member.get().metadata().local().get(Keys.clientSession(group)).isEmpty()) {
+    if (!isClientSession(group)) {
       member.get().interpreters().replacement().before(code);
     }
     RunGate gate = member.get().interpreters().idle().gate();

@@ -5,10 +5,12 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
 import java.io.Closeable;
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.thrift.TException;
@@ -50,7 +52,6 @@ import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterResult;
 import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterService.Client;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
-import org.apache.zeppelin.scheduler.Job;
 import org.apache.zeppelin.service.ServiceCallback;
 import org.apache.zeppelin.service.ServiceContext;
 import org.apache.zeppelin.user.AuthenticationInfo;
@@ -81,9 +82,7 @@ final class ParagraphRuns implements ClusterRuns {
     this.paragraph = paragraph;
     this.sends =
         new ParagraphSends(
-            paragraph,
-            client -> member.get().processCalls().refusesRepeats(client),
-            this::requireAllowed);
+            paragraph, client -> member.get().processCalls().prepare(client), this::requireAllowed);
     this.jobs = newJobs.apply(new MemberJobs(member, sends));
     this.kept = kept;
     this.member = member;
@@ -121,42 +120,58 @@ final class ParagraphRuns implements ClusterRuns {
   }
 
   @Override
-  public boolean runCalled(String noteId, String caller) throws IOException {
-    Optional<String> user = member.get().interpreters().events().runner();
-    return member.get().noteRuns().runCalled(noteId, caller, user);
+  public boolean runCalled(String noteId, List<Integer> indices, List<String> ids, String caller)
+      throws IOException {
+    ZeppelinRuns runs = member.get().noteRuns();
+    if (!runs.listed(noteId) || (!indices.isEmpty() && !ids.isEmpty())) {
+      return false;
+    }
+    Note note = runs.note(noteId);
+    List<Paragraph> called = new ArrayList<>();
+    ids.forEach(id -> called.add(note.getParagraph(id)));
+    indices.forEach(index -> called.add(note.getParagraph(index)));
+    if (called.contains(null)) {
+      return false;
+    }
+    if (called.isEmpty()) {
+      if (runs.runCalled(noteId, caller, member.get().interpreters().events().runner())) {
+        return true;
+      }
+      called.addAll(ZeppelinRuns.paragraphs(note));
+    }
+    called.removeIf(each -> each.getId().equals(caller));
+    if (!called.isEmpty()) {
+      jobs.call(called);
+    }
+    return true;
   }
 
   @Override
   public boolean aborts(Paragraph aborted) {
     Note note = aborted.getNote();
+    RequestContext request = member.get().contexts().current();
     Optional<Requester> canceller =
-        member
-            .get()
-            .contexts()
-            .current()
+        request
             .requester()
-            .filter(
-                login ->
-                    login.change() == Change.RUN
-                        && note != null
-                        && login.noteId().equals(note.getId()));
+            .filter(login -> login.change() == Change.RUN && login.noteId().equals(note.getId()));
+    // Zeppelin aborts the shared paragraph also in personalised mode.
+    Paragraph target =
+        canceller
+            .map(login -> aborted.getUserParagraphMap().get(login.user()))
+            .filter(own -> !Jobs.of(own).isEmpty())
+            .orElse(aborted);
+    boolean hasJobs = !Jobs.of(target).isEmpty();
+    boolean endsRun =
+        canceller.isPresent() && !note.isRemoved() && member.get().noteRuns().endsWith(target);
     try {
-      if (canceller.isPresent() && !note.isRemoved()) {
-        // Zeppelin aborts the shared paragraph also in personalised mode.
-        Paragraph own = aborted.getUserParagraphMap().get(canceller.get().user());
-        if (own != null && !Jobs.recordsOf(own).isEmpty()) {
-          own.abort();
-          return true;
-        }
-        jobs.cancel(aborted);
-        if (member.get().noteRuns().cancelsInstead(aborted)) {
-          return true;
-        }
-      }
-      return jobs.aborts(aborted);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e.getMessage(), e);
+      jobs.cancel(
+          target, endsRun ? member.get().noteRuns().cancelOfPresent(note.getId()) : () -> {});
+    } catch (IOException | RuntimeException e) {
+      // The other paragraphs of the request must stop all the same.
+      LOGGER.warn("Cancel not saved paragraph={}: {}", target.getId(), e.toString());
+      request.saveFailed(note.getId());
     }
+    return hasJobs || endsRun;
   }
 
   @Override
@@ -189,36 +204,14 @@ final class ParagraphRuns implements ClusterRuns {
   }
 
   @Override
-  public boolean isStarted(Paragraph asking) {
-    return Jobs.isStarted(asking);
+  public boolean keepsUserStatus(Paragraph shared) {
+    Paragraph own = shared.getUserParagraphMap().get(shared.getUser());
+    return own != null && !Jobs.of(own).isEmpty();
   }
 
   @Override
-  public InterpreterResult run(Paragraph shown) throws Throwable {
-    Optional<ParagraphJob> job = jobs.begin(shown);
-    if (job.isEmpty()) {
-      return new InterpreterResult(
-          InterpreterResult.Code.ERROR, "The run was cancelled before it began");
-    }
-    paragraph.begin(shown, job.get().record());
-    InterpreterResult result = null;
-    try {
-      do {
-        result = job.get().run();
-      } while (result != null
-          && result.code() == InterpreterResult.Code.ERROR
-          && member.get().interpreters().unsent().canBeginAgain());
-    } finally {
-      paragraph.end();
-      result = jobs.returned(result);
-      member.get().noteRuns().returned(job.get());
-    }
-    return result;
-  }
-
-  @Override
-  public Runnable completes(Paragraph shown, Job.Status status) {
-    return jobs.completes(shown, status);
+  public String fillIn(Paragraph started, String script, Set<String> forms) {
+    return Jobs.fillIn(started, script, forms);
   }
 
   /** The paragraph with the code that the calling thread executes; null if there is none. */
@@ -241,8 +234,7 @@ final class ParagraphRuns implements ClusterRuns {
       if (job.isPresent()) {
         RunningProcess process = paragraph.process().orElse(null);
         if (process != null) {
-          job.get()
-              .reaches(process.epoch(), paragraph.recovering() || takesIds(interpreter, process));
+          bind(job.get(), interpreter, process);
         }
         OptionalLong committed = member.get().noteRuns().sends(job.get(), process);
         (committed.isPresent() ? committed : job.get().credentialsIndex())
@@ -268,15 +260,20 @@ final class ParagraphRuns implements ClusterRuns {
                 member.get().noteRuns().warn(job, () -> effects.warning(started(), interpreter)));
   }
 
-  private boolean takesIds(RemoteInterpreter interpreter, RunningProcess process)
+  private void bind(ParagraphJob job, RemoteInterpreter interpreter, RunningProcess process)
       throws InterpreterException {
-    Optional<Boolean> known = sends.takesIds(process.ref());
+    Optional<Boolean> known =
+        paragraph.recovering() ? Optional.of(true) : sends.takesIds(process.ref());
     try {
-      return known.isPresent()
-          ? known.get()
-          : interpreter.getOrCreateInterpreterProcess().callRemoteFunction(sends::prepare);
+      job.reaches(
+          process.epoch(),
+          known.isPresent()
+              ? known.get()
+              : interpreter.getOrCreateInterpreterProcess().callRemoteFunction(sends::prepare));
     } catch (IOException e) {
-      throw new InterpreterException(e.getMessage(), e);
+      // A former owner may have sent it.
+      String prefix = paragraph.recovering() ? "" : "The paragraph was not sent: ";
+      throw new InterpreterException(prefix + e.getMessage(), e);
     }
   }
 
@@ -341,7 +338,6 @@ final class ParagraphRuns implements ClusterRuns {
     if (context.getAuthenticationInfo() != null) {
       context.setAuthenticationInfo(withoutTicket(context.getAuthenticationInfo()));
     }
-    paragraph.sends();
   }
 
   @Override
@@ -377,17 +373,13 @@ final class ParagraphRuns implements ClusterRuns {
     if (reached) {
       member.get().interpreters().provider().ran();
     }
-    try {
-      if (reached) {
-        recordEffects(interpreter);
-      }
-      if (reached && result != null) {
-        tellAboutProcess(interpreter, result);
-      }
-      return member.get().recovery().answered(interpreter, result, failure);
-    } finally {
-      paragraph.answered();
+    if (reached) {
+      recordEffects(interpreter);
     }
+    if (reached && result != null) {
+      tellAboutProcess(interpreter, result);
+    }
+    return member.get().recovery().answered(interpreter, result, failure);
   }
 
   private void tellAboutProcess(RemoteInterpreter interpreter, InterpreterResult result) {
@@ -426,11 +418,7 @@ final class ParagraphRuns implements ClusterRuns {
   @Override
   public boolean noteRemoved(
       InterpreterSettingManager interpreters, Note note, AuthenticationInfo user) {
-    boolean first = member.get().cleanup().removed(interpreters, note, user);
-    if (first) {
-      jobs.removed(note);
-    }
-    return first;
+    return member.get().cleanup().removed(interpreters, note, user);
   }
 
   @Override

@@ -4,23 +4,22 @@ package org.apache.zeppelin.clustering.hooks;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.eq;
 import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
 import static org.mockito.Mockito.mock;
-import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Properties;
+import java.util.Set;
 import net.bytebuddy.ByteBuddy;
 import net.bytebuddy.agent.ByteBuddyAgent;
 import net.bytebuddy.description.type.TypeDescription;
 import net.bytebuddy.dynamic.ClassFileLocator;
 import net.bytebuddy.dynamic.loading.ClassReloadingStrategy;
+import org.apache.zeppelin.display.AngularObjectRegistry;
 import org.apache.zeppelin.interpreter.ExecutionContext;
 import org.apache.zeppelin.interpreter.Interpreter;
-import org.apache.zeppelin.interpreter.InterpreterResult;
 import org.apache.zeppelin.interpreter.InterpreterSetting;
 import org.apache.zeppelin.interpreter.ManagedInterpreterGroup;
 import org.apache.zeppelin.notebook.Note;
@@ -66,8 +65,9 @@ public class ParagraphHooksTest {
     when(setting.isUserAuthorized(any())).thenReturn(true);
     ManagedInterpreterGroup group = mock(ManagedInterpreterGroup.class);
     when(group.getInterpreterSetting()).thenReturn(setting);
+    when(group.getAngularObjectRegistry()).thenReturn(new AngularObjectRegistry("group", null));
     when(interpreter.getInterpreterGroup()).thenReturn(group);
-    when(interpreter.getFormType()).thenReturn(Interpreter.FormType.NATIVE);
+    when(interpreter.getFormType()).thenReturn(Interpreter.FormType.SIMPLE);
     when(interpreter.getProperty(any(), any())).thenReturn("false");
     when(interpreter.getProperties()).thenReturn(new Properties());
     Note note = mock(Note.class, RETURNS_DEEP_STUBS);
@@ -80,34 +80,36 @@ public class ParagraphHooksTest {
   }
 
   @Test
-  public void zeppelinExecutesOnlyTheStartedCopyItself() throws Throwable {
-    InterpreterResult ofModule = new InterpreterResult(InterpreterResult.Code.ERROR);
-    when(cluster.runs().run(any())).thenReturn(ofModule);
-    when(interpreter.interpret(any(), any()))
-        .thenReturn(new InterpreterResult(InterpreterResult.Code.SUCCESS));
+  public void theModuleFillsInVariablesBeforeZeppelin() throws Exception {
+    when(cluster.runs().fillIn(any(), any(), any())).thenReturn("echo A");
+
     Paragraph paragraph = paragraph();
+    paragraph.setText("%sample echo ${id}");
 
     paragraph.run();
-    assertEquals(ofModule, paragraph.getReturn());
-    verify(interpreter, never()).interpret(any(), any());
 
-    when(cluster.runs().isStarted(paragraph)).thenReturn(true);
-    paragraph.run();
-    assertEquals(InterpreterResult.Code.SUCCESS, paragraph.getReturn().code());
+    verify(cluster.runs()).fillIn(paragraph, "echo ${id}", Set.of("id"));
+    verify(interpreter).interpret(eq("echo A"), any());
   }
 
   @Test
-  public void theModuleQueuesAParagraphAndDecidesAboutItsLastStatus() throws Exception {
+  public void theModuleQueuesAParagraph() throws Exception {
     Paragraph paragraph = paragraph();
     when(cluster.runs().execute(paragraph, "session", true)).thenReturn(true);
-    List<Job.Status> seen = new ArrayList<>();
-    when(cluster.runs().completes(any(), any()))
-        .thenReturn(null, () -> seen.add(paragraph.getStatus()));
 
     assertTrue(paragraph.execute("session", true));
-    paragraph.setStatus(Job.Status.ERROR);
     assertEquals(Job.Status.READY, paragraph.getStatus());
-    paragraph.setStatus(Job.Status.FINISHED);
-    assertEquals(List.of(Job.Status.FINISHED), seen);
+  }
+
+  @Test
+  public void aPersonalCopyWithAJobKeepsItsStatus() throws Exception {
+    Paragraph paragraph = paragraph();
+    Paragraph own = paragraph.cloneParagraphForUser("ann");
+    when(cluster.runs().keepsUserStatus(paragraph)).thenReturn(true, false);
+
+    paragraph.setStatusToUserParagraph(Job.Status.ERROR);
+    assertEquals(Job.Status.READY, own.getStatus());
+    paragraph.setStatusToUserParagraph(Job.Status.ERROR);
+    assertEquals(Job.Status.ERROR, own.getStatus());
   }
 }

@@ -24,7 +24,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.zeppelin.clustering.config.Settings;
@@ -83,7 +82,6 @@ public class RunCoordinatorTest {
   private volatile RunningProcess everyProcess;
   private final AtomicInteger failingReads = new AtomicInteger();
   private volatile LocalRun.Arrival arrival = LocalRun.Arrival.UNKNOWN;
-  private volatile int silentSeconds;
 
   @BeforeClass
   public static void up() throws Exception {
@@ -158,7 +156,7 @@ public class RunCoordinatorTest {
     public RunPlan plan() {
       List<String> ids =
           IntStream.range(0, count).mapToObj(i -> "p" + i).collect(Collectors.toList());
-      return new RunPlan(ids, this::state, false, restarts, timeoutMillis, "");
+      return new RunPlan(ids, false, restarts, timeoutMillis, "");
     }
 
     @Override
@@ -173,10 +171,7 @@ public class RunCoordinatorTest {
     }
 
     @Override
-    public Arrival arrival(String paragraphId, String mark, BooleanSupplier givesUp) {
-      while (seconds.get() < silentSeconds && !givesUp.getAsBoolean()) {
-        seconds.incrementAndGet();
-      }
+    public Arrival arrival(String paragraphId, String mark) {
       return arrival;
     }
 
@@ -188,8 +183,7 @@ public class RunCoordinatorTest {
 
     @Override
     public ParagraphState state(String paragraphId) {
-      return states.getOrDefault(
-          paragraphId, new ParagraphState("earlier", "earlier", false, Step.DONE));
+      return states.getOrDefault(paragraphId, new ParagraphState("earlier", false, Step.DONE));
     }
 
     @Override
@@ -588,19 +582,17 @@ public class RunCoordinatorTest {
 
   @Test
   public void onlyAStopByAUserCountsAsACancel() throws Exception {
-    for (Step.Kind shown : List.of(Step.Kind.ABORTED, Step.Kind.ERROR)) {
-      for (boolean byUser : List.of(true, false)) {
-        Paragraphs paragraphs =
-            new Paragraphs(2) {
-              @Override
-              Step result(String id) {
-                Step step = new Step(shown, "text");
-                return byUser ? step.afterStop() : step.withoutStop();
-              }
-            };
-        assertEquals(
-            byUser ? Run.Outcome.CANCELLED : Run.Outcome.FAILED, run(paragraphs).get().outcome());
-      }
+    for (Step.Kind kind : List.of(Step.Kind.ABORTED, Step.Kind.DROPPED, Step.Kind.ERROR)) {
+      Paragraphs paragraphs =
+          new Paragraphs(2) {
+            @Override
+            Step result(String id) {
+              return new Step(kind, "text");
+            }
+          };
+      assertEquals(
+          kind == Step.Kind.ABORTED ? Run.Outcome.CANCELLED : Run.Outcome.FAILED,
+          run(paragraphs).get().outcome());
     }
   }
 
@@ -634,14 +626,14 @@ public class RunCoordinatorTest {
     abandonIn(process);
     TestNodes.await("the use", () -> other.usedProcesses().contains(process.ref()));
 
-    states.put("p0", new ParagraphState("now", "now", false, Step.DONE));
+    states.put("p0", new ParagraphState("now", false, Step.DONE));
     assertEquals(Run.Outcome.SUCCEEDED, resumed().outcome());
     TestNodes.await("the end of the use", () -> !other.usedProcesses().contains(process.ref()));
   }
 
   private Run continuedAfterFailingReads(int count) throws Exception {
     abandon();
-    states.put("p0", new ParagraphState("now", "now", false, Step.DONE));
+    states.put("p0", new ParagraphState("now", false, Step.DONE));
     failingReads.set(count);
     EntryValue claim = EntryValue.note(new NoteEntry("owner:6000", "session"));
     Blocking.await(
@@ -692,7 +684,7 @@ public class RunCoordinatorTest {
   @Test
   public void aParagraphThatTheNoteShowsAsDoneIsNotRepeated() throws Exception {
     abandon();
-    states.put("p0", new ParagraphState("now", "now", false, Step.DONE));
+    states.put("p0", new ParagraphState("now", false, Step.DONE));
 
     assertEquals(Run.Outcome.SUCCEEDED, resumed().outcome());
     assertEquals(List.of("p0", "p1", "p2"), sent);
@@ -747,18 +739,6 @@ public class RunCoordinatorTest {
 
     assertTrue(driver.take(entry));
     assertEquals(Optional.empty(), driver.drive(true, () -> true));
-    assertEquals(List.of("p0"), sent);
-  }
-
-  @Test
-  public void aRunDoesNotGoOnAfterAnEarlierReleaseHasRunTheNote() throws Exception {
-    abandon();
-    states.put("p0", new ParagraphState("now", "now", true, null));
-    states.put("p2", new ParagraphState("later", "later", false, Step.DONE));
-
-    Run run = resumed();
-
-    assertTrue(run.error(), run.error().contains("paragraph p2 has run meanwhile"));
     assertEquals(List.of("p0"), sent);
   }
 
@@ -885,20 +865,6 @@ public class RunCoordinatorTest {
         };
     assertEquals(Run.Outcome.SUCCEEDED, run(slow).orElseThrow().outcome());
     assertEquals(List.of("p0", "p1"), sent);
-  }
-
-  @Test
-  public void theTimeLimitEndsTheWaitForASilentMachine() throws Exception {
-    timeoutMillis = 100_000L;
-    silentSeconds = 600;
-    abandon();
-    check(0);
-
-    servers.get(0).resume(note);
-
-    TestNodes.await("the end of the run", () -> !own(ended).isEmpty());
-    assertTrue(own(ended).get(0).error().contains("time limit of 100 s"));
-    assertEquals(110, seconds.get());
   }
 
   @Test

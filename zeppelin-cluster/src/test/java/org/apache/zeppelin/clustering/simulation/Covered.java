@@ -20,6 +20,8 @@ enum Covered {
   DROPPED_WRITES,
   QUEUED_JOB,
   FINISHED_JOB,
+  INTERRUPTED_JOB,
+  CANCEL_IN_A_SILENCE,
   JOB_OF_A_FORMER_OWNER;
 
   void count() {

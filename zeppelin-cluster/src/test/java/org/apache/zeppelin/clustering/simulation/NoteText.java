@@ -20,6 +20,8 @@ final class NoteText {
   enum End {
     FINISHED,
     NOT_RUN,
+    /** A cancel has reached the code, which has answered with a success. */
+    INTERRUPTED,
     MAY_HAVE_RUN
   }
 

@@ -17,7 +17,7 @@ final class OpenNote implements LoadedNote {
   final String id;
   final NoteText text;
   final JobList jobs;
-  final SimulatedJobs queue;
+
   private final StorageServer server;
   private final StoragePromises promises;
   private boolean dropped;
@@ -28,7 +28,6 @@ final class OpenNote implements LoadedNote {
     this.server = server;
     this.promises = promises;
     jobs = new JobList(text.jobs);
-    queue = new SimulatedJobs(this, promises.jobs);
   }
 
   /** Returns when the note is saved. */

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.runs.LocalRun;
 import org.apache.zeppelin.clustering.runs.LocalRuns;
@@ -88,7 +87,7 @@ final class SimulatedRuns implements LocalRuns {
 
     @Override
     public RunPlan plan() {
-      return new RunPlan(RunPromises.PARAGRAPHS, this::state, false, 0, null, "");
+      return new RunPlan(RunPromises.PARAGRAPHS, false, 0, null, "");
     }
 
     @Override
@@ -113,7 +112,6 @@ final class SimulatedRuns implements LocalRuns {
       long status = get(paragraph, "status");
       return new ParagraphState(
           String.valueOf(get(paragraph, "started")),
-          String.valueOf(get(paragraph, "finished")),
           status == RUNNING,
           status > RUNNING ? step(status == FAILED) : null);
     }
@@ -148,7 +146,7 @@ final class SimulatedRuns implements LocalRuns {
     }
 
     @Override
-    public Arrival arrival(String paragraph, String mark, BooleanSupplier givesUp) {
+    public Arrival arrival(String paragraph, String mark) {
       return promises.arrival(mark);
     }
 

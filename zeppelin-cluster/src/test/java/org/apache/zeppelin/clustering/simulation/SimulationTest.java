@@ -146,7 +146,26 @@ public class SimulationTest {
   @Category(Slow.class)
   @Test
   public void ownStorageShowsARunThatIsSentTwice() throws Exception {
-    assertFinds(StorageScenario.class, " runs twice", "JobRecord.inherit");
+    assertFinds(StorageScenario.class, " runs twice", "JobRecord.isSafeToSend");
+  }
+
+  @Category(Slow.class)
+  @Test
+  public void ownStorageShowsAConfirmedStartThatIsLost() throws Exception {
+    assertFinds(
+        StorageScenario.class, " lacks the acknowledged change run", "RequestContext.requireSaved");
+  }
+
+  @Category(Slow.class)
+  @Test
+  public void ownStorageShowsADroppedCancel() throws Exception {
+    assertFinds(StorageScenario.class, " a job has not ended", "JobRunner.deliverCancel");
+  }
+
+  @Category(Slow.class)
+  @Test
+  public void ownStorageShowsAnAbortOfCodeThatRanToItsEnd() throws Exception {
+    assertFinds(StorageScenario.class, " but ran to its end", "JobLife.hasTakenEffect");
   }
 
   @Category(Slow.class)

@@ -30,6 +30,7 @@ public final class StorageScenario implements LongConsumer {
           StorageZeppelin.PASTE,
           StorageZeppelin.RUN,
           StorageZeppelin.RUN,
+          StorageZeppelin.CANCEL,
           StorageZeppelin.REVISE);
 
   /** The note of each page. */

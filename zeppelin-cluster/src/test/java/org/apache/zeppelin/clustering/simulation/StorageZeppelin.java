@@ -4,10 +4,16 @@ package org.apache.zeppelin.clustering.simulation;
 import com.google.common.base.Throwables;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.zeppelin.clustering.content.Patch;
+import org.apache.zeppelin.clustering.jobs.Code;
+import org.apache.zeppelin.clustering.jobs.JobLife;
+import org.apache.zeppelin.clustering.jobs.JobQueues;
+import org.apache.zeppelin.clustering.jobs.JobRecord;
+import org.apache.zeppelin.clustering.jobs.JobRunner;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.notes.saves.Change;
 import org.apache.zeppelin.clustering.notes.saves.LoadedNote;
@@ -35,6 +41,7 @@ final class StorageZeppelin extends FollowingNotes implements RequestContexts.Se
   static final String CONFIGURE = "configure";
 
   static final String RUN = "run";
+  static final String CANCEL = "cancel";
   static final String REVISE = "revise";
 
   // The messages of pages.
@@ -43,10 +50,21 @@ final class StorageZeppelin extends FollowingNotes implements RequestContexts.Se
   static final String COMMIT = "COMMIT_PARAGRAPH";
 
   private static final Map<String, Change> CHANGES =
-      Map.of(OPEN, Change.NOTHING, TYPE, Change.TYPING, RUN, Change.RUN, REVISE, Change.REVISION);
+      Map.of(
+          OPEN,
+          Change.NOTHING,
+          TYPE,
+          Change.TYPING,
+          RUN,
+          Change.RUN,
+          CANCEL,
+          Change.RUN,
+          REVISE,
+          Change.REVISION);
 
   private final Scheduler scheduler = Scheduler.current();
   private final Map<String, OpenNote> memory = new HashMap<>();
+  private final JobQueues queues = new JobQueues(scheduler.random(2) == 0);
   private final StorageServer server;
   private final StoragePromises promises;
 
@@ -123,7 +141,11 @@ final class StorageZeppelin extends FollowingNotes implements RequestContexts.Se
         scheduler.step();
         break;
       case RUN:
-        note.queue.start(change, call.getUser());
+        start(note, change, call.getUser());
+        break;
+      case CANCEL:
+        note.text.apply(change);
+        cancel(note);
         break;
       default:
         if (call.getMethod().equals(PASTE)) {
@@ -133,6 +155,58 @@ final class StorageZeppelin extends FollowingNotes implements RequestContexts.Se
         note.text.apply(change);
         note.save();
     }
+  }
+
+  private void start(OpenNote note, String id, String user) {
+    JobRecord record =
+        new JobRecord(id, NoteText.anyParagraph(), user, false, new Code(id, Map.of(), Map.of()));
+    record.describe(JobRecord.Kind.CODE, SimulatedParagraph.GROUP, note.id, true);
+    JobRunner job = add(note, new JobLife(record));
+    if (scheduler.random(2) == 0) {
+      // This server knows the process already.
+      record.bind(promises.jobs.epoch(), true);
+    }
+    promises.jobs.requested(id);
+    note.jobs.add(job.life(), true);
+    note.text.apply(id);
+    try {
+      note.save();
+      job.start();
+    } catch (IOException e) {
+      // Zeppelin makes the failure the result, and reports no error.
+      note.text.ends.put(id, NoteText.End.NOT_RUN);
+      job.release();
+      note.saveLater();
+    }
+  }
+
+  private JobRunner add(OpenNote note, JobLife life) {
+    JobRunner job = new SimulatedParagraph(queues, note, life, promises.jobs);
+    queues.add(job);
+    return job;
+  }
+
+  /** Cancels the first or the last job, at times during a silence, or restarts the interpreter. */
+  private void cancel(OpenNote note) throws IOException {
+    int choice = scheduler.random(8);
+    List<JobLife> all = note.jobs.all();
+    if (choice == 0) {
+      promises.jobs.replaceProcess();
+      for (JobRunner job : queues.close(SimulatedParagraph.GROUP, Set.of(note.id))) {
+        job.cancel(JobLife.Cause.INTERPRETER);
+        job.abandon();
+      }
+    } else if (!all.isEmpty()) {
+      if (choice < 4) {
+        promises.jobs.fallSilent();
+      }
+      JobLife job = all.get(choice == 7 ? all.size() - 1 : 0);
+      queues.cancel(note.jobs, List.of(job));
+      note.save();
+      promises.jobs.cancelConfirmed(job.record().code().text());
+      return;
+    }
+    note.save();
   }
 
   void load(String noteId, NoteText text) {
@@ -178,7 +252,11 @@ final class StorageZeppelin extends FollowingNotes implements RequestContexts.Se
 
   @Override
   public void recover(String noteId) throws IOException {
-    note(noteId).queue.resume();
+    OpenNote note = note(noteId);
+    for (JobLife job : note.jobs.takeInherited()) {
+      Covered.JOB_OF_A_FORMER_OWNER.count();
+      add(note, job).start();
+    }
   }
 
   @Override

@@ -26,7 +26,6 @@ import org.apache.zeppelin.clustering.zeppelin.jobs.ParagraphJob;
 import org.apache.zeppelin.interpreter.Interpreter;
 import org.apache.zeppelin.interpreter.InterpreterContext;
 import org.apache.zeppelin.interpreter.InterpreterException;
-import org.apache.zeppelin.interpreter.InterpreterResult;
 import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterContext;
 import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.user.AuthenticationInfo;
@@ -100,17 +99,6 @@ public class ParagraphRunsTest {
     when(member.access().credentials()).thenReturn(null);
     runs.reaches(null, InterpreterContext.builder().setAuthenticationInfo(user).build());
     assertSame(own, user.getUserCredentials());
-  }
-
-  @Test
-  public void aJobBeginsAgainIfItsProcessHasEndedWithoutIt() throws Throwable {
-    InterpreterResult success = new InterpreterResult(InterpreterResult.Code.SUCCESS);
-    when(jobs.begin(any())).thenReturn(Optional.of(job));
-    when(jobs.returned(any())).then(call -> call.getArgument(0));
-    when(job.run()).thenReturn(new InterpreterResult(InterpreterResult.Code.ERROR), success);
-    when(member.interpreters().unsent().canBeginAgain()).thenReturn(true);
-
-    assertSame(success, runs.run(mock(Paragraph.class)));
   }
 
   @Test

@@ -21,6 +21,7 @@ final class SampleCommand {
     BIND("NAME", "VALUE"),
     BINDALL("NAME", "VALUE"),
     BOUND("NAME"),
+    CALL("NOTE", "PARAGRAPHS"),
     CAT("FILE"),
     CHILD("COMMAND"),
     CLEAR(),

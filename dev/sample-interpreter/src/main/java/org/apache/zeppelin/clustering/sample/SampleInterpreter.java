@@ -15,6 +15,7 @@ import java.util.Properties;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -72,6 +73,10 @@ public final class SampleInterpreter extends Interpreter {
     String failure = getProperty("sample.fail.open", "");
     if (!failure.isBlank()) {
       throw new InterpreterException(failure);
+    }
+    String gate = getProperty("sample.open.gate", "");
+    while (!gate.isEmpty() && Files.exists(Path.of(gate))) {
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
     }
     String file = getProperty(STARTUP_FILE, "");
     VARIABLES.putIfAbsent(
@@ -214,6 +219,8 @@ public final class SampleInterpreter extends Interpreter {
           return true;
         case BOUND:
           return print(bound(command.text(0)));
+        case CALL:
+          return run(command.text(0), List.of(command.text(1).split(" ", -1)));
         case CAT:
           return print(Files.readString(Path.of(command.text(0))).strip());
         case CHILD:
@@ -265,14 +272,7 @@ public final class SampleInterpreter extends Interpreter {
         case RESOURCE:
           return print(classPathFile(command.text(0)));
         case RUN:
-          RunParagraphsEvent run =
-              new RunParagraphsEvent(
-                  command.text(0), List.of(), List.of(), context.getParagraphId());
-          return ask(
-              client -> {
-                client.runParagraphs(run);
-                return "run";
-              });
+          return run(command.text(0), List.of());
         case SET:
           VARIABLES.put(command.text(0), command.text(1));
           return true;
@@ -385,6 +385,18 @@ public final class SampleInterpreter extends Interpreter {
       } catch (RuntimeException e) {
         throw new InterpreterException(String.valueOf(e.getMessage()), e);
       }
+    }
+
+    /** Like {@code z.run}, or without paragraphs like {@code z.runNote}. */
+    private boolean run(String noteId, List<String> paragraphIds)
+        throws InterpreterException, IOException {
+      RunParagraphsEvent run =
+          new RunParagraphsEvent(noteId, paragraphIds, List.of(), context.getParagraphId());
+      return ask(
+          client -> {
+            client.runParagraphs(run);
+            return "run";
+          });
     }
 
     private boolean read(String user, String noteId) throws InterpreterException, IOException {

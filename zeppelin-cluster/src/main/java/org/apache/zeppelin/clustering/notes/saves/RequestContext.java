@@ -98,14 +98,27 @@ public final class RequestContext {
    */
   public Runnable saveBegins(LoadedNote note) {
     Runnable recorded = turn.saveBegins(note);
+    // Zeppelin saves the failure of a start as its result, which does not confirm the start.
+    boolean staysFailed = failed.contains(note.id()) && isAbout(Change.RUN);
     if (handling) {
       saved.put(note.id(), afterSave == AfterSave.UNKNOWN ? note.state() : null);
       failed.add(note.id());
     }
     return () -> {
-      failed.remove(note.id());
+      if (!staysFailed) {
+        failed.remove(note.id());
+      }
       recorded.run();
     };
+  }
+
+  private boolean isAbout(Change change) {
+    return requester().filter(named -> named.change() == change).isPresent();
+  }
+
+  /** Reports a save that has failed, perhaps before it began. */
+  public void saveFailed(String noteId) {
+    failed.add(noteId);
   }
 
   /** True if Zeppelin has tried to save a note during this request, and has failed. */
@@ -143,6 +156,9 @@ public final class RequestContext {
     if (change == Change.NOTHING) {
       all.server.wasRead(noteId);
     }
+    if (change == Change.RUN) {
+      requireSaved(noteId);
+    }
     try {
       if (!isUnsaved(noteId, change)) {
         return;
@@ -159,6 +175,16 @@ public final class RequestContext {
         all.saver.changed(noteId);
         throw new IOException(NoteSaver.sentence(e), e);
       }
+    }
+  }
+
+  /** Zeppelin confirms a start or a cancel although its save has failed. */
+  private void requireSaved(String noteId) throws IOException {
+    if (failed.contains(noteId)) {
+      all.saver.changed(noteId);
+      throw new IOException(
+          "The note cannot be saved, so the start or cancel may have no effect. Check the status of"
+              + " the paragraph before you try again");
     }
   }
 

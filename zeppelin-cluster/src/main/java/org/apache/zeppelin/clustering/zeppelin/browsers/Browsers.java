@@ -213,6 +213,9 @@ public final class Browsers implements RemoteBrowser.Factory {
       links.reopens(socket);
       return true;
     }
+    if (links.withholds(socket, text) && !isRemote(socket)) {
+      return true;
+    }
     return (opening.contains(socket)
             && BrowserMessage.operationOf(text).equals("PARAGRAPH_APPEND_OUTPUT"))
         || links.rewrites(socket, text);

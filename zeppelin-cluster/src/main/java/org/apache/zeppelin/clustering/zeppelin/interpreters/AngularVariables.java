@@ -13,6 +13,7 @@ import java.util.function.Predicate;
 import org.apache.thrift.TException;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.ProcessDirectory;
+import org.apache.zeppelin.clustering.jobs.JobQueues;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.threads.ThreadFlag;
 import org.apache.zeppelin.display.AngularObject;
@@ -39,6 +40,7 @@ public final class AngularVariables {
   private final ProcessDirectory processes;
   private final InterpreterSettingManager settings;
   private final Predicate<String> owns;
+  private final JobQueues jobs;
   private final ThreadFlag attaching = new ThreadFlag();
   private final Map<String, Long> epochsStartedHere = new ConcurrentHashMap<>();
 
@@ -46,10 +48,14 @@ public final class AngularVariables {
    * @param owns tests whether this server owns a note
    */
   public AngularVariables(
-      ProcessDirectory processes, InterpreterSettingManager settings, Predicate<String> owns) {
+      ProcessDirectory processes,
+      InterpreterSettingManager settings,
+      Predicate<String> owns,
+      JobQueues jobs) {
     this.processes = processes;
     this.settings = settings;
     this.owns = owns;
+    this.jobs = jobs;
   }
 
   /** True while the calling thread needs a group's process only if it is already running. */
@@ -116,19 +122,30 @@ public final class AngularVariables {
    * @return true when the variable must be added, although the event is a change
    */
   public boolean prepare(String method, Object[] arguments) {
+    String group = (String) arguments[0];
+    AngularObject<?> object =
+        method.equals("removeAngularObject")
+            ? new AngularObject<>(
+                (String) arguments[3], null, (String) arguments[1], (String) arguments[2], null)
+            : AngularObject.fromJson((String) arguments[1]);
+    String name = object.getName();
+    String noteId = object.getNoteId();
+    String paragraphId = object.getParagraphId();
+
     Optional<AngularObjectRegistry> registry =
-        attach((String) arguments[0]).map(ManagedInterpreterGroup::getAngularObjectRegistry);
+        attach(group).map(ManagedInterpreterGroup::getAngularObjectRegistry);
+    // A variable of a paragraph hides that of its note.
+    Predicate<String> sees =
+        paragraphId != null
+            ? paragraphId::equals
+            : id -> registry.isEmpty() || isAbsent(registry.get(), name, noteId, id);
+    jobs.variableSet(group, noteId, sees, name, Objects.toString(object.get(), null));
     if (registry.isEmpty() || method.equals("addAngularObject")) {
       return false;
     }
     if (method.equals("updateAngularObject")) {
-      AngularObject<?> object = AngularObject.fromJson((String) arguments[1]);
-      return isAbsent(
-          registry.get(), object.getName(), object.getNoteId(), object.getParagraphId());
+      return isAbsent(registry.get(), name, noteId, paragraphId);
     }
-    String noteId = (String) arguments[1];
-    String paragraphId = (String) arguments[2];
-    String name = (String) arguments[3];
     if (isAbsent(registry.get(), name, noteId, paragraphId)) {
       // Zeppelin fails if it removes a variable that does not exist.
       registry.get().add(name, null, noteId, paragraphId, false);

@@ -15,11 +15,13 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.thrift.TException;
 import org.apache.thrift.protocol.TBinaryProtocol;
 import org.apache.thrift.transport.TSocket;
@@ -30,6 +32,7 @@ import org.apache.zeppelin.clustering.probe.Probe;
 import org.apache.zeppelin.clustering.zeppelin.release.BackgroundWork;
 import org.apache.zeppelin.clustering.zeppelin.release.DeadPython;
 import org.apache.zeppelin.clustering.zeppelin.release.ReceivedParagraphs;
+import org.apache.zeppelin.clustering.zeppelin.release.ReceivedParagraphs.Reply;
 import org.apache.zeppelin.clustering.zeppelin.release.ReconnectedProcess;
 import org.apache.zeppelin.clustering.zeppelin.release.ResentOutput;
 import org.apache.zeppelin.helium.HeliumType;
@@ -220,18 +223,21 @@ public final class FormerProcesses {
   }
 
   /**
-   * Makes the process accept each {@link ReceivedParagraphs#RUN_ID} once; false if it cannot.
+   * See {@link ParagraphSends.Preparation}.
    *
    * @throws TException if the connection is broken
    */
-  boolean refusesRepeats(RemoteInterpreterService.Client client) throws TException {
+  Optional<Reply> prepare(RemoteInterpreterService.Client client) throws TException {
     String id = ReceivedParagraphs.RUN_ID + "-" + UUID.randomUUID();
-    if (askReceived(client, id, "").equals(ReceivedParagraphs.KNOWS_RUN_IDS)) {
-      return true;
+    StringBuilder answer = new StringBuilder();
+    load(client, ReceivedParagraphs.class, id, "", APPLICATION, answer::append);
+    Optional<Reply> reply =
+        Stream.of(Reply.values()).filter(each -> each.is(answer.toString())).findAny();
+    if (reply.isEmpty()) {
+      // The question has no answer over a broken connection either.
+      client.getStatus(APPLICATION, APPLICATION);
     }
-    // The question has no answer over a broken connection either.
-    client.getStatus(APPLICATION, APPLICATION);
-    return false;
+    return reply;
   }
 
   /** Returns the answer of {@link DeadPython}. */
@@ -245,13 +251,6 @@ public final class FormerProcesses {
         sessionId,
         className,
         answer::append);
-    return answer.toString();
-  }
-
-  /** Returns an answer of {@link ReceivedParagraphs}; any other text if the process has none. */
-  String askReceived(RemoteInterpreterService.Client client, String mark, String paragraphId) {
-    StringBuilder answer = new StringBuilder();
-    load(client, ReceivedParagraphs.class, mark, "", paragraphId, answer::append);
     return answer.toString();
   }
 

@@ -17,6 +17,7 @@ import org.apache.zeppelin.clustering.interpreters.PropertyDiffs;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.rpc.wire.InterpreterParam;
+import org.apache.zeppelin.interpreter.Interpreter;
 import org.apache.zeppelin.interpreter.InterpreterContext;
 import org.apache.zeppelin.interpreter.InterpreterException;
 import org.apache.zeppelin.interpreter.InterpreterInfo;
@@ -122,7 +123,7 @@ public final class InterpreterProcessProvider {
               : cluster.findToUse(
                   request(group, userName, properties),
                   notice::show,
-                  paragraph::cancelled,
+                  paragraph::hasStopped,
                   first -> firstInWarm.set(first.getEpoch()));
       notice.remove();
       // Zeppelin's launchers also add properties to the object of their caller.
@@ -281,13 +282,13 @@ public final class InterpreterProcessProvider {
     if (context.getNoteId() == null || context.getParagraphId() == null) {
       return false;
     }
-    if (paragraph.cancelled()) {
+    if (paragraph.hasStopped()) {
       // Zeppelin cannot cancel a run that waits for the start of its process.
       throw new InterpreterException("The run was cancelled before it began");
     }
     boolean started = false;
     try {
-      processOf(interpreter.getOrCreateInterpreterProcess(), place).ifPresent(paragraph::reaches);
+      processOf(interpreter.getOrCreateInterpreterProcess(), place).ifPresent(paragraph::needs);
       if (place.isEmpty()) {
         return false;
       }
@@ -305,6 +306,28 @@ public final class InterpreterProcessProvider {
         output.end();
       }
     }
+  }
+
+  /**
+   * Called when the calling thread has failed before it sent its job. Waits while its process is
+   * being stopped. In plain Zeppelin, such a job waits for the lock of the interpreter group.
+   *
+   * @return true if another attempt would get another process or session
+   */
+  public boolean hasLostProcess(Interpreter used) throws IOException {
+    RunningProcess process = paragraph.process().orElse(null);
+    if (process == null) {
+      return false;
+    }
+    String group = process.interpreterGroupId();
+    Optional<RunningProcess> found = cluster.findExisting(group, paragraph::hasStopped);
+    if (paragraph.hasStopped() || found.filter(p -> p.epoch() == process.epoch()).isPresent()) {
+      // If the session was removed as the job began, Zeppelin has opened those of a new session.
+      return ZeppelinGroups.hasDropped(used);
+    }
+    // Otherwise, the job could get the interpreter of the same group again.
+    groups.forget(group, process.epoch(), "its process has ended");
+    return true;
   }
 
   private static String user(InterpreterContext context) {

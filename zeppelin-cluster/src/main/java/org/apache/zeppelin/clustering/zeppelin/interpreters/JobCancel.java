@@ -5,9 +5,12 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.thrift.TException;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.jobs.JobLife.Cancel;
 import org.apache.zeppelin.clustering.zeppelin.release.ReceivedParagraphs;
+import org.apache.zeppelin.clustering.zeppelin.release.ReceivedParagraphs.Reply;
 import org.apache.zeppelin.interpreter.InterpreterResult;
 import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterContext;
+import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterResult;
 import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterService.Client;
 
 /**
@@ -27,10 +30,10 @@ public final class JobCancel {
     this.className = className;
   }
 
-  /** Returns false, and has no effect, if the process lacks the jar of 0.2.0 or later. */
-  public boolean send(Client client) throws TException {
+  /** Returns {@code WANTED}, and has no effect, if the process lacks the jar of 0.2.0 or later. */
+  public Cancel send(Client client) throws TException {
     if (id.isEmpty()) {
-      return false;
+      return Cancel.WANTED;
     }
     String request = ReceivedParagraphs.CANCEL + id.get();
     Map<String, String> recover = Map.of(ParagraphSends.RECOVER, "true");
@@ -39,6 +42,12 @@ public final class JobCancel {
         className,
         "",
         new RemoteInterpreterContext("", "", request, "", "", "", "{}", "{}", "{}", "{}", recover));
-    return InterpreterResult.Code.SUCCESS.name().equals(client.recv_interpret().getCode());
+    RemoteInterpreterResult reply = client.recv_interpret();
+    if (ParagraphSends.says(reply, InterpreterResult.Code.SUCCESS, Reply.ENDED)) {
+      return Cancel.MISSED;
+    }
+    return InterpreterResult.Code.SUCCESS.name().equals(reply.getCode())
+        ? Cancel.DELIVERED
+        : Cancel.WANTED;
   }
 }

@@ -10,9 +10,14 @@ import java.util.Optional;
 import org.apache.thrift.TException;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.BoundedMap;
+import org.apache.zeppelin.clustering.jobs.JobLife;
+import org.apache.zeppelin.clustering.jobs.JobLife.Answer;
+import org.apache.zeppelin.clustering.jobs.JobLife.Phase;
 import org.apache.zeppelin.clustering.jobs.JobRecord;
+import org.apache.zeppelin.clustering.jobs.JobRunner;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.zeppelin.release.ReceivedParagraphs;
+import org.apache.zeppelin.clustering.zeppelin.release.ReceivedParagraphs.Reply;
 import org.apache.zeppelin.interpreter.InterpreterException;
 import org.apache.zeppelin.interpreter.InterpreterResult;
 import org.apache.zeppelin.interpreter.thrift.InterpreterRPCException;
@@ -34,17 +39,13 @@ import org.slf4j.LoggerFactory;
  */
 @TouchesZeppelin("run a paragraph once if the connection to its process breaks")
 public final class ParagraphSends {
-  /** Answer of a process that does not have the run, or no longer has it. */
-  public static final String UNKNOWN_RUN = "Job is finished, unable to recover it";
-
-  /** The start of the error of a run whose result is unknown. */
-  public static final String BROKEN = "The connection to the interpreter process broke";
-
   private static final String UNKNOWN_RESULT =
-      BROKEN
-          + ", and the result of this run is unknown. Check the paragraph's effects, then run it again.";
-
-  private static final String CANCELLED = "The run was cancelled before its process received it";
+      "The connection to the interpreter process broke, and the result of this run is unknown."
+          + " Check the paragraph's effects, then run it again.";
+  private static final String UNKNOWN_JOB =
+      "The server that ran this paragraph was lost, and the process of interpreter group %s does"
+          + " not have the run: it did not arrive there, or its result was not fetched in time."
+          + " Check its effects. Run the paragraph again.";
   private static final String DROPPED =
       "The paragraph was not run: it was cancelled in the queue of its interpreter process.";
   private static final String NO_RESULT =
@@ -62,8 +63,8 @@ public final class ParagraphSends {
 
   /** Prepares a process for ids. */
   public interface Preparation {
-    /** False if the process must get no ids. */
-    boolean refusesRepeats(Client client) throws TException;
+    /** Returns what the process can do with ids; empty if it must get none. */
+    Optional<Reply> prepare(Client client) throws TException;
   }
 
   /** Checks that this server may still run the paragraph of the calling thread. */
@@ -71,18 +72,12 @@ public final class ParagraphSends {
     void require() throws InterpreterException;
   }
 
-  /** What the attempts of one run have done. Used by its thread only. */
-  static final class Attempts {
-    private boolean preparationBroke;
-    private boolean sent;
-  }
-
   private final CurrentParagraph current;
   private final Preparation preparation;
   private final Permission permission;
 
-  /** Whether each process takes ids. A forgotten one is asked again. */
-  private final Map<ProcessRef, Boolean> prepared =
+  /** The reply of each process to its preparation. A forgotten one is asked again. */
+  private final Map<ProcessRef, Optional<Reply>> prepared =
       Collections.synchronizedMap(BoundedMap.lru(REMEMBERED_PROCESSES));
 
   public ParagraphSends(CurrentParagraph current, Preparation preparation, Permission permission) {
@@ -104,72 +99,72 @@ public final class ParagraphSends {
       RemoteInterpreterContext context)
       throws TException {
     Request request = new Request(client, sessionId, className, code, context);
-    Optional<Attempts> tracked = current.attempts();
-    if (tracked.isEmpty() || current.job().isEmpty()) {
+    Optional<JobRunner> job = current.job();
+    if (job.isEmpty()) {
       return request.run(Optional.empty());
     }
-    boolean first = !tracked.get().sent;
-    tracked.get().sent = true;
-    RemoteInterpreterResult answer = attempt(request, current.job().get(), first);
-    // Zeppelin would show neither answer, and call it a success unless this server has cancelled
-    // the job. A cancel by the id of the paragraph can also come from a clone of the note.
-    if (says(answer, InterpreterResult.Code.KEEP_PREVIOUS_RESULT, ReceivedParagraphs.DROPPED)) {
-      return request.error(DROPPED);
+    RemoteInterpreterResult answer = attempt(request, job.get());
+    if (says(answer, InterpreterResult.Code.KEEP_PREVIOUS_RESULT, Reply.DROPPED)) {
+      return request.fail(Answer.NOT_RUN, DROPPED);
     }
-    return hasNoResult(answer) ? request.error(isCancelled() ? STILL_QUEUED : NO_RESULT) : answer;
+    // Zeppelin would call it a success. A cancel by the paragraph's id can also come from a clone.
+    return hasNoResult(answer)
+        ? request.fail(Answer.ERROR, job.get().life().isCancelled() ? STILL_QUEUED : NO_RESULT)
+        : answer;
   }
 
-  private RemoteInterpreterResult attempt(Request request, JobRecord job, boolean first)
-      throws TException {
-    RemoteInterpreterContext context = request.context;
-    Optional<String> id = job.idInProcess();
-    if (first && !job.isContinued()) {
+  private RemoteInterpreterResult attempt(Request request, JobRunner job) throws TException {
+    JobLife life = job.life();
+    Optional<String> id = job.record().idInProcess();
+    if (life.isUnsent()) {
       // The connection may have waited for a silent machine.
-      requirePermission();
-      if (isCancelled() || !job.send()) {
-        throw new InterpreterRPCException(CANCELLED);
+      Optional<String> refusal = refusal();
+      if (refusal.isPresent() || !job.send()) {
+        return request.fail(Answer.NOT_RUN, refusal.orElse(DROPPED));
       }
       RemoteInterpreterResult answer = request.run(id);
-      return isUnknown(answer) ? request.error(UNKNOWN_RESULT) : answer;
+      return isUnknown(answer) ? request.fail(Answer.LOST, UNKNOWN_RESULT) : answer;
     }
-    if (!first) {
+    if (life.wasSent()) {
       LOGGER.warn(
-          "Connection to a running paragraph lost, asking its process for the result paragraph={} note={}",
-          context.getParagraphId(),
-          context.getNoteId());
-    } else if (!job.send()
-        && !new JobCancel(id, request.sessionId, request.className).send(request.client)) {
-      request.cancelIfThere();
+          "Connection to a running paragraph lost, asking its process for the result {}", job);
+    } else {
+      job.send();
     }
     RemoteInterpreterResult answer = request.result(id);
     if (isUnknown(answer) && id.isPresent()) {
       answer = sendAgain(request, job);
     }
-    boolean unknown = isUnknown(answer) || (id.isEmpty() && !wasSeenRunning());
-    return unknown && !job.isContinued() ? request.error(UNKNOWN_RESULT) : answer;
+    if (life.isContinued()) {
+      return isUnknown(answer)
+          ? request.fail(Answer.LOST, String.format(UNKNOWN_JOB, job.record().group()))
+          : answer;
+    }
+    // Without an id, the answer can be that of the paragraph's last job.
+    boolean unknown = isUnknown(answer) || (id.isEmpty() && life.phase() != Phase.RUNNING);
+    return unknown ? request.fail(Answer.LOST, UNKNOWN_RESULT) : answer;
   }
 
   /** The process does not have the job, but an earlier request can still be on its way. */
-  private RemoteInterpreterResult sendAgain(Request request, JobRecord job) throws TException {
-    try {
-      requirePermission();
-    } catch (InterpreterRPCException e) {
+  private RemoteInterpreterResult sendAgain(Request request, JobRunner job) throws TException {
+    Optional<String> id = job.record().idInProcess();
+    Optional<String> refusal = refusal();
+    if (job.life().isCancelled() || job.life().outcome().isPresent()) {
+      return request.lastCall(id, DROPPED);
+    }
+    if (refusal.isPresent()) {
       // Without an obstacle, the next owner of the note needs the id.
-      return request.lastCall(job.idInProcess(), job.obstacle().orElseThrow(() -> e));
+      return job.life().obstacle().isPresent()
+          ? request.lastCall(id, job.life().obstacle().get())
+          : request.fail(Answer.LOST, refusal.get());
     }
-    if (isCancelled()) {
-      return request.lastCall(job.idInProcess(), CANCELLED);
-    }
-    LOGGER.info(
-        "Send paragraph again paragraph={} note={}",
-        request.context.getParagraphId(),
-        request.context.getNoteId());
-    return request.run(job.idInProcess());
+    LOGGER.info("Send paragraph again {}", job);
+    return request.run(id);
   }
 
   /** Empty until this server has {@linkplain #prepare prepared} the process. */
   public Optional<Boolean> takesIds(ProcessRef process) {
-    return Optional.ofNullable(prepared.get(process));
+    return Optional.ofNullable(prepared.get(process)).map(Optional::isPresent);
   }
 
   /**
@@ -179,37 +174,44 @@ public final class ParagraphSends {
    */
   public boolean prepare(Client client) throws TException {
     ProcessRef process = current.process().orElseThrow().ref();
-    Attempts attempts = current.attempts().orElseThrow();
+    CurrentParagraph.Attempt attempt = current.attempt().orElseThrow();
     try {
-      Optional<Boolean> known = takesIds(process);
-      boolean takes = known.isPresent() ? known.get() : preparation.refusesRepeats(client);
-      prepared.put(process, takes);
-      return takes;
+      return prepare(client, process).isPresent();
     } catch (TException e) {
-      if (attempts.preparationBroke) {
+      if (attempt.preparationBroke) {
         // A process whose Java is too old for the module closes the connection each time.
         LOGGER.info("Runs get no ids process={}: {}", process, e.toString());
-        prepared.putIfAbsent(process, false);
+        prepared.putIfAbsent(process, Optional.empty());
       }
-      attempts.preparationBroke = true;
+      attempt.preparationBroke = true;
       throw e;
     }
   }
 
-  /** Zeppelin makes no further attempt after this exception. */
-  private void requirePermission() throws InterpreterRPCException {
-    try {
-      permission.require();
-    } catch (InterpreterException e) {
-
-      InterpreterRPCException refusal = new InterpreterRPCException(e.getMessage());
-      refusal.initCause(e);
-      throw refusal;
-    }
+  private Optional<Reply> prepare(Client client, ProcessRef process) throws TException {
+    Optional<Reply> reply =
+        prepared.containsKey(process) ? prepared.get(process) : preparation.prepare(client);
+    prepared.put(process, reply);
+    return reply;
   }
 
-  private boolean isCancelled() {
-    return current.cancelled() || current.job().orElseThrow().isCancelled();
+  /** The status of a sent job. Without the module's jar, it can be that of a clone's paragraph. */
+  public Job.Status status(Client client, String sessionId, JobRecord job) throws TException {
+    Optional<String> id = job.idInProcess();
+    boolean byId =
+        id.isPresent()
+            && prepare(client, new ProcessRef(job.group(), job.epoch()))
+                .equals(Optional.of(Reply.TELLS_STATUS));
+    return Job.Status.valueOf(client.getStatus(sessionId, byId ? id.get() : job.paragraphId()));
+  }
+
+  private Optional<String> refusal() {
+    try {
+      permission.require();
+      return Optional.empty();
+    } catch (InterpreterException e) {
+      return Optional.of(e.getMessage());
+    }
   }
 
   private static boolean hasNoResult(RemoteInterpreterResult answer) {
@@ -217,20 +219,14 @@ public final class ParagraphSends {
         && answer.getMsgSize() == 0;
   }
 
-  /** Zeppelin takes this status from the process. */
-  private boolean wasSeenRunning() {
-    return current.running() != null && current.running().getStatus() == Job.Status.RUNNING;
-  }
-
   private static boolean isUnknown(RemoteInterpreterResult answer) {
-    return says(answer, InterpreterResult.Code.ERROR, UNKNOWN_RUN);
+    return says(answer, InterpreterResult.Code.ERROR, Reply.UNKNOWN);
   }
 
-  private static boolean says(
-      RemoteInterpreterResult answer, InterpreterResult.Code code, String text) {
+  static boolean says(RemoteInterpreterResult answer, InterpreterResult.Code code, Reply reply) {
     return code.name().equals(answer.getCode())
         && answer.getMsgSize() == 1
-        && text.equals(answer.getMsg().get(0).getData());
+        && reply.is(answer.getMsg().get(0).getData());
   }
 
   /** Sets a local property of a request, which shares its map with the paragraph. */
@@ -241,7 +237,7 @@ public final class ParagraphSends {
   }
 
   /** The calls for one paragraph on one connection. */
-  private static final class Request {
+  private final class Request {
     private final Client client;
     private final String sessionId;
     private final String className;
@@ -267,10 +263,10 @@ public final class ParagraphSends {
       try {
         return finalAnswer(call(code, run), id);
       } catch (InterpreterRPCException e) {
-        if (String.valueOf(e.getErrorMessage()).contains(ReceivedParagraphs.DROPPED)) {
-          return error(DROPPED);
+        if (Reply.DROPPED.ends(e.getErrorMessage())) {
+          return fail(Answer.NOT_RUN, DROPPED);
         }
-        if (!String.valueOf(e.getErrorMessage()).contains(ReceivedParagraphs.REPEATED)) {
+        if (!Reply.REPEATED.ends(e.getErrorMessage())) {
           throw e;
         }
         return result(id);
@@ -282,13 +278,15 @@ public final class ParagraphSends {
       try {
         return result(id.map(ReceivedParagraphs.LAST_CALL::concat));
       } catch (InterpreterRPCException e) {
-        throw String.valueOf(e.getErrorMessage()).contains(ReceivedParagraphs.TOO_LATE)
-            ? e.setErrorMessage(reason)
-            : e;
+        if (Reply.TOO_LATE.ends(e.getErrorMessage())) {
+          return fail(Answer.NOT_RUN, reason);
+        }
+        throw e;
       }
     }
 
-    RemoteInterpreterResult error(String text) {
+    RemoteInterpreterResult fail(Answer meaning, String text) {
+      current.fails(meaning);
       return new RemoteInterpreterResult(
           InterpreterResult.Code.ERROR.name(),
           new ArrayList<>(
@@ -297,14 +295,6 @@ public final class ParagraphSends {
           context.getConfig(),
           context.getGui(),
           context.getNoteGui());
-    }
-
-    /** A process that does not have the job would cancel another one. */
-    void cancelIfThere() throws TException {
-      Job.Status status = Job.Status.valueOf(client.getStatus(sessionId, context.getParagraphId()));
-      if (status.isPending() || status.isRunning()) {
-        client.cancel(sessionId, className, context);
-      }
     }
 
     /** Waits for the job that the process has already. */

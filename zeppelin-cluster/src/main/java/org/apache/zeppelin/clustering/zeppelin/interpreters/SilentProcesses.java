@@ -18,8 +18,6 @@ import org.apache.zeppelin.clustering.interpreters.life.ProcessLife;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.words.Words;
-import org.apache.zeppelin.interpreter.Interpreter;
-import org.apache.zeppelin.notebook.Paragraph;
 
 /**
  * Lets a run wait while its process does not answer, and shows the reason in its paragraph. Any
@@ -58,51 +56,18 @@ public final class SilentProcesses implements ProcessUse.Patience {
     }
     String machine = ProcessLife.machineOf(process.get());
     String interpreter = process.get().getSettingName();
-    Paragraph run = current.running();
-    if (run == null) {
+    if (!isRun()) {
       throw new IOException(
           String.format(
               "Interpreter %s on machine %s does not answer. Wait, or restart the interpreter",
               interpreter, machine));
     }
 
-    Interpreter used = run.getInterpreter();
-    boolean unsent = current.isUnsent();
-    if (unsent) {
-      // Otherwise, a user who cancels the run would call the process.
-      run.setInterpreter(null);
-    }
-    try {
-      await(ref, run, current::hasStopped);
-    } finally {
-      if (run.getInterpreter() == null) {
-        run.setInterpreter(used);
-      }
-    }
-    if (!unsent) {
-      output.showAgain();
-    }
-    return true;
-  }
-
-  /**
-   * Waits on any thread, such as the one that continues the run of a whole note.
-   *
-   * @param waiting shows the notice; null if it was removed
-   * @throws IOException when the run is stopped
-   */
-  public void await(ProcessRef ref, Paragraph waiting, BooleanSupplier stopped) throws IOException {
-    Optional<ProcessEntry> process = silent(ref);
-    if (process.isEmpty()) {
-      return;
-    }
-    CurrentParagraph.Notice notice = show(waiting, process.get());
+    CurrentParagraph.Notice notice = show(process.get());
     try {
       for (int waits = 1; silent(ref).isPresent(); waits++) {
-        if (stopped.getAsBoolean()) {
-          throw new IOException(
-              "The run was cancelled while it waited for machine "
-                  + ProcessLife.machineOf(process.get()));
+        if (current.hasStopped()) {
+          throw new IOException("The run was cancelled while it waited for machine " + machine);
         }
         if (waits % WAITS_PER_NOTICE == 0) {
           notice.broadcast();
@@ -112,10 +77,14 @@ public final class SilentProcesses implements ProcessUse.Patience {
     } finally {
       notice.remove();
     }
+    if (!current.job().orElseThrow().life().isUnsent()) {
+      output.showAgain();
+    }
+    return true;
   }
 
-  private CurrentParagraph.Notice show(Paragraph paragraph, ProcessEntry process) {
-    CurrentParagraph.Notice notice = current.notice(paragraph);
+  private CurrentParagraph.Notice show(ProcessEntry process) {
+    CurrentParagraph.Notice notice = current.notice();
     notice.show(
         String.format(
             "Waiting for machine %s: interpreter %s does not answer there.\nIts variables are kept"

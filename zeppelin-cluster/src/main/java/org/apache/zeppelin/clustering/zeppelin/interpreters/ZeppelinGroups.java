@@ -13,13 +13,15 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.GroupRequest;
 import org.apache.zeppelin.clustering.interpreters.LocalGroups;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
+import org.apache.zeppelin.clustering.jobs.JobLife;
+import org.apache.zeppelin.clustering.jobs.JobQueues;
+import org.apache.zeppelin.clustering.jobs.JobRunner;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.threads.ThreadFlag;
 import org.apache.zeppelin.clustering.zeppelin.release.GroupProcess;
@@ -31,7 +33,6 @@ import org.apache.zeppelin.interpreter.InterpreterSettingManager;
 import org.apache.zeppelin.interpreter.ManagedInterpreterGroup;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreter;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreterProcess;
-import org.apache.zeppelin.scheduler.Job;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,10 +48,13 @@ public final class ZeppelinGroups implements LocalGroups {
   private static final String CHANGED = "its setting was changed";
   private static final String STOPPING = "its process is being stopped";
 
+  /** How long a cancelled job can take to answer with its output, when its session is closed. */
+  private static final long ANSWER_MILLIS = 1_000;
+
   private final InterpreterSettingManager settings;
   private final AttachedProcesses inPlace;
   private final SettingVersions versions;
-  private final CurrentParagraph current;
+  private final JobQueues queues;
   private final Predicate<String> warm;
 
   /**
@@ -73,12 +77,12 @@ public final class ZeppelinGroups implements LocalGroups {
       InterpreterSettingManager settings,
       AttachedProcesses inPlace,
       SettingVersions versions,
-      CurrentParagraph current,
+      JobQueues queues,
       Predicate<String> warm) {
     this.settings = settings;
     this.inPlace = inPlace;
     this.versions = versions;
-    this.current = current;
+    this.queues = queues;
     this.warm = warm;
   }
 
@@ -153,7 +157,8 @@ public final class ZeppelinGroups implements LocalGroups {
   @Override
   public void forget(String interpreterGroupId, long epoch, String reason) {
     dropUnusedLaunch(interpreterGroupId, epoch);
-    remove(interpreterGroupId, epoch, reason, session -> {}).ifPresent(place -> place.end(reason));
+    remove(interpreterGroupId, epoch, reason, new ArrayList<>())
+        .ifPresent(place -> place.end(reason));
   }
 
   /**
@@ -165,7 +170,7 @@ public final class ZeppelinGroups implements LocalGroups {
     if (group == null
         || !epochsHere.containsKey(interpreterGroupId)
         || inPlace.get(interpreterGroupId).isPresent()
-        || !DroppedScheduler.hasJobs(group)) {
+        || !hasJobs(interpreterGroupId)) {
       return;
     }
     epochsHere.computeIfPresent(
@@ -183,13 +188,8 @@ public final class ZeppelinGroups implements LocalGroups {
   public void stopping(String interpreterGroupId, long epoch) {
     // First: another thread that finds the group removed must find this.
     CompletableFuture<Void> sent = beginCancellation(interpreterGroupId);
-    List<Job<?>> running = new ArrayList<>();
-    Optional<AttachedProcesses.Place> place =
-        remove(
-            interpreterGroupId,
-            epoch,
-            STOPPING,
-            session -> running.addAll(toAbort(interpreterGroupId, session)));
+    List<JobRunner> running = new ArrayList<>();
+    Optional<AttachedProcesses.Place> place = remove(interpreterGroupId, epoch, STOPPING, running);
     Runnable end =
         () -> {
           sent.complete(null);
@@ -204,7 +204,7 @@ public final class ZeppelinGroups implements LocalGroups {
           // Runs in a lost process end as ERROR.
           if (place.map(p -> p.zeppelins().isRunning()).orElse(true)) {
             // Each run sets its status itself, together with the reason of the stop.
-            running.stream().filter(job -> !job.isTerminated()).forEach(Job::abort);
+            cancel(running, false);
           }
         };
     DaemonThreads.start(
@@ -236,10 +236,10 @@ public final class ZeppelinGroups implements LocalGroups {
   /**
    * Removes the group up to that epoch, and returns its connections, which are still open.
    *
-   * @param before receives each session before it is removed
+   * @param running receives the jobs that have begun, and that the end of a session aborts
    */
   private Optional<AttachedProcesses.Place> remove(
-      String interpreterGroupId, long epoch, String reason, Consumer<List<Interpreter>> before) {
+      String interpreterGroupId, long epoch, String reason, List<JobRunner> running) {
     Optional<AttachedProcesses.Place> place = inPlace.remove(interpreterGroupId, epoch);
     boolean startedHere = epochsHere.getOrDefault(interpreterGroupId, Long.MAX_VALUE) <= epoch;
     if (place.isEmpty() && !startedHere) {
@@ -249,7 +249,7 @@ public final class ZeppelinGroups implements LocalGroups {
     ManagedInterpreterGroup group = settings.getInterpreterGroupById(interpreterGroupId);
     settings.removeInterpreterGroup(interpreterGroupId);
     if (group != null) {
-      List.copyOf(group.values()).forEach(before.andThen(session -> drop(group, session)));
+      List.copyOf(group.values()).forEach(session -> running.addAll(drop(group, session)));
     }
     LOGGER.info("Interpreter group removed group={}: {}", interpreterGroupId, reason);
     return place;
@@ -281,11 +281,8 @@ public final class ZeppelinGroups implements LocalGroups {
       // Before the removal: a start that then creates the group again keeps its epoch.
       epochsHere.computeIfPresent(group.getId(), (id, here) -> here < version ? null : here);
       settings.removeInterpreterGroup(group.getId());
-      List<Job<?>> running = new ArrayList<>();
-      for (List<Interpreter> interpreters : List.copyOf(group.values())) {
-        running.addAll(toAbort(group.getId(), interpreters));
-        drop(group, interpreters);
-      }
+      List<JobRunner> running = new ArrayList<>();
+      List.copyOf(group.values()).forEach(session -> running.addAll(drop(group, session)));
       Optional<AttachedProcesses.Place> place = inPlace.remove(group.getId(), version);
       // On a separate thread, because it calls the process, which may hang.
       DaemonThreads.start("cluster-outdated", () -> endUse(running, sent, place));
@@ -294,8 +291,10 @@ public final class ZeppelinGroups implements LocalGroups {
   }
 
   private static void endUse(
-      List<Job<?>> running, CompletableFuture<Void> sent, Optional<AttachedProcesses.Place> place) {
-    running.forEach(ZeppelinGroups::abort);
+      List<JobRunner> running,
+      CompletableFuture<Void> sent,
+      Optional<AttachedProcesses.Place> place) {
+    cancel(running, true);
     sent.complete(null);
     place.ifPresent(p -> p.end(CHANGED));
   }
@@ -352,7 +351,7 @@ public final class ZeppelinGroups implements LocalGroups {
   }
 
   /** True if this server has removed the session of the interpreter. */
-  boolean hasDropped(Interpreter interpreter) {
+  public static boolean hasDropped(Interpreter interpreter) {
     return interpreter.getInterpreterGroup().values().stream()
         .noneMatch(session -> session.contains(interpreter));
   }
@@ -373,42 +372,55 @@ public final class ZeppelinGroups implements LocalGroups {
   }
 
   private void abortAndDrop(ManagedInterpreterGroup group, List<Interpreter> interpreters) {
-    List<Job<?>> running = toAbort(group.getId(), interpreters);
-    drop(group, interpreters);
-    if (!ProcessTermination.returns(
-        "cluster-abort", () -> running.forEach(ZeppelinGroups::abort))) {
-      LOGGER.warn("Process does not answer the request to cancel its runs group={}", group.getId());
-    }
+    List<JobRunner> running = drop(group, interpreters);
+    // The end of a job saves its note, and the caller can hold the lock of the group.
+    ProcessTermination.returns("cluster-abort", () -> cancel(running, true));
   }
 
-  /** The jobs in the process that Zeppelin aborts when it closes the session. */
-  private List<Job<?>> toAbort(String interpreterGroupId, List<Interpreter> session) {
-    List<Interpreter> aborting =
-        session.stream().filter(ZeppelinGroups::abortsJobs).collect(Collectors.toList());
-    Set<String> sessionIds =
-        aborting.stream().map(ZeppelinGroups::sessionId).collect(Collectors.toSet());
-    List<Job<?>> jobs = new ArrayList<>(current.begunAgainIn(interpreterGroupId, sessionIds));
-    aborting.stream()
-        .map(Interpreter::getScheduler)
-        .distinct()
-        .forEach(scheduler -> jobs.addAll(DroppedScheduler.sent(interpreterGroupId, scheduler)));
-    return jobs;
+  /**
+   * Cancels jobs, and waits a moment for their process.
+   *
+   * @param ends true to end those that have no answer by then
+   */
+  private static void cancel(List<JobRunner> running, boolean ends) {
+    running.forEach(job -> job.cancel(JobLife.Cause.INTERPRETER));
+    DaemonThreads.forEach(
+        "cluster-abort",
+        running,
+        job -> {
+          try {
+            job.awaitCancel(TimeUnit.SECONDS.toMillis(ProcessTermination.WAIT_SECONDS));
+            if (ends && !job.awaitEnd(ANSWER_MILLIS)) {
+              job.abandon();
+            }
+          } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+          }
+        });
+  }
+
+  /** True if a job of the group runs or waits. */
+  boolean hasJobs(String interpreterGroupId) {
+    return queues.hasJobs(interpreterGroupId);
+  }
+
+  /**
+   * Removes a session, and ends the jobs that wait for it.
+   *
+   * @return the jobs that have begun, if Zeppelin aborts those when it closes the session
+   */
+  private List<JobRunner> drop(ManagedInterpreterGroup group, List<Interpreter> interpreters) {
+    group.values().removeIf(session -> session == interpreters);
+    List<JobRunner> begun =
+        queues.close(
+            group.getId(),
+            interpreters.stream().map(ZeppelinGroups::sessionId).collect(Collectors.toSet()));
+    return interpreters.stream().anyMatch(ZeppelinGroups::abortsJobs) ? begun : List.of();
   }
 
   private static boolean abortsJobs(Interpreter interpreter) {
-    return Boolean.parseBoolean(
-        interpreter.getProperty("zeppelin.interpreter.close.cancel_job", "true"));
-  }
-
-  private static void abort(Job<?> job) {
-    if (!job.isTerminated()) {
-      job.abort();
-      job.setStatus(Job.Status.ABORT);
-    }
-  }
-
-  private static void drop(ManagedInterpreterGroup group, List<Interpreter> interpreters) {
-    group.values().removeIf(session -> session == interpreters);
-    DroppedScheduler.dropAll(group.getId(), interpreters);
+    return interpreter instanceof RemoteInterpreter
+        && Boolean.parseBoolean(
+            interpreter.getProperty("zeppelin.interpreter.close.cancel_job", "true"));
   }
 }

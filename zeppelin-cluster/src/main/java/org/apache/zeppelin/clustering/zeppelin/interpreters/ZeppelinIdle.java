@@ -18,7 +18,6 @@ import org.apache.zeppelin.clustering.zeppelin.release.BackgroundWork;
 import org.apache.zeppelin.interpreter.InterpreterNotFoundException;
 import org.apache.zeppelin.interpreter.InterpreterSetting;
 import org.apache.zeppelin.interpreter.InterpreterSettingManager;
-import org.apache.zeppelin.interpreter.ManagedInterpreterGroup;
 import org.apache.zeppelin.notebook.Paragraph;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,8 +59,7 @@ public final class ZeppelinIdle implements LocalIdle {
 
   @Override
   public boolean hasJobs(String interpreterGroupId) {
-    ManagedInterpreterGroup group = settings.getInterpreterGroupById(interpreterGroupId);
-    return group != null && DroppedScheduler.hasJobs(group);
+    return groups.hasJobs(interpreterGroupId);
   }
 
   @Override

@@ -24,9 +24,11 @@ import org.apache.zeppelin.clustering.interpreters.LocalInterpreters;
 import org.apache.zeppelin.clustering.interpreters.LocalProcess;
 import org.apache.zeppelin.clustering.interpreters.PropertyDiffs;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
+import org.apache.zeppelin.clustering.jobs.JobLife.Cancel;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.probe.Probe;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
+import org.apache.zeppelin.clustering.zeppelin.release.ReceivedParagraphs.Reply;
 import org.apache.zeppelin.conf.ZeppelinConfiguration.ConfVars;
 import org.apache.zeppelin.interpreter.InterpreterOption;
 import org.apache.zeppelin.interpreter.InterpreterSetting;
@@ -176,19 +178,14 @@ public final class ZeppelinProcesses implements LocalInterpreters {
     requireLoaded(links.call(process, client -> former.resendOutput(client, noteId, paragraphId)));
   }
 
-  /** Asks whether the process has a marked paragraph. It then refuses those of that sender. */
-  public String askReceived(RunningProcess process, String mark, String paragraphId) {
-    return links.call(process, client -> former.askReceived(client, mark, paragraphId));
-  }
-
   /** Cancels a job on a connection of its own. */
-  public void cancel(RunningProcess process, JobCancel cancel) {
-    links.call(process, cancel::send);
+  public Cancel cancel(RunningProcess process, JobCancel cancel) {
+    return links.call(process, cancel::send);
   }
 
-  /** Prepares a process for the ids of jobs. Returns false if it cannot load the module's jar. */
-  public boolean refusesRepeats(RemoteInterpreterService.Client client) throws TException {
-    return former.refusesRepeats(client);
+  /** See {@link ParagraphSends.Preparation}. */
+  public Optional<Reply> prepare(RemoteInterpreterService.Client client) throws TException {
+    return former.prepare(client);
   }
 
   /** See {@link FormerProcesses#replaceDeadPython}. */

@@ -5,11 +5,15 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.jobs.JobLife.Cancel;
 import org.apache.zeppelin.clustering.jobs.JobRecord;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.JobCancel;
+import org.apache.zeppelin.interpreter.Interpreter;
+import org.apache.zeppelin.interpreter.remote.RemoteInterpreter;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.notebook.ParagraphJobListener;
+import org.apache.zeppelin.scheduler.Job;
 import org.apache.zeppelin.user.AuthenticationInfo;
 
 /** What jobs need of the server that owns their note. Any thread may call. */
@@ -50,7 +54,13 @@ public interface JobServer {
   Optional<String> lossOfProcess(JobRecord job) throws IOException;
 
   /** Cancels a continued job if its process lives. Blocks, and starts no process. */
-  void cancel(JobRecord job, JobCancel cancel) throws IOException;
+  Cancel cancel(JobRecord job, JobCancel cancel) throws IOException;
+
+  /** Asks the process of a sent job. */
+  Job.Status status(JobRecord job, RemoteInterpreter interpreter) throws IOException;
+
+  /** True if the calling thread's unsent job would get another process now. Blocks. */
+  boolean hasLostProcess(JobRecord job, Interpreter used) throws IOException;
 
   boolean isSilent(String group);
 

@@ -2,36 +2,43 @@
 package org.apache.zeppelin.clustering.zeppelin.jobs;
 
 import com.google.common.base.Strings;
-import com.google.common.collect.MapMaker;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.jobs.Code;
+import org.apache.zeppelin.clustering.jobs.JobLife;
 import org.apache.zeppelin.clustering.jobs.JobList;
+import org.apache.zeppelin.clustering.jobs.JobQueues;
 import org.apache.zeppelin.clustering.jobs.JobRecord;
-import org.apache.zeppelin.clustering.threads.DaemonThreads;
+import org.apache.zeppelin.clustering.jobs.JobRunner;
+import org.apache.zeppelin.clustering.notes.OwnerAction;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.CurrentParagraph;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.DisplayOnly;
 import org.apache.zeppelin.clustering.zeppelin.pages.Conflicts;
 import org.apache.zeppelin.clustering.zeppelin.release.ReceivedParagraphs;
 import org.apache.zeppelin.clustering.zeppelin.release.StoredJobs;
+import org.apache.zeppelin.display.AngularObject;
+import org.apache.zeppelin.display.AngularObjectRegistry;
 import org.apache.zeppelin.interpreter.ConfInterpreter;
 import org.apache.zeppelin.interpreter.Interpreter;
 import org.apache.zeppelin.interpreter.InterpreterNotFoundException;
-import org.apache.zeppelin.interpreter.InterpreterResult;
 import org.apache.zeppelin.interpreter.ManagedInterpreterGroup;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreter;
 import org.apache.zeppelin.notebook.Note;
@@ -66,36 +73,31 @@ public final class Jobs {
   /** A run needs one commit to continue. After 10 s, the other jobs do not wait any longer. */
   private static final int STEP_CHECKS = 1_000;
 
-  private final JobServer server;
+  /** A cancel is saved, and is repeated. Its request waits for the process only so long. */
+  private static final long CANCEL_MILLIS = 5_000;
+
+  /** The name in a form, for which Zeppelin takes an angular variable if there is one. */
+  private static final Pattern FORM = Pattern.compile("[$][{]\\s*([^=}\\s]+)");
+
+  final JobServer server;
+  final JobQueues queues;
+  final CurrentParagraph current;
   private final String sender = UUID.randomUUID().toString();
   private final AtomicLong count = new AtomicLong();
-  private final Map<JobRecord, ParagraphJob> byRecord = new ConcurrentHashMap<>();
-
-  /** The job that each paragraph shows. By identity, because copies of a paragraph are equal. */
-  private final Map<Paragraph, ParagraphJob> byParagraph = new MapMaker().weakKeys().makeMap();
-
-  /** The same, also after the end of the job. */
-  private final Map<Paragraph, JobRecord> latest = new MapMaker().weakKeys().makeMap();
-
   private final ThreadLocal<Request> requests = new ThreadLocal<>();
 
   /** The jobs whose results a REST call of the thread returns; null without such a call. */
   private final ThreadLocal<List<ParagraphJob>> answers = new ThreadLocal<>();
-
-  /** The job of a scheduler's thread, until that has set the last status. */
-  private final ThreadLocal<ParagraphJob> running = new ThreadLocal<>();
 
   private static final class Request {
     private Function<Note, ParagraphJob> create;
     private ParagraphJob job;
   }
 
-  public Jobs(JobServer server) {
+  public Jobs(JobServer server, JobQueues queues, CurrentParagraph current) {
     this.server = server;
-  }
-
-  JobServer server() {
-    return server;
+    this.queues = queues;
+    this.current = current;
   }
 
   public JobList listOf(Note note) {
@@ -136,7 +138,8 @@ public final class Jobs {
           Paragraph shown =
               note.isPersonalizedMode() ? shared.getUserParagraph(user.getUser()) : shared;
           Code code = codeOf(shown, text).withValues(values);
-          return saved(shown, describe(shown, code, user, session, true), user);
+          return saved(
+              new ParagraphJob(this, describe(shown, code, user, session, true), shown, user));
         };
     requests.set(request);
     return () -> {
@@ -168,6 +171,7 @@ public final class Jobs {
       request.job = null;
     } else {
       job = called(paragraph, session);
+      save(List.of(job));
     }
     if (answers.get() != null) {
       job.hold();
@@ -184,18 +188,40 @@ public final class Jobs {
     }
   }
 
-  /** For {@code z.run}, which runs a paragraph as its last user, and does not save the note. */
+  /**
+   * Starts paragraphs of one note for {@code z.run}. Each begins after the end of the one before.
+   *
+   * @throws IOException if the jobs are not saved
+   */
+  public void call(List<Paragraph> paragraphs) throws IOException {
+    List<ParagraphJob> jobs =
+        paragraphs.stream().map(each -> called(each, null)).collect(Collectors.toList());
+    jobs.forEach(job -> job.record().follow(jobs.get(0).record()));
+    Optional<String> failure = save(jobs);
+    jobs.forEach(ParagraphJob::start);
+    if (failure.isPresent()) {
+      throw new IOException("The paragraphs may not run: " + failure.get());
+    }
+  }
+
+  /** As in Zeppelin, the paragraph runs as its last user. */
   private ParagraphJob called(Paragraph paragraph, String session) {
     AuthenticationInfo user = paragraph.getAuthenticationInfo();
     boolean permitted = server.mayRun(paragraph.getNote().getId(), user);
-    ParagraphJob job =
-        saved(paragraph, describe(paragraph, codeOf(paragraph), user, session, permitted), user);
+    return new ParagraphJob(
+        this, describe(paragraph, codeOf(paragraph), user, session, permitted), paragraph, user);
+  }
+
+  /** Adds and saves jobs. Returns the reason of a failure, which they then get as their result. */
+  private Optional<String> save(List<ParagraphJob> jobs) {
+    jobs.forEach(this::saved);
     try {
-      server.save(paragraph.getNote());
+      server.save(jobs.get(0).shown().getNote());
+      return Optional.empty();
     } catch (IOException | RuntimeException e) {
-      job.record().forbid("The paragraph was not run: " + e.getMessage());
+      jobs.forEach(job -> job.life().forbid("The paragraph was not run: " + e.getMessage()));
+      return Optional.of(String.valueOf(e.getMessage()));
     }
-    return job;
   }
 
   /**
@@ -224,7 +250,8 @@ public final class Jobs {
 
   /** Adds a job that a run records. The caller must start it. */
   public ParagraphJob step(Paragraph shown, Code code, AuthenticationInfo user, boolean permitted) {
-    return add(shown, describe(shown, code, user, null, permitted), user, false);
+    return add(
+        new ParagraphJob(this, describe(shown, code, user, null, permitted), shown, user), false);
   }
 
   /**
@@ -236,20 +263,19 @@ public final class Jobs {
   public ParagraphJob continued(
       Paragraph shown, Code code, AuthenticationInfo user, String id, String group, long epoch) {
     JobRecord record = new JobRecord(id, shown.getId(), nameOf(user), isPersonal(shown), code);
-    JobRecord present = describe(shown, code, user, group, false);
+    JobRecord present = describe(shown, code, user, group, false).record();
     record.describe(JobRecord.Kind.CODE, present.group(), present.session(), false);
     record.bind(epoch, !id.isEmpty());
-    record.inherit();
-    return add(shown, record, user, false);
+    return add(new ParagraphJob(this, new JobLife(record), shown, user), false);
   }
 
-  private JobRecord describe(
+  private JobLife describe(
       Paragraph shown, Code code, AuthenticationInfo user, String group, boolean permitted) {
     long number = count.getAndIncrement();
     String id =
-        ReceivedParagraphs.mark(
-            sender + "-" + number / IDS_PER_SENDER, number % IDS_PER_SENDER + 1);
+        ReceivedParagraphs.id(sender + "-" + number / IDS_PER_SENDER, number % IDS_PER_SENDER + 1);
     JobRecord record = new JobRecord(id, shown.getId(), nameOf(user), isPersonal(shown), code);
+    JobLife job = new JobLife(record);
     try {
       Paragraph started = new StartedParagraph(shown, code, user, Strings.emptyToNull(group));
       Interpreter interpreter = started.getBindedInterpreter();
@@ -262,13 +288,13 @@ public final class Jobs {
               : "",
           permitted);
       if (started.isEnabled()) {
-        Conflicts.objection(started.getText(), shown.getConfig()).ifPresent(record::forbid);
+        Conflicts.objection(started.getText(), shown.getConfig()).ifPresent(job::forbid);
       }
     } catch (InterpreterNotFoundException | RuntimeException e) {
       // The job fails in the same way when it is queued, unless the interpreter is added meanwhile.
-      record.forbid("The paragraph was not run: " + e.getMessage());
+      job.forbid("The paragraph was not run: " + e.getMessage());
     }
-    return record;
+    return job;
   }
 
   private static JobRecord.Kind kindOf(Paragraph started, Interpreter interpreter) {
@@ -297,22 +323,47 @@ public final class Jobs {
     return shared != null && shared != shown;
   }
 
-  private ParagraphJob saved(Paragraph shown, JobRecord record, AuthenticationInfo user) {
+  private ParagraphJob saved(ParagraphJob job) {
+    JobLife life = job.life();
     // Spares the job a second save.
-    Optional.ofNullable(record.group())
+    Optional.ofNullable(life.record().group())
+        .filter(any -> life.obstacle().isEmpty())
         .flatMap(server::processWithIds)
-        .ifPresent(epoch -> record.bind(epoch, true));
-    ParagraphJob job = add(shown, record, user, true);
+        .ifPresent(epoch -> life.record().bind(epoch, true));
+    Map<String, String> variables = variablesOf(job);
+    life.record().changeCode(code -> code.withVariables(variables));
     job.readCredentials();
-    return job;
+    return add(job, true);
   }
 
-  private ParagraphJob add(
-      Paragraph shown, JobRecord record, AuthenticationInfo user, boolean saved) {
-    JobList list = listOf(shown.getNote());
-    ParagraphJob job = new ParagraphJob(this, list, record, shown, user);
-    byRecord.put(record, job);
-    list.add(record, saved);
+  /** The present values of the angular variables that take the place of forms. */
+  private static Map<String, String> variablesOf(ParagraphJob job) {
+    Map<String, String> values = new HashMap<>();
+    Matcher form = FORM.matcher(Strings.nullToEmpty(job.record().code().text()));
+    Optional<AngularObjectRegistry> registry =
+        (form.find() ? job.interpreter() : Optional.<Interpreter>empty())
+            .map(interpreter -> interpreter.getInterpreterGroup().getAngularObjectRegistry());
+    for (form.reset(); registry.isPresent() && form.find(); ) {
+      for (String scope : Arrays.asList(null, job.shown().getId())) {
+        AngularObject<?> variable = registry.get().get(form.group(1), job.noteId(), scope);
+        if (variable != null && variable.get() != null) {
+          values.put(form.group(1), variable.get().toString());
+        }
+      }
+    }
+    return values;
+  }
+
+  /** Fills in the variables of the start, if the paragraph is the copy that executes a job. */
+  public static String fillIn(Paragraph paragraph, String script, Set<String> forms) {
+    return paragraph instanceof StartedParagraph
+        ? ((StartedParagraph) paragraph).fillIn(script, forms)
+        : script;
+  }
+
+  private ParagraphJob add(ParagraphJob job, boolean saved) {
+    queues.add(job);
+    listOf(job.shown().getNote()).add(job.life(), saved);
     return job;
   }
 
@@ -321,24 +372,24 @@ public final class Jobs {
    *
    * @param trusted false for a job that the file alone must not start
    */
-  public void read(String noteId, Note note, Predicate<JobRecord> trusted) {
+  public void read(String noteId, Note note, Predicate<JobLife> trusted) {
     Optional<JobList> stored = StoredJobs.of(note);
     if (stored.filter(list -> origin(noteId).equals(list.origin())).isEmpty()) {
       StoredJobs.discard(note);
       return;
     }
     JobList list = stored.get();
-    for (JobRecord record : list.all()) {
-      Paragraph shown = paragraphOf(note, record);
+    for (JobLife job : list.all()) {
+      Paragraph shown = paragraphOf(note, job.record());
       if (shown == null) {
-        list.remove(record);
+        list.remove(job);
         continue;
       }
-      boolean runs = list.isShown(record) && shown.isRunning() && !record.isPersonal();
+      boolean runs = list.isShown(job) && shown.isRunning() && !job.record().isPersonal();
       // Without an id, a process finds only the paragraph's latest job, of any user.
-      if (!trusted.test(record)
-          || (record.isContinued() && record.idInProcess().isEmpty() && !runs)) {
-        record.giveUp(WAITED);
+      if (!trusted.test(job)
+          || (job.isContinued() && job.record().idInProcess().isEmpty() && !runs)) {
+        job.giveUp(WAITED);
       }
       if (!shown.isRunning()) {
         shown.setResult(null);
@@ -364,19 +415,22 @@ public final class Jobs {
     for (int i = 0; i < STEP_CHECKS && list.lacksStep() && hasRun.getAsBoolean(); i++) {
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
     }
-    for (JobRecord record : list.takeInherited()) {
-      Paragraph shown = paragraphOf(note, record);
+    List<ParagraphJob> resumed = new ArrayList<>();
+    for (JobLife life : list.takeInherited()) {
+      Paragraph shown = paragraphOf(note, life.record());
       if (shown == null) {
-        list.remove(record);
-        continue;
+        list.remove(life);
+      } else {
+        resumed.add(new ParagraphJob(this, life, shown, userOf(life.record())));
       }
-      LOGGER.info("Continue job paragraph={} note={}", record.paragraphId(), note.getId());
-      ParagraphJob job = new ParagraphJob(this, list, record, shown, userOf(record));
-      byRecord.put(record, job);
+    }
+    for (ParagraphJob job : resumed) {
+      LOGGER.info("Continue job {}", job);
+      queues.add(job);
       job.readCredentials();
       job.start();
     }
-    advance(list);
+    queues.advance(list);
   }
 
   private AuthenticationInfo userOf(JobRecord record) {
@@ -388,126 +442,43 @@ public final class Jobs {
     }
   }
 
-  /** Queues the jobs whose turn has come. */
-  void advance(JobList list) {
-    for (Optional<JobRecord> next = list.take(); next.isPresent(); next = list.take()) {
-      ParagraphJob job = byRecord.get(next.get());
-      byParagraph.put(job.shown(), job);
-      latest.put(job.shown(), job.record());
-      try {
-        job.enqueue();
-      } finally {
-        list.queued(next.get());
-      }
-    }
-  }
-
-  void remove(JobList list, ParagraphJob job) {
-    byParagraph.remove(job.shown(), job);
-    byRecord.remove(job.record());
-    list.remove(job.record());
-    if (list.next().isPresent()) {
-      // The caller can hold the lock of a paragraph or of an interpreter group.
-      DaemonThreads.start("cluster-next-job", () -> advance(list));
-    }
-  }
-
-  boolean isLatest(ParagraphJob job) {
-    return job.record().equals(latest.get(job.shown()));
-  }
-
-  Optional<ParagraphJob> of(Paragraph paragraph) {
-    return Optional.ofNullable(byParagraph.get(paragraph));
-  }
-
-  /** The records of the jobs that the paragraph shows or is going to show. */
+  /** The jobs that the paragraph shows or is going to show. */
   @SuppressWarnings("ReferenceEquality") // A user's copy is equal to the shared paragraph.
-  public static List<JobRecord> recordsOf(Paragraph paragraph) {
+  public static List<JobLife> of(Paragraph paragraph) {
     return StoredJobs.of(paragraph.getNote()).map(JobList::all).orElse(List.of()).stream()
-        .filter(record -> paragraphOf(paragraph.getNote(), record) == paragraph)
+        .filter(job -> paragraphOf(paragraph.getNote(), job.record()) == paragraph)
         .collect(Collectors.toList());
-  }
-
-  /** True for the copy on which Zeppelin's own code executes a job. */
-  public static boolean isStarted(Paragraph paragraph) {
-    return paragraph instanceof StartedParagraph;
-  }
-
-  /** Gives the calling thread the paragraph's job. Empty if that has ended in the queue. */
-  public Optional<ParagraphJob> begin(Paragraph paragraph) {
-    Optional<ParagraphJob> job = of(paragraph).filter(ParagraphJob::begin);
-    running.set(job.orElse(null));
-    return job;
   }
 
   /** The job that the calling thread executes. */
   public Optional<ParagraphJob> current() {
-    return Optional.ofNullable(running.get());
-  }
-
-  /** Call this after the last attempt. Returns the result that the paragraph gets. */
-  public InterpreterResult returned(InterpreterResult result) {
-    return running.get().returned(result);
+    return current.job().map(ParagraphJob.class::cast);
   }
 
   /**
-   * Called before a paragraph gets a final status. Others than the thread of a job end it only by
-   * an abort: Zeppelin also sets a status when a later request for the paragraph fails.
+   * Cancels all jobs of the paragraph for a user, also for the next owner of the note.
    *
-   * @return must be run afterwards; null if the status must not be set
+   * @param cancelRun commits the cancel of the run that ends with these jobs, if any
+   * @throws IOException if that is not saved; this server stops the code all the same
    */
-  @SuppressWarnings("ReferenceEquality") // A user's copy is equal to the shared paragraph.
-  public Runnable completes(Paragraph paragraph, Job.Status status) {
-    ParagraphJob own = running.get();
-    if (own != null && own.shown() == paragraph && own.hasReturned()) {
-      running.remove();
-      return own.isReplaced() ? null : own.ends(status);
+  public void cancel(Paragraph paragraph, OwnerAction cancelRun) throws IOException {
+    Note note = paragraph.getNote();
+    JobList list = listOf(note);
+    List<JobLife> jobs = of(paragraph);
+    queues.cancel(list, jobs);
+    cancelRun.run();
+    if (!jobs.isEmpty() && !list.isSaved() && !note.isRemoved()) {
+      server.save(note);
     }
-    if (of(paragraph).isPresent()
-        && isPersonal(paragraph)
-        && of(paragraph.getNote().getParagraph(paragraph.getId()))
-            .filter(ParagraphJob::isEnding)
-            .isPresent()) {
-      // Zeppelin copies the status of the shared paragraph to that of its user.
-      return null;
-    }
-    return of(paragraph)
-        .filter(job -> status == Job.Status.ABORT)
-        .map(job -> job.ends(status))
-        .orElse(() -> {});
-  }
-
-  /** Cancels all jobs of the paragraph for a user, also for the next owner of the note. */
-  public void cancel(Paragraph paragraph) {
-    JobList list = listOf(paragraph.getNote());
-    List<JobRecord> records = recordsOf(paragraph);
-    records.forEach(list::cancel);
-    records.stream()
-        .map(byRecord::get)
-        .filter(Objects::nonNull)
-        .forEach(ParagraphJob::stoppedByUser);
     try {
-      if (!list.isSaved()) {
-        server.save(paragraph.getNote());
+      for (JobLife job : jobs) {
+        Optional<JobRunner> runner = queues.of(job);
+        if (runner.isPresent() && !job.isUnsent() && !server.isSilent(job.record().group())) {
+          runner.get().awaitCancel(CANCEL_MILLIS);
+        }
       }
-    } catch (IOException | RuntimeException e) {
-      // The code must stop all the same. The request reports a failed save at its end.
-      LOGGER.warn("Cancel not saved paragraph={}: {}", paragraph.getId(), e.toString());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     }
-    advance(list);
-  }
-
-  /** Stops the code that former owners have sent for a note that a user has removed. */
-  public void removed(Note note) {
-    StoredJobs.of(note).map(JobList::all).orElse(List.of()).stream()
-        .map(byRecord::get)
-        .filter(Objects::nonNull)
-        .forEach(ParagraphJob::cancelIfContinued);
-  }
-
-  /** Called before Zeppelin aborts a paragraph. Returns true if it must not. */
-  public boolean aborts(Paragraph paragraph) {
-    // A job that is not queued has no business with the interpreter of the last one.
-    return of(paragraph).map(ParagraphJob::aborts).orElseGet(() -> !recordsOf(paragraph).isEmpty());
   }
 }

@@ -3,24 +3,27 @@ package org.apache.zeppelin.clustering.zeppelin.jobs;
 
 import com.google.common.base.Throwables;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
-import org.apache.zeppelin.clustering.jobs.JobList;
+import org.apache.zeppelin.clustering.jobs.JobLife;
+import org.apache.zeppelin.clustering.jobs.JobLife.Answer;
+import org.apache.zeppelin.clustering.jobs.JobLife.Cancel;
 import org.apache.zeppelin.clustering.jobs.JobRecord;
+import org.apache.zeppelin.clustering.jobs.JobRunner;
+import org.apache.zeppelin.clustering.jobs.Outcome;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
-import org.apache.zeppelin.clustering.threads.DaemonThreads;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.CurrentParagraph;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.JobCancel;
-import org.apache.zeppelin.clustering.zeppelin.release.JobQueue;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinGroups;
 import org.apache.zeppelin.interpreter.Interpreter;
 import org.apache.zeppelin.interpreter.InterpreterException;
 import org.apache.zeppelin.interpreter.InterpreterNotFoundException;
@@ -33,14 +36,9 @@ import org.apache.zeppelin.user.AuthenticationInfo;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The life of a job on one owner of its note: {@link #start}, {@link #enqueue} when its list allows
- * that, {@link #run} on the thread of Zeppelin's scheduler, and {@link #ends} with the last status
- * of the paragraph. Thread-safe.
- */
+/** The part of a job that concerns Zeppelin: its paragraph and its interpreter. Thread-safe. */
 @TouchesZeppelin("execute the code that was started")
-public final class ParagraphJob {
-
+public final class ParagraphJob extends JobRunner {
   /** The start of the error of a job whose process has ended. */
   public static final String LOST = "The run was lost";
 
@@ -50,29 +48,31 @@ public final class ParagraphJob {
       "It may have run: check its effects. Run the paragraph again if they are missing.";
   private static final String DROPPED =
       "The paragraph was not run: its interpreter was stopped while it waited. Run it again.";
-
+  private static final String NOT_BEGUN =
+      "The paragraph was not run: it was cancelled before its code began.";
   private static final String TOO_LATE =
-      "The paragraph had begun before its cancel arrived. Check its effects.";
+      "The cancel came too late: the paragraph has run to its end.";
+  private static final String IGNORED =
+      "The paragraph was cancelled, but has reported no error. It may have run to its end.";
 
   /** Limited, because a process can forget the status of a job if a clone has the same id. */
   private static final int ARRIVAL_CHECKS = 20;
 
-  private final Jobs jobs;
   private final JobServer server;
-  private final JobList list;
-  private final JobRecord record;
+  private final CurrentParagraph current;
   private final Paragraph shown;
   private final Note note;
   private final AuthenticationInfo user;
-  private final AtomicBoolean begun = new AtomicBoolean();
-  private final AtomicBoolean ending = new AtomicBoolean();
-  private final CountDownLatch ended = new CountDownLatch(1);
+  private final AtomicInteger arrivalChecks = new AtomicInteger();
+  private final Object progress = new Object();
 
-  /** The job itself, and each caller that has yet to read the result from the paragraph. */
-  private final AtomicInteger holders = new AtomicInteger(1);
+  /** Guarded by {@link #progress}. */
+  private boolean hasBegun;
 
   /** Null if a commit before the code, that of a run, brings the credentials. */
   private volatile CompletableFuture<Long> credentials;
+
+  private volatile Consumer<Outcome> ending = outcome -> {};
 
   /** The interpreter of a job that has to wait for another one; otherwise null. */
   private volatile Interpreter awaited;
@@ -81,26 +81,23 @@ public final class ParagraphJob {
   private volatile String className;
 
   private volatile StartedParagraph started;
-  private volatile boolean wasRunning;
-  private volatile boolean stoppedByUser;
-  private volatile boolean stoppedWhilePending;
-  private volatile boolean returned;
+
+  /** Null until an attempt has ended. */
+  private volatile InterpreterResult result;
+
+  /** Why the job got into no queue. */
+  private volatile Exception failure;
+
   private volatile boolean withdrawn;
   private volatile boolean left;
 
-  ParagraphJob(
-      Jobs jobs, JobList list, JobRecord record, Paragraph shown, AuthenticationInfo user) {
-    this.jobs = jobs;
-    this.server = jobs.server();
-    this.list = list;
-    this.record = record;
+  ParagraphJob(Jobs jobs, JobLife life, Paragraph shown, AuthenticationInfo user) {
+    super(jobs.queues, jobs.listOf(shown.getNote()), life, shown.getNote().getId());
+    this.server = jobs.server;
+    this.current = jobs.current;
     this.shown = shown;
     this.note = shown.getNote();
     this.user = user;
-  }
-
-  public JobRecord record() {
-    return record;
   }
 
   public Paragraph shown() {
@@ -113,7 +110,7 @@ public final class ParagraphJob {
   }
 
   private StartedParagraph copy() {
-    return new StartedParagraph(shown, record.code(), user, record.group());
+    return new StartedParagraph(shown, record().code(), user, record().group());
   }
 
   /** Empty if there is none, which the job reports as its result. */
@@ -127,8 +124,8 @@ public final class ParagraphJob {
 
   /** Begins the read that the code needs, so that it takes no time beside the save. */
   void readCredentials() {
-    if (record.kind() == JobRecord.Kind.CODE && record.user() != null) {
-      credentials = server.credentialsIndex(record.user());
+    if (record().kind() == JobRecord.Kind.CODE && record().user() != null) {
+      credentials = server.credentialsIndex(record().user());
     }
   }
 
@@ -143,22 +140,22 @@ public final class ParagraphJob {
     }
   }
 
-  /** Lets the job run in its turn. Call this when it is saved, or if it needs no save. */
+  /** Sets what gets the outcome before it is saved. */
+  public void whenEnding(Consumer<Outcome> listener) {
+    ending = listener;
+  }
+
+  @Override
   public void start() {
-    wasRunning = record.isContinued() && list.isShown(record) && shown.isRunning();
     Optional.ofNullable(server.listener()).ifPresent(shown::setListener);
     Optional<Interpreter> interpreter = interpreter();
     className = interpreter.map(Interpreter::getClassName).orElse(null);
     try {
-      if (list.isShown(record)) {
+      if (hasParagraph()) {
         interpreter.ifPresent(this::showPending);
       }
     } finally {
-      list.accept(record);
-      if (record.isCancelled()) {
-        stoppedByUser();
-      }
-      jobs.advance(list);
+      super.start();
     }
     awaited = interpreter.orElse(null);
   }
@@ -166,67 +163,60 @@ public final class ParagraphJob {
   private void showPending(Interpreter interpreter) {
     shown.mergeConfig(Jobs.defaultConfig(interpreter));
     shown.setAuthenticationInfo(user);
-    if (!wasRunning) {
+    if (!life().isContinued() || !shown.isRunning()) {
       shown.setResult(null);
       shown.cleanOutputBuffer();
       shown.cleanRuntimeInfos();
+    } else if (server.isSilent(record().group())) {
+      // The process cannot report that it runs.
+      return;
     }
     shown.setStatus(Job.Status.PENDING);
   }
 
   /** Does what Zeppelin's {@code Paragraph.execute} does. */
-  void enqueue() {
-    // Zeppelin keeps an abort that came too late for the paragraph's last job.
-    JobQueue.setAborted(shown, false);
+  @Override
+  protected void admit() {
     try {
-      if (!record.isContinued() && (record.isCancelled() || hasLostSession())) {
-        shown.setResult(null);
-        end(Job.Status.ABORT);
+      // The end of a session ends its queue, and so it does the jobs that wait before that.
+      if (!life().isContinued() && awaited != null && ZeppelinGroups.hasDropped(awaited)) {
+        abandon();
         return;
       }
       StartedParagraph code = copy();
       code.getBindedInterpreter();
-      Runnable leave = server.enter(code, record.group());
+      Runnable leave = server.enter(code, record().group());
       try {
         submit(code.getBindedInterpreter());
       } finally {
         leave.run();
       }
     } catch (InterpreterNotFoundException e) {
-      shown.setReturn(error("Interpreter " + copy().getIntpText() + " not found"), e);
-      end(Job.Status.ERROR);
+      fail("Interpreter " + copy().getIntpText() + " not found", e);
     } catch (RuntimeException e) {
-      shown.setReturn(error("Unexpected exception: " + Throwables.getStackTraceAsString(e)), e);
-      end(Job.Status.ERROR);
+      fail("Unexpected exception: " + Throwables.getStackTraceAsString(e), e);
     }
   }
 
-  /** The end of a session aborts its queue, and so it does the jobs that wait before that. */
-  private boolean hasLostSession() {
-    return awaited != null
-        && awaited.getInterpreterGroup().values().stream()
-            .noneMatch(session -> session.contains(awaited));
+  private void fail(String text, Exception cause) {
+    result = error(text);
+    failure = cause;
+    finish(Answer.ERROR);
   }
 
   private void submit(Interpreter interpreter) {
     shown.setInterpreter(interpreter);
-    showPending(interpreter);
-    if (record.kind() == JobRecord.Kind.NOTHING) {
-      end(Job.Status.FINISHED);
+    if (!life().isContinued() || !shown.getStatus().isPending()) {
+      showPending(interpreter);
+    }
+    if (record().kind() == JobRecord.Kind.NOTHING) {
+      finish(Answer.SUCCESS);
       return;
     }
-    if (record.isFor(JobRecord.ANY_PROCESS)) {
+    if (record().epoch() == JobRecord.ANY_PROCESS) {
       markOpened(interpreter);
     }
-    interpreter.getScheduler().submit(shown);
-    if (wasRunning && server.isSilent(record.group())) {
-      synchronized (shown) {
-        // The process cannot report that it runs.
-        if (shown.getStatus() == Job.Status.PENDING) {
-          shown.setStatus(Job.Status.RUNNING);
-        }
-      }
-    }
+    enqueue();
   }
 
   /**
@@ -241,51 +231,82 @@ public final class ParagraphJob {
         .forEach(interpreter -> ((RemoteInterpreter) interpreter).setOpened(true));
   }
 
-  /** True once, unless the job has ended in the queue. */
-  boolean begin() {
-    return !ending.get() && begun.compareAndSet(false, true);
+  @Override
+  protected Answer execute() {
+    CurrentParagraph.Attempt attempt = current.begin(this, shown);
+    try {
+      result = null;
+      beginProgress();
+      result = interpret();
+      if (result.code() != InterpreterResult.Code.ERROR) {
+        return Answer.SUCCESS;
+      }
+      return hasLostProcess() ? Answer.NO_PROCESS : attempt.failure();
+    } catch (Throwable e) {
+      LOGGER.error("Job failed {}", this, e);
+      result = error(Throwables.getStackTraceAsString(e));
+      return Answer.ERROR;
+    } finally {
+      current.end();
+    }
   }
 
-  boolean hasReturned() {
-    return returned;
+  /** Zeppelin starts a thread each time, and ends only the last one. */
+  private void beginProgress() {
+    synchronized (progress) {
+      if (!hasBegun && life().outcome().isEmpty()) {
+        hasBegun = true;
+        shown.onJobStarted();
+      }
+    }
   }
 
-  /** Makes one attempt in place of Zeppelin's {@code jobRun}, and returns its result. */
-  public InterpreterResult run() throws Throwable {
+  private InterpreterResult interpret() throws Throwable {
     started = copy();
-    if (record.isContinued()) {
-      Optional<String> loss = lossOfProcess();
-      if (loss.isPresent()) {
-        LOGGER.warn("Job lost paragraph={} note={}: {}", shown.getId(), note.getId(), loss.get());
-        return error(LOST + " with its server: " + loss.get() + ". " + DOUBT);
-      }
-    } else if (record.isCancelled()) {
-      return null;
-    } else {
-      // Before a process is started for the job.
-      Optional<String> refusal = refusal();
-      if (refusal.isPresent()) {
-        return error(refusal.get());
-      }
+    // Both come before a process is started for the job.
+    Optional<String> obstacle =
+        life().isContinued()
+            ? lossOfProcess().map(loss -> LOST + " with its server: " + loss + ". " + DOUBT)
+            : refusal();
+    if (obstacle.isPresent()) {
+      LOGGER.warn("Job not sent {}: {}", this, obstacle.get());
+      return error(obstacle.get());
     }
     interpreter().ifPresent(shown::setInterpreter);
     // As in Zeppelin.
     List.copyOf(shown.getUserParagraphMap().values()).forEach(own -> own.setText(shown.getText()));
-    InterpreterResult result = started.interpret();
-    if (!ending.get()) {
-      started.showEffects(result);
-      list.setNoteValues(started.changedNoteValues());
+    if (record().kind() == JobRecord.Kind.CONF) {
+      showRunning();
     }
-    if (record.isContinued() && !record.isSent() && result != null) {
-      result.add(InterpreterResult.Type.TEXT, LOST + " with its server. " + DOUBT);
+    InterpreterResult answer =
+        Objects.requireNonNullElse(
+            started.interpret(), new InterpreterResult(InterpreterResult.Code.SUCCESS));
+    if (life().outcome().isEmpty()) {
+      started.showEffects(answer);
+      list().setNoteValues(started.changedNoteValues());
     }
-    return result;
+    if (life().isContinued() && !life().wasSent()) {
+      answer.add(InterpreterResult.Type.TEXT, LOST + " with its server. " + DOUBT);
+    }
+    return answer;
+  }
+
+  private boolean hasLostProcess() {
+    try {
+      return life().isUnsent()
+          && !life().hasStopped()
+          && started.getInterpreter() != null
+          && server.hasLostProcess(record(), started.getInterpreter());
+    } catch (IOException | MetadataException e) {
+      LOGGER.warn("State of process unknown, job not sent {}", this, e);
+      return false;
+    }
   }
 
   private Optional<String> lossOfProcess() {
     awaitLease();
     try {
-      return server.lossOfProcess(record);
+      return server.lossOfProcess(record());
     } catch (IOException | MetadataException e) {
       return Optional.of(String.valueOf(e.getMessage()));
     }
@@ -293,7 +314,7 @@ public final class ParagraphJob {
 
   /** Returns false if this server has lost the note. */
   private boolean awaitLease() {
-    while (!isLost() && !server.owns(note.getId())) {
+    while (!isLost() && !server.owns(noteId())) {
       if (Thread.currentThread().isInterrupted()) {
         return false;
       }
@@ -303,7 +324,7 @@ public final class ParagraphJob {
   }
 
   private boolean isLost() {
-    return note.isRemoved() || !server.keeps(note.getId());
+    return note.isRemoved() || !server.keeps(noteId());
   }
 
   /** A former owner must neither begin a firing, nor direct the output to itself. */
@@ -320,13 +341,16 @@ public final class ParagraphJob {
       if (!awaitLease()) {
         return Optional.of(Jobs.LEFT);
       }
-      allowed = !record.wasPermitted() || server.mayRun(note.getId(), user);
-    } while (!allowed && !server.owns(note.getId()));
+      allowed = !record().wasPermitted() || server.mayRun(noteId(), user);
+    } while (!allowed && !server.owns(noteId()));
     if (!allowed) {
-      record.forbid(
-          "The paragraph was not run: user " + record.user() + " may no longer run this note.");
+      life()
+          .forbid(
+              "The paragraph was not run: user "
+                  + record().user()
+                  + " may no longer run this note.");
     }
-    return record.obstacle();
+    return life().obstacle();
   }
 
   /** Call this immediately before the code takes effect. */
@@ -337,243 +361,163 @@ public final class ParagraphJob {
     }
   }
 
-  /** Call this before the first call to the process. Returns when the saved record names it. */
-  public void reaches(long epoch, boolean takesIds) throws InterpreterException {
+  @Override
+  public void reaches(long epoch, boolean takesIds) throws IOException {
     started.showForms();
-    if (!record.isContinued()) {
-      list.bind(record, epoch, takesIds);
-    } else if (!record.isFor(epoch)) {
-      throw new InterpreterException("The interpreter process of the paragraph has ended");
-    }
-    try {
-      if (record.kind() == JobRecord.Kind.CODE && !list.isSaved()) {
-        server.save(note);
-      }
-    } catch (IOException e) {
-      throw new InterpreterException("The paragraph was not sent: " + e.getMessage(), e);
-    }
+    super.reaches(epoch, takesIds);
   }
 
-  /** Call this after the last attempt. Returns the result that the paragraph gets. */
-  InterpreterResult returned(InterpreterResult result) {
-    synchronized (this) {
-      returned = true;
-    }
-    if (isReplaced()) {
-      return shown.getReturn();
-    }
-    if (record.isCancelled()) {
-      JobQueue.setAborted(shown, true);
-      if (result == null && !stoppedByUser) {
-        return resultOfStop();
-      }
-    }
-    if (stoppedWhilePending
-        && record.isSent()
-        && result != null
-        && result.code() == InterpreterResult.Code.SUCCESS) {
-      result.add(InterpreterResult.Type.TEXT, TOO_LATE);
-    }
-    return result;
+  @Override
+  protected void save() throws IOException {
+    server.save(note);
   }
 
-  /** True if the job was aborted without its answer, and the paragraph has the next one. */
-  boolean isReplaced() {
-    return !jobs.isLatest(this);
+  /** The interpreter of a job that was sent. */
+  private RemoteInterpreter remote() {
+    return (RemoteInterpreter) started.getInterpreter();
+  }
+
+  @Override
+  protected boolean isRunning() throws IOException {
+    return server.status(record(), remote()).isRunning();
+  }
+
+  @Override
+  protected Cancel cancelInProcess() throws IOException {
+    Optional<String> id = record().idInProcess();
+    if (!life().wasSent()) {
+      // A continued job cannot wait for its turn: the job ahead of it may wait for this one's code.
+      return id.isEmpty() || className == null
+          ? Cancel.WANTED
+          : server.cancel(record(), new JobCancel(id, record().session(), className));
+    }
+    JobCancel cancel = new JobCancel(id, remote().getSessionId(), remote().getClassName());
+    Cancel reply = remote().getOrCreateInterpreterProcess().callRemoteFunction(cancel::send);
+    if (reply != Cancel.WANTED || !isInProcess()) {
+      return reply;
+    }
+    started.abort();
+    return Cancel.DELIVERED;
+  }
+
+  /**
+   * Zeppelin's own cancel would stop another job if it overtook this one, or came after its end.
+   */
+  private boolean isInProcess() throws IOException {
+    if (result != null) {
+      return false;
+    }
+    Job.Status status = server.status(record(), remote());
+    return status.isPending()
+        || status.isRunning()
+        || arrivalChecks.incrementAndGet() > ARRIVAL_CHECKS;
+  }
+
+  @Override
+  protected void showRunning() {
+    shown.setStatus(Job.Status.RUNNING);
   }
 
   /** True while the status and the result of the paragraph are those of this job. */
   public boolean hasParagraph() {
-    return jobs.of(shown).filter(this::equals).isPresent();
+    return list().isShown(life());
   }
 
-  /** Cancels only this job. Can block in a call to the process. */
-  public void cancel() {
-    list.cancel(record);
-    stoppedByUser();
-    jobs.advance(list);
-    if (hasParagraph() && !ending.get()) {
-      shown.abort();
-    }
-  }
-
-  public boolean isStoppedByUser() {
-    return stoppedByUser;
-  }
-
-  /** Call this after the cancel of the record. */
-  void stoppedByUser() {
-    stoppedByUser = true;
-    if (!wasRunning && shown.getStatus().isPending()) {
-      stoppedWhilePending = true;
-    }
-    if (list.withdraw(record)) {
-      withdrawn = true;
-      ends(Job.Status.ABORT).run();
-    }
-    cancelIfContinued();
-  }
-
-  /**
-   * A continued job cannot wait for its turn in Zeppelin's scheduler: the call ahead of it may wait
-   * for this job's code. Does not block, because the cancel is not saved yet and a process can
-   * hang.
-   */
-  void cancelIfContinued() {
-    if (!record.isContinued() || record.isSent() || className == null) {
+  @Override
+  protected void setResult(Outcome outcome) {
+    ending.accept(outcome);
+    withdrawn = !hasParagraph();
+    if (withdrawn) {
       return;
     }
-    DaemonThreads.start(
-        "cluster-job-cancel",
-        () -> {
-          try {
-            server.cancel(record, new JobCancel(record.idInProcess(), record.session(), className));
-          } catch (IOException | RuntimeException e) {
-            LOGGER.warn("Job not cancelled paragraph={} note={}", shown.getId(), note.getId(), e);
-          }
-        });
-  }
-
-  /** True if the job was cancelled while the paragraph had another, whose result it keeps. */
-  public boolean isWithdrawn() {
-    return withdrawn;
-  }
-
-  boolean isEnding() {
-    return ending.get();
-  }
-
-  /** Called before Zeppelin aborts the paragraph. Returns true if it must not. */
-  boolean aborts() {
-    if (list.cancel(record)) {
-      if (!ending.get() && cancelsById()) {
-        if (!ending.get()) {
-          JobQueue.setAborted(shown, true);
-        }
-        return true;
+    shown.setReturn(resultOf(outcome), failure);
+    shown.setErrorMessage(null);
+    synchronized (progress) {
+      if (hasBegun) {
+        shown.onJobEnded();
       }
-      if (stoppedWhilePending) {
-        awaitArrival();
-      }
-      return ending.get();
     }
-    if (!record.isContinued()) {
-      // The process does not have the job, and would cancel another one instead.
-      shown.setInterpreter(null);
-    }
-    // In its turn, the job asks the process whether there is something to cancel.
-    return record.isContinued();
   }
 
-  /** Calls the process only if Zeppelin's own cancel would. */
-  private boolean cancelsById() {
-    Interpreter target = shown.getInterpreter();
-    if (!(target instanceof RemoteInterpreter) || !((RemoteInterpreter) target).isOpened()) {
-      return false;
+  private InterpreterResult resultOf(Outcome outcome) {
+    InterpreterResult answer = result;
+    switch (outcome) {
+      case WITHDRAWN:
+        return null;
+      case NOT_BEGUN:
+        return error(NOT_BEGUN);
+      case DROPPED:
+        return error(DROPPED);
+      case INTERRUPTED:
+      case STOPPED:
+        return answer == null
+            ? error(LOST + ": its interpreter was stopped. " + DOUBT)
+            : withRemark(answer, IGNORED);
+      default:
+        return life().isCancelledByUser() && life().wasSent()
+            ? withRemark(answer, TOO_LATE)
+            : answer;
     }
-    RemoteInterpreter remote = (RemoteInterpreter) target;
-    JobCancel cancel =
-        new JobCancel(record.idInProcess(), remote.getSessionId(), remote.getClassName());
+  }
+
+  private static InterpreterResult withRemark(InterpreterResult answer, String ofSuccess) {
+    if (answer.code() == InterpreterResult.Code.SUCCESS) {
+      answer.add(InterpreterResult.Type.TEXT, ofSuccess);
+    }
+    return answer;
+  }
+
+  @Override
+  protected void showEnd(Outcome outcome) {
     try {
-      return Boolean.TRUE.equals(
-          remote.getOrCreateInterpreterProcess().callRemoteFunction(cancel::send));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e.getMessage(), e);
-    }
-  }
-
-  /** A cancel has its own connection. If it overtook the job, it would stop another one instead. */
-  private void awaitArrival() {
-    Interpreter target = shown.getInterpreter();
-    for (int i = 0;
-        i < ARRIVAL_CHECKS && target instanceof RemoteInterpreter && !ending.get();
-        i++) {
-      Job.Status status = Job.Status.valueOf(((RemoteInterpreter) target).getStatus(shown.getId()));
-      if (status.isPending() || status.isRunning()) {
-        return;
+      if (!withdrawn) {
+        show(statusOf(outcome));
       }
-      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(CHECK_MILLIS));
-    }
-  }
-
-  private void end(Job.Status status) {
-    if (status == Job.Status.ABORT) {
-      // Zeppelin saves and shows only a change of the status.
-      shown.setStatusWithoutNotification(Job.Status.PENDING);
-    }
-    Runnable after = ends(status);
-    try {
-      shown.setStatus(status);
     } finally {
-      after.run();
+      if (!list().isSaved()) {
+        left =
+            (outcome != Outcome.FINISHED || !life().wasSent())
+                && (isLost() || !server.owns(noteId()));
+        server.changed(note);
+      }
     }
   }
 
-  /** Called before the paragraph gets its last status. Returns what must be run afterwards. */
-  Runnable ends(Job.Status status) {
-    if (!ending.compareAndSet(false, true)) {
-      return () -> {};
-    }
-    if (status == Job.Status.ABORT && !stoppedByUser) {
-      explainStopIfWaiting();
-    }
-    if (isLost() && !record.isSent()) {
+  private void show(Job.Status status) {
+    if (isLost() && !life().wasSent()) {
       // Pages must not show this refusal: the next owner executes the job.
       shown.setListener(null);
     }
-    list.end(record);
-    return () -> {
-      if (!list.isSaved()) {
-        left =
-            (status != Job.Status.FINISHED || !record.isSent())
-                && (isLost() || !server.owns(note.getId()));
-        server.changed(note);
-      }
-      release();
-      ended.countDown();
-    };
-  }
-
-  /** The lock keeps it from replacing an answer that arrives meanwhile. */
-  private synchronized void explainStopIfWaiting() {
-    // The status RUNNING can be that of a clone's paragraph, which has the same id.
-    boolean unsent = record.kind() != JobRecord.Kind.CONF && !record.isSent();
-    if (!returned && (!begun.get() || unsent || shown.getStatus().isPending())) {
-      shown.setResult(resultOfStop());
+    if (shown.getStatus() == status && failure == null) {
+      // Zeppelin saves and shows only a change of the status.
+      shown.setStatusWithoutNotification(Job.Status.PENDING);
     }
+    shown.setStatus(status);
   }
 
-  /** For a job without an answer, which the stop of its interpreter aborts. */
-  private InterpreterResult resultOfStop() {
-    boolean mayHaveRun = record.isContinued() || record.isSent();
-    return error(mayHaveRun ? LOST + ": its interpreter was stopped. " + DOUBT : DROPPED);
+  private static Job.Status statusOf(Outcome outcome) {
+    if (outcome == Outcome.FINISHED) {
+      return Job.Status.FINISHED;
+    }
+    return outcome == Outcome.FAILED || outcome == Outcome.LOST
+        ? Job.Status.ERROR
+        : Job.Status.ABORT;
   }
 
-  /** Returns true when the paragraph has its last status, and Zeppelin has saved and shown it. */
-  public boolean awaitEnd(long millis) throws InterruptedException {
-    return ended.await(millis, TimeUnit.MILLISECONDS);
+  /** True if the job was cancelled while the paragraph had another, whose result it keeps. */
+  boolean isWithdrawn() {
+    return withdrawn;
   }
 
   /**
    * True if the failure of the job here is not its outcome, because the next owner continues it.
    */
   boolean hasLeft() {
-    return left || !ending.get();
+    return left || life().outcome().isEmpty();
   }
 
   boolean isSaved() {
-    return list.isSaved();
-  }
-
-  /** Keeps later jobs off the paragraph until {@link #release}. Call this before the start. */
-  public void hold() {
-    holders.incrementAndGet();
-  }
-
-  public void release() {
-    if (holders.decrementAndGet() == 0) {
-      jobs.remove(list, this);
-    }
+    return list().isSaved();
   }
 
   private static InterpreterResult error(String text) {

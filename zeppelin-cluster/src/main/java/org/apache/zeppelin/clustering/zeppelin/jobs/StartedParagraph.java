@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.zeppelin.jobs;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.jobs.Code;
 import org.apache.zeppelin.display.Input;
@@ -120,6 +121,19 @@ final class StartedParagraph extends Paragraph {
   @Override
   public InterpreterResult getReturn() {
     return shown.getReturn();
+  }
+
+  /** Does what Zeppelin does with its present angular variables, for those of the start. */
+  String fillIn(String script, Set<String> forms) {
+    String filled = script;
+    for (Map.Entry<String, String> variable : code.variables().entrySet()) {
+      if (forms.remove(variable.getKey())) {
+        filled =
+            filled.replaceAll(
+                "[$][{]\\s*" + variable.getKey() + "\\s*(?:=[^}]+)?[}]", variable.getValue());
+      }
+    }
+    return filled;
   }
 
   /** Blocks until the interpreter has answered. */

@@ -6,7 +6,6 @@ import java.util.concurrent.ThreadPoolExecutor;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.threads.ThreadFlag;
-import org.apache.zeppelin.clustering.zeppelin.interpreters.QueuedRun;
 import org.apache.zeppelin.interpreter.InterpreterSettingManager;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
@@ -61,10 +60,6 @@ public final class NoteCleanup implements AutoCloseable {
   }
 
   private static void cancel(Paragraph paragraph) {
-    if (QueuedRun.is(paragraph)) {
-      QueuedRun.cancel(paragraph);
-      return;
-    }
     if (paragraph.getStatus().isPending() || paragraph.getStatus().isRunning()) {
       abort(paragraph);
     }

@@ -15,13 +15,13 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
+import org.apache.zeppelin.clustering.jobs.JobLife;
 import org.apache.zeppelin.clustering.jobs.JobList;
 import org.apache.zeppelin.clustering.jobs.JobRecord;
 import org.apache.zeppelin.clustering.jobs.RunCode;
 import org.apache.zeppelin.clustering.runs.RunCoordinator;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.AngularVariables;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.CurrentParagraph;
-import org.apache.zeppelin.clustering.zeppelin.interpreters.ParagraphSends;
 import org.apache.zeppelin.clustering.zeppelin.jobs.Jobs;
 import org.apache.zeppelin.clustering.zeppelin.jobs.ParagraphJob;
 import org.apache.zeppelin.clustering.zeppelin.release.StoredJobs;
@@ -46,9 +46,6 @@ import org.slf4j.LoggerFactory;
 public final class Recovery {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(Recovery.class);
-  private static final String RUN_AGAIN = " Run the paragraph again.";
-  private static final String LOST = ParagraphJob.LOST;
-  private static final String SERVER_LOST = "The server that ran this paragraph was lost";
 
   private final Jobs jobs;
   private final boolean ownStorage;
@@ -149,7 +146,7 @@ public final class Recovery {
     jobs.read(
         noteId,
         note,
-        job -> ownStorage || job.isContinued() || job.kind() == JobRecord.Kind.DISPLAY);
+        job -> ownStorage || job.isContinued() || job.record().kind() == JobRecord.Kind.DISPLAY);
     runs.presentId(noteId)
         .map(runId -> jobs.listOf(note).addRun(runId, new RunCode()))
         .ifPresent(RunCode::committed);
@@ -176,7 +173,7 @@ public final class Recovery {
             Paragraph paragraph = note.getParagraph(i);
             if (paragraph.getStatus() == Job.Status.RUNNING
                 && !runs.recovers(noteId, paragraph.getId())
-                && Jobs.recordsOf(paragraph).isEmpty()
+                && Jobs.of(paragraph).isEmpty()
                 && paragraph.getInterpreter() == null) {
               running = true;
               recover(noteId, paragraph);
@@ -252,23 +249,15 @@ public final class Recovery {
   private void end(Paragraph paragraph, InterpreterResult result, Job.Status status) {
     listener.get().ifPresent(paragraph::setListener);
     paragraph.setReturn(result, null);
-    // Without an end of the last run, the next one would not count as waiting.
+    // A run takes this as the end of its paragraph.
     paragraph.setDateFinished(new Date());
     // Zeppelin saves and shows only a change of the status.
     paragraph.setStatusWithoutNotification(Job.Status.READY);
     paragraph.setStatus(status);
   }
 
-  /** True if an error says that a paragraph was lost with its server or process. */
-  public static boolean isLoss(String error) {
-    String line = error.lines().findFirst().orElse("");
-    return line.contains(LOST)
-        || line.startsWith(SERVER_LOST)
-        || line.startsWith(ParagraphSends.BROKEN);
-  }
-
   /**
-   * Returns the result to show when a run was lost with its process or could not be continued.
+   * Returns the result to show when a run was lost with its process.
    *
    * @param result null when the call failed
    * @param failure null when the call succeeded
@@ -292,28 +281,14 @@ public final class Recovery {
         return ended(group, reason.get(), null);
       }
     }
-    boolean unknown =
-        current.recovering()
-            && result.code() == InterpreterResult.Code.ERROR
-            && result.message().stream()
-                .anyMatch(m -> ParagraphSends.UNKNOWN_RUN.equals(m.getData()));
-    return unknown ? unknown(group) : null;
+    return null;
   }
 
-  private static InterpreterResult ended(String group, String reason, Throwable failure) {
+  private InterpreterResult ended(String group, String reason, Throwable failure) {
+    current.fails(JobLife.Answer.LOST);
     LOGGER.warn("Run lost group={}: {}", group, reason, failure);
     return new InterpreterResult(
-        InterpreterResult.Code.ERROR, LOST + ": " + reason + "." + RUN_AGAIN);
-  }
-
-  private static InterpreterResult unknown(String group) {
-    return new InterpreterResult(
         InterpreterResult.Code.ERROR,
-        SERVER_LOST
-            + ", and the process of interpreter group "
-            + group
-            + " does not have the run: it did not arrive there, or its result was not fetched in"
-            + " time. Check its effects."
-            + RUN_AGAIN);
+        ParagraphJob.LOST + ": " + reason + ". Run the paragraph again.");
   }
 }

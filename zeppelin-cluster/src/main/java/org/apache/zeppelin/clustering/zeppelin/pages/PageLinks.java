@@ -39,6 +39,14 @@ public final class PageLinks implements AutoCloseable {
   /** Only the script may receive this: see {@link #reopens}. */
   public static final String REOPEN = "{\"op\":\"CLUSTER_REOPEN\"}";
 
+  /**
+   * The {@code msgId} of a message that a plain Zeppelin does not send. Only the script gets it.
+   */
+  public static final String FOR_SCRIPT = "cluster-script";
+
+  private static final Pattern SCRIPT_ONLY =
+      Pattern.compile("\"msgId\":\\s*\"" + FOR_SCRIPT + "\"");
+
   private static final Pattern NOTE = Pattern.compile("\\{\\s*\"op\":\\s*\"NOTE\"");
 
   /** A page sees nothing of a message until it is complete, so long ones are sent in parts. */
@@ -181,6 +189,11 @@ public final class PageLinks implements AutoCloseable {
   /** True if the page keeps its unsaved changes, and tells its user about them. */
   public boolean looksAfterItself(NotebookSocket socket) {
     return link(socket).opensItself;
+  }
+
+  /** True if the message is only for the script, and the page has none. */
+  public boolean withholds(NotebookSocket socket, String text) {
+    return text.contains(FOR_SCRIPT) && SCRIPT_ONLY.matcher(text).find() && !link(socket).scripted;
   }
 
   /** Asks the page to open its note again. Returns false if the caller must do that for it. */

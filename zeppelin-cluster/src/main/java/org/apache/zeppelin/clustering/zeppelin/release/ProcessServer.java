@@ -27,6 +27,10 @@ final class ProcessServer {
   static final NamedMember JOBS = NamedMember.field(RECEIVED, TYPE, "runningJobs");
   static final NamedMember JOB_CONTEXT = NamedMember.field(RECEIVED, JOB, "context");
   static final NamedMember JOB_INTERPRETER = NamedMember.field(RECEIVED, JOB, "interpreter");
+  static final NamedMember ABORTED =
+      NamedMember.field(RECEIVED, "org.apache.zeppelin.scheduler.Job", "aborted");
+  static final NamedMember SCHEDULED =
+      NamedMember.field(RECEIVED, "org.apache.zeppelin.scheduler.AbstractScheduler", "jobs");
 
   private static final String REMOTE = "org.apache.zeppelin.interpreter.remote.";
   private static final String HANG_UP = "end the calls of a process to its lost manager";

@@ -15,77 +15,79 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.BinaryOperator;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
-import org.apache.zeppelin.clustering.interpreters.BoundedMap;
 import org.apache.zeppelin.helium.Application;
 import org.apache.zeppelin.helium.ApplicationContext;
 import org.apache.zeppelin.helium.ApplicationException;
-import org.apache.zeppelin.interpreter.Interpreter;
 import org.apache.zeppelin.interpreter.InterpreterContext;
 import org.apache.zeppelin.interpreter.InterpreterException;
 import org.apache.zeppelin.interpreter.InterpreterResult;
+import org.apache.zeppelin.interpreter.LazyOpenInterpreter;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreterServer.InterpretJob;
 import org.apache.zeppelin.resource.ResourceSet;
+import org.apache.zeppelin.scheduler.AbstractScheduler;
 import org.apache.zeppelin.scheduler.Job;
 import org.apache.zeppelin.scheduler.JobListener;
+import org.apache.zeppelin.scheduler.Scheduler;
 import org.apache.zeppelin.user.AuthenticationInfo;
 
 /**
- * Lets an interpreter process say whether it has received a paragraph from a server that was lost.
+ * Lets an interpreter process know each job by its id: it accepts the id once, and answers for it
+ * with the status, the result, or a cancel. Zeppelin knows only paragraphs, whose ids the clones of
+ * a note share.
  *
- * <p>This class runs in the interpreter process, as a Helium application. With the id of a sender
- * and no paragraph, it starts to record the paragraphs that carry a {@link #mark} of this sender.
- * With a mark as its id, it refuses all further paragraphs of the sender, and answers.
- *
- * <p>Once it is loaded, the process accepts each {@link #RUN_ID} once. Only servers of earlier
- * releases send marks.
+ * <p>This class runs in the interpreter process, as a Helium application. The first release that
+ * loads it into a process stays in effect there.
  */
 @TouchesZeppelin(ProcessServer.RECEIVED)
 public final class ReceivedParagraphs extends Application {
 
-  /** The local property that has the mark. Interpreters do not see it. */
-  public static final String PROPERTY = "zeppelin.cluster.send";
-
-  /** Answer: the job that the process has for the paragraph is the marked one. */
-  public static final String RECEIVED = "The process has the paragraph of the lost server";
-
-  /** Answer: the marked paragraph has not run, and never will. */
-  public static final String NOT_RECEIVED = "The lost server has not sent the paragraph";
-
   /**
-   * The local property with the id of a run, in the form of a {@link #mark}. A request for the
-   * result can give it in place of the paragraph's id. Interpreters do not see it.
+   * The local property with the {@link #id} of a job. A request for the result can give it in place
+   * of the paragraph's id. Interpreters do not see it. The id of this application begins with it.
    */
   public static final String RUN_ID = "zeppelin.cluster.run";
 
-  /** Answer to an id that starts with {@link #RUN_ID}. Earlier releases have no ids of runs. */
-  public static final String KNOWS_RUN_IDS = "The process accepts each run once";
-
-  /** The error for the id of a run that has arrived before. */
-  public static final String REPEATED = "The process has received this run before";
-
-  /** Before the id in a request for a result: refuse this run if it has not arrived yet. */
+  /** Before the id in a request for a result: refuse this job if it has not arrived yet. */
   public static final String LAST_CALL = "last call for ";
 
-  /** The error that confirms such a refusal. Earlier releases just do not find the run. */
-  public static final String TOO_LATE = "The run has not arrived, and will be refused";
-
-  /** The message of a job that was cancelled in the queue, and will never run. */
-  public static final String DROPPED = "The job was cancelled before it began";
-
-  /**
-   * Before the id in a request for a result: cancel this run, also if it has yet to arrive. The
-   * answer is a success. Earlier releases just do not find the run.
-   */
+  /** Before the id in a request for a result: cancel this job, also if it has yet to arrive. */
   public static final String CANCEL = "cancel of ";
 
-  private static final int REMEMBERED_SENDERS = 10_000;
+  /** What a process says about a job. Other releases use the same texts, so they never change. */
+  public enum Reply {
+    /** To the loading of this class. The process accepts each id once. */
+    TAKES_IDS("The process accepts each run once"),
+    /** The same if the loading names a paragraph. Zeppelin's {@code getStatus} takes ids too. */
+    TELLS_STATUS("The process tells the status of each run"),
+    /** The job has arrived before. */
+    REPEATED("The process has received this run before"),
+    /** To a last call: the job will never run. */
+    TOO_LATE("The run has not arrived, and will be refused"),
+    /** The job was cancelled, and its code will never run. */
+    DROPPED("The job was cancelled before it began"),
+    /** To a cancel: the code has ended without it. Any other success confirms the cancel. */
+    ENDED("The job has ended before its cancel"),
+    /** Zeppelin's own reply if the process does not have the job, or no longer has it. */
+    UNKNOWN("Job is finished, unable to recover it");
 
-  /** Empty if there is none. */
+    private final String text;
+
+    Reply(String text) {
+      this.text = text;
+    }
+
+    public boolean is(String message) {
+      return text.equals(message);
+    }
+
+    /** Zeppelin puts the class of an exception before its message. */
+    public boolean ends(String error) {
+      return error != null && error.endsWith(text);
+    }
+  }
+
   private final String answer;
 
-  /**
-   * @param context has the id of a sender, or a mark and its paragraph
-   */
   public ReceivedParagraphs(ApplicationContext context) {
     super(context);
     answer = record().apply(context.getApplicationInstanceId(), context.getParagraphId());
@@ -93,9 +95,9 @@ public final class ReceivedParagraphs extends Application {
 
   /**
    * @param sender without spaces
-   * @param number rises with each paragraph of the sender, from 1
+   * @param number rises with each job of the sender, from 1
    */
-  public static String mark(String sender, long number) {
+  public static String id(String sender, long number) {
     return sender + " " + number;
   }
 
@@ -118,31 +120,90 @@ public final class ReceivedParagraphs extends Application {
   }
 
   /**
-   * Zeppelin cancels a queued job only by its status, and the scheduler would still execute it.
-   * This replaces Zeppelin's listener, on whose monitor the calls wait for the job. A result with a
-   * message tells the server that the job will never run.
+   * Stands between one job and its interpreter, and replaces Zeppelin's listener, on whose monitor
+   * the calls wait for the job. Zeppelin would execute a job that was cancelled in the queue, or
+   * while its interpreter opens.
    */
   @SuppressWarnings({"rawtypes", "unchecked"}) // The interface is generic only in some releases.
-  private static final class StaysAborted implements JobListener {
+  private static final class Gate extends LazyOpenInterpreter implements JobListener {
+    private final String id;
+    private final LazyOpenInterpreter interpreter;
+
+    /** The map in which Zeppelin's {@code getStatus} looks. */
+    private final Map<String, Object> scheduled;
+
     private boolean begun;
+    private boolean returned;
+    private boolean cancelled;
 
     /** A second cancel beside the first could end the savepoint that Flink writes for it. */
     private Thread cancelling;
 
-    synchronized void cancel(Job job) {
+    Gate(String id, LazyOpenInterpreter interpreter) {
+      super(interpreter);
+      this.id = id;
+      this.interpreter = interpreter;
+      Scheduler scheduler = interpreter.getScheduler();
+      this.scheduled =
+          scheduler instanceof AbstractScheduler
+              ? (Map<String, Object>) ProcessServer.SCHEDULED.read(scheduler)
+              : new HashMap<>();
+    }
+
+    @Override
+    public boolean isOpen() {
+      return interpreter.isOpen();
+    }
+
+    @Override
+    public void open() throws InterpreterException {
+      interpreter.open();
+    }
+
+    @Override
+    public InterpreterResult interpret(String code, InterpreterContext context)
+        throws InterpreterException {
+      if (isCancelled()) {
+        // The output of precode.
+        context.out.clear();
+        return dropped();
+      }
+      try {
+        return interpreter.interpret(code, context);
+      } finally {
+        synchronized (this) {
+          returned = true;
+        }
+      }
+    }
+
+    private synchronized boolean isCancelled() {
+      return cancelled;
+    }
+
+    private static InterpreterResult dropped() {
+      return new InterpreterResult(InterpreterResult.Code.KEEP_PREVIOUS_RESULT, Reply.DROPPED.text);
+    }
+
+    /** Returns false if the code has ended without any cancel. */
+    synchronized boolean cancelJob(Job job) {
+      if (returned || job.getStatus().isCompleted()) {
+        return cancelled;
+      }
+      cancelled = true;
       if (!begun) {
         job.setStatus(Job.Status.ABORT);
-      } else if (job.isRunning() && (cancelling == null || !cancelling.isAlive())) {
+      } else if (cancelling == null || !cancelling.isAlive()) {
         // As in Zeppelin, the caller does not wait for the interpreter.
         cancelling = new Thread(() -> interrupt(job), "cluster-job-cancel");
         cancelling.start();
       }
+      return true;
     }
 
-    private static void interrupt(Job job) {
+    private void interrupt(Job job) {
       try {
-        ((Interpreter) ProcessServer.JOB_INTERPRETER.read(job))
-            .cancel((InterpreterContext) ProcessServer.JOB_CONTEXT.read(job));
+        interpreter.cancel((InterpreterContext) ProcessServer.JOB_CONTEXT.read(job));
       } catch (InterpreterException e) {
         throw new IllegalStateException("Paragraph " + job.getId() + " was not cancelled", e);
       }
@@ -159,12 +220,17 @@ public final class ReceivedParagraphs extends Application {
       if (after == Job.Status.RUNNING && job.isAborted()) {
         // The cancel has come just after the scheduler's check.
         job.setStatusWithoutNotification(Job.Status.ABORT);
-        throw new CancellationException(DROPPED);
+        throw new CancellationException(Reply.DROPPED.text);
       }
       begun |= after == Job.Status.RUNNING;
       if (after == Job.Status.ABORT && !begun) {
-        JobQueue.setAborted(job, true);
-        job.setResult(new InterpreterResult(InterpreterResult.Code.KEEP_PREVIOUS_RESULT, DROPPED));
+        ProcessServer.ABORTED.write(job, true);
+        job.setResult(dropped());
+      }
+      if (after == Job.Status.RUNNING || (after == Job.Status.PENDING && !cancelled)) {
+        scheduled.put(id, job);
+      } else {
+        scheduled.remove(id);
       }
     }
   }
@@ -172,12 +238,6 @@ public final class ReceivedParagraphs extends Application {
   /** Stands for Zeppelin's map of jobs, into which each job is put before it is submitted. */
   private static final class Jobs implements InvocationHandler, BinaryOperator<String> {
     private final Map<Object, Object> byParagraph;
-
-    /** The number and the job of the last paragraph of each sender. */
-    private final Map<String, Map.Entry<Long, WeakReference<Object>>> last =
-        BoundedMap.lru(REMEMBERED_SENDERS);
-
-    private final Set<String> fenced = new HashSet<>();
 
     /** The numbers of each sender's runs. The request of a closed connection can arrive late. */
     private final Map<String, BitSet> accepted = new HashMap<>();
@@ -204,7 +264,7 @@ public final class ReceivedParagraphs extends Application {
       } else if (method.getName().equals("get") && ((String) arguments[0]).startsWith(LAST_CALL)) {
         String run = ((String) arguments[0]).substring(LAST_CALL.length());
         if (accept(run)) {
-          throw new IllegalStateException(TOO_LATE);
+          throw new IllegalStateException(Reply.TOO_LATE.text);
         }
         return byRun.containsKey(run) ? byRun.get(run).get() : null;
       } else if (method.getName().equals("get") && ((String) arguments[0]).startsWith(CANCEL)) {
@@ -222,84 +282,62 @@ public final class ReceivedParagraphs extends Application {
     /** Returns a finished job, whose result Zeppelin sends as the answer. */
     private Object cancel(String run) {
       Job<?> job = byRun.containsKey(run) ? (Job<?>) byRun.get(run).get() : null;
-      if (job == null) {
+      InterpreterResult reply = new InterpreterResult(InterpreterResult.Code.SUCCESS);
+      if (job == null && (cancelled.contains(run) || !isAccepted(run))) {
         cancelled.add(run);
-      } else {
-        ((StaysAborted) job.getListener()).cancel(job);
+      } else if (job == null || !((Gate) job.getListener()).cancelJob(job)) {
+        reply.add(InterpreterResult.Type.TEXT, Reply.ENDED.text);
       }
       InterpretJob done = new InterpretJob(run, CANCEL + run, null, null, "", null);
-      done.setResult(new InterpreterResult(InterpreterResult.Code.SUCCESS));
+      done.setResult(reply);
       done.setStatus(Job.Status.FINISHED);
       return done;
     }
 
     private void receive(Object job) {
       InterpreterContext context = (InterpreterContext) ProcessServer.JOB_CONTEXT.read(job);
-      String mark = context.getLocalProperties().remove(PROPERTY);
       String run = context.getLocalProperties().remove(RUN_ID);
-      if (run != null && !accept(run)) {
-        throw new IllegalStateException(REPEATED);
+      if (run == null) {
+        return;
       }
-      if (cancelled.remove(run)) {
-        throw new IllegalStateException(DROPPED);
+      if (!accept(run)) {
+        throw new IllegalStateException(Reply.REPEATED.text);
       }
-      if (mark != null) {
-        recordMark(mark, job);
+      if (cancelled.contains(run)) {
+        throw new IllegalStateException(Reply.DROPPED.text);
       }
-      if (run != null) {
-        ((Job<?>) job).setListener(new StaysAborted());
-        byRun.values().removeIf(known -> known.get() == null);
-        byRun.put(run, new WeakReference<>(job));
-        AuthenticationInfo user = context.getAuthenticationInfo();
-        kept.computeIfAbsent(context.getParagraphId(), any -> new HashMap<>())
-            .put(context.getNoteId() + " " + (user == null ? "" : user.getUser()), job);
-      }
+      Gate gate = new Gate(run, (LazyOpenInterpreter) ProcessServer.JOB_INTERPRETER.read(job));
+      ProcessServer.JOB_INTERPRETER.write(job, gate);
+      ((Job<?>) job).setListener(gate);
+      byRun.values().removeIf(known -> known.get() == null);
+      byRun.put(run, new WeakReference<>(job));
+      AuthenticationInfo user = context.getAuthenticationInfo();
+      kept.computeIfAbsent(context.getParagraphId(), any -> new HashMap<>())
+          .put(context.getNoteId() + " " + (user == null ? "" : user.getUser()), job);
     }
 
     /** True once for each run. */
     private boolean accept(String run) {
-      String[] parts = run.split(" ", 2);
-      BitSet numbers = accepted.computeIfAbsent(parts[0], any -> new BitSet());
-      int number = Integer.parseInt(parts[1]);
-      boolean first = !numbers.get(number);
-      numbers.set(number);
+      boolean first = !isAccepted(run);
+      numbersOfSender(run).set(number(run));
       return first;
     }
 
-    private void recordMark(String mark, Object job) {
-      String[] parts = mark.split(" ", 2);
-      if (fenced.contains(parts[0])) {
-        throw new IllegalStateException("The paragraph was not run: another server has the run");
-      }
-      long number = Long.parseLong(parts[1]);
-      if (last.containsKey(parts[0]) && last.get(parts[0]).getKey() < number) {
-        last.put(parts[0], Map.entry(number, new WeakReference<>(job)));
-      }
+    private boolean isAccepted(String run) {
+      return numbersOfSender(run).get(number(run));
+    }
+
+    private BitSet numbersOfSender(String run) {
+      return accepted.computeIfAbsent(run.split(" ", 2)[0], any -> new BitSet());
+    }
+
+    private static int number(String run) {
+      return Integer.parseInt(run.split(" ", 2)[1]);
     }
 
     @Override
-    public synchronized String apply(String id, String paragraphId) {
-      if (id.startsWith(RUN_ID)) {
-        return KNOWS_RUN_IDS;
-      }
-      if (paragraphId.isEmpty()) {
-        last.putIfAbsent(id, Map.entry(0L, new WeakReference<>(null)));
-        return "";
-      }
-      String[] parts = id.split(" ", 2);
-      long number = Long.parseLong(parts[1]);
-      fenced.add(parts[0]);
-      Map.Entry<Long, WeakReference<Object>> received = last.get(parts[0]);
-      if (received != null && received.getKey() < number) {
-        return NOT_RECEIVED;
-      }
-      Object job = received == null ? null : received.getValue().get();
-      if (job == null || received.getKey() != number) {
-        return "";
-      }
-      // When Zeppelin forgets the result of an earlier run, it removes the later job.
-      byParagraph.putIfAbsent(paragraphId, job);
-      return byParagraph.get(paragraphId) == job ? RECEIVED : "";
+    public String apply(String id, String paragraphId) {
+      return (paragraphId.isEmpty() ? Reply.TAKES_IDS : Reply.TELLS_STATUS).text;
     }
   }
 
@@ -311,8 +349,6 @@ public final class ReceivedParagraphs extends Application {
   /** Only the message of this exception returns to the server. */
   @Override
   public void unload() throws ApplicationException {
-    if (!answer.isEmpty()) {
-      throw new ApplicationException(answer);
-    }
+    throw new ApplicationException(answer);
   }
 }

@@ -46,8 +46,8 @@ public final class Releases {
         List.of(
             NoteConnections.TABLE,
             Websockets.ALL,
-            JobQueue.QUEUE,
-            JobQueue.ABORTED,
+            ProcessServer.SCHEDULED,
+            ProcessServer.ABORTED,
             UnlistedGroups.NEW,
             GroupProcess.PROCESS,
             IndexWrites.ID,

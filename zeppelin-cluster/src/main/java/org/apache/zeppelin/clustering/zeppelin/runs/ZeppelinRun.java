@@ -2,6 +2,7 @@
 
 package org.apache.zeppelin.clustering.zeppelin.runs;
 
+import com.google.common.collect.Iterables;
 import java.io.IOException;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -15,14 +16,16 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.ProcessEnds;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.jobs.Code;
+import org.apache.zeppelin.clustering.jobs.JobLife;
 import org.apache.zeppelin.clustering.jobs.JobRecord;
+import org.apache.zeppelin.clustering.jobs.Outcome;
 import org.apache.zeppelin.clustering.jobs.RunCode;
 import org.apache.zeppelin.clustering.runs.ErrorLine;
 import org.apache.zeppelin.clustering.runs.LocalRun;
@@ -32,10 +35,8 @@ import org.apache.zeppelin.clustering.runs.RunControl;
 import org.apache.zeppelin.clustering.runs.RunLimits;
 import org.apache.zeppelin.clustering.runs.RunPlan;
 import org.apache.zeppelin.clustering.runs.Step;
-import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.zeppelin.jobs.Jobs;
 import org.apache.zeppelin.clustering.zeppelin.jobs.ParagraphJob;
-import org.apache.zeppelin.clustering.zeppelin.notes.Recovery;
 import org.apache.zeppelin.interpreter.ConfInterpreter;
 import org.apache.zeppelin.interpreter.Interpreter;
 import org.apache.zeppelin.interpreter.InterpreterException;
@@ -58,6 +59,8 @@ final class ZeppelinRun implements LocalRun {
   /** A local property of any paragraph of a scheduled note. */
   private static final String RESTARTS = "cronRestarts";
 
+  private static final Step CANCELLED = new Step(Step.Kind.ABORTED, "The paragraph was cancelled");
+
   private static final String PERSONAL_ERROR =
       "The error is not recorded in personalised mode. The user of the run sees it in the note";
 
@@ -68,6 +71,12 @@ final class ZeppelinRun implements LocalRun {
   private static final String CONF_AGAIN =
       "The %conf paragraphs were applied again on another server, with their text at that time."
           + " If they were edited during the run, check its results";
+
+  /** The mark of a {@code %conf} paragraph. Its only effect is set again by each owner anyway. */
+  private static final String NO_PROCESS = "none";
+
+  /** The mark of a job in the entry of its run: epoch, id and interpreter group. */
+  private static final Pattern JOB = Pattern.compile("job:(\\d+):([^/]+)/(.+)", Pattern.DOTALL);
 
   private static final long CHECK_MILLIS = 100;
 
@@ -84,7 +93,6 @@ final class ZeppelinRun implements LocalRun {
   private final AuthenticationInfo user;
   private final RunSetup setup;
   private final boolean isolated;
-  private final SendMarks marks;
 
   private final List<String> paragraphIds = new ArrayList<>();
 
@@ -109,9 +117,6 @@ final class ZeppelinRun implements LocalRun {
 
   private boolean begun;
 
-  /** True if the process has confirmed that its job is the one that the former owner has sent. */
-  private boolean confirmed;
-
   /** True if the run ends without the result of its last paragraph. */
   private volatile boolean gaveUp;
 
@@ -128,7 +133,6 @@ final class ZeppelinRun implements LocalRun {
     this.user = user;
     this.setup = setup;
     this.isolated = isolated;
-    this.marks = runs.newMarks();
   }
 
   void add(String paragraphId) {
@@ -171,13 +175,7 @@ final class ZeppelinRun implements LocalRun {
   public RunPlan plan() throws IOException {
     // In personalised mode, Zeppelin looks for the error in the wrong copy of the paragraph.
     boolean goesOn = setup.mode == RunSetup.Mode.CALL || isPersonal();
-    return new RunPlan(
-        paragraphIds,
-        runs.areAllUpgraded() ? null : this::state,
-        goesOn,
-        restarts(),
-        timeoutMillis(),
-        runs.text(setup));
+    return new RunPlan(paragraphIds, goesOn, restarts(), timeoutMillis(), runs.text(setup));
   }
 
   /** Returns null if the note sets no time limit. */
@@ -280,7 +278,7 @@ final class ZeppelinRun implements LocalRun {
   public ParagraphState state(String paragraphId) {
     Paragraph paragraph = note.getParagraph(paragraphId);
     if (paragraph == null) {
-      return new ParagraphState("", "", false, null);
+      return new ParagraphState("", false, null);
     }
     Date started = paragraph.getDateStarted();
     Date finished = paragraph.getDateFinished();
@@ -292,9 +290,15 @@ final class ZeppelinRun implements LocalRun {
             && !finished.toInstant().isBefore(started.toInstant());
     return new ParagraphState(
         stamp(started),
-        stamp(finished),
         paragraph.getStatus().isRunning(),
-        ended ? step(paragraph) : null);
+        ended ? step(storedOutcome(paragraph), paragraph) : null);
+  }
+
+  private Outcome storedOutcome(Paragraph paragraph) {
+    if (paragraph.getStatus() == Job.Status.ERROR) {
+      return code.isLost(paragraph.getId()) ? Outcome.LOST : Outcome.FAILED;
+    }
+    return paragraph.getStatus() == Job.Status.FINISHED ? Outcome.FINISHED : Outcome.INTERRUPTED;
   }
 
   private static String stamp(Date date) {
@@ -439,22 +443,21 @@ final class ZeppelinRun implements LocalRun {
   }
 
   @Override
-  public Arrival arrival(String paragraphId, String mark, BooleanSupplier givesUp) {
+  public Arrival arrival(String paragraphId, String mark) {
     Paragraph paragraph = note.getParagraph(paragraphId);
-    Arrival arrival =
-        marks.arrival(paragraphId, mark, paragraph, () -> lost() || givesUp.getAsBoolean());
-    gaveUp = givesUp.getAsBoolean();
     this.mark = mark;
-    confirmed = arrival == Arrival.ARRIVED;
+    if (!mark.equals(NO_PROCESS)) {
+      // A job that has not arrived yet is sent with the same id.
+      return JOB.matcher(mark).matches() ? Arrival.ARRIVED : Arrival.UNKNOWN;
+    }
     // A %conf paragraph is saved as running before it is sent. A read one has no interpreter.
-    if (arrival == Arrival.NEVER
-        && paragraph != null
+    if (paragraph != null
         && paragraph.getStatus().isRunning()
         && paragraph.getInterpreter() == null) {
       paragraph.setStatusWithoutNotification(Job.Status.ABORT);
       runs.changed(note);
     }
-    return arrival;
+    return Arrival.NEVER;
   }
 
   @Override
@@ -463,14 +466,15 @@ final class ZeppelinRun implements LocalRun {
     if (paragraph == null) {
       return execute(paragraphId, control);
     }
-    if (isPersonal() && !confirmed) {
+    Matcher sent = JOB.matcher(mark);
+    boolean known = sent.matches();
+    if (isPersonal() && !known) {
       // A process finds a job by the id of its paragraph, which the copies of all users share.
       report(paragraphId, PERSONAL_LOSS);
       return new Step(Step.Kind.LOST, PERSONAL_LOSS);
     }
     Paragraph executed = prepare(paragraph);
-    Matcher sent = SendMarks.JOB.matcher(mark);
-    boolean known = sent.matches();
+
     Optional<String> refusal = awaitRefusal(paragraphId, control);
     ParagraphJob job =
         runs.jobs()
@@ -481,29 +485,34 @@ final class ZeppelinRun implements LocalRun {
                 known ? sent.group(2) : "",
                 known ? sent.group(3) : null,
                 known ? Long.parseLong(sent.group(1)) : JobRecord.ANY_PROCESS);
-    refusal.ifPresent(job.record()::forbid);
+    refusal.ifPresent(job.life()::forbid);
     return new Execution(job, control, false).await();
   }
 
-  private Step step(Paragraph paragraph) {
-    if (paragraph.getStatus() == Job.Status.FINISHED) {
-      // Zeppelin also calls a killed shell finished, and code that breaks off within a statement.
-      InterpreterResult result = paragraph.getReturn();
-      return result != null && result.code() == InterpreterResult.Code.INCOMPLETE
-          ? new Step(
-              Step.Kind.ERROR, "The paragraph did not reach its end: " + recordedError(paragraph))
-          : Step.DONE;
+  private Step step(Outcome outcome, Paragraph paragraph) {
+    switch (outcome) {
+      case FINISHED:
+        // Zeppelin also calls a killed shell finished, and code that breaks off within a statement.
+        InterpreterResult result = paragraph.getReturn();
+        return result != null && result.code() == InterpreterResult.Code.INCOMPLETE
+            ? new Step(
+                Step.Kind.ERROR, "The paragraph did not reach its end: " + recordedError(paragraph))
+            : Step.DONE;
+      case FAILED:
+        return new Step(Step.Kind.ERROR, recordedError(paragraph));
+      case LOST:
+        return new Step(Step.Kind.LOST, Iterables.getLast(texts(paragraph)));
+      case DROPPED:
+      case STOPPED:
+        return runs.isStopping()
+            ? new Step(Step.Kind.LOST, "The run was lost: its server has stopped")
+            : new Step(
+                Step.Kind.DROPPED,
+                "The paragraph was aborted, for example because its interpreter was restarted or did"
+                    + " not start");
+      default:
+        return CANCELLED;
     }
-    if (paragraph.getStatus() == Job.Status.ABORT) {
-      return runs.isStopping()
-          ? new Step(Step.Kind.LOST, "The run was lost: its server has stopped")
-          : new Step(Step.Kind.ABORTED, "The paragraph was cancelled");
-    }
-    List<String> texts = texts(paragraph);
-    String error = texts.get(texts.size() - 1);
-    return Recovery.isLoss(error)
-        ? new Step(Step.Kind.LOST, error)
-        : new Step(Step.Kind.ERROR, recordedError(paragraph));
   }
 
   /** All readers of the note see this text, so it must not quote a personal result. */
@@ -539,6 +548,7 @@ final class ZeppelinRun implements LocalRun {
   public void report(String paragraphId, String error) {
     Paragraph paragraph = note.getParagraph(paragraphId);
     if (paragraph != null) {
+      code.lose(paragraphId);
       runs.recovery().fail(shown(paragraph), error);
     }
   }
@@ -612,17 +622,16 @@ final class ZeppelinRun implements LocalRun {
       return note == other;
     }
 
-    /** True if a user's stop ends the run, and the next owner could not learn that otherwise. */
-    boolean isStoppedUnsent() {
-      return job.isStoppedByUser()
-          && !job.record().isSent()
-          && setup.mode != RunSetup.Mode.CALL
-          && !isPersonal();
+    /**
+     * True if a cancel of these jobs ends the run. The next owner must learn that from its entry.
+     */
+    boolean endsWith(List<JobLife> cancelled) {
+      return cancelled.contains(job.life()) && setup.mode != RunSetup.Mode.CALL && !isPersonal();
     }
 
     /** True unless a former owner has sent the paragraph, and has committed that. */
     boolean commits() {
-      return !job.record().isContinued();
+      return !job.life().isContinued();
     }
 
     void warn(String text) {
@@ -632,34 +641,53 @@ final class ZeppelinRun implements LocalRun {
     /** See {@link RunControl#sends}. Returns the log index of the commit, if there is one. */
     OptionalLong sends(RunningProcess process) throws IOException {
       try {
-        control.sends(
-            stamp(paragraph.getDateStarted()), first, process, SendMarks.of(job.record(), process));
+        control.sends(stamp(paragraph.getDateStarted()), first, process, markOf(process));
         return commits() ? OptionalLong.of(control.version()) : OptionalLong.empty();
       } catch (IOException e) {
-        if (control.cancelled()) {
-          job.cancel();
-        }
+        cancelWithRun();
         throw e;
       }
     }
 
-    /** Called before the result is saved. The next owner does not need the code any more. */
-    void returned() {
-      code.remove(paragraph.getId());
+    /** Empty if the process takes no ids. */
+    private String markOf(RunningProcess process) {
+      return process == null
+          ? NO_PROCESS
+          : job.record()
+              .idInProcess()
+              .map(id -> "job:" + process.epoch() + ":" + id + "/" + process.interpreterGroupId())
+              .orElse("");
+    }
+
+    private void cancelWithRun() {
+      if (control.cancelled() && !job.life().isCancelled()) {
+        job.cancel(JobLife.Cause.USER);
+      }
+    }
+
+    /** Tells the next owner in the save of the result what it still needs. */
+    private void ending(Outcome outcome) {
+      if (outcome == Outcome.LOST) {
+        code.lose(paragraph.getId());
+      }
+      if (outcome == Outcome.FINISHED || job.life().wasSent()) {
+        code.remove(paragraph.getId());
+      }
     }
 
     private Step await() {
       Map<String, Object> former = paragraph.settings.getParams();
       boolean whole = setup.mode == RunSetup.Mode.NOTE;
-      Optional<Interpreter> interpreter = whole ? job.interpreter() : Optional.empty();
-      if (interpreter.isPresent()) {
-        interpreter.get().setProperty(".execution.mode", "note");
-        interpreter.get().setProperty(".noteId", note.getId());
+      boolean passed = whole && job.interpreter().isEmpty();
+      if (whole) {
+        // As in Zeppelin, such a run does not wait for the paragraphs of other notes.
+        job.life().skipQueue();
       }
       if (!parameters.given.isEmpty()) {
         paragraph.settings.setParams(parameters.given);
       }
       runs.executions().put(note.getId(), this);
+      job.whenEnding(this::ending);
       job.hold();
       try {
         Optional<Step> early = awaitJob();
@@ -670,33 +698,46 @@ final class ZeppelinRun implements LocalRun {
           // The save of the result can have failed for want of the lease.
           runs.flush(note);
         }
-        if (job.isWithdrawn()) {
-          return new Step(Step.Kind.ABORTED, "The paragraph was cancelled");
+        Outcome outcome = job.life().outcome().orElseThrow();
+        if (job.life().isCancelledByUser()
+            && outcome != Outcome.LOST
+            && endsWith(List.of(job.life()))) {
+          // Also if the cancel came too late for this paragraph.
+          return CANCELLED;
         }
-        if (whole && interpreter.isEmpty()) {
-          return new Step(Step.Kind.PASSED, recordedError(paragraph));
-        }
-        return job.isStoppedByUser() ? step(paragraph).afterStop() : step(paragraph).withoutStop();
+        return passed
+            ? new Step(Step.Kind.PASSED, recordedError(paragraph))
+            : step(outcome, paragraph);
       } finally {
         // Without its execution, the job would be sent without a commit.
-        job.record().forbid("The paragraph was not run: its run has ended or left this server.");
+        job.life().forbid("The paragraph was not run: its run has ended or left this server.");
         runs.executions().remove(note.getId(), this);
         if (whole) {
-          paragraph.settings.setParams(former);
+          restore(former);
         }
         job.release();
       }
     }
 
+    /** Takes back the form values of the run, but none that a user has chosen meanwhile. */
+    private void restore(Map<String, Object> former) {
+      Map<String, Object> present = paragraph.settings.getParams();
+      Map<String, Object> ofRun =
+          job.started() == null ? parameters.given : job.started().settings.getParams();
+      paragraph.settings.setParams(Code.join(ofRun, former, present));
+      if (!present.equals(paragraph.settings.getParams())
+          && !note.isPersonalizedMode()
+          && !lost()) {
+        runs.showToScripts(paragraph);
+      }
+    }
+
     /** Returns a step if the run does not wait for the end of the job. */
     private Optional<Step> awaitJob() {
-      boolean cancelled = control.cancelled();
-      if (cancelled) {
-        job.cancel();
-      }
+      cancelWithRun();
       job.start();
       // Without an id, only a job that is seen running is known to be that of this run.
-      boolean unsure = !commits() && !confirmed;
+      boolean unsure = !commits() && job.record().idInProcess().isEmpty();
       try {
         while (!job.awaitEnd(unsure ? SOON_MILLIS : CHECK_MILLIS)) {
           if (control.left()) {
@@ -706,11 +747,8 @@ final class ZeppelinRun implements LocalRun {
             control.arrived();
             unsure = false;
           }
-          if (!cancelled && control.cancelled()) {
-            cancelled = true;
-            awaitCancel();
-          }
-          if (cancelled && control.givesUp()) {
+          cancelWithRun();
+          if (control.givesUp()) {
             gaveUp = true;
             return Optional.of(new Step(Step.Kind.ABORTED, ""));
           }
@@ -720,22 +758,6 @@ final class ZeppelinRun implements LocalRun {
         // The run then leaves this server.
         Thread.currentThread().interrupt();
         return Optional.of(Step.DONE);
-      }
-    }
-
-    /** The call to the process can hang like the paragraph, and has no timeout. */
-    private void awaitCancel() throws InterruptedException {
-      Thread call = DaemonThreads.start("cluster-run-cancel", this::cancel);
-      while (call.isAlive() && !control.givesUp() && !control.left()) {
-        call.join(CHECK_MILLIS);
-      }
-    }
-
-    private void cancel() {
-      try {
-        job.cancel();
-      } catch (RuntimeException e) {
-        LOGGER.warn("Paragraph of a cancelled run not cancelled {}", run, e);
       }
     }
   }

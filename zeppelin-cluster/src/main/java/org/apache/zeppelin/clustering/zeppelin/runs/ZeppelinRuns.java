@@ -28,13 +28,14 @@ import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
+import org.apache.zeppelin.clustering.jobs.JobLife;
 import org.apache.zeppelin.clustering.jobs.JobList;
 import org.apache.zeppelin.clustering.jobs.RunCode;
-import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
+import org.apache.zeppelin.clustering.notes.OwnerAction;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
 import org.apache.zeppelin.clustering.notes.saves.NoteSaver;
 import org.apache.zeppelin.clustering.runs.AlreadyRunningException;
@@ -49,20 +50,21 @@ import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.words.Words;
 import org.apache.zeppelin.clustering.zeppelin.access.NoteRights;
 import org.apache.zeppelin.clustering.zeppelin.access.ZeppelinCipher;
-import org.apache.zeppelin.clustering.zeppelin.interpreters.SilentProcesses;
-import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinProcesses;
 import org.apache.zeppelin.clustering.zeppelin.jobs.Jobs;
 import org.apache.zeppelin.clustering.zeppelin.jobs.ParagraphJob;
 import org.apache.zeppelin.clustering.zeppelin.notes.Recovery;
 import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinNotes;
+import org.apache.zeppelin.clustering.zeppelin.pages.PageLinks;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
+import org.apache.zeppelin.common.Message;
 import org.apache.zeppelin.interpreter.InterpreterException;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Notebook;
 import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.service.ServiceCallback;
 import org.apache.zeppelin.service.ServiceContext;
+import org.apache.zeppelin.socket.NotebookServer;
 import org.apache.zeppelin.user.AuthenticationInfo;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -92,9 +94,7 @@ public final class ZeppelinRuns implements LocalRuns {
 
     InterpreterCluster processes();
 
-    ZeppelinProcesses processCalls();
-
-    SilentProcesses silence();
+    Optional<NotebookServer> notebookServer();
 
     /** True when this server has begun to stop its interpreter processes. */
     boolean isStopping();
@@ -326,11 +326,11 @@ public final class ZeppelinRuns implements LocalRuns {
    *
    * @param caller the paragraph that makes the call; it is left out
    * @param runner the user of that paragraph; empty if unknown
-   * @return false if Zeppelin must handle the call, because the note is missing or already running
+   * @return false if the note is already running, or this server has no lease
    */
   public boolean runCalled(String noteId, String caller, Optional<String> runner)
       throws IOException {
-    if (!owns(noteId) || !listed(noteId)) {
+    if (!owns(noteId)) {
       return false;
     }
     Note note = note(noteId);
@@ -553,42 +553,40 @@ public final class ZeppelinRuns implements LocalRuns {
     return executionOf(job).filter(ZeppelinRun.Execution::commits).isPresent();
   }
 
-  /** Called when the calling thread has the result of a paragraph. */
-  public void returned(ParagraphJob job) {
-    executionOf(job).ifPresent(ZeppelinRun.Execution::returned);
+  /**
+   * True if a user's cancel of the paragraph ends the run of its note: the run waits for its job,
+   * or has the paragraph before it and no job on this server yet.
+   */
+  public boolean endsWith(Paragraph paragraph) {
+    Note note = paragraph.getNote();
+    List<JobLife> jobs = Jobs.of(paragraph);
+    return Optional.ofNullable(executions.get(note.getId()))
+        .filter(present -> present.isIn(note))
+        .map(present -> present.endsWith(jobs))
+        .orElseGet(
+            () ->
+                jobs.isEmpty()
+                    && owns(note.getId())
+                    && coordinator.hasAhead(note.getId(), paragraph.getId()));
   }
 
-  /**
-   * Called before a user aborts a paragraph. That cancels the run if it has this paragraph before
-   * it, but executes none on this server yet. Zeppelin would then reach neither the run nor the
-   * process.
-   *
-   * @return false if Zeppelin must abort the paragraph
-   */
-  public boolean cancelsInstead(Paragraph paragraph) throws IOException {
-    Note note = paragraph.getNote();
-    String noteId = note.getId();
-    Optional<ZeppelinRun.Execution> execution =
-        Optional.ofNullable(executions.get(noteId)).filter(present -> present.isIn(note));
-    if (execution.filter(ZeppelinRun.Execution::isStoppedUnsent).isPresent()) {
-      coordinator.cancelPresent(noteId);
-    }
-    boolean missed = execution.isEmpty() && Jobs.recordsOf(paragraph).isEmpty();
-    if (missed && owns(noteId) && coordinator.hasAhead(noteId, paragraph.getId())) {
-      coordinator.cancelPresent(noteId);
-      return true;
-    }
-    return false;
+  /** Returns the commit that cancels the present run of the note, and no later one. */
+  public OwnerAction cancelOfPresent(String noteId) {
+    Optional<String> runId = coordinator.presentId(noteId);
+    return () -> {
+      if (runId.isPresent()) {
+        coordinator.cancel(noteId, runId.get());
+      } else {
+        // This server has not applied the start of the run yet.
+        coordinator.cancelPresent(noteId);
+      }
+    };
   }
 
   private Optional<ZeppelinRun.Execution> executionOf(ParagraphJob job) {
     return Optional.ofNullable(job)
         .map(present -> executions.get(present.shown().getNote().getId()))
         .filter(execution -> execution.isOf(job));
-  }
-
-  boolean areAllUpgraded() {
-    return services.metadata().local().format().number() >= Format.JOBS;
   }
 
   Jobs jobs() {
@@ -615,7 +613,7 @@ public final class ZeppelinRuns implements LocalRuns {
     return member.schedules();
   }
 
-  private Note note(String noteId) throws IOException {
+  public Note note(String noteId) throws IOException {
     return zeppelin.withNote(notebook, noteId, note -> note);
   }
 
@@ -671,6 +669,19 @@ public final class ZeppelinRuns implements LocalRuns {
     }
   }
 
+  /** Shows a paragraph to the pages with the module's script, which compare their form values. */
+  void showToScripts(Paragraph paragraph) {
+    Message message =
+        new Message(Message.OP.PARAGRAPH)
+            .withMsgId(PageLinks.FOR_SCRIPT)
+            .put("paragraph", paragraph);
+    member
+        .notebookServer()
+        .ifPresent(
+            server ->
+                server.getConnectionManager().broadcast(paragraph.getNote().getId(), message));
+  }
+
   /** Saves the note a moment later. */
   void changed(Note note) {
     member.saver().changed(note.getId());
@@ -704,10 +715,6 @@ public final class ZeppelinRuns implements LocalRuns {
   boolean lacksConf(String group) {
     return member.processes().processes().running(group).isEmpty()
         && !member.processes().conf().has(group);
-  }
-
-  SendMarks newMarks() {
-    return new SendMarks(member.processes(), member.processCalls(), member.silence());
   }
 
   Recovery recovery() {

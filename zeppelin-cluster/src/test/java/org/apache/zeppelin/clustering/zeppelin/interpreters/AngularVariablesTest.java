@@ -8,6 +8,7 @@ import static org.mockito.Mockito.when;
 
 import java.util.List;
 import org.apache.zeppelin.clustering.interpreters.ProcessDirectory;
+import org.apache.zeppelin.clustering.jobs.JobQueues;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.display.AngularObject;
 import org.apache.zeppelin.display.AngularObjectRegistry;
@@ -27,7 +28,8 @@ public class AngularVariablesTest {
   private final InterpreterSettingManager settings = mock(InterpreterSettingManager.class);
   private final ManagedInterpreterGroup group = mock(ManagedInterpreterGroup.class);
   private final AngularObjectRegistry registry = new AngularObjectRegistry(GROUP, null);
-  private final AngularVariables variables = new AngularVariables(processes, settings, id -> true);
+  private final AngularVariables variables =
+      new AngularVariables(processes, settings, id -> true, new JobQueues(false));
   private final Note note = mock(Note.class);
 
   @Before

@@ -8,12 +8,11 @@ import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.contains;
 import static org.mockito.ArgumentMatchers.eq;
-import static org.mockito.Mockito.doNothing;
+import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.mockingDetails;
 import static org.mockito.Mockito.times;
 import static org.mockito.Mockito.verify;
-import static org.mockito.Mockito.when;
 
 import com.google.common.collect.Lists;
 import java.io.IOException;
@@ -32,6 +31,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.Scanner;
 import java.util.Set;
@@ -48,12 +48,18 @@ import org.apache.thrift.transport.TTransportException;
 import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.interpreters.PropertyDiffs;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
+import org.apache.zeppelin.clustering.jobs.JobLife.Answer;
+import org.apache.zeppelin.clustering.jobs.JobLife.Cancel;
+import org.apache.zeppelin.clustering.jobs.JobLife.Cause;
+import org.apache.zeppelin.clustering.jobs.JobQueues;
 import org.apache.zeppelin.clustering.jobs.JobRecord;
+import org.apache.zeppelin.clustering.jobs.TestJob;
 import org.apache.zeppelin.clustering.metadata.Await;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.ports.FreePorts;
 import org.apache.zeppelin.clustering.zeppelin.release.ReceivedParagraphs;
+import org.apache.zeppelin.clustering.zeppelin.release.ReceivedParagraphs.Reply;
 import org.apache.zeppelin.display.AngularObject;
 import org.apache.zeppelin.interpreter.Interpreter;
 import org.apache.zeppelin.interpreter.InterpreterContext;
@@ -314,15 +320,7 @@ public class FormerProcessesTest {
 
   private static String interpret(RemoteInterpreterService.Client client, String line)
       throws TException {
-    return interpret(client, line, Map.of());
-  }
-
-  private static String interpret(
-      RemoteInterpreterService.Client client, String line, Map<String, String> properties)
-      throws TException {
-    RemoteInterpreterContext context =
-        new RemoteInterpreterContext(
-            "note", "note", "p", "", "", "", "{}", "{}", "{}", "{}", properties);
+    RemoteInterpreterContext context = context("p");
     RemoteInterpreterResult result =
         client.interpret("session", Sharing.class.getName(), line, context);
     assertEquals(result.toString(), "SUCCESS", result.getCode());
@@ -357,41 +355,6 @@ public class FormerProcessesTest {
       assertTrue(client.resourcePoolGetAll().toString().contains("size"));
       verify(service, times(2)).getAllResources(GROUP);
       verify(service).addAngularObject(eq(GROUP), contains("large"));
-    }
-  }
-
-  @Test
-  public void processSaysWhetherItHasAParagraphAndRefusesItAfterwards() throws Exception {
-    int port = FreePorts.one();
-    interpreter(port);
-    try (TSocket socket = new TSocket(HOST, port)) {
-      socket.open();
-      RemoteInterpreterService.Client client =
-          new RemoteInterpreterService.Client(new TBinaryProtocol(socket));
-      client.init(Map.of());
-      Map<String, String> properties =
-          Map.of(
-              "zeppelin.interpreter.localRepo", "local-repo",
-              "zeppelin.interpreter.result.cache", "3600");
-      client.createInterpreter(GROUP, "session", Sharing.class.getName(), properties, "user");
-      former.askReceived(client, "crashed", "");
-      former.askReceived(client, "paused", "");
-      String first = ReceivedParagraphs.mark("paused", 1);
-      String late = ReceivedParagraphs.mark("paused", 2);
-      String sent = ReceivedParagraphs.mark("crashed", 1);
-      interpret(client, "colour=green", Map.of(ReceivedParagraphs.PROPERTY, first));
-      interpret(client, "size=large", Map.of(ReceivedParagraphs.PROPERTY, sent));
-
-      for (int time = 0; time < 2; time++) {
-        assertEquals(ReceivedParagraphs.RECEIVED, former.askReceived(client, sent, "p"));
-        assertEquals(ReceivedParagraphs.NOT_RECEIVED, former.askReceived(client, late, "p"));
-        assertEquals("", former.askReceived(client, ReceivedParagraphs.mark("other", 1), "p"));
-      }
-      assertThrows(
-          TException.class,
-          () -> interpret(client, "colour=red", Map.of(ReceivedParagraphs.PROPERTY, late)));
-      assertEquals("green green", interpret(client, "colour"));
-      assertEquals("a later job has replaced it", "", former.askReceived(client, sent, "p"));
     }
   }
 
@@ -432,8 +395,12 @@ public class FormerProcessesTest {
     }
   }
 
-  private static JobRecord job(int number) {
-    return new JobRecord(ReceivedParagraphs.mark("owner", number), "p", "ann", false, null);
+  private static JobRecord record(int number) {
+    return TestJob.record(ReceivedParagraphs.id("owner", number), "p", GROUP, "session");
+  }
+
+  private static TestJob job(JobRecord record) {
+    return TestJob.started(new JobQueues(false), record);
   }
 
   /** What the network does with a request. */
@@ -445,11 +412,19 @@ public class FormerProcessesTest {
     THREE_LATE
   }
 
+  private interface EventOfBreak {
+    void happen(TestJob job) throws Exception;
+  }
+
   /** A connection whose requests to run, or for a result, meet the given fates. */
   private static final class Unreliable extends RemoteInterpreterService.Client {
     private final Map<Integer, List<RemoteInterpreterContext>> late = new HashMap<>();
     private final Deque<Fate> fates = new ArrayDeque<>();
-    private final Paragraph paragraph = mock(Paragraph.class);
+    private volatile TestJob job;
+
+    /** Happens after each broken connection. */
+    private EventOfBreak afterBreak = any -> {};
+
     private int requests;
     private int jobs;
 
@@ -495,34 +470,37 @@ public class FormerProcessesTest {
       try {
         recv_interpret();
       } catch (InterpreterRPCException e) {
-        assertTrue(e.toString(), e.getErrorMessage().contains(ReceivedParagraphs.REPEATED));
+        assertTrue(e.toString(), Reply.REPEATED.ends(e.getErrorMessage()));
       }
     }
 
     /** Runs the paragraph with as many attempts as it needs, and returns its text. */
-    String run(CurrentParagraph current, ParagraphSends sends, Fate... next) throws TException {
-      return run(current, sends, job(++jobs), next);
+    String run(CurrentParagraph current, ParagraphSends sends, Fate... next) throws Exception {
+      return run(current, sends, record(++jobs), next);
     }
 
-    String run(CurrentParagraph current, ParagraphSends sends, JobRecord job, Fate... next)
-        throws TException {
-      current.begin(paragraph, job);
+    String run(CurrentParagraph current, ParagraphSends sends, JobRecord record, Fate... next)
+        throws Exception {
+      job = job(record);
+      current.begin(job, mock(Paragraph.class));
       fates.clear();
       fates.addAll(List.of(next));
-      current.reaches(
+      current.needs(
           new RunningProcess(GROUP, 1, "localhost:1", "session", HOST, 2, PropertyDiffs.none()));
       for (int attempt = 0; ; attempt++) {
         RemoteInterpreterContext context =
             new RemoteInterpreterContext(
                 "note", "note", "p", "", "", "", "{}", "{}", "{}", "{}", Map.of());
         try {
-          job.bind(1, sends.prepare(this));
+          job.reaches(1, sends.prepare(this));
           RemoteInterpreterResult answer =
               sends.interpret(this, "session", Counting.class.getName(), "count", context);
           assertNotEquals("Zeppelin would show nothing", "KEEP_PREVIOUS_RESULT", answer.getCode());
+          job.answer(Answer.SUCCESS);
           return answer.getMsg().get(0).getData();
         } catch (TTransportException e) {
           assertTrue(e.toString(), attempt < Math.max(2, next.length));
+          afterBreak.happen(job);
         }
       }
     }
@@ -534,7 +512,7 @@ public class FormerProcessesTest {
     interpreter(port);
     CurrentParagraph current = new CurrentParagraph(noteId -> null);
     ParagraphSends.Permission permission = mock(ParagraphSends.Permission.class);
-    ParagraphSends sends = new ParagraphSends(current, former::refusesRepeats, permission);
+    ParagraphSends sends = new ParagraphSends(current, former::prepare, permission);
     try (TSocket socket = new TSocket(HOST, port)) {
       Unreliable client = new Unreliable(socket);
       int runs = 0;
@@ -548,41 +526,32 @@ public class FormerProcessesTest {
 
       // Each next owner sends the job again, of which only the first has arrived.
       for (int number : List.of(runs, 1_000, 1_000)) {
-        JobRecord inherited = job(number);
+        JobRecord inherited = record(number);
         inherited.bind(1, true);
-        inherited.inherit();
         assertEquals(
             (number == runs ? runs : runs + 1) + " {}", client.run(current, sends, inherited));
       }
       runs++;
 
-      when(client.paragraph.isAborted()).thenReturn(false, true, false);
-      assertThrows(InterpreterRPCException.class, () -> client.run(current, sends, Fate.LOST));
-      doNothing()
-          .doThrow(new InterpreterException("another owner"))
-          .doNothing()
-          .when(permission)
-          .require();
-      assertThrows(InterpreterRPCException.class, () -> client.run(current, sends, Fate.LOST));
+      client.afterBreak = job -> job.cancel(Cause.USER);
+      assertTrue(client.run(current, sends, Fate.LOST).contains("was not run"));
+      client.afterBreak =
+          job ->
+              doThrow(new InterpreterException("another owner"))
+                  .doNothing()
+                  .when(permission)
+                  .require();
+      assertEquals("another owner", client.run(current, sends, Fate.LOST));
       assertEquals("neither has run", ++runs + " {}", client.run(current, sends));
 
-      when(client.paragraph.isAborted()).thenReturn(false, true, false);
-      assertThrows(
-          InterpreterRPCException.class, () -> client.run(current, sends, Fate.THREE_LATE));
-      JobRecord denied = job(2_000);
-      denied.bind(1, true);
-      denied.forbid("no right");
-      doNothing()
-          .doThrow(new InterpreterException("no right"))
-          .doNothing()
-          .when(permission)
-          .require();
-      assertEquals(
-          "no right",
-          assertThrows(
-                  InterpreterRPCException.class,
-                  () -> client.run(current, sends, denied, Fate.THREE_LATE))
-              .getErrorMessage());
+      client.afterBreak = job -> job.cancel(Cause.USER);
+      assertTrue(client.run(current, sends, Fate.THREE_LATE).contains("was not run"));
+      client.afterBreak =
+          job -> {
+            job.life().forbid("no right");
+            doThrow(new InterpreterException("no right")).doNothing().when(permission).require();
+          };
+      assertEquals("no right", client.run(current, sends, Fate.THREE_LATE));
       for (int i = 0; i < 4; i++) {
         assertEquals("both have arrived too late", ++runs + " {}", client.run(current, sends));
       }
@@ -608,18 +577,20 @@ public class FormerProcessesTest {
         // The cancel can also come from a clone of the note, whose paragraphs have the same ids.
         boolean ownCancel = each.get(1);
         ParagraphSends sends =
-            new ParagraphSends(current, to -> ids && former.refusesRepeats(to), () -> {});
+            new ParagraphSends(
+                current, to -> ids ? former.prepare(to) : Optional.empty(), () -> {});
         ahead.send_interpret("session", type, "wait", context("ahead"));
         Await.until(
             "the process is busy", () -> user.getStatus("session", "ahead").equals("RUNNING"));
         FutureTask<String> answer = new FutureTask<>(() -> client.run(current, sends));
         new Thread(answer).start();
         Await.until("the job waits", () -> user.getStatus("session", "p").equals("PENDING"));
-        when(client.paragraph.isAborted()).thenReturn(ownCancel);
+        if (ownCancel) {
+          client.job.cancel(Cause.USER);
+        }
         user.cancel("session", type, context("p"));
         assertTrue(answer.get(), answer.get().contains(ids ? "was not run" : "may still run"));
 
-        when(client.paragraph.isAborted()).thenReturn(false);
         process.getOutputStream().write('\n');
         process.getOutputStream().flush();
         ahead.recv_interpret();
@@ -634,28 +605,31 @@ public class FormerProcessesTest {
     int port = FreePorts.one();
     Process process = interpreter(port);
     CurrentParagraph current = new CurrentParagraph(noteId -> null);
-    ParagraphSends sends = new ParagraphSends(current, former::refusesRepeats, () -> {});
+    ParagraphSends sends = new ParagraphSends(current, former::prepare, () -> {});
     try (TSocket first = new TSocket(HOST, port);
         TSocket second = new TSocket(HOST, port);
         TSocket third = new TSocket(HOST, port)) {
       Unreliable ahead = new Unreliable(first);
       Unreliable client = new Unreliable(second);
       Unreliable user = new Unreliable(third);
-      assertFalse("the process has not loaded the module", cancel(user, 1));
+      assertEquals("the process has not loaded the module", Cancel.WANTED, cancel(user, 1));
       assertEquals("1 {}", client.run(current, sends));
 
-      assertTrue("before the arrival", cancel(user, 2));
+      assertEquals("before the arrival", Cancel.DELIVERED, cancel(user, 2));
       assertTrue(client.run(current, sends).contains("was not run"));
 
-      // Jobs 3, 4 and 5 wait in turn. The cancels are for an ended, a later and the waiting job.
-      for (int cancelled : List.of(1, 9, 5)) {
+      assertEquals("after the end", Cancel.MISSED, cancel(user, 1));
+
+      // Jobs 3, 4 and 5 wait in turn. The cancels are for a dropped, a later and the waiting job.
+      for (int cancelled : List.of(2, 9, 5)) {
         ahead.send_interpret("session", Counting.class.getName(), "wait", context("ahead"));
         Await.until(
             "the process is busy", () -> user.getStatus("session", "ahead").equals("RUNNING"));
         FutureTask<String> answer = new FutureTask<>(() -> client.run(current, sends));
         new Thread(answer).start();
         Await.until("the job waits", () -> user.getStatus("session", "p").equals("PENDING"));
-        assertTrue(cancel(user, cancelled));
+        assertEquals(Job.Status.PENDING, sends.status(user, "session", client.job.record()));
+        assertEquals(Cancel.DELIVERED, cancel(user, cancelled));
         process.getOutputStream().write('\n');
         process.getOutputStream().flush();
         ahead.recv_interpret();
@@ -665,8 +639,8 @@ public class FormerProcessesTest {
     }
   }
 
-  private static boolean cancel(Unreliable user, int number) throws TException {
-    JobRecord job = job(number);
+  private static Cancel cancel(Unreliable user, int number) throws TException {
+    JobRecord job = record(number);
     job.bind(1, true);
     return new JobCancel(job.idInProcess(), "session", Counting.class.getName()).send(user);
   }
@@ -692,8 +666,8 @@ public class FormerProcessesTest {
     try (TSocket socket = new TSocket(HOST, port)) {
       Unreliable client = new Unreliable(socket);
       assertEquals("1 {}", client.run(current, sends));
-      assertTrue(client.run(current, sends, Fate.LOST).startsWith(ParagraphSends.BROKEN));
-      when(client.paragraph.getStatus()).thenReturn(Job.Status.RUNNING);
+      assertTrue(client.run(current, sends, Fate.LOST).contains("result of this run is unknown"));
+      client.afterBreak = TestJob::runs;
       assertEquals("2 {}", client.run(current, sends, Fate.ANSWER_LOST));
     }
   }

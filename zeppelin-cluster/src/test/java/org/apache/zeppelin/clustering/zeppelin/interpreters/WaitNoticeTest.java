@@ -9,6 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.apache.zeppelin.clustering.jobs.JobList;
+import org.apache.zeppelin.clustering.jobs.JobQueues;
+import org.apache.zeppelin.clustering.jobs.TestJob;
 import org.apache.zeppelin.common.Message;
 import org.apache.zeppelin.interpreter.InterpreterResult;
 import org.apache.zeppelin.notebook.Note;
@@ -111,7 +114,11 @@ public class WaitNoticeTest {
     run.setAuthenticationInfo(new AuthenticationInfo("ann"));
     run.setStatusWithoutNotification(Job.Status.RUNNING);
 
-    use.accept(new CurrentParagraph(noteId -> owned ? server : null).notice(run));
+    CurrentParagraph current = new CurrentParagraph(noteId -> owned ? server : null);
+    current.begin(
+        new TestJob(new JobQueues(false), new JobList(""), TestJob.record("id", "run", "", "")),
+        run);
+    use.accept(current.notice());
 
     return sent;
   }

@@ -2,32 +2,43 @@
 package org.apache.zeppelin.clustering.zeppelin.jobs;
 
 import static org.junit.Assert.assertEquals;
-import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.eq;
+import static org.mockito.ArgumentMatchers.same;
 import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
 import static org.mockito.Mockito.doAnswer;
+import static org.mockito.Mockito.doReturn;
 import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.mock;
-import static org.mockito.Mockito.times;
+import static org.mockito.Mockito.never;
+import static org.mockito.Mockito.timeout;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.verifyNoInteractions;
 import static org.mockito.Mockito.when;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.BlockingQueue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.zeppelin.clustering.jobs.Code;
+import org.apache.zeppelin.clustering.jobs.JobLife;
+import org.apache.zeppelin.clustering.jobs.JobLife.Answer;
+import org.apache.zeppelin.clustering.jobs.JobLife.Cancel;
+import org.apache.zeppelin.clustering.jobs.JobLife.Cause;
+import org.apache.zeppelin.clustering.jobs.JobQueues;
 import org.apache.zeppelin.clustering.jobs.JobRecord;
 import org.apache.zeppelin.clustering.jobs.RunCode;
+import org.apache.zeppelin.clustering.jobs.TestJob;
+import org.apache.zeppelin.clustering.metadata.Await;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.CurrentParagraph;
 import org.apache.zeppelin.clustering.zeppelin.release.PersonalCopies;
 import org.apache.zeppelin.clustering.zeppelin.release.StoredJobs;
 import org.apache.zeppelin.display.AngularObjectRegistry;
@@ -39,24 +50,30 @@ import org.apache.zeppelin.interpreter.InterpreterResult;
 import org.apache.zeppelin.interpreter.InterpreterSetting;
 import org.apache.zeppelin.interpreter.ManagedInterpreterGroup;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreter;
+import org.apache.zeppelin.interpreter.remote.RemoteInterpreterProcess;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.scheduler.Job;
-import org.apache.zeppelin.scheduler.Scheduler;
 import org.apache.zeppelin.user.AuthenticationInfo;
 import org.apache.zeppelin.user.Credentials;
 import org.junit.Before;
 import org.junit.Test;
 
-/** Zeppelin's own paragraphs. The test takes the part of the hooks and of the scheduler. */
+/** Zeppelin's own paragraphs. The test takes the part of the hooks. */
 public class JobsTest {
 
   private final JobServer server = mock(JobServer.class);
   private final RemoteInterpreter interpreter = mock(RemoteInterpreter.class, RETURNS_DEEP_STUBS);
   private final InterpreterFactory factory = mock(InterpreterFactory.class);
-  private final BlockingQueue<Paragraph> queue = new LinkedBlockingQueue<>();
-  private final List<String> executed = new ArrayList<>();
-  private Jobs jobs = new Jobs(server);
+  private final List<String> executed = new CopyOnWriteArrayList<>();
+  private final CurrentParagraph current = new CurrentParagraph(noteId -> null);
+  private final AngularObjectRegistry variables = new AngularObjectRegistry("group", null);
+  private JobQueues queues = new JobQueues(false);
+  private Jobs jobs = new Jobs(server, queues, current);
+
+  /** A job of another note, behind which the jobs wait until {@link #runAll}. */
+  private TestJob ahead;
+
   private Note note = new Note();
 
   @Before
@@ -72,22 +89,23 @@ public class JobsTest {
     when(group.getId()).thenReturn("group");
     when(group.values()).thenReturn(List.of(List.of(interpreter)));
     when(group.getInterpreterSetting()).thenReturn(setting);
-    when(group.getAngularObjectRegistry()).thenReturn(new AngularObjectRegistry("group", null));
+    when(group.getAngularObjectRegistry()).thenReturn(variables);
     when(setting.getStatus()).thenReturn(InterpreterSetting.Status.READY);
     when(setting.isUserAuthorized(any())).thenReturn(true);
     when(factory.getInterpreter(any(), any())).thenReturn(interpreter);
     when(interpreter.getInterpreterGroup()).thenReturn(group);
     when(interpreter.getClassName()).thenReturn("Shell");
+    when(interpreter.getSessionId()).thenReturn("session");
     when(interpreter.getFormType()).thenReturn(Interpreter.FormType.SIMPLE);
     when(interpreter.interpret(any(), any()))
         .then(
             call -> {
               InterpreterContext context = call.getArgument(1);
+              jobs.current().orElseThrow().send();
               executed.add(context.getAuthenticationInfo().getUser() + " " + call.getArgument(0));
               return new InterpreterResult(InterpreterResult.Code.SUCCESS);
             });
-    Scheduler scheduler = interpreter.getScheduler();
-    doAnswer(call -> queue.add(call.getArgument(0))).when(scheduler).submit(any());
+    block();
     connect();
     note.addParagraph(new Paragraph("p", note, null));
     note.addParagraph(new Paragraph("q", note, null));
@@ -106,15 +124,21 @@ public class JobsTest {
     end.run();
   }
 
-  /** Returns the result of the next job in the queue. */
-  private String runNext() throws Throwable {
-    Paragraph shown = queue.poll(1, TimeUnit.MINUTES);
-    shown.setResult(jobs.returned(jobs.begin(shown).orElseThrow().run()));
-    String result = String.valueOf(shown.getReturn());
-    Runnable after = jobs.completes(shown, Job.Status.FINISHED);
-    shown.setStatus(Job.Status.FINISHED);
-    after.run();
-    return result;
+  private void block() {
+    ahead = TestJob.started(queues, TestJob.record("ahead", "other", "group", "session"));
+  }
+
+  /** Returns the result of the first paragraph after all jobs. */
+  private String runAll() throws Exception {
+    ahead.answer(Answer.SUCCESS);
+    Await.until("all jobs have ended", () -> jobs.listOf(note).all().isEmpty());
+    ahead.outcome();
+    block();
+    return String.valueOf(note.getParagraph("p").getReturn());
+  }
+
+  private ParagraphJob jobOfP() {
+    return (ParagraphJob) queues.of(Jobs.of(note.getParagraph("p")).get(0)).orElseThrow();
   }
 
   private void changeOwner(boolean trusted) throws IOException {
@@ -123,8 +147,9 @@ public class JobsTest {
     connect();
     PersonalCopies.restore(note, file);
     StoredJobs.restore(note, file);
-    queue.clear();
-    jobs = new Jobs(server);
+    queues = new JobQueues(false);
+    block();
+    jobs = new Jobs(server, queues, current);
     jobs.read(note.getId(), note, job -> trusted);
     jobs.resume(note, () -> false);
   }
@@ -136,11 +161,11 @@ public class JobsTest {
         .setConfig(
             Map.of("clusterConflict", "7.1mjtapj.6no64c 3.1o74sbe.1n7lz4m+3.1nx56mf.dnoie7"));
     start("ann", "p", "x=1\nx=2", null);
-    assertTrue(runNext().contains("two versions"));
+    assertTrue(runAll().contains("two versions"));
     start("ann", "p", "y\nx=1\nx=23\nz", null);
-    assertTrue(runNext().contains("two versions"));
+    assertTrue(runAll().contains("two versions"));
     start("ann", "p", "x=2", null);
-    runNext();
+    runAll();
     assertEquals(List.of("ann x=2"), executed);
   }
 
@@ -158,9 +183,7 @@ public class JobsTest {
       if (moves) {
         changeOwner(true);
       }
-      for (int i = 0; i < 3; i++) {
-        runNext();
-      }
+      runAll();
 
       assertEquals(List.of("ann first 1 staging", "bob second 2", "eve third"), executed);
       assertEquals("half-ty", note.getParagraph("p").getText());
@@ -176,15 +199,13 @@ public class JobsTest {
     Closeable answer = jobs.answers(() -> {});
     start("ann", "p", "first", null);
     CompletableFuture.runAsync(() -> start("bob", "p", "second", null)).join();
-    ParagraphJob job = jobs.begin(queue.remove()).orElseThrow();
-    jobs.returned(job.run());
-
-    Runnable afterSave = jobs.completes(shown, Job.Status.FINISHED);
-    assertFalse(job.awaitEnd(0));
-    afterSave.run();
-    assertTrue(job.awaitEnd(0) && job.hasParagraph());
+    ParagraphJob job = jobOfP();
+    ahead.answer(Answer.SUCCESS);
+    assertTrue(job.awaitEnd(Long.MAX_VALUE) && job.hasParagraph());
+    assertEquals(Job.Status.FINISHED, shown.getStatus());
+    assertEquals(List.of("ann first"), executed);
     answer.close();
-    runNext();
+    runAll();
     assertEquals(List.of("ann first", "bob second"), executed);
   }
 
@@ -193,7 +214,7 @@ public class JobsTest {
     start("ann", "p", "code", null);
     when(server.mayRun(any(), any())).thenReturn(false);
 
-    assertTrue(runNext().contains("ann may no longer run"));
+    assertTrue(runAll().contains("ann may no longer run"));
     assertEquals(List.of(), executed);
   }
 
@@ -203,7 +224,7 @@ public class JobsTest {
     when(server.owns(any())).thenReturn(true, false, false, true);
     when(server.mayRun(any(), any())).thenReturn(false, true);
 
-    runNext();
+    runAll();
     assertEquals(List.of("ann code"), executed);
   }
 
@@ -212,8 +233,8 @@ public class JobsTest {
     Closeable answer = jobs.answers(() -> {});
     start("ann", "p", "code", null);
     when(server.keeps(any())).thenReturn(false);
-
-    runNext();
+    ahead.answer(Answer.SUCCESS);
+    jobOfP().awaitEnd(Long.MAX_VALUE);
     assertEquals(List.of(), executed);
     assertEquals(Jobs.LEFT, assertThrows(IOException.class, answer::close).getMessage());
   }
@@ -224,103 +245,117 @@ public class JobsTest {
     start("ann", "p", "code", null);
     note.setRemoved(true);
 
-    assertTrue(runNext().contains("loaded again"));
+    assertTrue(runAll().contains("loaded again"));
     assertEquals(List.of(), executed);
   }
 
   @Test
-  public void aCancelEndsAJobBehindAnotherAtOnceAlsoIfNothingCanBeSaved() throws Exception {
+  public void aCancelEndsAllJobsOfItsParagraphAlsoIfNothingCanBeSaved() throws Exception {
     start("ann", "p", "stream", null);
     Closeable answer = jobs.answers(() -> {});
     start("bob", "p", "second", null);
     doThrow(new IOException("disk full")).when(server).save(note);
-
-    jobs.cancel(note.getParagraph("p"));
-
+    assertThrows(IOException.class, () -> jobs.cancel(note.getParagraph("p"), () -> {}));
     assertTrue(assertThrows(IOException.class, answer::close).getMessage().contains("cancelled"));
-    assertEquals(1, Jobs.recordsOf(note.getParagraph("p")).size());
-  }
-
-  @Test
-  public void aLateAnswerLeavesTheResultOfTheNextJobAlone() throws Throwable {
-    Paragraph shown = note.getParagraph("p");
-    start("ann", "p", "hangs", null);
-    ParagraphJob hung = jobs.begin(queue.remove()).orElseThrow();
-    jobs.completes(shown, Job.Status.ABORT).run();
-    start("ann", "p", "next", null);
-    runNext();
-
-    assertEquals(
-        InterpreterResult.Code.SUCCESS,
-        hung.returned(new InterpreterResult(InterpreterResult.Code.ERROR)).code());
-  }
-
-  @Test
-  public void aStopOfTheInterpreterExplainsItselfWhereverTheJobWaits() throws Throwable {
-    Paragraph shown = note.getParagraph("p");
-    for (String place : List.of("queue", "thread", "beside a clone", "thread returns", "process")) {
-      start("ann", "p", "code", null);
-      ParagraphJob job = jobs.of(queue.remove()).orElseThrow();
-      if (!place.equals("queue")) {
-        jobs.begin(shown);
-      }
-      if (place.equals("beside a clone")) {
-        shown.setStatus(Job.Status.RUNNING);
-      }
-      boolean sent = place.equals("process") && job.record().send();
-      jobs.aborts(shown);
-      if (place.equals("thread returns")) {
-        shown.setResult(jobs.returned(job.run()));
-      }
-      jobs.completes(shown, Job.Status.ABORT).run();
-
-      String result = place + ": " + shown.getReturn();
-      assertTrue(result, result.contains(sent ? "may have run" : "was not run"));
-    }
+    assertEquals(Job.Status.ABORT, note.getParagraph("p").getStatus());
+    runAll();
     assertEquals(List.of(), executed);
   }
 
-  /** Returns a job that a user has cancelled on its way to the process. */
-  private ParagraphJob cancelledOnItsWay() {
-    start("ann", "p", "code", null);
-    ParagraphJob job = jobs.begin(queue.remove()).orElseThrow();
-    job.record().send();
-    jobs.cancel(job.shown());
-    return job;
-  }
-
-  @Test
-  public void aCancelDoesNotOvertakeItsJob() {
-    when(interpreter.getStatus("p")).thenReturn("UNKNOWN", "ABORT", "PENDING");
-    assertFalse(jobs.aborts(cancelledOnItsWay().shown()));
-    verify(interpreter, times(3)).getStatus("p");
-  }
-
-  @Test
-  public void aCancelThatComesTooLateSaysSoAndHitsNoOtherJob() {
-    Paragraph shown = cancelledOnItsWay().shown();
-    InterpreterResult result = new InterpreterResult(InterpreterResult.Code.SUCCESS);
-    when(interpreter.getStatus("p"))
-        .then(
+  /** Returns when the job is sent. Its process answers with a success when the test lets it. */
+  private ParagraphJob sent(CountDownLatch answers) throws Exception {
+    doAnswer(
             call -> {
-              jobs.returned(result);
-              jobs.completes(shown, Job.Status.ABORT).run();
-              return "UNKNOWN";
-            });
-    assertTrue(jobs.aborts(shown));
-    assertTrue(result.toString(), result.toString().contains("had begun"));
+              jobs.current().orElseThrow().send();
+              answers.await();
+              return new InterpreterResult(InterpreterResult.Code.SUCCESS, "late");
+            })
+        .when(interpreter)
+        .interpret(eq("hangs"), any());
+    start("ann", "p", "hangs", null);
+    ahead.answer(Answer.SUCCESS);
+    Await.until("the job is sent", jobOfP().life()::wasSent);
+    return jobOfP();
+  }
+
+  @Test
+  public void aStopOfTheInterpreterExplainsItselfWhereverTheJobWaits() throws Exception {
+    Paragraph shown = note.getParagraph("p");
+    start("ann", "p", "code", null);
+    queues.close("group", Set.of("session"));
+    assertTrue(String.valueOf(shown.getReturn()).contains("was not run"));
+
+    CountDownLatch answers = new CountDownLatch(1);
+    sent(answers).abandon();
+    answers.countDown();
+    assertTrue(String.valueOf(shown.getReturn()).contains("may have run"));
+    assertEquals(Job.Status.ABORT, shown.getStatus());
+  }
+
+  @Test
+  public void aCancelByTheIdOfTheParagraphDoesNotOvertakeItsJob() throws Exception {
+    AtomicBoolean arrived = new AtomicBoolean();
+    when(server.status(any(), any()))
+        .then(call -> arrived.get() ? Job.Status.PENDING : Job.Status.UNKNOWN);
+    RemoteInterpreterProcess process = interpreter.getOrCreateInterpreterProcess();
+    doReturn(Cancel.WANTED).when(process).callRemoteFunction(any());
+    CountDownLatch answers = new CountDownLatch(1);
+    ParagraphJob job = sent(answers);
+    job.cancel(Cause.USER);
+    verify(process, timeout(60_000).atLeast(2)).callRemoteFunction(any());
+    verify(interpreter, never()).cancel(any());
+    arrived.set(true);
+    job.awaitCancel(60_000);
+    verify(interpreter).cancel(any());
+    answers.countDown();
+    assertTrue(runAll().contains("may have run to its end"));
+    assertEquals(Job.Status.ABORT, job.shown().getStatus());
+  }
+
+  @Test
+  public void aCancelThatComesTooLateSaysSoAndKeepsTheResult() throws Exception {
+    RemoteInterpreterProcess process = interpreter.getOrCreateInterpreterProcess();
+    doReturn(Cancel.MISSED).when(process).callRemoteFunction(any());
+    CountDownLatch answers = new CountDownLatch(1);
+    ParagraphJob job = sent(answers);
+    jobs.cancel(job.shown(), () -> {});
+    answers.countDown();
+    String result = runAll();
+    assertTrue(result, result.startsWith("%text late") && result.contains("came too late"));
+    assertEquals(Job.Status.FINISHED, job.shown().getStatus());
+    verify(interpreter, never()).cancel(any());
+  }
+
+  @Test
+  public void aJobKeepsTheVariablesOfItsStartUnlessCodeSetsThem() throws Exception {
+    variables.add("id", "of note", note.getId(), null, false);
+    variables.add("id", "A", note.getId(), "p", false);
+    variables.add("sum", 1, note.getId(), null, false);
+    start("ann", "p", "${id} ${sum=0} ${day}", null);
+    changeOwner(true);
+    assertEquals(Map.of("id", "A", "sum", "1"), jobOfP().record().code().variables());
+    queues.variableSet("group", note.getId(), "p"::equals, "sum", "2");
+    queues.variableSet("group", note.getId(), "q"::equals, "id", "X");
+    assertEquals(Map.of("id", "A", "sum", "2"), jobOfP().record().code().variables());
+    queues.variableSet("group", note.getId(), "p"::equals, "sum", null);
+    assertEquals(Map.of("id", "A"), jobOfP().record().code().variables());
   }
 
   @Test
   public void aCancelHoldsOnTheNextOwner() throws Throwable {
     when(server.processWithIds("group")).thenReturn(Optional.of(7L));
     start("ann", "p", "code", null);
-    jobs.cancel(note.getParagraph("p"));
-    verify(server).save(note);
     changeOwner(true);
+    when(server.isSilent("group")).thenReturn(true);
+    when(server.cancel(any(), any())).thenReturn(Cancel.WANTED);
+    jobs.cancel(note.getParagraph("p"), () -> {});
+    verify(server).save(note);
 
-    assertEquals(Job.Status.ABORT, note.getParagraph("p").getStatus());
-    assertTrue(queue.isEmpty());
+    ParagraphJob former = jobOfP();
+    changeOwner(true);
+    verify(server, timeout(60_000).atLeastOnce()).cancel(same(jobOfP().record()), any());
+    former.abandon();
+    jobOfP().abandon();
   }
 
   @Test
@@ -330,7 +365,7 @@ public class JobsTest {
     when(server.lossOfProcess(any())).thenReturn(Optional.of("its machine has rebooted"));
     changeOwner(true);
 
-    assertTrue(runNext().contains("rebooted. It may have run"));
+    assertTrue(runAll().contains("rebooted. It may have run"));
     assertEquals(List.of(), executed);
   }
 
@@ -338,12 +373,12 @@ public class JobsTest {
   public void aRestoredFileStartsNothing() throws Throwable {
     start("ann", "p", "code", null);
     changeOwner(false);
-    assertTrue(runNext().contains(Jobs.WAITED));
+    assertTrue(runAll().contains(Jobs.WAITED));
 
     start("ann", "p", "code", null);
     when(server.clusterId()).thenReturn("restored");
     changeOwner(true);
-    assertTrue(queue.isEmpty());
+    assertEquals(List.of(), Jobs.of(note.getParagraph("p")));
     assertEquals(List.of(), executed);
   }
 
@@ -383,6 +418,6 @@ public class JobsTest {
 
     verifyNoInteractions(other);
     verify(own).setOpened(true);
-    assertEquals(1, queue.size());
+    assertEquals(JobLife.Phase.QUEUED, jobOfP().life().phase());
   }
 }

@@ -3,23 +3,18 @@ package org.apache.zeppelin.clustering.zeppelin.notes;
 
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
-import static org.mockito.Answers.RETURNS_DEEP_STUBS;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.timeout;
-import static org.mockito.Mockito.times;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
-import java.util.Date;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.apache.zeppelin.interpreter.Interpreter;
 import org.apache.zeppelin.interpreter.InterpreterSettingManager;
-import org.apache.zeppelin.interpreter.ManagedInterpreterGroup;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.scheduler.Job.Status;
@@ -69,36 +64,6 @@ public class NoteCleanupTest {
     for (Paragraph each : new Paragraph[] {running, waiting, finished}) {
       verify(each).setInterpreter(null);
     }
-  }
-
-  /**
-   * If a process does not have the run yet, it would cancel its current run instead: Python runs
-   * one paragraph at a time.
-   */
-  @Test
-  public void processCancelsOnlyRunsThatItHasReceived() throws Exception {
-    Interpreter interpreter = mock(Interpreter.class);
-    when(interpreter.getInterpreterGroup())
-        .thenReturn(mock(ManagedInterpreterGroup.class, RETURNS_DEEP_STUBS));
-    Date before = new Date(1_000);
-    Date after = new Date(2_000);
-    Paragraph first = waiting(interpreter, null, null);
-    Paragraph again = waiting(interpreter, before, after);
-    Paragraph submitted = waiting(interpreter, after, before);
-    Note note = note(first, again, submitted);
-    assertTrue(cleanup.removed(interpreters, note, ANN));
-    verify(interpreters, timeout(TimeUnit.MINUTES.toMillis(1))).onNoteRemove(note, ANN);
-    verify(interpreter, times(1)).cancel(any());
-    assertTrue(first.isAborted() && again.isAborted() && submitted.isAborted());
-  }
-
-  private static Paragraph waiting(Interpreter interpreter, Date started, Date finished) {
-    Paragraph paragraph = new Paragraph(new Note(), null);
-    paragraph.setInterpreter(interpreter);
-    paragraph.setStatus(Status.PENDING);
-    paragraph.setDateStarted(started);
-    paragraph.setDateFinished(finished);
-    return paragraph;
   }
 
   @Test

@@ -12,6 +12,8 @@ import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.verifyNoInteractions;
 import static org.mockito.Mockito.when;
 
+import java.util.Optional;
+import org.apache.zeppelin.clustering.jobs.Outcome;
 import org.apache.zeppelin.clustering.runs.Run;
 import org.apache.zeppelin.clustering.runs.RunControl;
 import org.apache.zeppelin.clustering.zeppelin.jobs.Jobs;
@@ -45,6 +47,7 @@ public class LapsedLeaseTest {
     when(jobs.step(any(), any(), any(), anyBoolean())).thenReturn(job);
     when(job.shown()).thenReturn(paragraph);
     when(job.awaitEnd(anyLong())).thenReturn(true);
+    when(job.life().outcome()).thenReturn(Optional.of(Outcome.FINISHED));
     when(runs.recovery()).thenReturn(recovery);
     when(runs.owns("note")).thenAnswer(call -> leased);
     when(runs.mayRun("note", user)).thenAnswer(call -> leased);

@@ -27,9 +27,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import org.apache.zeppelin.clustering.jobs.Outcome;
 import org.apache.zeppelin.clustering.runs.LocalRun.Arrival;
 import org.apache.zeppelin.clustering.runs.Run;
 import org.apache.zeppelin.clustering.runs.RunControl;
@@ -51,9 +53,9 @@ public class ZeppelinRunTest {
   /** Otherwise the run would fail, because the paragraph seems to have run meanwhile. */
   @Test
   public void aConfParagraphThatWasSavedAsRunningCanBeSentAgain() {
-    SendMarks marks = new SendMarks(null, null, null);
+
     ZeppelinRuns runs = mock(ZeppelinRuns.class);
-    when(runs.newMarks()).thenReturn(marks);
+
     Note note = mock(Note.class);
     Paragraph paragraph = new Paragraph("p", note, null);
     paragraph.setStatusWithoutNotification(Job.Status.RUNNING);
@@ -61,23 +63,38 @@ public class ZeppelinRunTest {
     ZeppelinRun run =
         new ZeppelinRun(runs, note, null, null, new RunSetup(RunSetup.Mode.NOTE), false);
 
-    assertEquals(Arrival.NEVER, run.arrival("p", SendMarks.of(null, null), () -> false));
+    assertEquals(Arrival.NEVER, run.arrival("p", "none"));
     assertEquals(Job.Status.ABORT, paragraph.getStatus());
   }
 
   @Test
   public void aRunThatGivesUpStopsAProcessThatWasStillStarting() {
-    SendMarks marks = new SendMarks(null, null, null);
+
     ZeppelinRuns runs = mock(ZeppelinRuns.class);
-    when(runs.newMarks()).thenReturn(marks);
+
     AtomicInteger checksLeft = new AtomicInteger(2);
     when(runs.isStarting(any(), any())).then(call -> checksLeft.decrementAndGet() > 0);
     List<Integer> stops = new ArrayList<>();
     doAnswer(call -> stops.add(checksLeft.get())).when(runs).stopProcesses(any(), any());
+    Note note = mock(Note.class);
+    Paragraph paragraph = new Paragraph("p", note, null);
+    when(note.getParagraph("p")).thenReturn(paragraph);
+    ParagraphJob job = mock(ParagraphJob.class, RETURNS_DEEP_STUBS);
+    when(job.shown()).thenReturn(paragraph);
+    Jobs jobs = mock(Jobs.class, call -> job);
+    when(runs.jobs()).thenReturn(jobs);
+    when(runs.owns(any())).thenReturn(true);
+    RunControl control = mock(RunControl.class);
+    when(control.givesUp()).thenReturn(true);
     ZeppelinRun run =
-        new ZeppelinRun(runs, mock(Note.class), null, null, new RunSetup(RunSetup.Mode.NOTE), true);
-    run.arrival("p", SendMarks.of(null, null), () -> true);
-
+        new ZeppelinRun(
+            runs,
+            note,
+            null,
+            new AuthenticationInfo("ann"),
+            new RunSetup(RunSetup.Mode.PAGE),
+            true);
+    run.execute("p", control);
     run.stopProcesses();
 
     assertEquals(Integer.valueOf(0), stops.get(0));
@@ -144,6 +161,7 @@ public class ZeppelinRunTest {
     when(job.shown()).thenReturn(paragraph);
     Jobs jobs = mock(Jobs.class, call -> job);
     when(runs.jobs()).thenReturn(jobs);
+    when(job.life().outcome()).thenReturn(Optional.of(Outcome.FAILED));
     when(runs.executions()).thenReturn(new ConcurrentHashMap<>());
     when(note.getId()).thenReturn("n");
     AtomicInteger lapsedChecks = new AtomicInteger();
@@ -197,23 +215,21 @@ public class ZeppelinRunTest {
 
   @Test
   public void aPersonalRunIsRecoveredOnlyIfItsProcessConfirmsTheJob() {
-    SendMarks marks = mock(SendMarks.class);
-    when(marks.arrival(any(), any(), any(), any())).thenReturn(Arrival.UNKNOWN, Arrival.ARRIVED);
     Recovery recovery = mock(Recovery.class);
     ZeppelinRuns runs = mock(ZeppelinRuns.class);
-    when(runs.newMarks()).thenReturn(marks);
+
     when(runs.recovery()).thenReturn(recovery);
     Note note = new Note();
     ZeppelinRun run = personalRun(runs, note);
     Paragraph own = note.getParagraph("p").getUserParagraph("ann");
     own.setStatusWithoutNotification(Job.Status.FINISHED);
 
-    run.arrival("p", "mark", () -> false);
+    assertEquals(Arrival.UNKNOWN, run.arrival("p", "mark"));
     assertNotEquals(Step.DONE, run.recover("p", null));
     verify(recovery).fail(same(own), any());
     verifyNoInteractions(runs.jobs());
 
-    run.arrival("p", "mark", () -> false);
+    assertEquals(Arrival.ARRIVED, run.arrival("p", "job:7:owner 1/group"));
     ParagraphJob job = runs.jobs().continued(same(own), any(), any(), any(), any(), anyLong());
     when(job.shown()).thenReturn(own);
     RunControl control = mock(RunControl.class);
@@ -279,7 +295,7 @@ public class ZeppelinRunTest {
       ParagraphJob job = mock(ParagraphJob.class, RETURNS_DEEP_STUBS);
       doReturn(second).when(job).shown();
       when(job.awaitEnd(anyLong())).thenReturn(true);
-      when(job.isWithdrawn()).thenReturn(true);
+      when(job.life().outcome()).thenReturn(Optional.of(Outcome.WITHDRAWN));
       Jobs jobs = mock(Jobs.class);
       when(jobs.step(any(), any(), any(), anyBoolean())).thenReturn(job);
       ZeppelinRuns runs = mock(ZeppelinRuns.class);

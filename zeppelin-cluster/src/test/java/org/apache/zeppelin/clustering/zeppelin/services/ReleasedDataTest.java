@@ -152,7 +152,7 @@ public class ReleasedDataTest {
     JobList jobs = StoredJobs.of(note).orElseThrow();
     assertEquals(services.clusterId() + " " + noteId, jobs.origin());
 
-    JobRecord job = Iterables.getOnlyElement(jobs.all());
+    JobRecord job = Iterables.getOnlyElement(jobs.all()).record();
     assertEquals(note.getParagraph(3).getId(), job.paragraphId());
     assertEquals("anonymous", job.user());
     assertEquals("%sample sleep 500000", job.code().text());

@@ -18,6 +18,8 @@ const VIEWS = new Set(['GET_NOTE', 'RELOAD_NOTE', 'GET_HOME_NOTE', 'LIST_NOTE_JO
 /** A repetition of these does no harm. */
 const READS = /^(LIST_|GET_|ANGULAR_|NOTE_REVISION|UNSUBSCRIBE_|CONVERT_|RELOAD_|COMPLETION|EDITOR_SETTING)/;
 
+/** A run can rely on these. The owner may lose them until it has saved that run. */
+const BINDS = /^ANGULAR_OBJECT_/;
 /** The open note records these. All other operations are commands, which are never repeated. */
 const CHANGES = /PARAGRAPH|_NOTE_FORMS|^NOTE_UPDATE|PERSONALIZED_MODE|SAVE_INTERPRETER_BINDINGS|CHECKPOINT_NOTE/;
 
@@ -61,6 +63,8 @@ export class Exchange {
     this.phase = 'offline';
     /** @type {Request[]} */
     this.requests = [];
+    /** @type {Request[]} the variables that the page has just set */
+    this.binds = [];
     /** @type {Omit<Message, 'op'> | undefined} */
     this.login = undefined;
     /** @type {Message | undefined} the last one of VIEWS */
@@ -130,12 +134,19 @@ export class Exchange {
     if (edits && !edits.hidden && CHANGES.test(op) && this.concerns(edits, op, data)) {
       this.turnBack();
       edits.fromPage(message, this.now());
+      this.requests.filter((each) => each.message === message && op.startsWith('RUN_'))
+        .forEach((run) => Object.assign(run, {binds: this.recentBinds()}));
     } else {
       const kind = VIEWS.has(op) ? 'view' : READS.test(op) ? 'read' : 'command';
       const premise = op === 'NOTE_RENAME' && this.edits?.note.id === data.id && edits ? premiseOf(message, edits) : undefined;
       this.requests.push({message, kind, state: 'new', number: 0, attempts: 0, since: this.now(), premise});
+      this.binds = [...this.recentBinds(), ...BINDS.test(op) ? this.requests.slice(-1) : []];
     }
     this.proceed();
+  }
+
+  recentBinds() {
+    return this.binds.filter(({since = 0}) => this.now() - since <= DELAY_MILLIS);
   }
 
   /**
@@ -164,7 +175,7 @@ export class Exchange {
       if (next?.kind === 'view' && earlier.length === 0) {
         this.turnTo(next);
       } else if (!next || next.kind === 'view' || this.phase !== 'open'
-          || (next.kind !== 'read' && earlier.some(({state}) => state === 'sent'))) {
+          || ((next.kind !== 'read' || BINDS.test(next.message.op)) && earlier.some(({state}) => state === 'sent'))) {
         return;
       } else if (next.kind === 'command' && this.probe >= 0) {
         this.probe ||= this.transmit({op: 'PING'}, 'other');
@@ -256,6 +267,9 @@ export class Exchange {
     const {message, digests} = change || {message: request.message, digests: []};
     /* The page drops the answer to a message of its own once it has sent a later one. */
     const msgId = request.late ? undefined : message.msgId;
+    if (request.late) {
+      request.binds?.forEach((bind) => this.transmit(bind.message, 'other'));
+    }
     request.state = 'sent';
     request.attempts++;
     /* A slow line delays each transmission, so only the first one is perishable. A completion can take long, too. */

@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.runs;
+
+import static org.junit.Assert.assertEquals;
+
+import com.google.gson.Gson;
+import java.util.List;
+import org.junit.Test;
+
+/** Servers of other releases read the stored plan. */
+public class RunPlanTest {
+
+  @Test
+  public void hasTheFieldsThatRelease020Reads() {
+    assertEquals(
+        "{'paragraphs':['p'],'finished':[],'goesOn':false,'restarts':0,'setup':'s'}",
+        new Gson().toJson(new RunPlan(List.of("p"), false, 0, null, "s")).replace('"', '\''));
+  }
+}
