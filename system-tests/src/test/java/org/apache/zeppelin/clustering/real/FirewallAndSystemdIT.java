@@ -121,6 +121,8 @@ public class FirewallAndSystemdIT {
     awaitProcessAtHome();
 
     String crashed = unit("MainPID");
+    String users = machine("run-as-root", "ps", "-o", "user=", "-C", "java");
+    assertTrue(users, users.matches("(zeppelin\\s+)+"));
     machine("systemctl", "kill", "--signal=KILL", "--kill-who=main", "zeppelin");
     cluster.await("a new server", () -> unit("MainPID"), it -> !it.matches("0|" + crashed));
     awaitProcessAtHome();
@@ -158,7 +160,6 @@ public class FirewallAndSystemdIT {
             oneshot,
             "ExecStart=/opt/zeppelin/bin/zeppelin-daemon.sh start",
             "ExecStop=/opt/zeppelin/bin/zeppelin-daemon.sh stop",
-            "User=zeppelin",
             "StandardOutput=append:" + DISK + "/logs/service.log",
             "Environment=ZEPPELIN_HOME=/opt/zeppelin JAVA_HOME=" + System.getProperty("java.home"),
             "Environment=ZEPPELIN_CONF_DIR=" + DISK + "/conf ZEPPELIN_LOG_DIR=" + DISK + "/logs",
