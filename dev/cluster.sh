@@ -72,6 +72,8 @@ for up:
 for up and start, --env also for boot (a later start does not remember them; both may be repeated):
   --env NAME=VALUE  environment variable of the servers, which inherit no ZEPPELIN_ variable
   --cgroup DIR      the servers and their interpreter processes run in this control group
+for start, without --machines:
+  --zeppelin DIR   another release of Zeppelin, for this start only
 for down:
   --kill           kill all processes (SIGKILL); without it, the last servers wait 10 s for a majority
 for status:
@@ -544,11 +546,7 @@ up() {
     fail "--dir $dir: interpreter processes cannot start in a folder with a space in its path:" \
       "choose another one"
   [[ -z $shiro || -f $shiro ]] || fail "--shiro $shiro: there is no such file"
-  if [[ -n $zeppelin ]]; then
-    [[ -d $zeppelin/lib && -f $zeppelin/bin/interpreter.sh ]] ||
-      fail "--zeppelin $zeppelin is not a Zeppelin release: it has no lib or no bin/interpreter.sh"
-    zeppelin=$(cd -- "$zeppelin" && pwd)
-  fi
+  [[ -z $zeppelin ]] || use_release "$zeppelin"
   if [[ -z $servers ]]; then
     servers=3
     ! $plain || servers=1
@@ -590,7 +588,7 @@ up() {
   if $plain && [[ ! -e $dir/notebook/.git ]] && command -v git >/dev/null; then
     git init -q -b master "$dir/notebook"
   fi
-  link_interpreters
+  link_interpreters "$dir/interpreter"
   if ! $plain && ! is_built_in; then
     local jar module
     find_module
@@ -631,20 +629,38 @@ up() {
   status
 }
 
-# Creates the folder of interpreters: those of Zeppelin, the sample interpreter and --interpreter.
+# link_interpreters DIR: fills DIR with Zeppelin's interpreters, the sample one and --interpreter.
 link_interpreters() {
-  rm -rf -- "$dir/interpreter"
-  mkdir -- "$dir/interpreter"
+  rm -rf -- "$1"
+  mkdir -- "$1"
   local folder
   for folder in "$zeppelin"/interpreter/*/ "$own_home/interpreter/sample/"; do
-    [[ ! -d $folder ]] || ln -sfn -- "${folder%/}" "$dir/interpreter/"
+    [[ ! -d $folder ]] || ln -sfn -- "${folder%/}" "$1/"
   done
   for folder in ${more_interpreters[@]+"${more_interpreters[@]}"}; do
     [[ -f $folder/interpreter-setting.json ]] || compgen -G "$folder/*.jar" >/dev/null ||
       fail "--interpreter $folder: the folder contains no interpreter"
     folder=$(cd -- "$folder" && pwd)
-    ln -sfn -- "$folder" "$dir/interpreter/${folder##*/}"
+    ln -sfn -- "$folder" "$1/${folder##*/}"
   done
+}
+
+# change_release N DIR: the next start of server N uses this Zeppelin.
+change_release() {
+  ! $machines || fail "a machine keeps its release of Zeppelin: omit --zeppelin"
+  use_release "$2"
+  link_interpreters "$(server_dir "$1")/interpreter"
+  variables+=(
+    "ZEPPELIN_INTERPRETER_DIR=$(server_dir "$1")/interpreter"
+    "ZEPPELIN_WAR=$(find_war 'zeppelin-web-[0-9]*.war')"
+    "ZEPPELIN_ANGULAR_WAR=$(find_war 'zeppelin-web-angular*.war')"
+  )
+}
+
+use_release() {
+  [[ -d $1/lib && -f $1/bin/interpreter.sh ]] ||
+    fail "--zeppelin $1 is not a Zeppelin release: it has no lib or no bin/interpreter.sh"
+  zeppelin=$(cd -- "$1" && pwd)
 }
 
 # Fails if DIR contains a running cluster, or files of a cluster with other options.
@@ -853,7 +869,8 @@ main() {
     case $command:$1 in
       drain:--wait | *:--dir | up:--servers | up:--port | up:--zeppelin | up:--shiro | up:--set | \
         up:--hosts | up:--names | up:--netns | up:--interpreter | up:--module | \
-        up:--subnet | boot:--env | up:--env | start:--env | up:--cgroup | start:--cgroup)
+        up:--subnet | boot:--env | up:--env | start:--env | up:--cgroup | start:--cgroup | \
+        start:--zeppelin)
         (($# > 1)) || fail "$1 needs a value"
         ;;
     esac
@@ -862,6 +879,7 @@ main() {
       up:--servers) servers=$2 && shift ;;
       up:--port) port=$2 && shift ;;
       up:--zeppelin) zeppelin=$2 && shift ;;
+      start:--zeppelin) value=$2 && shift ;;
       up:--shiro) shiro=$2 && shift ;;
       up:--interpreter) more_interpreters+=("$2") && shift ;;
       up:--module) modules+=("$2") && shift ;;
@@ -928,7 +946,10 @@ main() {
   case $command in
     down) down ;;
     status) status ;;
-    start) start_again "$n" ;;
+    start)
+      [[ -z $value ]] || change_release "$n" "$value"
+      start_again "$n"
+      ;;
     stop) stop_server "$n" ;;
     drain) manage "$n" drain "$(id "$n")" --processes "$processes" --wait --timeout "$wait_seconds" ;;
     undrain | remove | lead) manage "$n" "$command" "$(id "$n")" ;;

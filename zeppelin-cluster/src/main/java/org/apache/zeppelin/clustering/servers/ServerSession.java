@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.servers;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -22,6 +23,7 @@ import org.apache.zeppelin.clustering.metadata.DiskState;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.Watch;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.ExpireSessionCommand;
@@ -73,6 +75,7 @@ final class ServerSession implements AutoCloseable {
   private volatile Optional<String> problem = Optional.empty();
   private volatile boolean closed;
   private volatile Supplier<DiskState> disk = () -> DiskState.WORKING;
+  private volatile Optional<ZeppelinLine> line = Optional.empty();
   private Watch watch;
 
   ServerSession(
@@ -143,6 +146,10 @@ final class ServerSession implements AutoCloseable {
     disk = state;
   }
 
+  void require(ZeppelinLine own) {
+    line = Optional.of(own);
+  }
+
   /** Why this server keeps no session, for everybody to read; empty if it does. */
   Optional<String> withdrawal() {
     return Optional.of(disk.get())
@@ -208,12 +215,23 @@ final class ServerSession implements AutoCloseable {
   }
 
   private void open(long sentNanos) {
+    MetadataView view = metadata.local();
+    Optional<String> obstacle = line.flatMap(own -> own.obstacle(view));
+    if (obstacle.isPresent()) {
+      if (!obstacle.equals(problem)) {
+        LOG.warn("Server {} does not join: {}", identity.id(), obstacle.get());
+      }
+      problem = obstacle;
+      return;
+    }
     String session = UUID.randomUUID().toString();
     OpenSessionCommand command =
         new OpenSessionCommand(session, identity.id(), settings.get(Settings.SESSION_TIMEOUT_MS));
+    List<Command> commands = new ArrayList<>(drain.open(command));
+    line.ifPresent(own -> commands.addAll(own.conditions(view, metadata.status().servers())));
     opening = true;
     ask(
-        () -> metadata.commit(drain.open(command)),
+        () -> metadata.commit(commands),
         (result, failure) -> {
           opening = false;
           if (closed) {
@@ -223,7 +241,7 @@ final class ServerSession implements AutoCloseable {
             opened(session, sentNanos);
           } else if (failure == null && result.getCode() == ResultCode.CONFLICT) {
             nextTryNanos = nanoTicker.getAsLong();
-            troubled("its copy of the metadata is not up to date yet", "open");
+            LOG.debug("Session not opened, the metadata has changed server={}", identity.id());
           } else {
             troubled(
                 failure == null ? result.getMessage() : FailureMessage.message(failure), "open");

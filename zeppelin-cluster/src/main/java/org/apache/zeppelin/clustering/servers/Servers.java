@@ -211,6 +211,14 @@ public final class Servers implements AutoCloseable {
     session.follow(disk);
   }
 
+  /**
+   * This server opens no session while servers with another release line of Zeppelin have one. Call
+   * this before {@link #start}.
+   */
+  public void requireLine(String zeppelinLine) {
+    session.require(new ZeppelinLine(identity.id(), zeppelinLine));
+  }
+
   /** Returns why there is no usable session, for people; empty if there is no problem. */
   public Optional<String> problem() {
     return session.problem();

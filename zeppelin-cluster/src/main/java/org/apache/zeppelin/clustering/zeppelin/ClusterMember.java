@@ -54,6 +54,7 @@ import org.apache.zeppelin.clustering.zeppelin.notes.RestGateway;
 import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinNote;
 import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinNotes;
 import org.apache.zeppelin.clustering.zeppelin.pages.PageLinks;
+import org.apache.zeppelin.clustering.zeppelin.release.Releases;
 import org.apache.zeppelin.clustering.zeppelin.release.Websockets;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.clustering.zeppelin.runs.ZeppelinRuns;
@@ -365,6 +366,7 @@ final class ClusterMember
     services.service().serve(new AdminHandler(interpreters.logs(), notices, browsers));
     JoinedServers.watch(services.metadata(), interpreters.events()::sendToJoined);
     JoinedServers.watch(services.metadata(), notices::sendToJoined);
+    services.servers().requireLine(Releases.line(Releases.presentVersion()));
     services.openSession();
   }
 

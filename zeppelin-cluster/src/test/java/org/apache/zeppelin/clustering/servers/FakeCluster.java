@@ -20,11 +20,13 @@ import org.apache.zeppelin.clustering.metadata.MetadataListener;
 import org.apache.zeppelin.clustering.metadata.MetadataUnavailableException;
 import org.apache.zeppelin.clustering.metadata.state.StateChange;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.metadata.wire.CompareAndSetCommand;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ExpireSessionCommand;
 import org.apache.zeppelin.clustering.metadata.wire.OpenSessionCommand;
 import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
 import org.apache.zeppelin.clustering.metadata.wire.RaiseFormatCommand;
+import org.apache.zeppelin.clustering.metadata.wire.RequireEntryCommand;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.metadata.wire.Session;
@@ -165,6 +167,12 @@ final class FakeCluster implements AutoCloseable {
           return new Result(ResultCode.CONFLICT, index).setCurrent(standing);
         }
       }
+      if (command.isSetRequireEntry()) {
+        RequireEntryCommand require = command.getRequireEntry();
+        if (view().version(require.getKey()) != require.getVersion()) {
+          return new Result(ResultCode.CONFLICT, index);
+        }
+      }
     }
     index++;
     entries = new TreeMap<>(entries);
@@ -183,12 +191,15 @@ final class FakeCluster implements AutoCloseable {
       Entry after = new Entry(put.getKey(), put.getValue(), index, index, 0);
       after.setSession(put.getSession());
       tell(StateChange.entry(index, entries.put(put.getKey(), after), after));
+    } else if (command.isSetCompareAndSet() && command.getCompareAndSet().isSetValue()) {
+      CompareAndSetCommand set = command.getCompareAndSet();
+      apply(Command.put(new PutCommand(set.getKey(), set.getValue()).setSession(set.getSession())));
     } else if (command.isSetCompareAndSet()) {
       remove(command.getCompareAndSet().getKey());
     } else if (command.isSetRaiseFormat()) {
       RaiseFormatCommand raise = command.getRaiseFormat();
       format = new Format(raise.getFormat(), raise.getRelease());
-    } else {
+    } else if (!command.isSetRequireEntry()) {
       throw new UnsupportedOperationException(command.toString());
     }
   }

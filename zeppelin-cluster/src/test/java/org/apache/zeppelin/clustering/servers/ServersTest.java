@@ -31,6 +31,7 @@ import org.apache.zeppelin.clustering.metadata.MetadataUnavailableException;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.ExpireSessionCommand;
 import org.apache.zeppelin.clustering.metadata.wire.OpenSessionCommand;
+import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.metadata.wire.ServerState;
 import org.apache.zeppelin.clustering.probe.Probe;
 import org.apache.zeppelin.clustering.servers.wire.HeartbeatReply;
@@ -148,6 +149,46 @@ public class ServersTest {
     cluster.elect(B);
     eventually(
         () -> all.get(0).status().loads().stream().anyMatch(load -> load.getCpuSamplesSize() >= 5));
+  }
+
+  @Test
+  public void aServerWithAnotherLineOfZeppelinJoinsOnlyWhenItIsAlone() throws Exception {
+    Servers a = join(A, PATIENT);
+    Servers b = join(B, PATIENT);
+    a.requireLine("0.11");
+    b.requireLine("0.12");
+    cluster.elect(A);
+    a.start();
+    eventually(() -> metadata.get(B).local().sessions().size() == 1);
+
+    b.start();
+    eventually(() -> b.problem().orElse("").contains("the online servers have 0.11 (" + A + ")"));
+    assertEquals(Optional.empty(), b.session());
+
+    a.close();
+    eventually(() -> b.session().isPresent());
+  }
+
+  /** Both have read the metadata before either has a session. */
+  @Test
+  public void ofTwoLinesThatStartTogetherOnlyOneJoins() throws Exception {
+    Servers a = join(A, PATIENT);
+    join(B, PATIENT);
+    cluster.elect(A);
+    FakeMetadata own = metadata.get(A);
+    List<String> members = List.of(A, B, C);
+    ZeppelinLine former = new ZeppelinLine(A, "0.11");
+    own.commit(former.conditions(own.local(), members)).get();
+    eventually(() -> own.local().list("lock/").size() == 1);
+    List<Command> older = former.conditions(own.local(), members);
+    List<Command> newer = new ZeppelinLine(B, "0.12").conditions(own.local(), members);
+
+    a.start();
+    eventually(() -> a.session().isPresent());
+    assertEquals(ResultCode.CONFLICT, own.commit(newer).get().getCode());
+    a.close();
+    assertEquals(ResultCode.OK, own.commit(newer).get().getCode());
+    assertEquals(ResultCode.CONFLICT, own.commit(older).get().getCode());
   }
 
   @Test
