@@ -56,10 +56,14 @@ read_patch() {
       'index '*)
         ids=${line#index }
         ids=${ids%% *}
+        ;;
+      '+++ b/'*)
+        # The sources in Maven Central lack this module.
+        [[ $line != '+++ b/zeppelin-distribution/'* || -d $source/zeppelin-distribution ]] || continue
+        files+=("${line#+++ b/}")
         without+=("${ids%%..*}")
         with+=("${ids##*..}")
         ;;
-      '+++ b/'*) files+=("${line#+++ b/}") ;;
     esac
   done <"$1"
 }
@@ -111,7 +115,8 @@ change() {
   done
   # Inside a checkout, git would search the files from the root of the checkout.
   (cd "$work/new" && GIT_CEILING_DIRECTORIES=$work git apply --unidiff-zero --whitespace=nowarn \
-    ${direction[@]+"${direction[@]}"} "$patch") || fail "git cannot apply $patch: see above"
+    "${files[@]/#/--include=}" ${direction[@]+"${direction[@]}"} "$patch") ||
+    fail "git cannot apply $patch: see above"
   for i in "${!files[@]}"; do
     file=${files[i]}
     [[ $(object_id "$work/new/$file") == "$(id_after "$i")" ]] ||

@@ -24,10 +24,10 @@ source "$root/dev/poms.sh"
 # in pom.xml. The patch makes it use the release in pom.xml.
 plugin_version=1.18.10-jdk5
 
-module_profile() {
+distribution=zeppelin-distribution/pom.xml
+
+module_dependency() {
   cat <<XML
-    <profile>
-      <id>cluster</id>
       <dependencies>
         <dependency>
           <groupId>org.apache.zeppelin.clustering</groupId>
@@ -42,14 +42,68 @@ module_profile() {
           </exclusions>
         </dependency>
       </dependencies>
-    </profile>
 XML
 }
 
-root_profile() {
+# profile FUNCTION...: prints the profile, with the output of the functions as its content.
+profile() {
+  printf '    <profile>\n      <id>cluster</id>\n'
+  local part
+  for part in "$@"; do
+    "$part"
+  done
+  printf '    </profile>\n'
+}
+
+unpack_archive() {
   cat <<XML
-    <profile>
-      <id>cluster</id>
+      <properties>
+        <cluster.archive>target/zeppelin-cluster-$version</cluster.archive>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>cluster-archive</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>unpack</goal>
+                </goals>
+                <configuration>
+                  <artifact>org.apache.zeppelin.clustering:zeppelin-cluster-distribution:$version:tar.gz:bin</artifact>
+                  <outputDirectory>\${project.build.directory}</outputDirectory>
+                  <overWriteReleases>true</overWriteReleases>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+XML
+}
+
+# Without the profile, the property is undefined, and Maven skips the missing directories.
+archive_files() {
+  cat <<'XML'
+    <fileSet>
+      <directory>${cluster.archive}</directory>
+      <outputDirectory>zeppelin-cluster</outputDirectory>
+    </fileSet>
+    <fileSet>
+      <directory>${cluster.archive}</directory>
+      <outputDirectory>.</outputDirectory>
+      <includes>
+        <include>bin/zeppelin-cluster</include>
+        <include>conf/**</include>
+      </includes>
+    </fileSet>
+XML
+}
+
+weave_hooks() {
+  cat <<XML
       <dependencies>
         <dependency>
           <groupId>org.apache.zeppelin.clustering</groupId>
@@ -104,18 +158,17 @@ root_profile() {
           </plugin>
         </plugins>
       </build>
-    </profile>
 XML
 }
 
-# insert FILE PROFILE: prints a hunk that adds the output of PROFILE as the first profile of FILE.
-# Does not use diff, because it would split the hunk at equal lines.
+# insert FILE ELEMENT COMMAND...: prints a hunk that adds the output of COMMAND at the beginning of
+# an element of FILE. Does not use diff, because it would split the hunk at equal lines.
 insert() {
-  local file=$1 profile=$2 at
+  local file=$1 at
   [[ -f $source/$file ]] || fail "there is no $file in $source"
-  at=$(grep -n -m 1 '^ *<profiles>$' "$source/$file" | cut -d : -f 1) ||
-    fail "$source/$file has no line <profiles> for a new profile"
-  "$profile" >"$work/profile"
+  at=$(grep -n -m 1 "^ *<$2>\$" "$source/$file" | cut -d : -f 1) ||
+    fail "$source/$file has no line <$2>"
+  "${@:3}" >"$work/profile"
   {
     head -n "$at" "$source/$file"
     cat "$work/profile"
@@ -141,8 +194,14 @@ main() {
   trap 'rm -rf -- "$work"' EXIT
   patch=$root/patches/zeppelin-$release.patch
   {
-    insert pom.xml root_profile
-    insert "$module" module_profile
+    insert pom.xml profiles profile weave_hooks
+    if [[ $module == "$distribution" ]]; then
+      insert "$distribution" profiles profile module_dependency unpack_archive
+    else
+      insert "$module" profiles profile module_dependency
+      insert "$distribution" profiles profile unpack_archive
+    fi
+    insert zeppelin-distribution/src/assemble/distribution.xml fileSets archive_files
   } >"$work/patch"
   cat "$work/patch" >"$patch"
   say "wrote ${patch#"$root"/}"
