@@ -370,6 +370,8 @@ install_module() {
     put "$options"
   fi
   put "$lib/$name"
+  ln -s -- "$name" "$current$new" 2>/dev/null || cp -p -- "$lib/$name" "$current$new"
+  put "$current"
   put "$ours"
   # From here on, Zeppelin uses the module.
   if ! { [[ -f $env ]] && grep -qxF -- "$line" "$env"; }; then
@@ -439,7 +441,8 @@ main() {
   ! $verify || ask_module
   install_module
   say "zeppelin-cluster $version is installed in $home: restart Zeppelin to use it"
-  [[ ${jars[0]:-zeppelin-cluster-$version.jar} == "zeppelin-cluster-$version.jar" ]] ||
+  # Servers up to 0.2.0 do not know the link to the current jar.
+  [[ ${jars[0]:-} != zeppelin-cluster-0.[0-2].* || ${jars[0]} == "zeppelin-cluster-$version.jar" ]] ||
     say "Restart this server before you install on the next one. Until then, interpreter processes" \
       "of this machine lose their shared values (z.put) if another server takes them over"
   [[ ! -f $conf/interpreter.json ]] ||

@@ -4,6 +4,7 @@
 # Functions of install.sh and uninstall.sh, and the files that they write:
 #
 #   lib/zeppelin-cluster-VERSION.jar           the module
+#   lib/zeppelin-cluster.current               link to it, for running interpreter processes
 #   lib/zeppelin-cluster.installed             list of the installed jars, and the conf folder
 #   conf/zeppelin-cluster-env.sh               -javaagent and settings
 #   conf/zeppelin-cluster.options              secret settings, which no command line may show
@@ -35,6 +36,8 @@ open_home() {
       "missing): name the folder to which a release was unpacked"
   lib=$home/lib
   marker=$lib/zeppelin-cluster.installed
+  # shellcheck disable=SC2034 # used by the scripts
+  current=$lib/zeppelin-cluster.current
   jars=() recorded_conf=''
   [[ ! -f $marker ]] || read_marker
   if [[ -n ${2:-} ]]; then

@@ -137,10 +137,14 @@ public class InstallIT extends InstallScripts {
   @Test
   public void anotherVersionReplacesTheInstalledOne() throws Exception {
     Map<String, String> before = digest(home);
-    install(module("1.0"), "--set", "zeppelin.cluster.addr=a:1");
+    install(module("0.2.0"), "--set", "zeppelin.cluster.addr=a:1");
+    assertFalse(install(module("0.2.0")).contains("z.put"));
+    assertTrue(install(module("1.0")).contains("z.put"));
     for (String version : List.of("1.1-SNAPSHOT", "0.9")) {
-      assertTrue(install(module(version)).contains("z.put"));
       assertFalse(install(module(version)).contains("z.put"));
+      assertEquals(
+          home.resolve("lib/zeppelin-cluster-" + version + ".jar"),
+          home.resolve("lib/zeppelin-cluster.current").toRealPath());
       assertEquals(List.of("zeppelin-cluster-" + version + ".jar"), modules());
       assertTrue(start(home).get("server").contains("-" + version + ".jar"));
       assertEquals("a:1", start(home).get("cluster"));

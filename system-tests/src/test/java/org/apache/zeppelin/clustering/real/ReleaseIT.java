@@ -103,7 +103,7 @@ public class ReleaseIT {
 
   @Test
   public void aCommandLineFindsTheInstallationInOrder() throws Exception {
-    boolean builtIn = Files.exists(Path.of(release, "bin/zeppelin-cluster"));
+    boolean builtIn = isBuiltIn();
     String command =
         (builtIn ? "/opt/zeppelin" : "/opt/zeppelin-cluster") + "/bin/zeppelin-cluster";
     String said =
@@ -211,6 +211,9 @@ public class ReleaseIT {
     String paragraph = ann.paragraph(manager, note, String.format(code, began, gate));
     ann.start(manager, note, paragraph);
     ann.await("the start", () -> Files.exists(began), exists -> exists);
+    if (!isBuiltIn()) {
+      installNextVersion(manager);
+    }
     cluster.script("kill", String.valueOf(manager));
     ann.await(
         "the takeover",
@@ -224,6 +227,20 @@ public class ReleaseIT {
     cluster.script("start", String.valueOf(manager));
     ann.awaitOnline(SERVERS);
     assertTrue(ann.paragraphOf(manager, note, paragraph).toString().contains("end 42"));
+  }
+
+  private boolean isBuiltIn() {
+    return Files.exists(Path.of(release, "bin/zeppelin-cluster"));
+  }
+
+  /** This deletes the jar under the name that the running servers know. */
+  private static void installNextVersion(int server) throws IOException, InterruptedException {
+    String install =
+        "cd /opt/zeppelin-cluster; cp lib/*.jar /tmp/zeppelin-cluster-99.jar; bin/install.sh"
+            + " --no-verify --jar /tmp/zeppelin-cluster-99.jar /opt/zeppelin";
+    String machine = dir + "/machines/" + server;
+    cluster.execute(
+        List.of(RealCluster.machineScript(), "run-as-root", machine, "bash", "-ec", install));
   }
 
   private static JsonObject data(String key, String value, String otherKey, String otherValue) {

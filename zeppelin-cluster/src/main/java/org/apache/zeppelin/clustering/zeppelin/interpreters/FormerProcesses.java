@@ -326,6 +326,8 @@ public final class FormerProcesses {
               release ->
                   modules.add(
                       own.resolveSibling("zeppelin-cluster-" + release + ".jar").toString()));
+      // install.sh points this link to the next jar, whose name no server knows before it starts.
+      modules.add(own.resolveSibling("zeppelin-cluster.current").toString());
       return modules;
     } catch (URISyntaxException e) {
       throw new IllegalStateException("The path of the module's jar is not valid", e);
