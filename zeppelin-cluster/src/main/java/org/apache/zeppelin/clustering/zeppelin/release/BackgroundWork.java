@@ -1,6 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.release;
 
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Paths;
+import java.util.Arrays;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.helium.Application;
@@ -22,6 +30,7 @@ public final class BackgroundWork extends Application {
 
   private static final String QUERY = "stream execution thread for ";
   private static final String DSTREAM = "RecurringTimer - JobGenerator";
+  private static final Pattern PARENT = Pattern.compile("(?m)^PPid:\\s+([0-9]+)$");
   private static final int MOST_NAMES = 20;
   private static final int MOST_NAME_CHARS = 100;
 
@@ -83,10 +92,28 @@ public final class BackgroundWork extends Application {
 
   /** PySpark in {@code %python} starts a driver of its own, which cannot be asked for its jobs. */
   private static boolean hasDriver() {
-    return ProcessHandle.current()
-        .descendants()
-        .flatMap(child -> child.info().commandLine().stream())
-        .anyMatch(line -> line.contains("org.apache.spark.deploy.SparkSubmit"));
+    // Java 8 has no ProcessHandle.
+    String own = read("self", "stat").split(" ", 2)[0];
+    String[] pids = new File("/proc").list((directory, name) -> name.matches("[0-9]+"));
+    return pids != null
+        && Arrays.stream(pids)
+            .filter(pid -> read(pid, "cmdline").contains("org.apache.spark.deploy.SparkSubmit"))
+            .anyMatch(pid -> descends(pid, own));
+  }
+
+  private static boolean descends(String pid, String ancestor) {
+    Matcher parent = PARENT.matcher(read(pid, "status"));
+    return parent.find()
+        && (parent.group(1).equals(ancestor) || descends(parent.group(1), ancestor));
+  }
+
+  private static String read(String pid, String file) {
+    try {
+      return new String(
+          Files.readAllBytes(Paths.get("/proc", pid, file)), StandardCharsets.ISO_8859_1);
+    } catch (IOException ended) {
+      return "";
+    }
   }
 
   private static Object call(Object target, String method) throws ReflectiveOperationException {

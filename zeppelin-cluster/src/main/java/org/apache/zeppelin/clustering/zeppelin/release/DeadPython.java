@@ -2,10 +2,10 @@
 package org.apache.zeppelin.clustering.zeppelin.release;
 
 import java.lang.reflect.Field;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
@@ -122,7 +122,8 @@ public final class DeadPython extends Application {
     Optional<String> reason = Optional.empty();
     Map<Integer, LazyOpenInterpreter> dead = new TreeMap<>();
     synchronized (group) {
-      List<Interpreter> session = Objects.requireNonNullElse(group.get(sessionId), List.of());
+      List<Interpreter> session =
+          Optional.ofNullable(group.get(sessionId)).orElseGet(ArrayList::new);
       for (int i = 0; i < session.size(); i++) {
         LazyOpenInterpreter lazy = (LazyOpenInterpreter) session.get(i);
         Optional<ProcessLauncher> ended = endedChild(lazy.getInnerInterpreter(), new HashSet<>());
@@ -133,7 +134,7 @@ public final class DeadPython extends Application {
           }
         }
       }
-      if (reason.isEmpty()) {
+      if (!reason.isPresent()) {
         return reason;
       }
       for (Map.Entry<Integer, LazyOpenInterpreter> old : dead.entrySet()) {
@@ -172,12 +173,12 @@ public final class DeadPython extends Application {
     return Optional.empty();
   }
 
-  private static List<Field> fields(Class<?> type) {
+  private static Field[] fields(Class<?> type) {
     try {
-      return List.of(type.getDeclaredFields());
+      return type.getDeclaredFields();
     } catch (NoClassDefFoundError unusable) {
       // A session also has the interpreters whose libraries are not installed.
-      return List.of();
+      return new Field[0];
     }
   }
 

@@ -7,8 +7,9 @@ import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
-import org.apache.zeppelin.clustering.hooks.StartRefusedException;
 
 /**
  * Accesses a method or field of Zeppelin by reflection, because only some releases have it or it is
@@ -42,7 +43,7 @@ public final class NamedMember {
     this.purpose = purpose;
     this.type = type;
     this.name = name;
-    this.parameters = List.of(parameters);
+    this.parameters = Collections.unmodifiableList(Arrays.asList(parameters));
   }
 
   /** A field of any type. */
@@ -180,8 +181,8 @@ public final class NamedMember {
     return types;
   }
 
-  private StartRefusedException absent() {
-    return new StartRefusedException(
+  private IllegalStateException absent() {
+    return new IllegalStateException(
         "This Zeppelin has no "
             + type
             + "."
