@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.access.Permission;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.drain.Draining;
+import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.health.OwnFacts;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
@@ -373,6 +374,10 @@ final class ClusterMember
   @Override
   public Optional<LoadedNote> loaded(String noteId) throws IOException {
     return localNotes.inMemory(noteId).map(ZeppelinNote::new);
+  }
+
+  Operations operations() {
+    return services.servers().operations();
   }
 
   @Override

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.idle.RunGate;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
@@ -154,6 +155,11 @@ final class MemberJobs implements JobServer {
         .running(group)
         .filter(ProcessEntry::isSilent)
         .isPresent();
+  }
+
+  @Override
+  public Operations.Attempt countSend(String settingName) {
+    return member.get().operations().begin(Operations.Kind.SEND, settingName);
   }
 
   @Override

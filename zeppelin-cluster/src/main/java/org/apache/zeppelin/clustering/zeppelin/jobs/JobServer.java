@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.zeppelin.jobs;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.jobs.JobLife.Cancel;
 import org.apache.zeppelin.clustering.jobs.JobRecord;
@@ -63,6 +64,9 @@ public interface JobServer {
   boolean hasLostProcess(JobRecord job, Interpreter used) throws IOException;
 
   boolean isSilent(String group);
+
+  /** Counts for the health of this server whether a job has reached its process. */
+  Operations.Attempt countSend(String settingName);
 
   /**
    * Blocks while the group's process is about to be stopped as idle, or is replaced for the code.

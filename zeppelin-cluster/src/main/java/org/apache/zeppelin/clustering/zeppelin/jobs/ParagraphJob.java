@@ -28,6 +28,7 @@ import org.apache.zeppelin.interpreter.Interpreter;
 import org.apache.zeppelin.interpreter.InterpreterException;
 import org.apache.zeppelin.interpreter.InterpreterNotFoundException;
 import org.apache.zeppelin.interpreter.InterpreterResult;
+import org.apache.zeppelin.interpreter.ManagedInterpreterGroup;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreter;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
@@ -238,16 +239,43 @@ public final class ParagraphJob extends JobRunner {
       result = null;
       beginProgress();
       result = interpret();
-      if (result.code() != InterpreterResult.Code.ERROR) {
-        return Answer.SUCCESS;
+      Answer answer = Answer.SUCCESS;
+      if (result.code() == InterpreterResult.Code.ERROR) {
+        answer = hasLostProcess() ? Answer.NO_PROCESS : attempt.failure();
       }
-      return hasLostProcess() ? Answer.NO_PROCESS : attempt.failure();
+      countSend(answer);
+      return answer;
     } catch (Throwable e) {
       LOGGER.error("Job failed {}", this, e);
       result = error(Throwables.getStackTraceAsString(e));
       return Answer.ERROR;
     } finally {
       current.end();
+    }
+  }
+
+  /** Leaves out cancels, refusals and the start or the end of a process. */
+  private void countSend(Answer answer) {
+    if (current.process().isEmpty() || (answer != Answer.SUCCESS && answer != Answer.ERROR)) {
+      return;
+    }
+    String setting =
+        ((ManagedInterpreterGroup) started.getInterpreter().getInterpreterGroup())
+            .getInterpreterSetting()
+            .getName();
+    if (life().wasSent()) {
+      server.countSend(setting).succeeded();
+    } else if (answer == Answer.ERROR
+        && !life().isCancelled()
+        && life().obstacle().isEmpty()
+        && server.owns(noteId())) {
+      server
+          .countSend(setting)
+          .failed(
+              result.message().stream()
+                  .flatMap(part -> part.getData().lines())
+                  .findFirst()
+                  .orElse(""));
     }
   }
 

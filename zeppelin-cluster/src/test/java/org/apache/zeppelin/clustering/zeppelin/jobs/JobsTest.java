@@ -13,9 +13,11 @@ import static org.mockito.Mockito.doReturn;
 import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
+import static org.mockito.Mockito.spy;
 import static org.mockito.Mockito.timeout;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.verifyNoInteractions;
+import static org.mockito.Mockito.verifyNoMoreInteractions;
 import static org.mockito.Mockito.when;
 
 import java.io.Closeable;
@@ -28,6 +30,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.zeppelin.clustering.health.Operations;
+import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.jobs.Code;
 import org.apache.zeppelin.clustering.jobs.JobLife;
 import org.apache.zeppelin.clustering.jobs.JobLife.Answer;
@@ -44,6 +48,7 @@ import org.apache.zeppelin.clustering.zeppelin.release.StoredJobs;
 import org.apache.zeppelin.display.AngularObjectRegistry;
 import org.apache.zeppelin.interpreter.Interpreter;
 import org.apache.zeppelin.interpreter.InterpreterContext;
+import org.apache.zeppelin.interpreter.InterpreterException;
 import org.apache.zeppelin.interpreter.InterpreterFactory;
 import org.apache.zeppelin.interpreter.InterpreterGroup;
 import org.apache.zeppelin.interpreter.InterpreterResult;
@@ -66,7 +71,7 @@ public class JobsTest {
   private final RemoteInterpreter interpreter = mock(RemoteInterpreter.class, RETURNS_DEEP_STUBS);
   private final InterpreterFactory factory = mock(InterpreterFactory.class);
   private final List<String> executed = new CopyOnWriteArrayList<>();
-  private final CurrentParagraph current = new CurrentParagraph(noteId -> null);
+  private final CurrentParagraph current = spy(new CurrentParagraph(noteId -> null));
   private final AngularObjectRegistry variables = new AngularObjectRegistry("group", null);
   private JobQueues queues = new JobQueues(false);
   private Jobs jobs = new Jobs(server, queues, current);
@@ -152,6 +157,29 @@ public class JobsTest {
     jobs = new Jobs(server, queues, current);
     jobs.read(note.getId(), note, job -> trusted);
     jobs.resume(note, () -> false);
+  }
+
+  @Test
+  public void onlyAJobThatCannotBeSentCountsAgainstTheHealth() throws Exception {
+    Operations.Attempt send = mock(Operations.Attempt.class);
+    when(server.countSend(any())).thenReturn(send);
+    doReturn(Optional.of(mock(RunningProcess.class))).when(current).process();
+    doThrow(new InterpreterException("No connection"))
+        .doAnswer(
+            call -> {
+              jobs.current().orElseThrow().send();
+              return new InterpreterResult(InterpreterResult.Code.ERROR, "A mistake in the code");
+            })
+        .when(interpreter)
+        .interpret(any(), any());
+
+    start("ann", "p", "first", null);
+    start("ann", "q", "second", null);
+    runAll();
+
+    verify(send).failed(InterpreterException.class.getName() + ": No connection");
+    verify(send).succeeded();
+    verifyNoMoreInteractions(send);
   }
 
   @Test
