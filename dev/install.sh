@@ -11,6 +11,7 @@ usage: install.sh [OPTION]... ZEPPELIN_HOME
 
 Installs the module in the Zeppelin release that was unpacked to ZEPPELIN_HOME, or replaces an
 installed version. Changes no file of the release. uninstall.sh restores the folder.
+If the server would not start with the resulting settings, nothing is changed.
 
   --jar FILE         jar of the module (default: the jar in lib beside this folder; in the
                      repository, the jar that 'mvn -DskipTests package' builds)
@@ -19,8 +20,9 @@ installed version. Changes no file of the release. uninstall.sh restores the fol
   --set-from FILE    settings from a file, one KEY=VALUE in each line; - reads standard input. Use
                      this for passwords and keys: they do not appear on a command line, and only the
                      owner of the conf folder can read them
+  --unset KEY        removes a setting of an earlier run; may be repeated
   --conf DIR         Zeppelin's conf folder (default: ZEPPELIN_HOME/conf)
-  --no-verify        do not check whether the module supports this Zeppelin
+  --no-verify        check neither this Zeppelin nor the settings, as for an image of another machine
 
 Zeppelin and its interpreter processes listen on random ports, which the other servers must reach.
 Behind a firewall, set both ranges, and open them between the servers:
@@ -37,6 +39,9 @@ verify=true
 set_options=()
 # Settings of Zeppelin from --set-from.
 hidden_options=()
+unset_keys=()
+# A conf folder with the resulting settings, for the check.
+trial=''
 
 # ---- The module.
 
@@ -79,11 +84,57 @@ ask_module() {
   command -v "$java" >/dev/null || return 0
   require_java "$java" "set JAVA_HOME in $conf/zeppelin-env.sh"
   # The message below is compared in English.
-  said=$("$java" -Duser.language=en -jar "$jar" verify "$home" 2>&1 </dev/null) && return 0
-  [[ $said != *'no main manifest attribute'* ]] || return 0
-  say "$said"
-  fail "the module does not support $home: see above. It was not installed (--no-verify skips" \
-    "this check)"
+  if ! said=$("$java" -Duser.language=en -jar "$jar" verify "$home" 2>&1 </dev/null); then
+    [[ $said != *'no main manifest attribute'* ]] || return 0
+    say "$said"
+    fail "the module does not support $home: see above. It was not installed (--no-verify skips" \
+      "this check)"
+  fi
+  ! LC_ALL=C grep -q 'clustering/cli/SettingsCommand\.class' "$jar" || try_settings "$java"
+}
+
+# try_settings JAVA: lets the module read the resulting settings, from a temporary conf folder.
+try_settings() {
+  local file said status=0 keys
+  trial=$(mktemp -d)
+  trap 'rm -rf -- "$trial"' EXIT
+  write_ours >"$trial/${ours##*/}"
+  hidden_settings >"$trial/${options##*/}"
+  {
+    printf 'ZEPPELIN_CONF_DIR=%s\n' "$(quote "$conf")"
+    if [[ ! -f $env ]]; then
+      printf '%s\n' "$line"
+    elif grep -qxF -- "$line" "$env"; then
+      cat -- "$env"
+    else
+      without_mark "$env" >"$trial/users-env"
+      with_line "$trial/users-env"
+    fi
+    printf '\nZEPPELIN_CONF_DIR=%s\n' "$(quote "$trial")"
+  } >"$trial/zeppelin-env.sh"
+  for file in "$conf"/*; do
+    [[ -e $trial/${file##*/} ]] || ln -s -- "$file" "$trial/"
+  done
+  read -r -a keys <<<"$(changed_keys)"
+  said=$(ZEPPELIN_CONF_DIR=$trial "$1" -jar "$jar" settings "$home" \
+    --check ${keys[@]+"${keys[@]}"} 2>&1 </dev/null) || status=$?
+  [[ -z $said ]] || say "${said//"$trial"/"$conf"}"
+  # An upgrade must work also if the settings are in the environment of a service.
+  ((status == 0)) || [[ -f $ours && ${#keys[@]} == 0 && ${#unset_keys[@]} == 0 ]] ||
+    fail "the settings are refused, and nothing was changed: correct them with --set or --unset" \
+      "(--no-verify skips this check)"
+  file=$(data_folder)
+  [[ ! -f $file/member || -f $(ours=$trial/${ours##*/} data_folder)/member ]] ||
+    fail "the server would start without its data in $file, so nothing was changed: stop the" \
+      "server, and move this folder to the new zeppelin.cluster.dir first"
+  rm -rf -- "$trial"
+}
+
+data_folder() {
+  local data
+  data=$(value_of zeppelin.cluster.dir 2>/dev/null)
+  [[ $data == /* ]] || data=$home/${data:-cluster}
+  printf '%s' "$data"
 }
 
 # ---- Settings. Each line ends with the key in a comment, so that a later run can replace it.
@@ -105,23 +156,91 @@ setting() {
   esac
 }
 
+trim() {
+  local text=${1#"${1%%[![:space:]]*}"}
+  printf '%s' "${text%"${text##*[![:space:]]}"}"
+}
+
+# Prints a key in the spelling in which it is stored. Those of the module have no case.
+key_of() {
+  local key lower
+  key=$(trim "$1")
+  lower=$(printf '%s' "$key" | LC_ALL=C tr 'A-Z_' 'a-z.')
+  [[ $lower != zeppelin.cluster.* ]] || key=$lower
+  printf '%s' "$key"
+}
+
+# Sets option to KEY=VALUE. Spaces around the value count only in "KEY=VALUE" of Zeppelin's own
+# settings, because they can be part of a password.
+parse_option() {
+  local key value=${1#*=}
+  option=$1
+  [[ $1 == *=* ]] || return 0
+  key=$(key_of "${1%%=*}")
+  [[ $key != zeppelin.cluster.* && ${1%%=*} != *[[:space:]] ]] || value=$(trim "$value")
+  option=$key=$value
+}
+
+# Prints a file in UTF-8, without a byte order mark, and with line feeds. It can be a pipe with
+# secrets, so it is read once, and kept in memory.
+saved_text() {
+  local content text
+  content=$(base64 <"$1")
+  case $content in
+    //[4-7]* | /v[89+/]*) text=$(printf '%s' "$content" | base64 -d | iconv -f UTF-16 -t UTF-8) || return ;;
+    *) text=$(printf '%s' "$content" | base64 -d) ;;
+  esac
+  text=${text#$'\xef\xbb\xbf'} text=${text//$'\r\n'/$'\n'}
+  printf '%s' "${text//$'\r'/$'\n'}"
+}
+
 # read_settings FILE. Its messages never contain a line of the file, because lines can be secret.
 read_settings() {
-  local text key file=$1 where="--set-from $1"
+  local content text option key number=0 file=$1 where
   [[ $file != - ]] || file=/dev/stdin
-  [[ -r $file && ! -d $file ]] || fail "$where: the file cannot be read: use another file, or -"
-  while IFS= read -r text || [[ -n $text ]]; do
-    [[ -n $text && $text != '#'* ]] || continue
-    key=${text%%=*}
-    [[ $text == ?*=* && $key =~ ^zeppelin(\.[A-Za-z0-9_]+)+$ ]] ||
-      fail "$where: each line should be KEY=VALUE, where KEY is a setting of Zeppelin"
-    [[ $text != *[[:cntrl:]]* ]] || fail "$where: the value of $key contains a control character"
+  [[ -r $file && ! -d $file ]] || fail "--set-from $1: the file cannot be read: use another file, or -"
+  content=$(saved_text "$file") || fail "--set-from $1: unknown encoding: save the file as UTF-8"
+  while IFS= read -r text; do
+    where="--set-from $1, line $((++number))"
+    [[ ! $text =~ ^[[:space:]]*([#\;!]|$) ]] || continue
+    parse_option "$text"
+    key=${option%%=*}
+    [[ $option == *=* ]] || fail "$where: there is no '=': each line should be KEY=VALUE"
+    [[ $key =~ ^zeppelin(\.[A-Za-z0-9_]+)+$ ]] ||
+      fail "$where: the text before '=' is no setting of Zeppelin: each line should be KEY=VALUE"
+    [[ $option != *[[:cntrl:]]* ]] || fail "$where: the value of $key contains a control character"
     case $key in
       # The module's own settings contain only names of secret files, no secrets.
-      zeppelin.cluster.*) set_options+=("$text") ;;
-      *) hidden_options+=("$text") ;;
+      zeppelin.cluster.*) set_options+=("$option") ;;
+      *)
+        hidden_options+=("$option")
+        case ${option#*=} in
+          [\ \"\']* | *' ' | *' #'*)
+            say "$where: the quotes, spaces or comment around the value of $key are part of it"
+            ;;
+        esac
+        ;;
     esac
-  done <"$file"
+  done < <(printf '%s\n' "$content")
+}
+
+# Prints the keys to which this run gives another value, and those that it cannot unset. A stored
+# value is not refused again: a running server may rely on it.
+changed_keys() {
+  local option key
+  for option in ${set_options[@]+"${set_options[@]}"}; do
+    grep -qsxF -- "$(setting "$option")" "$ours" || printf '%s ' "${option%%=*}"
+  done
+  for option in ${hidden_options[@]+"${hidden_options[@]}"}; do
+    grep -qsxFf <(hidden_setting "$option") -- "$options" || printf '%s ' "${option%%=*}"
+  done
+  for key in ${unset_keys[@]+"${unset_keys[@]}"}; do
+    is_stored "$key" || printf '%s ' "$key"
+  done
+}
+
+is_stored() {
+  grep -qsi -- "' # $1\$" "$ours" || grep -qsF -- "\"-D$1=" "$options"
 }
 
 # is_among KEY OPTION...: true if one of the options sets the key.
@@ -136,18 +255,24 @@ is_among() {
 
 # Prints the JVM options for the options file. Those of earlier runs come first.
 hidden_settings() {
-  local text key value option
+  local text key option
   if [[ -f $options ]]; then
     while IFS= read -r text; do
       key=${text#'"-D'} key=${key%%=*}
       is_among "$key" ${set_options[@]+"${set_options[@]}"} \
-        ${hidden_options[@]+"${hidden_options[@]}"} || printf '%s\n' "$text"
+        ${hidden_options[@]+"${hidden_options[@]}"} ${unset_keys[@]+"${unset_keys[@]}"} ||
+        printf '%s\n' "$text"
     done <"$options"
   fi
   for option in ${hidden_options[@]+"${hidden_options[@]}"}; do
-    value=${option#*=} value=${value//\\/\\\\} value=${value//\"/\\\"}
-    printf '"-D%s=%s"\n' "${option%%=*}" "$value"
+    hidden_setting "$option"
   done
+}
+
+hidden_setting() {
+  local value=${1#*=}
+  value=${value//\\/\\\\} value=${value//\"/\\\"}
+  printf '"-D%s=%s"\n' "${1%%=*}" "$value"
 }
 
 # Zeppelin permits an empty value, and missing bounds.
@@ -178,6 +303,15 @@ check_settings() {
     [[ $key == zeppelin.cluster.* || $value =~ ^[A-Za-z0-9_./:,@%+=-]*$ ]] ||
       fail "--set $option: this value is possible only in $conf/zeppelin-site.xml: set it there"
   done
+  for key in ${unset_keys[@]+"${unset_keys[@]}"}; do
+    [[ $key =~ ^zeppelin(\.[A-Za-z0-9_]+)+$ ]] ||
+      fail "--unset needs only the name of a setting, which starts with zeppelin."
+    ! is_among "$key" ${set_options[@]+"${set_options[@]}"} \
+      ${hidden_options[@]+"${hidden_options[@]}"} || fail "$key is both set and unset: choose one"
+    is_stored "$key" ||
+      say "--unset $key: this script has not set it. 'zeppelin-cluster settings' shows where" \
+        "each value is set"
+  done
 }
 
 # Prints the lines of all settings. Those of earlier runs come first.
@@ -189,9 +323,16 @@ settings() {
         '  # Settings'*) inside=true ;;
         fi) inside=false ;;
         *)
-          key=${text##*"' # "}
-          ! $inside || is_among "$key" ${hidden_options[@]+"${hidden_options[@]}"} ||
+          $inside || continue
+          if [[ $text != *"' # "* ]]; then
+            # Edited by hand.
             lines+=("$text")
+            continue
+          fi
+          # Release 0.2.0 has stored keys as they were typed.
+          key=$(key_of "${text##*"' # "}")
+          is_among "$key" ${hidden_options[@]+"${hidden_options[@]}"} \
+            ${unset_keys[@]+"${unset_keys[@]}"} || lines+=("${text%"' # "*}' # $key")
           ;;
       esac
     done <"$ours"
@@ -212,7 +353,7 @@ settings() {
 write_ours() {
   cat <<OURS
 # Written by install.sh of zeppelin-cluster and read by zeppelin-env.sh. To change a setting, run
-# install.sh again with --set. It overwrites this file.
+# install.sh again with --set or --unset. It overwrites this file.
 
 # These settings are for the server only. Up to Zeppelin 0.11, an interpreter process would start
 # the old cluster mode if it had zeppelin.cluster.addr. Scripts of the server read this file through
@@ -389,14 +530,14 @@ install_module() {
 }
 
 main() {
-  local zeppelin='' named=false foreign file
+  local zeppelin='' named=false foreign file option
   if (($# == 0)); then
     usage >&2
     exit 2
   fi
   while (($#)); do
     case $1 in
-      --jar | --set | --set-from | --conf) [[ -n ${2:-} ]] || fail "$1 needs a value" ;;
+      --jar | --set | --set-from | --unset | --conf) [[ -n ${2:-} ]] || fail "$1 needs a value" ;;
     esac
     case $1 in
       -h | --help)
@@ -404,7 +545,8 @@ main() {
         exit 0
         ;;
       --jar) jar=$2 && shift ;;
-      --set) set_options+=("$2") && shift ;;
+      --set) parse_option "$2" && set_options+=("$option") && shift ;;
+      --unset) unset_keys+=("$(key_of "$2")") && shift ;;
       --set-from) read_settings "$2" && shift ;;
       --conf) conf_option=$2 && shift ;;
       --no-verify) verify=false ;;

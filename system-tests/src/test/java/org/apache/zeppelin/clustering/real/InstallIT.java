@@ -6,6 +6,8 @@ import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 import static org.junit.Assume.assumeTrue;
 
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -245,5 +247,54 @@ public class InstallIT extends InstallScripts {
     uninstall();
     Files.writeString(home.resolve("conf/interpreter.json"), "{}");
     assertEquals(1, count(install(module("1.0")), held));
+  }
+
+  @Test
+  public void aFileOfSettingsIsReadAsPeopleSaveIt() throws Exception {
+    String text =
+        "\ufeff# ours\r\n  \r\n  ; old\r\n zeppelin.Cluster.ADDR = a:1 \r\nzeppelin.x.key\t=\tv w \r\nzeppelin.x.kept= v \r\n";
+    for (Charset charset :
+        List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
+      Path file = Files.writeString(top.resolve("settings"), text, charset);
+      String said = install(module("1.0"), "--set-from", file.toString());
+      assertTrue(said, said.contains("line 6: the quotes, spaces or comment"));
+      assertEquals("a:1", start(home).get("cluster"));
+      assertEquals(
+          "\"-Dzeppelin.x.key=v w\"\n\"-Dzeppelin.x.kept= v \"\n",
+          Files.readString(home.resolve("conf/zeppelin-cluster.options")));
+      uninstall();
+    }
+    Path wrong = Files.writeString(top.resolve("settings"), "# ours\r\nzeppelin.x.key: v\r\n");
+    refused(installing(home, module("1.0"), "--set-from", wrong.toString()), "line 2", "no '='");
+  }
+
+  @Test
+  public void unsetTakesASettingBack() throws Exception {
+    Path file = Files.writeString(top.resolve("settings"), "zeppelin.x.key=v");
+    install(
+        module("1.0"),
+        "--set",
+        "zeppelin.cluster.addr=a:1",
+        "--set",
+        "zeppelin.cluster.name=n",
+        "--set",
+        "zeppelin.x.y=z",
+        "--set-from",
+        file.toString());
+    Path ours = home.resolve("conf/zeppelin-cluster-env.sh");
+    Files.writeString(
+        ours, Files.readString(ours).replace("\nfi\nunset", "\n\n  BY_HAND=1\nfi\nunset"));
+    install(
+        module("1.0"),
+        "--unset",
+        "zeppelin.cluster.name",
+        "--unset",
+        "zeppelin.x.y",
+        "--unset",
+        "zeppelin.x.key");
+    Map<String, String> said = start(home);
+    assertEquals(List.of("a:1", ""), List.of(said.get("cluster"), said.get("name")));
+    assertFalse(said.get("server").contains("zeppelin.x"));
+    assertEquals("", Files.readString(home.resolve("conf/zeppelin-cluster.options")));
   }
 }

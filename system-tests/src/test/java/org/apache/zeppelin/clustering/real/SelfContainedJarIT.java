@@ -63,6 +63,7 @@ public class SelfContainedJarIT {
               || entry.startsWith("META-INF/services/org.apache.ratis.")
               || entry.startsWith("META-INF/services/org.apache.zeppelin.clustering.")
               || entry.equals("ratis-version.properties")
+              || entry.equals("META-INF/services/org.eclipse.jetty.http.HttpFieldPreEncoder")
               || entry.startsWith("META-INF/license/")
               || entry.startsWith("META-INF/licenses/");
       if (!ours) {

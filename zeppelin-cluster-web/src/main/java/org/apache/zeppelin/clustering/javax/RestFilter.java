@@ -258,6 +258,14 @@ public final class RestFilter extends AbstractContainerLifecycleListener
       response.setEntity(
           new Gson().toJson(Map.of("status", "error", "message", request.getProperty(REASON))));
     }
+    if (isPageAtLogin(request, response)) {
+      response.setStatus(Response.Status.FOUND.getStatusCode());
+      response.setEntity(null);
+      response
+          .getHeaders()
+          .putSingle(
+              HttpHeaders.LOCATION, request.getUriInfo().getBaseUri().resolve("..").getRawPath());
+    }
     int sent = cluster.rest().sentStatus(response.getStatus());
     if (cluster.caller() == null) {
       cluster.audit().answered(sent, isUnavailable(response));
@@ -269,6 +277,20 @@ public final class RestFilter extends AbstractContainerLifecycleListener
       response.setEntity(cluster.logins().revealed((String) response.getEntity()));
     }
     RestDispatcher.takeText(request, response);
+  }
+
+  /**
+   * Shiro sends a browser without a login to {@code api/login}, which has no page. Zeppelin's start
+   * page has the login. Programs rely on the status 405; only browsers that open a page ask for
+   * XHTML.
+   */
+  private static boolean isPageAtLogin(
+      ContainerRequestContext request, ContainerResponseContext response) {
+    return response.getStatus() == Response.Status.METHOD_NOT_ALLOWED.getStatusCode()
+        && request.getMethod().equals("GET")
+        && request.getUriInfo().getPath().matches("/?login(;.*)?")
+        && String.valueOf(request.getHeaderString(HttpHeaders.ACCEPT))
+            .contains("application/xhtml+xml");
   }
 
   /** The owner of a note has already replaced the status 503 in its answer. */

@@ -21,6 +21,14 @@ import picocli.CommandLine.Parameters;
     })
 final class BackupCommand extends ClusterCommand {
 
+  /** docs/storage.md has the same list. */
+  static final String LEFT_OUT =
+      "Not in the backup, so copy these yourself: shiro.ini, zeppelin-site.xml,"
+          + " zeppelin-env.sh, zeppelin-cluster-env.sh and zeppelin-cluster.options of "
+          + "Zeppelin's conf, and the files that settings name, such as the secret. A restore"
+          + " needs the same zeppelin.credentials.encryptKey, which install.sh stores in"
+          + " zeppelin-cluster.options.";
+
   private static final Duration TIMEOUT = Duration.ofDays(1);
 
   @Parameters(paramLabel = "DIRECTORY", description = "absolute path on the server")
@@ -31,6 +39,8 @@ final class BackupCommand extends ClusterCommand {
     Answer answer = client.postToFirst("backup", Json.object("directory", directory), TIMEOUT);
     say(answer, "The backup in " + directory + " is complete.");
     answer.body().get("substitutes").items().forEach(sentence -> say(sentence.text()));
+    err().println(LEFT_OUT);
+    err().flush();
     return ExitStatus.OK;
   }
 }

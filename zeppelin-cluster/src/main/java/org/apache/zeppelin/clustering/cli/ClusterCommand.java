@@ -107,6 +107,7 @@ abstract class ClusterCommand implements Callable<Integer> {
 
   private static boolean isNamed(Json server, String name) {
     String id = server.get("id").text();
-    return id.equals(name) || id.substring(0, Math.max(0, id.lastIndexOf(':'))).equals(name);
+    return id.equalsIgnoreCase(name)
+        || id.substring(0, Math.max(0, id.lastIndexOf(':'))).equalsIgnoreCase(name);
   }
 }

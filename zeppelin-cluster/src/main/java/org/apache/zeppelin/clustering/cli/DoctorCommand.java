@@ -2,7 +2,6 @@
 package org.apache.zeppelin.clustering.cli;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,6 +9,7 @@ import java.util.concurrent.Callable;
 import org.apache.zeppelin.clustering.cli.client.CommandException;
 import org.apache.zeppelin.clustering.cli.client.ExitStatus;
 import org.apache.zeppelin.clustering.cli.client.Json;
+import org.apache.zeppelin.clustering.files.SavedText;
 import org.apache.zeppelin.clustering.zeppelin.doctor.Doctor;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -61,7 +61,7 @@ final class DoctorCommand implements Callable<Integer> {
     StringBuilder lines = new StringBuilder();
     for (Path other : others) {
       try {
-        Json server = Json.parse(Files.readString(other));
+        Json server = Json.parse(SavedText.read(other));
         if (!server.get("server").isAbsent()) {
           lines.append(server).append('\n');
           continue;

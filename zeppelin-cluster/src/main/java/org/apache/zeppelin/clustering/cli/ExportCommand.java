@@ -41,6 +41,7 @@ final class ExportCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws CommandException, IOException, InterruptedException {
+    spec.commandLine().getErr().println(BackupCommand.LEFT_OUT);
     Path from = directory.toAbsolutePath().normalize();
     String to = target.toAbsolutePath().normalize().toString();
     return new ZeppelinJvm(home == null ? from.getParent() : home)

@@ -41,6 +41,7 @@ import picocli.CommandLine.ScopeType;
       RestoreCommand.class,
       RecoverCommand.class,
       RollingRestartCommand.class,
+      SettingsCommand.class,
       DoctorCommand.class,
       VerifyCommand.class,
       MembersCommand.class,

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.Callable;
 import org.apache.zeppelin.clustering.cli.client.CommandException;
 import org.apache.zeppelin.clustering.zeppelin.backup.StoppedServer;
@@ -59,7 +60,7 @@ final class RecoverCommand implements Callable<Integer> {
                 StoppedServer.RECOVER,
                 from.toString(),
                 String.valueOf(force)));
-    members.forEach(member -> command.add(member.strip()));
+    members.forEach(member -> command.add(member.strip().toLowerCase(Locale.ROOT)));
     return new ZeppelinJvm(home == null ? from.getParent() : home)
         .run(command, "", spec.commandLine().getOut());
   }

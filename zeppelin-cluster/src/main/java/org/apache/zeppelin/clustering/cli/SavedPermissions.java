@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.access.FormerPermissions;
 import org.apache.zeppelin.clustering.cli.client.Json;
+import org.apache.zeppelin.clustering.files.SavedText;
 import org.apache.zeppelin.clustering.storage.transfer.NoteFiles;
 
 /** Finds the backup that a note's file belongs to, and reads its permissions. Not thread safe. */
@@ -38,7 +39,7 @@ final class SavedPermissions {
     // A directory that this user may not read can have the file.
     if (folder.endsWith("notebook") && !Files.notExists(file)) {
       try {
-        return Optional.of(Json.parse(Files.readString(file)).get("authInfo"));
+        return Optional.of(Json.parse(SavedText.read(file)).get("authInfo"));
       } catch (IOException | IllegalArgumentException e) {
         throw new IOException(
             "the permissions in " + file + " cannot be read (" + e.getMessage() + ")", e);

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /** The values of all {@link Settings} on one server. Immutable. */
 public final class Config {
@@ -60,6 +61,18 @@ public final class Config {
    * @throws InvalidSettingException for the first invalid value
    */
   public static Config read(Source source, Path home) {
+    return read(
+        source,
+        home,
+        error -> {
+          throw error;
+        });
+  }
+
+  /**
+   * @param invalid gets the error of each invalid value, whose setting then has its default
+   */
+  public static Config read(Source source, Path home, Consumer<InvalidSettingException> invalid) {
     Map<Setting<?>, Object> values = new HashMap<>();
     Map<String, String> places = new HashMap<>();
     List<InvalidSettingException> misread = new ArrayList<>();
@@ -67,8 +80,15 @@ public final class Config {
       String key = setting.key();
       String text = source.text(key, setting.defaultText);
       Path base = setting == Settings.NOTES_COPY_DIR ? (Path) values.get(Settings.DIR) : home;
-      values.put(setting, source.get(setting, base));
-      if (!values.get(setting).equals(setting.parse(setting.defaultText, base))) {
+      Object otherwise = setting.parse(setting.defaultText, base);
+      try {
+        values.put(setting, source.get(setting, base));
+      } catch (InvalidSettingException e) {
+        invalid.accept(e);
+        values.put(setting, otherwise);
+        continue;
+      }
+      if (!values.get(setting).equals(otherwise)) {
         places.put(key, source.place(key));
       }
       setting.misread(text, base).ifPresent(e -> misread.add(e.at(source.place(key))));

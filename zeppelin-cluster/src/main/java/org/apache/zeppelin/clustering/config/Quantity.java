@@ -33,6 +33,9 @@ final class Quantity {
 
   private static final Pattern BARE = Pattern.compile("[+-]?(\\p{Nd}+|\\d{1,3}([_ ]\\d{3}){1,6})");
 
+  /** Zeppelin turns a number in the JSON of an interpreter setting into 300.0 or 1.2E7. */
+  private static final Pattern FROM_JSON = Pattern.compile("\\d+\\.0|\\d\\.\\d+E\\d{1,2}");
+
   /** In much of the world, 1.500 is one thousand five hundred. */
   private static final Pattern PART =
       Pattern.compile("(?![1-9]\\d{0,2}\\.\\d{3}\\D)(\\d{1,19}(?:\\.\\d{1,9})?) ?([A-Za-z%]+) ?");
@@ -56,6 +59,9 @@ final class Quantity {
   long parse(String text, long unit) {
     if (BARE.matcher(text).matches()) {
       return Long.parseLong(text.replaceAll("[_ ]", ""));
+    }
+    if (FROM_JSON.matcher(text).matches()) {
+      return new BigDecimal(text).longValueExact();
     }
     Matcher part = PART.matcher(text);
     BigDecimal sum = BigDecimal.ZERO;

@@ -2,7 +2,9 @@
 package org.apache.zeppelin.clustering.config;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 
 /** Reads the ids of servers, which have the form {@code host:port}. */
@@ -20,11 +22,26 @@ public final class ServerIds {
     return SERVER.matcher(text).matches();
   }
 
+  /**
+   * Host names have no case, but ids are compared exactly. New ids are in lower case. A cluster
+   * that release 0.2.0 has formed can have ids with capitals, and keeps them.
+   *
+   * @param known the present ids, or their hosts
+   */
+  public static String spelled(String name, Collection<String> known) {
+    return known.contains(name)
+        ? name
+        : known.stream()
+            .filter(name::equalsIgnoreCase)
+            .findFirst()
+            .orElse(name.toLowerCase(Locale.ROOT));
+  }
+
   /** Reads a list with commas, semicolons or spaces between its entries. */
   static List<String> list(String text) {
     List<String> servers = new ArrayList<>();
     for (String entry : text.split("[,; ]", -1)) {
-      if (servers.contains(entry)) {
+      if (servers.contains(entry.toLowerCase(Locale.ROOT))) {
         throw new Type.Refusal("'" + entry + "' is listed twice", "list each server once");
       }
       if (!entry.isEmpty()) {
@@ -54,6 +71,6 @@ public final class ServerIds {
           "use a name of letters, digits, hyphens and dots, an IPv4 address, or an IPv6 address in"
               + " brackets");
     }
-    return entry;
+    return entry.toLowerCase(Locale.ROOT);
   }
 }

@@ -95,7 +95,9 @@ public final class Setting<T> {
                     this,
                     quotable(text),
                     problem + ", so it means '" + show(parse(text, base)) + "'",
-                    "use " + type.forms));
+                    this == Settings.DIR
+                        ? "set exactly that path, or stop the server and move its data to a plain path"
+                        : "use " + type.forms));
   }
 
   /** A refused URL can have a secret. */

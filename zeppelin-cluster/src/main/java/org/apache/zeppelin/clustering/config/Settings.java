@@ -187,7 +187,7 @@ public final class Settings {
 
   public static final Setting<String> NAME =
       SERVERS
-          .same("zeppelin.cluster.name", Types.NAME, "zeppelin")
+          .same("zeppelin.cluster.name", Types.VERBATIM, "zeppelin")
           .text(
               "Name of the cluster. Servers reject messages from a cluster with another"
                   + " name.");

@@ -67,7 +67,7 @@ final class Types {
           (text, base) -> text,
           text ->
               doubt(text, "^$", "the name is empty")
-                  .or(() -> doubt(text, "[,;]", "this is one name, not a list"))
+                  .or(() -> doubt(text, "^[^=]*[,;]", "this is one name, not a list"))
                   .or(() -> strayCharacters(text)));
 
   static final Type<Set<String>> LABELS =
@@ -80,7 +80,7 @@ final class Types {
 
   static final Type<Path> PATH =
       new Type<>(
-          "an absolute or a relative path",
+          "a plain path, absolute or relative",
           (text, base) -> base.resolve(text),
           text ->
               doubt(text, "^$", "the path is empty")
@@ -222,7 +222,12 @@ final class Types {
   private static Optional<String> strayCharacters(String text) {
     return doubt(text, "^[\"'`\\p{Pi}\\p{Pf}]", "the quotes are part of the value")
         .or(() -> doubt(text, "\\s#", "the comment is part of the value"))
-        .or(() -> doubt(text, "[\\p{Z}\\p{Cf}&&[^ ]]", "the value has an invisible character"));
+        .or(
+            () ->
+                doubt(
+                    text,
+                    "[\\p{Z}\\p{Cf}\\x{FFFD}&&[^ ]]",
+                    "the value has an invisible character"));
   }
 
   private static Optional<String> doubt(String text, String pattern, String problem) {

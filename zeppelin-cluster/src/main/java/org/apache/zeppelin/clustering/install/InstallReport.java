@@ -12,15 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
-import org.apache.zeppelin.clustering.metadata.MetadataException;
-import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
-import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
-import org.apache.zeppelin.clustering.words.Words;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,9 +30,6 @@ public final class InstallReport {
 
   /** Each line has the id of a note, a space, and its line of the report. */
   private static final String LEFT_BEHIND = ".left-behind";
-
-  private static final int SHOWN_LINES = 50;
-  private static final int LINE_CHARS = 1_000;
 
   private final OriginalFiles files;
 
@@ -73,10 +62,6 @@ public final class InstallReport {
     files.write(name, text.getBytes(StandardCharsets.UTF_8));
   }
 
-  private static String line(String sentence) {
-    return Words.printable(sentence.substring(0, Math.min(sentence.length(), LINE_CHARS)));
-  }
-
   /** Adds the sentences that the report lacks, and writes it to disk. */
   public synchronized void add(Collection<String> sentences) throws IOException {
     if (sentences.isEmpty()) {
@@ -85,7 +70,7 @@ public final class InstallReport {
     Set<String> lines = new LinkedHashSet<>(lines());
     boolean changed = false;
     for (String sentence : sentences) {
-      String line = line(sentence);
+      String line = PublishedLines.line(sentence);
       if (lines.add(line)) {
         LOGGER.warn("Not taken over by the cluster report={} reason={}", file(), line);
         changed = true;
@@ -106,7 +91,7 @@ public final class InstallReport {
     if (!leftBehind().contains(noteId)) {
       add(List.of(sentence));
       List<String> notes = read(LEFT_BEHIND);
-      notes.add(noteId + " " + line(sentence));
+      notes.add(noteId + " " + PublishedLines.line(sentence));
       write(LEFT_BEHIND, notes);
     }
   }
@@ -188,44 +173,9 @@ public final class InstallReport {
   /** Commits the report if it has changed. After a failure, the next call tries again. */
   public void publish(Metadata metadata) {
     try {
-      List<String> all = lines();
-      List<String> shown = new ArrayList<>(all.subList(0, Math.min(all.size(), SHOWN_LINES)));
-      if (all.size() > shown.size()) {
-        shown.add("The report has " + Words.count(all.size() - shown.size(), "more line") + ".");
-      }
-      String key = key(metadata.serverId());
-      EntryValue value =
-          EntryValue.lock(new LockEntry(file().toString(), String.join("\n", shown)));
-      metadata.update(
-          metadata.local().get(key),
-          entry ->
-              shown.equals(entry.map(InstallReport::linesOf).orElse(List.of()))
-                  ? List.of()
-                  : List.of(EntryCommands.set(key, EntryCommands.version(entry), value)));
-    } catch (IOException | MetadataException e) {
+      PublishedLines.REPORT.publish(metadata, file().toString(), lines());
+    } catch (IOException e) {
       LOGGER.debug("Report not published file={}", file(), e);
     }
-  }
-
-  /** Returns the lines that a server has published; none if it has no report. */
-  public static List<String> published(MetadataView view, String server) {
-    return view.get(key(server)).map(InstallReport::linesOf).orElse(List.of());
-  }
-
-  /** Returns the path of a published report on the machine of its server. */
-  public static String publishedFile(MetadataView view, String server) {
-    return view.read(key(server), entry -> entry.getValue().getLock().getOwner()).orElse(NAME);
-  }
-
-  /**
-   * The entry locks nothing: its two texts are the path and the lines. Every format can store it,
-   * and former releases do not read it.
-   */
-  private static String key(String server) {
-    return Keys.LOCK_PREFIX + "report/" + server;
-  }
-
-  private static List<String> linesOf(Entry entry) {
-    return entry.getValue().getLock().getOwnerSession().lines().collect(Collectors.toList());
   }
 }

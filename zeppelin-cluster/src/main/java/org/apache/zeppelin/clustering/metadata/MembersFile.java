@@ -2,12 +2,14 @@
 package org.apache.zeppelin.clustering.metadata;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.ServerIds;
 import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.files.SavedText;
 
 /**
  * Lists the servers that the cluster should have, one in a line. Another program, such as the
@@ -25,22 +27,25 @@ public final class MembersFile {
   public static List<String> listed(Config settings) {
     return settings
         .get(Settings.MEMBERS_FILE)
-        .map(file -> new MembersFile(file).read())
+        .map(file -> new MembersFile(file).read(List.of(settings.get(Settings.SERVER))))
         .orElse(List.of());
   }
 
   /**
    * Returns at least one server, each as {@code host:port}.
    *
+   * @param members their ids keep their spelling
    * @throws MetadataException if the file cannot be used; the message says what to change
    */
-  public List<String> read() {
+  public List<String> read(Collection<String> members) {
     List<String> servers;
     try {
       servers =
-          Files.readAllLines(file).stream()
-              .map(String::strip)
+          SavedText.read(file)
+              .lines()
+              .map(line -> line.replaceFirst("#.*", "").strip())
               .filter(line -> !line.isEmpty())
+              .map(line -> ServerIds.spelled(line, members))
               .distinct()
               .collect(Collectors.toList());
     } catch (IOException e) {

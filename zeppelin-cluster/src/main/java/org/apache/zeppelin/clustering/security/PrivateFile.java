@@ -2,12 +2,12 @@
 package org.apache.zeppelin.clustering.security;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.Set;
+import org.apache.zeppelin.clustering.files.SavedText;
 
 /** Reads files with secrets. Refuses files that every user of the machine can access. */
 final class PrivateFile {
@@ -22,7 +22,7 @@ final class PrivateFile {
    */
   static String read(Path file) throws IOException {
     requirePrivate(file);
-    return Files.readString(file, StandardCharsets.UTF_8).trim();
+    return SavedText.read(file).trim();
   }
 
   /**

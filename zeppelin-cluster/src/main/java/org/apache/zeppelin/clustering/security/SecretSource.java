@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.security;
 
+import com.google.common.base.Utf8;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.List;
@@ -28,6 +31,11 @@ final class SecretSource implements CredentialSource {
   @Override
   public Credentials load() throws IOException, GeneralSecurityException {
     String secret = PrivateFile.read(file);
+    byte[] content = Files.readAllBytes(file);
+    if (Utf8.isWellFormed(content)) {
+      // A byte order mark and the ends of lines are part of the secrets of running clusters.
+      secret = new String(content, StandardCharsets.UTF_8).trim();
+    }
     if (secret.length() < LEAST_CHARACTERS) {
       throw new GeneralSecurityException(
           file

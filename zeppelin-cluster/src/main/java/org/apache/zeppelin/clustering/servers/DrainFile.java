@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.files.SavedText;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
@@ -112,7 +113,7 @@ public final class DrainFile implements Runnable {
   }
 
   private Drain processes() throws IOException {
-    String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8).strip();
-    return text.equals("restart") ? Drain.RESTART : Drain.STAY;
+    String text = new String(SavedText.bytes(file), StandardCharsets.UTF_8).strip();
+    return text.equalsIgnoreCase("restart") ? Drain.RESTART : Drain.STAY;
   }
 }

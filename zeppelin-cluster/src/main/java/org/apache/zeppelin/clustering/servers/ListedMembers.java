@@ -55,7 +55,7 @@ public final class ListedMembers implements Runnable {
   @Override
   public void run() {
     List<String> problems = new ArrayList<>();
-    attempt(() -> follow(file.read(), problems), problems);
+    attempt(() -> follow(file.read(members.present().all()), problems), problems);
     if (!problems.isEmpty() && !problems.equals(reported)) {
       LOG.warn("Members do not follow their file, retrying reasons={}", problems);
     }

@@ -19,7 +19,8 @@ final class BackupHealth {
   static Statement of(BackupReport report, Map<String, String> names, long nowMillis) {
     Optional<Duration> age = report.age(nowMillis);
     if (names.containsKey(report.server())) {
-      return schedule(names.get(report.server()), age, report.interval(), report.failure());
+      return schedule(
+          names.get(report.server()), age, report.interval(), report.failure(), report.directory());
     }
     return Statement.of(
         Level.WARNING,
@@ -39,18 +40,19 @@ final class BackupHealth {
    * @param failure of the last attempt; empty if there was none
    */
   static Statement schedule(
-      String server, Optional<Duration> age, Duration interval, String failure) {
+      String server, Optional<Duration> age, Duration interval, String failure, String directory) {
     String title = title(server, age);
+    String place = directory.isEmpty() ? "" : " Directory: " + directory;
     if (failure.isEmpty() && age.orElse(Duration.ZERO).compareTo(interval.multipliedBy(2)) <= 0) {
       return Statement.of(
           age.isPresent() ? Level.OK : Level.INFO,
           title,
-          "Time between backups: " + Words.time(interval) + ".");
+          "Time between backups: " + Words.time(interval) + "." + place);
     }
     return Statement.of(
         Level.WARNING,
         title,
-        failure.isEmpty() ? "The next backup is overdue." : failure + ".",
+        (failure.isEmpty() ? "The next backup is overdue." : failure + ".") + place,
         "Check zeppelin.cluster.backup.dir and the log of " + server + ".");
   }
 

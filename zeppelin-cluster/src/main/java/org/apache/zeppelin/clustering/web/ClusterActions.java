@@ -33,8 +33,6 @@ public final class ClusterActions {
   private final StoredCredentials credentials;
   private final Backup backup;
   private final Supplier<Import> imports;
-  private final ProcessActions processes;
-  private final Notices notices;
   private final int maxFileBytes;
 
   /** Writes all notes to a directory on this server. */
@@ -72,8 +70,6 @@ public final class ClusterActions {
       StoredCredentials credentials,
       Backup backup,
       Supplier<Import> imports,
-      ProcessActions processes,
-      Notices notices,
       int maxFileBytes) {
     this.departed = departed;
     this.credentials = credentials;
@@ -81,8 +77,6 @@ public final class ClusterActions {
     this.members = members;
     this.backup = backup;
     this.imports = imports;
-    this.processes = processes;
-    this.notices = notices;
     this.maxFileBytes = maxFileBytes;
   }
 
@@ -98,52 +92,7 @@ public final class ClusterActions {
     return (int) Math.min(3L * maxFileBytes + (1 << 20), 1 << 30);
   }
 
-  /**
-   * Executes a request.
-   *
-   * @param method POST or DELETE
-   * @param path the path after {@code cluster/}
-   * @param body JSON, or empty
-   * @param who the administrator, as the subject of a sentence
-   * @return empty if the path does not exist
-   * @throws IOException if the request failed, with a message for the user
-   * @throws IllegalArgumentException if the body is invalid, with a message for the user
-   * @throws org.apache.zeppelin.clustering.servers.ServerChangeException if the state of the
-   *     cluster does not allow the change
-   * @throws org.apache.zeppelin.clustering.metadata.MetadataException if the metadata is not
-   *     available
-   */
-  Optional<Outcome> act(String method, String path, byte[] body, String who) throws IOException {
-    boolean post = method.equals("POST");
-    if (post && path.startsWith(ProcessActions.PATH)) {
-      return processes.act(path, new JsonBody(body), who);
-    }
-    if (path.equals("notice")) {
-      return Optional.of(
-          post ? notices.show(new JsonBody(body).text("text", ""), who) : notices.remove(who));
-    }
-    if (post && path.equals("backup")) {
-      return Optional.of(backUp(directory(new JsonBody(body))));
-    }
-    String[] parts = path.split("/", 2);
-    if (!post && parts.length == 2 && !parts[1].isEmpty()) {
-      if (parts[0].equals("logins")) {
-        return Optional.of(departed.lockOut(parts[1]));
-      } else if (parts[0].equals("schedules")) {
-        return Optional.of(departed.endSchedule(parts[1]));
-      } else if (path.equals("credentials/unreadable")) {
-        return Optional.of(credentials.discardUnreadable());
-      }
-    }
-    return change(method, path, body) ? Optional.of(Outcome.DONE) : Optional.empty();
-  }
-
-  /** See {@link ProcessActions#keep}. */
-  Outcome keep(String path, Viewer viewer) throws IOException {
-    return processes.keep(path, viewer);
-  }
-
-  /** Like {@link #act}, for {@code POST import}. A dry run without a path only checks access. */
+  /** A dry run without a path only checks access. */
   Outcome importNote(byte[] content, String user) throws IOException {
     Import ready = imports.get();
     if (content.length > maxBodyBytes()) {
@@ -192,7 +141,6 @@ public final class ClusterActions {
         : FileFormat.valueOf(format.toUpperCase(Locale.ROOT));
   }
 
-  /** Like {@link #act}, for {@code POST restore}. */
   Outcome restore(byte[] content, String user) throws IOException {
     Import ready = imports.get();
     JsonBody body = new JsonBody(content);
@@ -268,7 +216,8 @@ public final class ClusterActions {
     return permission;
   }
 
-  private Outcome backUp(Path directory) throws IOException {
+  Outcome backUp(JsonBody request) throws IOException {
+    Path directory = directory(request);
     List<String> lacks = backup.write(directory);
     Map<String, List<String>> body =
         new HashMap<>(Map.of("lacks", lacks, "substitutes", BackupRestore.substitutes(directory)));
@@ -280,31 +229,41 @@ public final class ClusterActions {
         body.isEmpty() ? null : body);
   }
 
-  private boolean change(String method, String path, byte[] body) throws IOException {
-    String[] parts = path.split("/");
-    boolean post = method.equals("POST");
+  Outcome lockOut(String user) throws IOException {
+    return departed.lockOut(user);
+  }
 
-    if (parts.length == 3 && parts[0].equals("servers") && parts[2].equals("drain")) {
-      if (post) {
-        servers.drain(parts[1], drain(new JsonBody(body)));
-      } else {
-        servers.undrain(parts[1]);
-      }
-      return true;
-    }
-    if (post && path.equals("servers")) {
-      members.add(new JsonBody(body).server("address"));
-      return true;
-    }
-    if (!post && parts.length == 2 && parts[0].equals("servers")) {
-      members.remove(parts[1]);
-      return true;
-    }
-    if (post && path.equals("leader")) {
-      members.lead(new JsonBody(body).server("server"));
-      return true;
-    }
-    return false;
+  Outcome endSchedule(String noteId) throws IOException {
+    return departed.endSchedule(noteId);
+  }
+
+  Outcome discardCredentials() throws IOException {
+    return credentials.discardUnreadable();
+  }
+
+  Outcome drain(String server, JsonBody body) {
+    servers.drain(server, processes(body));
+    return Outcome.DONE;
+  }
+
+  Outcome undrain(String server) {
+    servers.undrain(server);
+    return Outcome.DONE;
+  }
+
+  Outcome add(String server) {
+    members.add(server);
+    return Outcome.DONE;
+  }
+
+  Outcome remove(String server) {
+    members.remove(server);
+    return Outcome.DONE;
+  }
+
+  Outcome lead(String server) {
+    members.lead(server);
+    return Outcome.DONE;
   }
 
   private static Path directory(JsonBody body) {
@@ -319,7 +278,7 @@ public final class ClusterActions {
     return directory;
   }
 
-  private static Drain drain(JsonBody body) {
+  private static Drain processes(JsonBody body) {
     String processes = body.text("processes", "stay");
     switch (processes.toLowerCase(Locale.ROOT)) {
       case "stay":

@@ -9,16 +9,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.access.Right;
-import org.apache.zeppelin.clustering.hooks.ClusterRest.Asker;
+import org.apache.zeppelin.clustering.config.ServerIds;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.Metadata;
-import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ServerState;
@@ -51,54 +49,38 @@ public final class ClusterApi {
     this.readers = readers;
   }
 
-  /**
-   * Answers a user who is not an administrator. The user gets the open notes that he may read,
-   * without their owners, and the processes that were started for him.
-   */
-  Optional<Object> answerUser(String path, Asker user) throws IOException {
-    if (path.equals("notes")) {
-      Set<String> names = Rights.names(user);
-      Map<String, NoteJson> notes =
-          notes().stream().collect(Collectors.toMap(note -> note.id, NoteJson::withoutOwner));
-      notes.keySet().retainAll(readers.allowed(Right.READ, List.copyOf(notes.keySet()), names));
-      return Optional.of(List.copyOf(notes.values()));
+  /** A user who is no administrator gets the open notes that he may read, without their owners. */
+  List<NoteJson> notes(Request request) throws IOException {
+    List<NoteJson> all =
+        Blocking.await(metadata.list(Keys.NOTE_PREFIX)).stream()
+            .map(
+                entry ->
+                    new NoteJson(
+                        entry.getKey().substring(Keys.NOTE_PREFIX.length()),
+                        entry.getValue().getNote().getOwner(),
+                        entry.getEpoch()))
+            .collect(Collectors.toList());
+    if (request.admin) {
+      return all;
     }
-    return Optional.of(processes(entry -> entry.getUserName().equals(user.name())));
+    Set<String> names = Rights.names(request.asker);
+    Map<String, NoteJson> notes =
+        all.stream().collect(Collectors.toMap(note -> note.id, NoteJson::withoutOwner));
+    notes.keySet().retainAll(readers.allowed(Right.READ, List.copyOf(notes.keySet()), names));
+    return List.copyOf(notes.values());
   }
 
-  /**
-   * Answers an administrator.
-   *
-   * @param path the path after {@code cluster/}
-   * @return an object whose fields are written as JSON; empty if the path does not exist
-   * @throws MetadataException if the metadata is not available
-   */
-  public Optional<Object> answer(String path) {
-    String[] parts = path.split("/");
-    switch (parts[0]) {
-      case "address":
-        return parts.length == 1 ? Optional.of(Map.of("clusterAddr", address())) : Optional.empty();
-      case "servers":
-        return parts.length == 1 ? Optional.of(servers()) : Optional.empty();
-      case "processes":
-        return parts.length == 1 ? Optional.of(processes()) : Optional.empty();
-      case "notes":
-        return parts.length == 1 ? Optional.of(notes()) : Optional.empty();
-      case "nodes":
-        return parts.length == 1 ? Optional.of(nodes()) : Optional.empty();
-      case "node":
-        return parts.length == 3 ? Optional.of(node(parts[1], parts[2])) : Optional.empty();
-      default:
-        return Optional.empty();
-    }
+  /** The id of a server as the members spell it. */
+  String member(String server) {
+    return ServerIds.spelled(server, metadata.status().servers());
   }
 
   /** Returns the value of zeppelin.cluster.addr for a new server. */
-  private String address() {
+  String address() {
     return String.join(",", metadata.status().servers());
   }
 
-  private List<ServerJson> servers() {
+  List<ServerJson> servers() {
     List<ServerView> views = servers.list();
     boolean drained = views.stream().anyMatch(view -> view.drain().isPresent());
     RemainingWork left = drained ? RemainingWork.read(metadata) : RemainingWork.NONE;
@@ -116,15 +98,9 @@ public final class ClusterApi {
     return millis == 0 ? null : Instant.ofEpochMilli(millis).toString();
   }
 
-  private List<NoteJson> notes() {
-    return Blocking.await(metadata.list(Keys.NOTE_PREFIX)).stream()
-        .map(
-            entry ->
-                new NoteJson(
-                    entry.getKey().substring(Keys.NOTE_PREFIX.length()),
-                    entry.getValue().getNote().getOwner(),
-                    entry.getEpoch()))
-        .collect(Collectors.toList());
+  /** A user who is no administrator gets the processes that were started for him. */
+  List<ProcessJson> processes(Request request) {
+    return processes(entry -> request.admin || entry.getUserName().equals(request.asker.name()));
   }
 
   private List<ProcessJson> processes() {
@@ -141,7 +117,7 @@ public final class ClusterApi {
 
   // For the cluster page of Zeppelin's old cluster mode.
 
-  private List<JsonObject> nodes() {
+  List<JsonObject> nodes() {
     List<ProcessJson> processes = processes();
     return servers().stream().map(s -> node(s, processes)).collect(Collectors.toList());
   }
@@ -171,9 +147,9 @@ public final class ClusterApi {
   }
 
   /** The page sends "all" as the group id when a user clicks a server. */
-  private List<JsonObject> node(String nodeName, String interpreterGroupId) {
+  List<JsonObject> node(String nodeName, String interpreterGroupId) {
     return processes().stream()
-        .filter(process -> process.server.equals(nodeName))
+        .filter(process -> process.server.equalsIgnoreCase(nodeName))
         .filter(
             process ->
                 interpreterGroupId.equals(ALL)

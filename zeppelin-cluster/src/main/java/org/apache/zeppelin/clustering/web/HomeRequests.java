@@ -10,6 +10,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.config.ServerIds;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.interpreters.HomeEntries;
 import org.apache.zeppelin.clustering.metadata.Membership;
@@ -24,7 +25,6 @@ import org.slf4j.LoggerFactory;
 public final class HomeRequests {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(HomeRequests.class);
-  private static final String PATH = "homes";
   private static final String STAY = ". Running processes stay until they are restarted";
 
   private final Metadata metadata;
@@ -41,37 +41,19 @@ public final class HomeRequests {
     this.binding = binding;
   }
 
-  static boolean concerns(String path) {
-    return path.equals(PATH) || path.equals(PATH + "/release");
+  Outcome release(JsonBody body, String who) {
+    String name = HomeEntries.named(metadata.latest(), body.text("name", ""));
+    return HomeEntries.machines(metadata.local(), name).isEmpty()
+        ? Outcome.missing("There is no home '" + name + "': 'zeppelin-cluster homes' lists them")
+        : releaseEach(name::equals, who);
   }
 
-  /**
-   * Blocks.
-   *
-   * @throws IllegalArgumentException if the body is invalid, with a message for the user
-   */
-  Outcome answer(String method, String path, byte[] content, String who) {
-    switch (method + " " + path) {
-      case "GET homes":
-        return Outcome.done(
-            binding ? "" : "Homes have no effect with this " + Settings.PLACEMENT_POLICY, list());
-      case "POST homes":
-        return set(new JsonBody(content), who);
-      case "POST homes/release":
-        String name = HomeEntries.named(metadata.latest(), new JsonBody(content).text("name", ""));
-        return HomeEntries.machines(metadata.local(), name).isEmpty()
-            ? Outcome.missing(
-                "There is no home '" + name + "': 'zeppelin-cluster homes' lists them")
-            : release(name::equals, who);
-      case "DELETE homes":
-        return release(any -> true, who);
-      default:
-        return Outcome.missing("Not found: " + method + " /cluster/" + path);
-    }
+  Outcome releaseAll(String who) {
+    return releaseEach(any -> true, who);
   }
 
   /** Leaves out the machines that were removed from the cluster, as the placement does. */
-  private List<Map<String, String>> list() {
+  Outcome list() {
     MetadataView view = metadata.latest();
     Set<String> machines = machines();
     List<Map<String, String>> homes = new ArrayList<>();
@@ -85,12 +67,17 @@ public final class HomeRequests {
                       Map.of(
                           "name", name, "machine", home, "of", HomeEntries.describe(view, name))));
     }
-    return homes;
+    return Outcome.done(
+        binding ? "" : "Homes have no effect with this " + Settings.PLACEMENT_POLICY, homes);
   }
 
-  private Outcome set(JsonBody body, String who) {
+  Outcome set(JsonBody body, String who) {
     String given = body.text("machine", "");
-    String machine = members.get().contains(given) ? Membership.host(given) : given;
+    String server = ServerIds.spelled(given, members.get());
+    String machine =
+        members.get().contains(server)
+            ? Membership.host(server)
+            : ServerIds.spelled(given, machines());
     if (!machines().contains(machine)) {
       throw new IllegalArgumentException(
           "The cluster has no machine '"
@@ -110,7 +97,7 @@ public final class HomeRequests {
         null);
   }
 
-  private Outcome release(Predicate<String> named, String who) {
+  private Outcome releaseEach(Predicate<String> named, String who) {
     int released = new HomeEntries(metadata).release(named);
     LOGGER.info("Homes released by=\"{}\" homes={}", who, released);
     return Outcome.done(

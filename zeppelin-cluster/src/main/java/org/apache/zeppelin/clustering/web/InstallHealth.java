@@ -3,19 +3,23 @@ package org.apache.zeppelin.clustering.web;
 
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.apache.zeppelin.clustering.access.FormerPermissions;
-import org.apache.zeppelin.clustering.install.InstallReport;
 import org.apache.zeppelin.clustering.install.OriginalFiles;
+import org.apache.zeppelin.clustering.install.PublishedLines;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.web.Statement.Level;
 import org.apache.zeppelin.clustering.words.Words;
 
-/** The part of {@link Health} about what the cluster did not take over. Thread-safe. */
+/**
+ * The part of {@link Health} about the installation: what was left behind, and misread settings.
+ * Thread-safe.
+ */
 final class InstallHealth {
 
   private final Set<String> lockedNotes = new HashSet<>();
@@ -56,11 +60,11 @@ final class InstallHealth {
     new TreeMap<>(names)
         .forEach(
             (server, name) -> {
-              List<String> steps = new ArrayList<>(InstallReport.published(view, server));
+              List<String> steps = new ArrayList<>(PublishedLines.REPORT.of(view, server));
               if (!steps.isEmpty()) {
                 steps.add(
                     "To end this warning, rename "
-                        + InstallReport.publishedFile(view, server)
+                        + PublishedLines.REPORT.file(view, server)
                         + " on "
                         + name
                         + ".");
@@ -72,6 +76,32 @@ final class InstallHealth {
                         steps.toArray(new String[0])));
               }
             });
+    statements.addAll(ofSettings(view, names));
+    return statements;
+  }
+
+  /** Servers with the same problems share a statement. */
+  private static List<Statement> ofSettings(MetadataView view, Map<String, String> names) {
+    Map<List<String>, List<String>> servers = new LinkedHashMap<>();
+    new TreeMap<>(names)
+        .forEach(
+            (server, name) ->
+                servers
+                    .computeIfAbsent(
+                        PublishedLines.SETTINGS.of(view, server), any -> new ArrayList<>())
+                    .add(name));
+    servers.remove(List.<String>of());
+    List<Statement> statements = new ArrayList<>();
+    servers.forEach(
+        (problems, those) ->
+            statements.add(
+                Statement.of(
+                    Level.WARNING,
+                    "A setting of "
+                        + Words.names(those, "and")
+                        + " does not have the expected effect.",
+                    "Users can miss a limit or a feature, or cannot reach the server.",
+                    problems.toArray(new String[0]))));
     return statements;
   }
 }

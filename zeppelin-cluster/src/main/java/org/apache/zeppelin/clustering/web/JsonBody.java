@@ -37,6 +37,10 @@ final class JsonBody {
     if (text.isEmpty()) {
       return new JsonObject();
     }
+    if (JsonDepth.tooDeep(text)) {
+      throw new IllegalArgumentException(
+          "The request body nests deeper than " + JsonDepth.MAX + " levels");
+    }
     try {
       JsonElement json = new Gson().fromJson(text, JsonElement.class);
       if (json != null && json.isJsonObject()) {

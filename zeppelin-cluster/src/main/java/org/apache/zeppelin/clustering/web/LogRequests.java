@@ -4,8 +4,6 @@ package org.apache.zeppelin.clustering.web;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.apache.zeppelin.clustering.interpreters.Machine;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
@@ -26,7 +24,6 @@ import org.apache.zeppelin.clustering.shaded.thrift.TException;
  */
 public final class LogRequests {
 
-  private static final Pattern PATH = Pattern.compile("(servers|processes)/(.+)/log");
   private static final String WHOLE_SERVER = "";
 
   private final String serverId;
@@ -52,28 +49,17 @@ public final class LogRequests {
     this.callTimeoutMillis = callTimeoutMillis;
   }
 
-  /** Returns whether the path is that of a log. */
-  static boolean concerns(String path) {
-    return PATH.matcher(path).matches();
-  }
-
   /**
-   * Answers a request.
-   *
-   * @param path the decoded path after {@code cluster/}; the id of a group can contain slashes
    * @param from offset in bytes; empty for the end of the log
    * @throws IllegalArgumentException if the offset is invalid
    */
-  Outcome answer(String path, Optional<String> from) {
+  Outcome ofServer(String server, Optional<String> from) {
+    return read(server, WHOLE_SERVER, from.map(LogRequests::offset).orElse(-1L));
+  }
+
+  /** Like {@link #ofServer}. */
+  Outcome ofProcess(String name, Optional<String> from) {
     long offset = from.map(LogRequests::offset).orElse(-1L);
-    Matcher parts = PATH.matcher(path);
-    if (!parts.matches()) {
-      throw new IllegalArgumentException("Not the path of a log: " + path);
-    }
-    String name = parts.group(2);
-    if (parts.group(1).equals("servers")) {
-      return read(List.of(name), WHOLE_SERVER, offset);
-    }
     return Blocking.await(metadata.get(Keys.process(name)))
         .map(entry -> read(candidates(entry.getValue().getProcess()), name, offset))
         .orElseGet(() -> Outcome.missing("Interpreter group " + name + " has no process"));

@@ -26,6 +26,14 @@ final class Outcome {
     return new Outcome(200, "OK", message, body);
   }
 
+  static Outcome invalid(String message) {
+    return new Outcome(400, "BAD_REQUEST", message, null);
+  }
+
+  static Outcome notAllowed(String method) {
+    return new Outcome(405, "METHOD_NOT_ALLOWED", "Method not allowed: " + method, null);
+  }
+
   static Outcome missing(String message) {
     return new Outcome(404, "NOT_FOUND", message, null);
   }

@@ -24,9 +24,6 @@ public final class ProcessActions {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(ProcessActions.class);
 
-  static final String PATH = "processes/";
-  private static final String KEEP = "/keep";
-
   private final Supplier<ProcessControl> control;
   private final Starter starter;
   private final Supplier<IdleProcesses> idle;
@@ -59,51 +56,14 @@ public final class ProcessActions {
     this.startWaitMillis = startWaitMillis;
   }
 
-  /**
-   * Executes a request.
-   *
-   * @param path the decoded path after {@code cluster/}; the id of a group can contain slashes
-   * @param who the administrator, as the subject of a sentence
-   * @return empty if there is no such action
-   */
-  Optional<Outcome> act(String path, JsonBody body, String who) throws IOException {
-    int end = path.lastIndexOf('/');
-    if (end <= PATH.length()) {
-      return Optional.empty();
-    }
-    String group = path.substring(PATH.length(), end);
-    switch (path.substring(end + 1)) {
-      case "stop":
-        return Optional.of(stop(group, who));
-      case "restart":
-        return Optional.of(restart(group, who));
-      case "move":
-        return Optional.of(move(group, body.server("server")));
-      default:
-        return Optional.empty();
-    }
-  }
-
-  /** True for the one action that needs no administrator. */
-  static boolean isKeep(String method, String path) {
-    return method.equals("POST")
-        && path.startsWith(PATH)
-        && path.substring(PATH.length()).endsWith(KEEP);
-  }
-
-  /**
-   * Starts the idle time again. The process of another user counts as missing.
-   *
-   * @param path for which {@link #isKeep} is true
-   */
-  Outcome keep(String path, Viewer viewer) throws IOException {
-    String group = path.substring(PATH.length(), path.length() - KEEP.length());
+  /** Starts the idle time again. The process of another user counts as missing. */
+  Outcome keep(String group, Viewer viewer) throws IOException {
     return idle.get().keep(group, viewer::sees)
         ? Outcome.done("The process of " + group + " is kept. Its idle time starts again", null)
         : missing(group);
   }
 
-  private Outcome stop(String group, String who) throws IOException {
+  Outcome stop(String group, String who) throws IOException {
     return control
         .get()
         .stop(group, who + " has stopped the interpreter process")
@@ -115,7 +75,7 @@ public final class ProcessActions {
     return Outcome.missing("Interpreter group " + group + " has no process");
   }
 
-  private Outcome restart(String group, String who) throws IOException {
+  Outcome restart(String group, String who) throws IOException {
     Optional<ProcessEntry> former =
         control.get().stop(group, who + " has restarted the interpreter process");
     if (former.isEmpty()) {
@@ -151,7 +111,7 @@ public final class ProcessActions {
     }
   }
 
-  private Outcome move(String group, String server) throws IOException {
+  Outcome move(String group, String server) throws IOException {
     return control
         .get()
         .move(group, server)

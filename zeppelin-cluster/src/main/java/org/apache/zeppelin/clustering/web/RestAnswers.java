@@ -1,35 +1,40 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.web;
 
+import static org.apache.zeppelin.clustering.web.Route.Access.ADMINS;
+import static org.apache.zeppelin.clustering.web.Route.Access.USERS;
+
 import com.google.gson.Gson;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.zeppelin.clustering.hooks.ClusterRest.Answer;
 import org.apache.zeppelin.clustering.hooks.ClusterRest.Asker;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.servers.ServerChangeException;
 import org.apache.zeppelin.clustering.words.Words;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves {@code /api/cluster} in the JSON format of Zeppelin's REST API, after a check of the
- * user's rights.
+ * Serves {@code /api/cluster} in the JSON format of Zeppelin's REST API: the table of routes, their
+ * common limits, and the one mapping from errors to statuses.
  */
 public final class RestAnswers {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(RestAnswers.class);
 
-  private final ClusterApi api;
+  /** A name in the path can become a key of the metadata. */
+  private static final int MAX_PATH_BYTES = Keys.MAX_KEY_BYTES;
+
+  private final List<Route> routes = new ArrayList<>();
   private final ClusterActions actions;
-  private final LogRequests logs;
-  private final StatusApi status;
-  private final RunRequests runs;
-  private final TokenRequests tokens;
-  private final HomeRequests homes;
   private final Rights rights;
-  private final String warning;
   private final ConsoleFiles console = new ConsoleFiles();
   private final Gson gson = new Gson();
 
@@ -39,6 +44,8 @@ public final class RestAnswers {
   public RestAnswers(
       ClusterApi api,
       ClusterActions actions,
+      ProcessActions processes,
+      Notices notices,
       LogRequests logs,
       StatusApi status,
       RunRequests runs,
@@ -46,15 +53,78 @@ public final class RestAnswers {
       HomeRequests homes,
       Rights rights,
       String warning) {
-    this.api = api;
     this.actions = actions;
-    this.logs = logs;
-    this.status = status;
-    this.runs = runs;
-    this.tokens = tokens;
-    this.homes = homes;
     this.rights = rights;
-    this.warning = warning;
+
+    add("GET", "status", USERS, r -> status.status(r));
+    add("GET", "events", ADMINS, r -> status.events(r));
+    add("GET", "address", ADMINS, r -> Outcome.done("", Map.of("clusterAddr", api.address())));
+    add("GET", "notes", USERS, r -> Outcome.done("", api.notes(r)));
+    add("GET", "nodes", ADMINS, r -> Outcome.done("", api.nodes()));
+    add(
+        "GET",
+        "node/{server}/{group}",
+        ADMINS,
+        r -> Outcome.done("", api.node(r.part(0), r.part(1))));
+
+    add("GET", "servers", ADMINS, r -> Outcome.done(warning, api.servers()));
+    add("POST", "servers", ADMINS, r -> actions.add(api.member(r.body().server("address"))));
+    add("DELETE", "servers/{id}", ADMINS, r -> actions.remove(api.member(r.part(0))));
+    add("POST", "servers/{id}/drain", ADMINS, r -> actions.drain(api.member(r.part(0)), r.body()));
+    add("DELETE", "servers/{id}/drain", ADMINS, r -> actions.undrain(api.member(r.part(0))));
+    add(
+        "GET",
+        "servers/{id}/log",
+        ADMINS,
+        r -> logs.ofServer(api.member(r.part(0)), r.parameter("from")));
+    add("POST", "leader", ADMINS, r -> actions.lead(api.member(r.body().server("server"))));
+
+    add("GET", "processes", USERS, r -> Outcome.done("", api.processes(r)));
+    add(
+        "GET",
+        "processes/{group...}/log",
+        ADMINS,
+        r -> logs.ofProcess(r.part(0), r.parameter("from")));
+    add("POST", "processes/{group...}/stop", ADMINS, r -> processes.stop(r.part(0), r.who()));
+    add("POST", "processes/{group...}/restart", ADMINS, r -> processes.restart(r.part(0), r.who()));
+    add(
+        "POST",
+        "processes/{group...}/move",
+        ADMINS,
+        r -> processes.move(r.part(0), api.member(r.body().server("server"))));
+    add(
+        "POST",
+        "processes/{group...}/keep",
+        USERS,
+        r -> processes.keep(r.part(0), new Viewer(r.asker.name(), r.admin, Set.of())));
+
+    add("GET", "homes", ADMINS, r -> homes.list());
+    add("POST", "homes", ADMINS, r -> homes.set(r.body(), r.who()));
+    add("POST", "homes/release", ADMINS, r -> homes.release(r.body(), r.who()));
+    add("DELETE", "homes", ADMINS, r -> homes.releaseAll(r.who()));
+
+    add("GET", "runs", USERS, r -> runs.list(r));
+    add("GET", "runs/{note}", USERS, r -> runs.history(r));
+    add("POST", "runs/{note}", USERS, r -> runs.start(r));
+    add("GET", "runs/{note}/{run}", USERS, r -> runs.run(r));
+    add("DELETE", "runs/{note}/{run}", USERS, r -> runs.cancel(r));
+
+    add("GET", "tokens", USERS, r -> tokens.list(r));
+    add("POST", "tokens", USERS, r -> tokens.create(r.body(), r.asker));
+    add("DELETE", "tokens/{id...}", USERS, r -> tokens.revoke(r));
+    add("DELETE", "logins/{user...}", ADMINS, r -> actions.lockOut(r.part(0)));
+    add("DELETE", "schedules/{note}", ADMINS, r -> actions.endSchedule(r.part(0)));
+    add("DELETE", "credentials/unreadable", ADMINS, r -> actions.discardCredentials());
+
+    add("POST", "notice", ADMINS, r -> notices.show(r.body().text("text", ""), r.who()));
+    add("DELETE", "notice", ADMINS, r -> notices.remove(r.who()));
+    add("POST", "backup", ADMINS, r -> actions.backUp(r.body()));
+    add("POST", "restore", ADMINS, r -> actions.restore(r.content, r.asker.name()));
+    add("POST", "import", ADMINS, r -> actions.importNote(r.content, r.asker.name()));
+  }
+
+  private void add(String method, String path, Route.Access access, Route.Handler handler) {
+    routes.add(new Route(method, path, access, handler));
   }
 
   /** The size of the largest valid request. */
@@ -68,160 +138,67 @@ public final class RestAnswers {
    * @param query the query as it was sent; empty if there is none
    */
   public Answer answer(String method, String path, String query, byte[] content, Asker asker) {
-    Optional<Answer> file = method.equals("GET") ? file(path) : Optional.empty();
-    if (file.isPresent()) {
-      return file.get();
-    }
-    Optional<Outcome> refusal = rights.refusal(method, path, asker);
-    if (refusal.isPresent()) {
-      LOGGER.warn(
-          "Request refused method={} path=/cluster/{} user={} reason={}",
-          method,
-          path,
-          asker.name(),
-          refusal.get().message);
-      return answer(refusal.get());
-    }
-    if (RunRequests.concerns(path)) {
-      return runs(method, path, query, content, asker);
-    }
-    if (TokenRequests.concerns(path)) {
-      return tokens(method, path, content, asker);
-    }
-    if (HomeRequests.concerns(path)) {
-      return act(method, path, content, asker);
-    }
-    switch (method) {
-      case "GET":
-        if (LogRequests.concerns(path)) {
-          return log(path, NoteRequests.parameter("?" + query, "from"));
-        }
-        return StatusApi.concerns(path) ? status(path, query, asker) : get(path, asker);
-      case "POST":
-      case "DELETE":
-        return act(method, path, content, asker);
-      default:
-        return answer(405, "METHOD_NOT_ALLOWED", "Method not allowed: " + method, null);
-    }
-  }
-
-  private Optional<Answer> file(String path) {
     try {
-      return console.find(path);
-    } catch (IOException e) {
-      LOGGER.warn("File not readable path=/cluster/{}", path, e);
-      return Optional.of(answer(500, "INTERNAL_SERVER_ERROR", e.getMessage(), null));
-    }
-  }
-
-  private Answer act(String method, String path, byte[] content, Asker asker) {
-    String who = Rights.administrator(asker);
-    try {
-      if (HomeRequests.concerns(path)) {
-        return answer(homes.answer(method, path, content, who));
-      }
-      if (ProcessActions.isKeep(method, path)) {
-        return answer(
-            actions.keep(path, new Viewer(asker.name(), rights.administers(asker), Set.of())));
-      }
-      if (method.equals("POST") && path.equals("restore")) {
-        return answer(actions.restore(content, asker.name()));
-      }
-      if (method.equals("POST") && path.equals("import")) {
-        return answer(actions.importNote(content, asker.name()));
-      }
-      return answer(
-          actions
-              .act(method, path, content, who)
-              .orElseGet(() -> Outcome.missing("Not found: " + method + " /cluster/" + path)));
+      Optional<Answer> file = method.equals("GET") ? console.find(path) : Optional.empty();
+      return file.isPresent() ? file.get() : answer(route(method, path, query, content, asker));
     } catch (IllegalArgumentException e) {
-      return answer(400, "BAD_REQUEST", e.getMessage(), null);
+      return answer(Outcome.invalid(e.getMessage()));
     } catch (ServerChangeException e) {
-      return answer(409, "CONFLICT", e.getMessage(), null);
+      return answer(Outcome.conflict(e.getMessage()));
     } catch (IOException | MetadataException | IllegalStateException e) {
       // IllegalStateException: this server has not joined yet.
-      LOGGER.warn("Request failed method={} path=/cluster/{}", method, path, e);
-      return answer(503, "SERVICE_UNAVAILABLE", e.getMessage(), null);
-    }
-  }
-
-  private Answer runs(String method, String path, String query, byte[] content, Asker asker) {
-    try {
-      return answer(runs.answer(method, path, query, content, asker, rights.administers(asker)));
-    } catch (IllegalArgumentException e) {
-      return answer(400, "BAD_REQUEST", e.getMessage(), null);
-    } catch (IOException | MetadataException | IllegalStateException e) {
-      // Pages and commands ask again and again, so the line has no stack trace.
-      LOGGER.info(
-          "Request not answered method={} path=/cluster/{} reason={}",
-          method,
-          Words.printable(path),
-          Words.printable(e.toString()));
-      return answer(503, "SERVICE_UNAVAILABLE", e.getMessage(), null);
-    }
-  }
-
-  private Answer tokens(String method, String path, byte[] content, Asker asker) {
-    try {
-      return answer(tokens.answer(method, path, content, asker, rights.administers(asker)));
-    } catch (IllegalArgumentException e) {
-      return answer(400, "BAD_REQUEST", e.getMessage(), null);
-    } catch (MetadataException e) {
+      if (method.equals("GET")) {
+        // Pages and commands ask again and again, so the line has no stack trace.
+        LOGGER.info(
+            "Request not answered method=GET path=/cluster/{} reason={}",
+            Words.printable(path),
+            Words.printable(e.toString()));
+      } else {
+        LOGGER.warn("Request failed method={} path=/cluster/{}", method, Words.printable(path), e);
+      }
       return answer(Outcome.failed(e.getMessage()));
     }
   }
 
-  /** Only administrators get here: {@link Rights} refuses the path to other users. */
-  private Answer log(String path, Optional<String> from) {
-    try {
-      return answer(logs.answer(path, from));
-    } catch (IllegalArgumentException e) {
-      return answer(400, "BAD_REQUEST", e.getMessage(), null);
-    } catch (MetadataException e) {
-      return answer(503, "SERVICE_UNAVAILABLE", e.getMessage(), null);
-    }
-  }
+  private Outcome route(String method, String path, String query, byte[] content, Asker asker)
+      throws IOException {
 
-  private Answer status(String path, String query, Asker asker) {
-    try {
-      return status
-          .answer(path, query, asker, rights.administers(asker))
-          .map(body -> answer(200, "OK", "", body))
-          .orElseGet(() -> answer(Outcome.NOT_LOGGED_IN));
-    } catch (IllegalArgumentException e) {
-      return answer(400, "BAD_REQUEST", e.getMessage(), null);
-    } catch (IllegalStateException e) {
-      return joining(path, e);
+    Optional<Route> route =
+        routes.stream()
+            .filter(each -> each.method.equals(method) && each.match(path).isPresent())
+            .findFirst();
+    // Below these, a user has routes, and needs no role to learn that another one does not exist.
+    boolean ofUsers = path.matches("(runs|tokens)(/.*)?");
+    Optional<Outcome> refusal =
+        rights.refusal(
+            method, route.map(each -> each.access).orElse(ofUsers ? USERS : ADMINS), asker);
+    if (refusal.isPresent()) {
+      LOGGER.warn(
+          "Request refused method={} path=/cluster/{} user={} reason={}",
+          method,
+          Words.printable(path),
+          asker.name(),
+          refusal.get().message);
+      return refusal.get();
     }
-  }
-
-  private Answer get(String path, Asker asker) {
-    try {
-      Optional<Object> body =
-          rights.administers(asker) ? api.answer(path) : api.answerUser(path, asker);
-      return body.isPresent()
-          ? answer(200, "OK", path.equals("servers") ? warning : "", body.get())
-          : answer(404, "NOT_FOUND", "Not found: /cluster/" + path, null);
-    } catch (IOException | MetadataException e) {
-      LOGGER.warn("Request failed method=GET path=/cluster/{}", path, e);
-      return answer(503, "SERVICE_UNAVAILABLE", e.getMessage(), null);
-    } catch (IllegalStateException e) {
-      return joining(path, e);
+    if (path.getBytes(StandardCharsets.UTF_8).length > MAX_PATH_BYTES) {
+      return Outcome.invalid("The path is longer than " + MAX_PATH_BYTES + " bytes");
     }
-  }
-
-  /** This server knows the permissions of notes only after it has joined the cluster. */
-  private Answer joining(String path, IllegalStateException e) {
-    LOGGER.info("Request not answered method=GET path=/cluster/{}", path, e);
-    return answer(503, "SERVICE_UNAVAILABLE", e.getMessage(), null);
+    if (route.isEmpty()) {
+      return ofUsers || method.matches("GET|POST|DELETE")
+          ? Outcome.missing("Not found: " + method + " /cluster/" + path)
+          : Outcome.notAllowed(method);
+    }
+    List<String> parts = route.get().match(path).orElseThrow();
+    return route
+        .get()
+        .handler
+        .answer(new Request(parts, query, content, asker, rights.administers(asker)));
   }
 
   private Answer answer(Outcome outcome) {
-    return answer(outcome.status, outcome.name, outcome.message, outcome.body);
-  }
-
-  private Answer answer(int status, String name, String message, Object body) {
-    return new Answer(status, gson.toJson(new Frame(name, message, body)));
+    return new Answer(
+        outcome.status, gson.toJson(new Frame(outcome.name, outcome.message, outcome.body)));
   }
 
   private static final class Frame {

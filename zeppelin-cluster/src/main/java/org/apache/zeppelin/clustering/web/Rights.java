@@ -13,9 +13,6 @@ import org.apache.zeppelin.clustering.hooks.ClusterRest.Asker;
  */
 public final class Rights {
 
-  /** Every user may read these paths, which then return only the user's own part. */
-  private static final Set<String> FOR_USERS = Set.of("notes", "processes", "status");
-
   private final String adminRole;
 
   /**
@@ -25,24 +22,15 @@ public final class Rights {
     this.adminRole = adminRole;
   }
 
-  /**
-   * Returns the reason to refuse a call; empty if the call is allowed.
-   *
-   * @param path the path after {@code cluster/}
-   */
-  Optional<Outcome> refusal(String method, String path, Asker asker) {
+  /** Returns the reason to refuse a call; empty if the call is allowed. */
+  Optional<Outcome> refusal(String method, Route.Access access, Asker asker) {
     if (!asker.hasToLogIn()) {
       return Optional.empty();
     }
     if (!asker.loggedIn()) {
       return Optional.of(Outcome.NOT_LOGGED_IN);
     }
-    // For runs, the permissions of each note decide.
-    if (method.equals("GET") && FOR_USERS.contains(path)
-        || RunRequests.concerns(path)
-        || TokenRequests.concerns(path)
-        || ProcessActions.isKeep(method, path)
-        || administers(asker)) {
+    if (access == Route.Access.USERS || administers(asker)) {
       return Optional.empty();
     }
     return Optional.of(

@@ -21,7 +21,6 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.access.Right;
-import org.apache.zeppelin.clustering.hooks.ClusterRest.Asker;
 import org.apache.zeppelin.clustering.runs.AlreadyRunningException;
 import org.apache.zeppelin.clustering.runs.Run;
 import org.apache.zeppelin.clustering.runs.Runs;
@@ -37,7 +36,6 @@ import org.apache.zeppelin.clustering.runs.report.RunJson;
  */
 public final class RunRequests {
 
-  private static final String PATH = "runs";
   private static final String TRASH = "/~Trash/";
   private static final int OUTCOMES = 10;
 
@@ -82,43 +80,32 @@ public final class RunRequests {
     this.ids = ids;
   }
 
-  /**
-   * @param path the path after {@code cluster/}
-   */
-  static boolean concerns(String path) {
-    return path.equals(PATH) || path.startsWith(PATH + "/");
+  Outcome list(Request request) throws IOException {
+    return new Call(request).list(request);
   }
 
-  /**
-   * @param path a path for which {@link #concerns} is true
-   * @param admin true if the user may see the whole cluster
-   * @throws IllegalArgumentException if the request is invalid, with a message for the user
-   * @throws IOException if a later attempt can succeed, with a message for the user
-   */
-  Outcome answer(
-      String method, String path, String query, byte[] content, Asker asker, boolean admin)
-      throws IOException {
-    String[] parts = path.split("/", -1);
-    Call call = new Call(asker, admin);
-    switch (method + " " + parts.length) {
-      case "GET 1":
-        return call.list("?" + query);
-      case "GET 2":
-        return call.note(parts[1], Right.READ, () -> call.history(parts[1]));
-      case "GET 3":
-        return call.note(parts[1], Right.READ, () -> call.run(parts[1], parts[2]));
-      case "POST 2":
-        return call.note(parts[1], Right.RUN, () -> call.start(parts[1], parameters(content)));
-      case "DELETE 3":
-        return call.note(parts[1], Right.RUN, () -> call.cancel(parts[1], parts[2]));
-      default:
-        return Outcome.missing("Not found: " + method + " /cluster/" + path);
-    }
+  Outcome history(Request request) throws IOException {
+    return ofNote(request, Right.READ, (call, note) -> call.history(note));
+  }
+
+  Outcome run(Request request) throws IOException {
+    return ofNote(request, Right.READ, (call, note) -> call.run(note, request.part(1)));
+  }
+
+  Outcome start(Request request) throws IOException {
+    return ofNote(request, Right.RUN, (call, note) -> call.start(note, parameters(request.body())));
+  }
+
+  Outcome cancel(Request request) throws IOException {
+    return ofNote(request, Right.RUN, (call, note) -> call.cancel(note, request.part(1)));
+  }
+
+  private Outcome ofNote(Request request, Right right, Action action) throws IOException {
+    return new Call(request).note(request.part(0), right, action);
   }
 
   /** Other fields are refused, because the note would run without the values in them. */
-  private static Map<String, Object> parameters(byte[] content) {
-    JsonBody body = new JsonBody(content);
+  private static Map<String, Object> parameters(JsonBody body) {
     if (!Set.of("params").containsAll(body.values().keySet())) {
       throw new IllegalArgumentException(
           "The request body must be empty, or {\"params\":{\"name\":\"value\"}}");
@@ -126,8 +113,8 @@ public final class RunRequests {
     return body.object("params").map(JsonBody::values).orElse(Map.of());
   }
 
-  private static int limit(String query) {
-    Optional<String> limit = NoteRequests.parameter(query, "limit");
+  private static int limit(Request query) {
+    Optional<String> limit = query.parameter("limit");
     if (limit.isPresent() && !limit.get().matches("[0-9]{1,9}")) {
       throw new IllegalArgumentException(
           "Invalid value of limit: '" + limit.get() + "'. Use a number of notes");
@@ -135,13 +122,13 @@ public final class RunRequests {
     return limit.map(Integer::valueOf).orElse(Integer.MAX_VALUE);
   }
 
-  private static Predicate<Note> selection(String query) {
-    String only = NoteRequests.parameter(query, "only").orElse("");
+  private static Predicate<Note> selection(Request query) {
+    String only = query.parameter("only").orElse("");
     if (!only.isEmpty() && !KINDS.containsKey(only)) {
       throw new IllegalArgumentException(
           "Invalid value of only: '" + only + "'. Use failed, running or scheduled");
     }
-    String text = NoteRequests.parameter(query, "filter").orElse("").toLowerCase(Locale.ROOT);
+    String text = query.parameter("filter").orElse("").toLowerCase(Locale.ROOT);
     return KINDS
         .getOrDefault(only, any -> true)
         .and(note -> (note.path + "\n" + note.id).toLowerCase(Locale.ROOT).contains(text));
@@ -149,7 +136,7 @@ public final class RunRequests {
 
   @FunctionalInterface
   private interface Action {
-    Outcome run() throws IOException;
+    Outcome run(Call call, String noteId) throws IOException;
   }
 
   /** One request of one user. */
@@ -161,10 +148,10 @@ public final class RunRequests {
     private Set<String> readable = Set.of();
     private Set<String> runnable = Set.of();
 
-    Call(Asker asker, boolean admin) {
-      this.user = asker.name();
-      this.names = Rights.names(asker);
-      this.admin = admin;
+    Call(Request request) {
+      this.user = request.asker.name();
+      this.names = Rights.names(request.asker);
+      this.admin = request.admin;
     }
 
     /** Call this before runs are read, so that no server shows an older state than another. */
@@ -176,10 +163,10 @@ public final class RunRequests {
       return readable.contains(noteId) && paths.apply(noteId).isPresent();
     }
 
-    Outcome list(String query) throws IOException {
+    Outcome list(Request query) throws IOException {
       int limit = limit(query);
       Predicate<Note> selection = selection(query);
-      Optional<String> path = NoteRequests.parameter(query, "path");
+      Optional<String> path = query.parameter("path");
       List<Schedule> schedules = all.schedules();
       Set<String> noteIds = new HashSet<>();
       if (path.isPresent()) {
@@ -245,7 +232,7 @@ public final class RunRequests {
         return Outcome.forbidden(
             "User " + user + " may not run note " + noteId + ". Its owner can permit this");
       }
-      return action.run();
+      return action.run(this, noteId);
     }
 
     Outcome history(String noteId) throws IOException {

@@ -35,8 +35,6 @@ import org.apache.zeppelin.clustering.servers.wire.ProcessDetails;
 public final class StatusApi {
 
   private static final Gson GSON = new Gson();
-  private static final String STATUS = "status";
-  private static final String EVENTS = "events";
   private static final int NEWEST = 50;
 
   private final Metadata metadata;
@@ -87,28 +85,19 @@ public final class StatusApi {
     this.wallMillis = wallMillis;
   }
 
-  /**
-   * @param path the path after {@code cluster/}
-   */
-  static boolean concerns(String path) {
-    return path.equals(STATUS) || path.equals(EVENTS);
+  Outcome status(Request request) {
+    return ifLoggedIn(state(request.asker, request.admin));
   }
 
-  /**
-   * @param path a path for which {@link #concerns} is true
-   * @param admin true if the user may see everything
-   * @return empty if the user is not logged in any more
-   * @throws IllegalArgumentException if the query is invalid, with a message for the user
-   */
-  Optional<JsonElement> answer(String path, String query, Asker asker, boolean admin) {
-    JsonElement body =
-        path.equals(STATUS)
-            ? status(asker, admin)
-            : GSON.toJsonTree(
-                timeline.after(index(NoteRequests.parameter("?" + query, "after").orElse("0"))));
+  Outcome events(Request request) {
+    return ifLoggedIn(
+        GSON.toJsonTree(timeline.after(index(request.parameter("after").orElse("0")))));
+  }
+
+  private Outcome ifLoggedIn(JsonElement body) {
     // Without a majority, a login is accepted that may have ended. If this answer is newer than the
     // end of the login, this server has received the end, too.
-    return stillLoggedIn.getAsBoolean() ? Optional.of(body) : Optional.empty();
+    return stillLoggedIn.getAsBoolean() ? Outcome.done("", body) : Outcome.NOT_LOGGED_IN;
   }
 
   private static long index(String after) {
@@ -119,7 +108,7 @@ public final class StatusApi {
     }
   }
 
-  private JsonObject status(Asker asker, boolean admin) {
+  private JsonObject state(Asker asker, boolean admin) {
     ClusterStatus status = servers.status();
     MetadataStatus raft = metadata.status();
     Set<String> unreachable = Set.copyOf(raft.missing());

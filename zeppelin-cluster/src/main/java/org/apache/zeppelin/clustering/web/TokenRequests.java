@@ -18,8 +18,6 @@ import org.apache.zeppelin.clustering.login.ApiTokens;
  */
 public final class TokenRequests {
 
-  private static final String PATH = "tokens";
-
   private final Supplier<ApiTokens> tokens;
   private final Consumer<String> audit;
 
@@ -31,36 +29,24 @@ public final class TokenRequests {
     this.audit = audit;
   }
 
-  /**
-   * @param path the path after {@code cluster/}
-   */
-  static boolean concerns(String path) {
-    return path.equals(PATH) || path.startsWith(PATH + "/");
+  Outcome list(Request request) {
+    JsonArray list = new JsonArray();
+    tokens.get().list(visible(request)).forEach(token -> list.add(json(token)));
+    return Outcome.done("", list);
   }
 
-  /**
-   * @throws IllegalArgumentException if the body is invalid, with a message for the user
-   */
-  Outcome answer(String method, String path, byte[] content, Asker asker, boolean admin) {
-    String name = asker.name();
-    Predicate<String> visible = user -> admin || user.equals(name);
-    if (method.equals("GET") && path.equals(PATH)) {
-      JsonArray list = new JsonArray();
-      tokens.get().list(visible).forEach(token -> list.add(json(token)));
-      return Outcome.done("", list);
-    }
-    if (method.equals("POST") && path.equals(PATH)) {
-      return create(new JsonBody(content), asker);
-    }
-    if (method.equals("DELETE") && !path.equals(PATH)) {
-      return tokens.get().revoke(path.substring(PATH.length() + 1), visible)
-          ? Outcome.DONE
-          : Outcome.missing("Your list of tokens has no such id");
-    }
-    return Outcome.missing("Not found: " + method + " /cluster/" + path);
+  Outcome revoke(Request request) {
+    return tokens.get().revoke(request.part(0), visible(request))
+        ? Outcome.DONE
+        : Outcome.missing("Your list of tokens has no such id");
   }
 
-  private Outcome create(JsonBody body, Asker asker) {
+  private static Predicate<String> visible(Request request) {
+    String name = request.asker.name();
+    return user -> request.admin || user.equals(name);
+  }
+
+  Outcome create(JsonBody body, Asker asker) {
     if (!asker.hasToLogIn()) {
       return Outcome.conflict("This Zeppelin has no logins, so requests need no token");
     }

@@ -2,7 +2,7 @@
 /**
  * The REST API of the module and the rules for forwarding Zeppelin's own REST calls.
  *
- * <p>{@link ClusterApi}, {@link StatusApi} and {@link ClusterActions} answer {@code /api/cluster}.
+ * <p>{@link RestAnswers} has the table of all routes of {@code /api/cluster}, with their handlers.
  * {@link NoteRequests} finds the note of a call to Zeppelin's REST API and the right that the call
  * needs.
  *

@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.zeppelin;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +22,7 @@ import org.apache.zeppelin.clustering.hooks.ClusterRuns;
 import org.apache.zeppelin.clustering.hooks.ClusterStorages;
 import org.apache.zeppelin.clustering.hooks.Startup;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.install.PublishedLines;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.web.Timeline;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
@@ -118,7 +120,17 @@ public final class ClusterModule implements Cluster {
         reporter, () -> services.report().publish(services.metadata()), 0, 1, TimeUnit.SECONDS);
     DaemonThreads.repeat(
         reporter, () -> Timeline.recordLeader(services.metadata()), 0, 1, TimeUnit.SECONDS);
+    List<String> problems = services.settings().problems();
+    DaemonThreads.repeat(
+        reporter, () -> publishProblems(problems, member), 0, 10, TimeUnit.SECONDS);
     DaemonThreads.repeatUntil(reporter, this::startScheduler, 1_000);
+  }
+
+  /** Unlike the settings of the server, those of interpreters change while it runs. */
+  private void publishProblems(List<String> ofServer, ClusterMember member) {
+    List<String> all = new ArrayList<>(ofServer);
+    all.addAll(member.interpreters().settings().faults());
+    PublishedLines.SETTINGS.publish(services.metadata(), "", all);
   }
 
   /** The scheduler reads each note once, which can need a majority of servers. */

@@ -182,13 +182,13 @@ final class Gateways implements AutoCloseable {
                     credentials,
                     this::backUp,
                     () -> joined.await().imports().ready(),
-                    new ProcessActions(
-                        () -> joined.await().interpreters().cluster().control(),
-                        former -> joined.await().interpreters().next().start(former),
-                        () -> joined.await().interpreters().idle(),
-                        RESTART_WAIT_MILLIS),
-                    notices,
                     services.config().get(Settings.IMPORT_MAX_BYTES)),
+                new ProcessActions(
+                    () -> joined.await().interpreters().cluster().control(),
+                    former -> joined.await().interpreters().next().start(former),
+                    () -> joined.await().interpreters().idle(),
+                    RESTART_WAIT_MILLIS),
+                notices,
                 new LogRequests(
                     serverId, services.metadata(), peers, services.service().calls(), callMillis),
                 new StatusApi(

@@ -18,7 +18,14 @@ import org.apache.zeppelin.conf.ZeppelinConfiguration;
 @TouchesZeppelin("begin the cluster with Zeppelin's settings")
 public final class ZeppelinStarter implements ClusterStarter {
 
+  private static volatile boolean begun;
+
   private ClusterModule module;
+
+  /** True if this JVM runs the module, or is about to. */
+  static boolean hasBegun() {
+    return begun;
+  }
 
   @Override
   public boolean isWanted() {
@@ -32,6 +39,7 @@ public final class ZeppelinStarter implements ClusterStarter {
     if (!ClusterSettings.wanted(configuration)) {
       return Optional.empty();
     }
+    begun = true;
     StartCheck.require(Releases.presentVersion(), getClass().getClassLoader());
     IdleWebThreads.setDefaultTimeout(configuration);
     ClusterSettings settings = ClusterSettings.read(configuration);

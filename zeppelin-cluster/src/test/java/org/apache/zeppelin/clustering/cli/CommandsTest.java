@@ -201,7 +201,7 @@ public class CommandsTest {
       {"undrain", "host2"},
       {"add", "host4:6000"},
       {"remove", "host2"},
-      {"lead", "host2"},
+      {"lead", "HOST2"},
       {"stop", "spark/ann b"},
       {"restart", "md"},
       {"move", "md", "host1"},

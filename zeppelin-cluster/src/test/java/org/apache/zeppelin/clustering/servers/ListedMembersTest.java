@@ -97,7 +97,9 @@ public class ListedMembersTest {
   public void aBadFileChangesNothing() throws IOException {
     for (String content : List.of("", "\n", "a:1\nb", "a:1,b:1")) {
       follow(content);
-      String said = assertThrows(MetadataException.class, new MembersFile(file)::read).getMessage();
+      String said =
+          assertThrows(MetadataException.class, () -> new MembersFile(file).read(List.of()))
+              .getMessage();
       assertTrue(said, said.contains(file + " of " + Settings.MEMBERS_FILE.key()));
     }
     verifyNoInteractions(control);

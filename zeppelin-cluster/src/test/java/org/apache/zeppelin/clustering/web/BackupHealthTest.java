@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.web;
 
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertTrue;
 
 import java.time.Duration;
 import java.util.Map;
@@ -14,7 +15,7 @@ public class BackupHealthTest {
 
   private static String level(int hours, String failure) {
     return BackupHealth.schedule(
-            "host1", Optional.of(Duration.ofHours(hours)), Duration.ofHours(1), failure)
+            "host1", Optional.of(Duration.ofHours(hours)), Duration.ofHours(1), failure, "")
         .level;
   }
 
@@ -27,7 +28,11 @@ public class BackupHealthTest {
 
   @Test
   public void theBackupsOfARemovedServerAreAWarning() {
-    BackupReport report = new BackupReport("host1:6000", 1_000, 60_000, "");
+    BackupReport report = new BackupReport("host1:6000", 1_000, 60_000, "", "/my backups");
+    assertTrue(
+        BackupHealth.of(report, Map.of("host1:6000", "host1"), 2_000)
+            .effect
+            .endsWith("/my backups"));
     assertEquals("ok", BackupHealth.of(report, Map.of("host1:6000", "host1"), 2_000).level);
     assertEquals("warning", BackupHealth.of(report, Map.of("host2:6000", "host2"), 2_000).level);
   }

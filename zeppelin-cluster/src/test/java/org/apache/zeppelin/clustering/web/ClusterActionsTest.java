@@ -35,8 +35,6 @@ public class ClusterActionsTest {
             return List.of();
           },
           Echo::new,
-          mock(ProcessActions.class),
-          mock(Notices.class),
           100);
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
@@ -126,7 +124,7 @@ public class ClusterActionsTest {
   }
 
   private boolean backUp(String body) throws IOException {
-    return actions.act("POST", "backup", body.getBytes(StandardCharsets.UTF_8), "ann").isPresent();
+    return actions.backUp(new JsonBody(body.getBytes(StandardCharsets.UTF_8))).status == 200;
   }
 
   /** A relative path would depend on where the server was started. */

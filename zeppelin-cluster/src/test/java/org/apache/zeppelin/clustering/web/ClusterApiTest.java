@@ -43,10 +43,7 @@ public class ClusterApiTest {
     when(servers.list()).thenReturn(List.of(view));
     ClusterApi api = new ClusterApi(metadata, servers, (right, noteIds, names) -> noteIds);
     Gson gson = new Gson();
-    return gson.toJsonTree(api.answer("servers").orElseThrow())
-        .getAsJsonArray()
-        .get(0)
-        .getAsJsonObject();
+    return gson.toJsonTree(api.servers()).getAsJsonArray().get(0).getAsJsonObject();
   }
 
   @Test

@@ -73,7 +73,8 @@ public class ConsoleFilesTest {
     Asker stranger = mock(Asker.class);
     when(stranger.hasToLogIn()).thenReturn(true);
     RestAnswers answers =
-        new RestAnswers(null, null, null, null, null, null, null, new Rights("admin"), "");
+        new RestAnswers(
+            null, null, null, null, null, null, null, null, null, new Rights("admin"), "");
     assertEquals(200, answers.answer("GET", "console/", "", new byte[0], stranger).status());
     assertEquals(401, answers.answer("POST", "console/", "", new byte[0], stranger).status());
     assertEquals(

@@ -30,17 +30,18 @@ public class HomeRequestsTest {
 
   private Outcome post(String path, String name, String machine) {
     String body = new Gson().toJson(Map.of("name", name, "machine", machine));
-    return homes.answer("POST", path, body.getBytes(StandardCharsets.UTF_8), "dan");
+    JsonBody json = new JsonBody(body.getBytes(StandardCharsets.UTF_8));
+    return path.equals("homes") ? homes.set(json, "dan") : homes.release(json, "dan");
   }
 
   private List<?> list() {
-    return (List<?>) homes.answer("GET", "homes", new byte[0], "dan").body;
+    return (List<?>) homes.list().body;
   }
 
   @Test
   public void aChangeAffectsOnlyTheHomeThatItNames() {
     List<?> before = list();
-    post("homes", "N", "b:1");
+    post("homes", "N", "B:1");
     assertTrue(list().contains(Map.of("name", "note/N", "machine", "b", "of", "note /Sales")));
     post("homes/release", "note/N", "");
     assertEquals(before, list());
@@ -62,7 +63,7 @@ public class HomeRequestsTest {
     assertEquals(
         "Work from before the cluster is held on a.",
         homes.held(metadata.local()).orElseThrow().title);
-    homes.answer("DELETE", "homes", new byte[0], "dan");
+    homes.releaseAll("dan");
     assertEquals(Optional.empty(), homes.held(metadata.local()));
     assertEquals(List.of(), list());
   }

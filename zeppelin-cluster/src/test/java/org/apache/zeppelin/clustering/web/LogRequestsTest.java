@@ -2,7 +2,6 @@
 package org.apache.zeppelin.clustering.web;
 
 import static org.junit.Assert.assertEquals;
-import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
@@ -69,7 +68,7 @@ public class LogRequestsTest {
   public void theLogIsReadWhereTheProcessWasStarted() throws TException {
     answer(new RefusedException("The log is on host a"));
     when(here.readLog(GROUP, 17)).thenReturn(new LogPart("text", 21, 30));
-    Outcome outcome = logs.answer("processes/" + GROUP + "/log", Optional.of("17"));
+    Outcome outcome = logs.ofProcess(GROUP, Optional.of("17"));
     assertEquals("{\"text\":\"text\",\"next\":21,\"end\":30}", new Gson().toJson(outcome.body));
   }
 
@@ -77,16 +76,16 @@ public class LogRequestsTest {
   public void theManagerExplainsWhyThereIsNoLog() throws TException {
     answer(new RefusedException("The process runs in a container"));
     when(here.readLog(GROUP, -1)).thenThrow(new RefusedException("It is not here"));
-    Outcome outcome = logs.answer("processes/" + GROUP + "/log", END);
+    Outcome outcome = logs.ofProcess(GROUP, END);
     assertEquals(404, outcome.status);
     assertEquals("The process runs in a container", outcome.message);
-    assertEquals(404, logs.answer("processes/none/log", END).status);
+    assertEquals(404, logs.ofProcess("none", END).status);
   }
 
   @Test
   public void anOlderReleaseIsNamed() throws TException {
     answer(new TApplicationException(TApplicationException.UNKNOWN_METHOD, "?"));
-    Outcome outcome = logs.answer("servers/b:1/log", END);
+    Outcome outcome = logs.ofServer("b:1", END);
     assertEquals(503, outcome.status);
     assertTrue(outcome.message, outcome.message.contains("server b:1 has an older release"));
   }
@@ -94,13 +93,7 @@ public class LogRequestsTest {
   @Test
   public void anInvalidOffsetIsRefused() {
     for (String from : List.of("", "-1", "x", "9".repeat(19))) {
-      assertThrows(
-          IllegalArgumentException.class, () -> logs.answer("servers/a:1/log", Optional.of(from)));
+      assertThrows(IllegalArgumentException.class, () -> logs.ofServer("a:1", Optional.of(from)));
     }
-    assertFalse(LogRequests.concerns("servers"));
-    assertFalse(LogRequests.concerns("servers/log"));
-    assertFalse(LogRequests.concerns("servers//log"));
-    assertFalse(LogRequests.concerns("notes/n/log"));
-    assertTrue(LogRequests.concerns("processes/sh-sales/ann/log"));
   }
 }

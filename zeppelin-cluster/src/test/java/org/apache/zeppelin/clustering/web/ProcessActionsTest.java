@@ -2,13 +2,11 @@
 package org.apache.zeppelin.clustering.web;
 
 import static org.junit.Assert.assertEquals;
-import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import org.apache.zeppelin.clustering.interpreters.ProcessControl;
@@ -38,27 +36,20 @@ public class ProcessActionsTest {
     when(control.move(GROUP, "b:1")).thenReturn(Optional.of(former));
   }
 
-  private Optional<Outcome> act(String path, String body, ProcessActions.Starter starter)
-      throws IOException {
-    return new ProcessActions(() -> control, starter, null, 100)
-        .act(path, new JsonBody(body.getBytes(StandardCharsets.UTF_8)), WHO);
+  private ProcessActions actions(ProcessActions.Starter starter) {
+    return new ProcessActions(() -> control, starter, null, 100);
   }
 
   private Outcome restart(ProcessActions.Starter starter) throws IOException {
-    return act("processes/" + GROUP + "/restart", "", starter).orElseThrow();
+    return actions(starter).restart(GROUP, WHO);
   }
 
   @Test
-  public void actionsNameTheGroupInThePath() throws IOException {
-    assertEquals(200, act("processes/" + GROUP + "/stop", "", null).orElseThrow().status);
-    String body = "{\"server\":\"b:1\"}";
-    Outcome moved = act("processes/" + GROUP + "/move", body, null).orElseThrow();
+  public void actionsNeedAGroupWithAProcess() throws IOException {
+    assertEquals(200, actions(null).stop(GROUP, WHO).status);
+    Outcome moved = actions(null).move(GROUP, "b:1");
     assertTrue(moved.message, moved.message.startsWith("b:1 manages the process"));
-    assertEquals(404, act("processes/none/stop", "", null).orElseThrow().status);
-    assertTrue(act("processes/" + GROUP + "/dance", "", null).isEmpty());
-    assertTrue(act("processes//stop", "", null).isEmpty());
-    assertThrows(
-        IllegalArgumentException.class, () -> act("processes/" + GROUP + "/move", "", null));
+    assertEquals(404, actions(null).stop("none", WHO).status);
   }
 
   @Test

@@ -45,6 +45,8 @@ public class RunRequestsTest {
           null,
           null,
           null,
+          null,
+          null,
           new RunRequests(
               () -> runs,
               this::permitted,

@@ -8,6 +8,7 @@ import static org.junit.Assert.assertTrue;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
+import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.time.Duration;
@@ -136,7 +137,7 @@ public class StatusApiTest {
     Asker asker = mock(Asker.class);
     when(asker.name()).thenReturn(user);
     when(asker.roles()).thenReturn(Set.of("clerk"));
-    return api.answer("status", "", asker, admin).orElseThrow().getAsJsonObject();
+    return (JsonObject) api.status(request("", asker, admin)).body;
   }
 
   private static JsonObject first(JsonObject status, String list) {
@@ -241,18 +242,15 @@ public class StatusApiTest {
     loggedIn.set(false);
     Asker asker = mock(Asker.class);
     when(asker.name()).thenReturn("ann");
-    assertTrue(api.answer("status", "", asker, true).isEmpty());
+    assertEquals(401, api.status(request("", asker, true)).status);
   }
 
   @Test
   public void eventsAreReadAfterAnId() {
     Asker asker = mock(Asker.class);
-    int all = api.answer("events", "", asker, true).orElseThrow().getAsJsonArray().size();
-    assertEquals(
-        all - 1,
-        api.answer("events", "after=1", asker, true).orElseThrow().getAsJsonArray().size());
-    assertThrows(
-        IllegalArgumentException.class, () -> api.answer("events", "after=x", asker, true));
+    int all = ((JsonArray) api.events(request("", asker, true)).body).size();
+    assertEquals(all - 1, ((JsonArray) api.events(request("after=1", asker, true)).body).size());
+    assertThrows(IllegalArgumentException.class, () -> api.events(request("after=x", asker, true)));
   }
 
   @Test
@@ -271,5 +269,9 @@ public class StatusApiTest {
     assertEquals("info", first(status("ann", true), "health").get("level").getAsString());
     runs.delay(runs.next("hanging"), Run.Outcome.OVERDUE, RunLimits.SKIPS);
     assertEquals("warning", first(status("ann", true), "health").get("level").getAsString());
+  }
+
+  private static Request request(String query, Asker asker, boolean admin) {
+    return new Request(List.of(), query, new byte[0], asker, admin);
   }
 }

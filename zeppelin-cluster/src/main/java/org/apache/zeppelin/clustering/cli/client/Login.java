@@ -2,7 +2,6 @@
 package org.apache.zeppelin.clustering.cli.client;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -13,6 +12,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.zeppelin.clustering.files.SavedText;
 import org.apache.zeppelin.clustering.hooks.TokenUser;
 
 /**
@@ -64,7 +64,7 @@ public final class Login {
   public static Login read(Path file) throws CommandException {
     try {
       requirePrivate(file);
-      return parse(file, Files.readString(file, StandardCharsets.UTF_8).strip());
+      return parse(file, SavedText.read(file).strip());
     } catch (NoSuchFileException e) {
       throw new CommandException(ExitStatus.USAGE, "--login " + file + ": there is no such file");
     } catch (IOException e) {

@@ -5,7 +5,6 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -15,6 +14,7 @@ import java.util.Base64;
 import java.util.List;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
+import org.apache.zeppelin.clustering.files.SavedText;
 
 /** Trusts the servers whose certificates were issued by the authorities in a file. */
 public final class Trust {
@@ -26,7 +26,7 @@ public final class Trust {
    * @throws CommandException if the file has no certificates
    */
   public static SSLContext of(Path authorities) throws CommandException {
-    try (InputStream file = Files.newInputStream(authorities)) {
+    try (InputStream file = new ByteArrayInputStream(SavedText.bytes(authorities))) {
       return read(file);
     } catch (IOException | GeneralSecurityException e) {
       throw new CommandException(

@@ -193,6 +193,27 @@ public final class MetadataServer implements AutoCloseable {
   }
 
   /**
+   * The id of {@link Settings#SERVER}, in the spelling of its data: see {@link ServerIds#spelled}.
+   */
+  public static String ownId(Config settings) {
+    return directory(settings).ownId(settings.get(Settings.SERVER));
+  }
+
+  /**
+   * @throws MetadataException if the stored data are those of another server, cluster or release
+   */
+  public static void checkStored(Config settings) throws IOException {
+    if (storedFormat(settings.get(Settings.DIR)).isPresent()) {
+      directory(settings).checkIdentity();
+    }
+  }
+
+  private static StorageDirectory directory(Config settings) {
+    return new StorageDirectory(
+        settings, RaftOptions.groupId(settings.get(Settings.NAME)), new DurableFiles());
+  }
+
+  /**
    * Starts the Raft server. Returns when it runs, which can be before there is a leader and before
    * this server is a member: see {@link #awaitMember}. After a failure, only {@link #close} can be
    * called.
@@ -223,6 +244,7 @@ public final class MetadataServer implements AutoCloseable {
     boolean former = node.former();
     LOG.info("Metadata starts identity={}", identity());
     List<PeerStatus> others = askOthers(former, told);
+    requireSpelling(others);
     boolean join = membershipMonitor.joins(former, others);
     if (!former) {
       List<PeerStatus> first = new ArrayList<>(others);
@@ -256,6 +278,26 @@ public final class MetadataServer implements AutoCloseable {
         "Metadata started server={} members={}",
         settings.get(Settings.SERVER),
         membership.members());
+  }
+
+  /** All parts of this server already have its id, so only a new start can change it. */
+  private void requireSpelling(List<PeerStatus> others) {
+    String self = settings.get(Settings.SERVER);
+    List<String> spellings =
+        others.stream()
+            .filter(other -> other.belongs() && other.hasLog())
+            .flatMap(other -> other.members().all().stream())
+            .filter(self::equalsIgnoreCase)
+            .collect(Collectors.toList());
+    if (!spellings.isEmpty() && !spellings.contains(self)) {
+      directory(settings).respell(spellings.get(0));
+      throw new MetadataException(
+          "The cluster has this server as "
+              + spellings.get(0)
+              + ", not as "
+              + self
+              + ". This spelling is now stored: start the server again, with the same settings.");
+    }
   }
 
   private List<PeerStatus> askOthers(boolean former, Consumer<String> told) {

@@ -36,6 +36,9 @@ final class StorageDirectory {
   static final String MARKER = "member";
   private static final String JOINING = "joining";
 
+  /** Has this server's id as the members spell it, until the file {@code member} has it. */
+  private static final String SPELLING = "spelling";
+
   /** Prefix of a {@link Format}. */
   private static final String FORMAT = "format=";
 
@@ -97,6 +100,30 @@ final class StorageDirectory {
     return line.find() ? Optional.of(line.group(1)) : Optional.empty();
   }
 
+  /** See {@link MetadataServer#ownId}. */
+  String ownId(String id) {
+    try {
+      Path spelling = home.resolve(SPELLING);
+      Optional<String> stored =
+          Files.exists(spelling)
+              ? Optional.of(Files.readString(spelling))
+              : storedServer(home).filter(any -> hasLog());
+      return stored.filter(id::equalsIgnoreCase).orElse(id);
+    } catch (IOException e) {
+      throw new MetadataException("Cannot read the directory " + home + ": " + e, e);
+    }
+  }
+
+  /** The next start uses this spelling of the server's id. */
+  void respell(String id) {
+    try {
+      makeHome();
+      disk.replace(home.resolve(SPELLING), id.getBytes(StandardCharsets.UTF_8));
+    } catch (IOException e) {
+      throw new MetadataException("Cannot write the file " + home.resolve(SPELLING) + ": " + e, e);
+    }
+  }
+
   /** The directory of Ratis's groups. */
   Path raftDir() {
     return home.resolve("raft");
@@ -147,7 +174,9 @@ final class StorageDirectory {
       PrivateFiles.make(raftDir());
       boolean formatted = isFormatted();
       if (Files.exists(home.resolve(MARKER))) {
-        checkIdentity();
+        if (!checkIdentity()) {
+          writeMarker();
+        }
         if (!formatted) {
           throw new MetadataException(
               "The metadata of this server is gone from "
@@ -235,12 +264,19 @@ final class StorageDirectory {
       disk.write(unfinished, text.getBytes(StandardCharsets.UTF_8));
       PrivateFiles.make(unfinished);
       disk.move(unfinished, marker);
+      Files.deleteIfExists(home.resolve(SPELLING));
     } catch (IOException e) {
       throw new MetadataException("Cannot write the file " + marker + ": " + e, e);
     }
   }
 
-  private void checkIdentity() throws IOException {
+  /**
+   * Changes no file.
+   *
+   * @return false if the file {@code member} has this server's id in another case
+   * @throws MetadataException if the data are those of another server, or of a newer release
+   */
+  synchronized boolean checkIdentity() throws IOException {
     List<String> found = Files.readAllLines(home.resolve(MARKER), StandardCharsets.UTF_8);
     if (found.size() > identity.size()) {
       Matcher line = FORMAT_LINE.matcher(found.get(identity.size()));
@@ -249,7 +285,9 @@ final class StorageDirectory {
         format = new Format(Integer.parseInt(line.group(1)), line.group(2));
       }
     }
-    if (!found.equals(identity)) {
+    if (found.size() != identity.size()
+        || !found.get(0).equals(identity.get(0))
+        || !found.get(1).equalsIgnoreCase(identity.get(1))) {
       throw new MetadataException(
           "The metadata directory "
               + home
@@ -257,9 +295,11 @@ final class StorageDirectory {
               + String.join(", ", found)
               + ", but this server is "
               + String.join(", ", identity)
-              + ": set another zeppelin.cluster.dir, or correct zeppelin.cluster.addr.");
+              + ": set another zeppelin.cluster.dir, or correct zeppelin.cluster.addr"
+              + " and zeppelin.cluster.name.");
     }
     format.require(understood);
+    return found.equals(identity);
   }
 
   /**

@@ -13,7 +13,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
@@ -30,6 +29,7 @@ import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.InvalidSettingException;
 import org.apache.zeppelin.clustering.config.Setting;
 import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.files.SavedText;
 import org.apache.zeppelin.clustering.runs.Run;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.slf4j.Logger;
@@ -91,7 +91,7 @@ public final class Webhook implements AutoCloseable {
             "the file has no valid URL",
             "write one line such as https://host/path");
     try {
-      URI url = new URI(Files.readString(file).strip());
+      URI url = new URI(SavedText.read(file).strip());
       if (url.getHost() == null
           || url.getPort() > LAST_PORT
           || !String.valueOf(url.getScheme()).matches("(?i)https?")) {

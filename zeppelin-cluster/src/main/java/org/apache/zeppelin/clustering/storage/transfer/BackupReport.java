@@ -30,8 +30,8 @@ public final class BackupReport {
   private static final Logger LOG = LoggerFactory.getLogger(BackupReport.class);
 
   /**
-   * The entries lock nothing: their two texts are the times and the failure. Every format can store
-   * them, and former releases do not read them.
+   * The entries lock nothing: their two texts are the times with the directory, and the failure.
+   * Every format can store them, and former releases do not read them.
    */
   private static final String PREFIX = Keys.LOCK_PREFIX + "backup/";
 
@@ -41,12 +41,15 @@ public final class BackupReport {
   private final long goodMillis;
   private final long intervalMillis;
   private final String failure;
+  private final String directory;
 
   /**
    * @param goodMillis end of the last backup that was finished and verified; 0 if there is none
    * @param failure see {@link #failure}
    */
-  public BackupReport(String server, long goodMillis, long intervalMillis, String failure) {
+  public BackupReport(
+      String server, long goodMillis, long intervalMillis, String failure, String directory) {
+    this.directory = directory;
     this.server = server;
     this.goodMillis = goodMillis;
     this.intervalMillis = intervalMillis;
@@ -92,20 +95,22 @@ public final class BackupReport {
   }
 
   private EntryValue value() {
-    return EntryValue.lock(new LockEntry(goodMillis + " " + intervalMillis, failure));
+    return EntryValue.lock(
+        new LockEntry(goodMillis + " " + intervalMillis + " " + directory, failure));
   }
 
   private static List<BackupReport> all(MetadataView view) {
     List<BackupReport> reports = new ArrayList<>();
     for (Entry entry : view.list(PREFIX)) {
       LockEntry texts = entry.getValue().getLock();
-      String[] times = texts.getOwner().split(" ", -1);
+      String[] times = texts.getOwner().split(" ", 3);
       reports.add(
           new BackupReport(
               entry.getKey().substring(PREFIX.length()),
               Long.parseLong(times[0]),
               Long.parseLong(times[1]),
-              texts.getOwnerSession()));
+              texts.getOwnerSession(),
+              times.length > 2 ? times[2] : ""));
     }
     return reports;
   }
@@ -139,6 +144,11 @@ public final class BackupReport {
     return goodMillis == 0
         ? Optional.empty()
         : Optional.of(Duration.ofMillis(Math.max(0, nowMillis - goodMillis)));
+  }
+
+  /** On the server that writes the backups; empty if release 0.2.0 has made this report. */
+  public String directory() {
+    return directory;
   }
 
   public Duration interval() {

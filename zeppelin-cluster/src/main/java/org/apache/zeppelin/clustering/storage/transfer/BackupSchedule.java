@@ -120,6 +120,6 @@ public final class BackupSchedule {
 
   /** The state after the last {@link #run}, or during its backup. */
   public BackupReport report(String server) {
-    return new BackupReport(server, goodMillis, intervalMillis, failure);
+    return new BackupReport(server, goodMillis, intervalMillis, failure, directory.toString());
   }
 }

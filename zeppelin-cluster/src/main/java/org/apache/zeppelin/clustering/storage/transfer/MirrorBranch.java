@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.files.PrivateFiles;
+import org.apache.zeppelin.clustering.files.SavedText;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
 import org.apache.zeppelin.clustering.words.Words;
 import org.eclipse.jgit.dircache.DirCache;
@@ -482,7 +483,7 @@ public final class MirrorBranch {
     try {
       // Each time, so that a new token needs no restart.
       if (settings.get(Settings.MIRROR_PASSWORD_FILE).isPresent()) {
-        password = Files.readString(settings.get(Settings.MIRROR_PASSWORD_FILE).get()).strip();
+        password = SavedText.read(settings.get(Settings.MIRROR_PASSWORD_FILE).get()).strip();
       }
     } catch (IOException e) {
       throw new IOException("The file with the password cannot be read: " + e, e);

@@ -13,6 +13,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.InvalidSettingException;
+import org.apache.zeppelin.clustering.config.ServerIds;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.interpreters.Machine;
 import org.apache.zeppelin.clustering.metadata.Membership;
@@ -33,6 +34,15 @@ final class ClusterAddress {
   /** All servers as {@code host:port}, in the order of the setting. */
   List<String> servers() {
     return servers;
+  }
+
+  /** Returns this address with another spelling of this server's id. */
+  ClusterAddress as(String id) {
+    List<String> all = new ArrayList<>(servers);
+    all.replaceAll(server -> server.equals(self) ? id : server);
+    List<String> hosts = new ArrayList<>(unresolved);
+    hosts.replaceAll(host -> ServerIds.spelled(host, List.of(Membership.host(id))));
+    return new ClusterAddress(all, id, hosts);
   }
 
   String self() {

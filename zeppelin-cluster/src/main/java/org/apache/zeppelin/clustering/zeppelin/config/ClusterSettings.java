@@ -3,20 +3,21 @@ package org.apache.zeppelin.clustering.zeppelin.config;
 
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.InvalidSettingException;
 import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.files.FileOwners;
+import org.apache.zeppelin.clustering.hooks.StartRefusedException;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Membership;
+import org.apache.zeppelin.clustering.metadata.raft.MetadataServer;
 import org.apache.zeppelin.clustering.runs.report.Webhook;
 import org.apache.zeppelin.clustering.security.SecuritySettings;
-import org.apache.zeppelin.clustering.zeppelin.release.SiteSettings;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 
 /**
@@ -29,10 +30,15 @@ public final class ClusterSettings {
   /** Zeppelin's own setting, also the option --run of bin/zeppelin.sh. */
   private static final String RUN_AT_START = "zeppelin.notebook.run.id";
 
+  private static final String WEB_ADDRESS = "zeppelin.server.addr";
+
   private static final String NO_RECOVERY =
       "org.apache.zeppelin.interpreter.recovery.NullRecoveryStorage";
 
   private static final int SERVICE_PORT_OFFSET = 1_000;
+
+  /** What a server needs in zeppelin.cluster.dir, which can also have files of others. */
+  private static final List<String> DATA = List.of("member", "raft", "notes");
 
   private final ZeppelinConfiguration zeppelin;
   private final SettingReader reader;
@@ -48,7 +54,8 @@ public final class ClusterSettings {
     this.zeppelin = zeppelin;
     this.reader = new SettingReader(zeppelin);
     this.home = home;
-    this.address = ClusterAddress.read(reader, home);
+    ClusterAddress typed = ClusterAddress.read(reader, home);
+    this.address = typed.as(MetadataServer.ownId(given.with(Settings.SERVER, typed.self())));
     SecurityReader securities = new SecurityReader(given);
     this.security = securities.read(ownHost());
     this.listen =
@@ -63,6 +70,7 @@ public final class ClusterSettings {
     this.config =
         given
             .with(Settings.SERVER, self())
+            .with(Settings.ADDR, servers())
             .with(Settings.BIND, listen.address)
             .with(
                 Settings.SERVICE_PORT,
@@ -90,8 +98,17 @@ public final class ClusterSettings {
           "a server of a cluster cannot run a note at its start",
           "remove it and send POST /api/notebook/job/" + noteId + " to a running server");
     }
-    Path home = Path.of(configuration.getAbsoluteDir("."));
+    Path home = Path.of(configuration.getAbsoluteDir(".")).normalize();
     Config given = Config.read(reader, home);
+    Path directory = given.get(Settings.DIR);
+    Optional<String> foreign = FileOwners.problem(directory, DATA);
+    if (foreign.isPresent()) {
+      throw new StartRefusedException(foreign.get());
+    }
+    if (!given.misread().isEmpty() && MetadataServer.storedFormat(directory).isEmpty()) {
+      // No earlier start relies on the literal meaning.
+      throw given.misread().get(0);
+    }
     try {
       return new ClusterSettings(configuration, home, given);
     } catch (InvalidSettingException e) {
@@ -112,12 +129,40 @@ public final class ClusterSettings {
     return address.servers();
   }
 
-  /** A warning for each setting of the module that is set but has no effect. */
+  /** Warnings that need no action, without the final full stop. */
   public List<String> warnings() {
-    Set<String> given = new TreeSet<>(SiteSettings.names(zeppelin));
-    given.addAll(System.getProperties().stringPropertyNames());
-    given.addAll(new Environment(System.getenv()).names());
-    return UnknownSettings.warnings(given);
+    List<String> warnings = new ArrayList<>(new GivenSettings(zeppelin).warnings());
+    hiddenWebPort().filter(any -> !isWebPortForgotten()).ifPresent(warnings::add);
+    return warnings;
+  }
+
+  /** Sentences about settings that do not have the effect that the administrator expects. */
+  public List<String> problems() {
+    List<String> problems = new ArrayList<>(new GivenSettings(zeppelin).problems());
+    hiddenWebPort()
+        .filter(any -> isWebPortForgotten())
+        .ifPresent(sentence -> problems.add(sentence + "."));
+    return problems;
+  }
+
+  private Optional<String> hiddenWebPort() {
+    return Optional.of(zeppelin.getServerAddress())
+        .filter(SecurityReader::loopback)
+        .map(
+            host ->
+                "The web port listens only on "
+                    + host
+                    + ", so no user or load balancer on another machine reaches it. Set "
+                    + WEB_ADDRESS
+                    + " to 0.0.0.0 after you have configured logins, or to "
+                    + host
+                    + " for a proxy on this machine");
+  }
+
+  /** True if the servers are on several machines, and nobody has chosen the address. */
+  private boolean isWebPortForgotten() {
+    return zeppelin.getString("ZEPPELIN_ADDR", WEB_ADDRESS, "").isEmpty()
+        && !resolvedServers().stream().map(Membership::host).allMatch(SecurityReader::loopback);
   }
 
   /** The servers of zeppelin.cluster.addr whose names had an address at the start. */

@@ -147,7 +147,7 @@ final class SecurityReader {
     return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
   }
 
-  private static boolean loopback(String host) {
+  static boolean loopback(String host) {
     try {
       return InetAddress.getByName(host).isLoopbackAddress();
     } catch (UnknownHostException e) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.config;
 
+import java.util.Objects;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Setting;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
@@ -13,6 +14,7 @@ import org.apache.zeppelin.conf.ZeppelinConfiguration;
 @TouchesZeppelin("read the settings")
 final class SettingReader implements Config.Source {
 
+  final Installed installed = new Installed();
   private final ZeppelinConfiguration configuration;
   private final Environment environment;
 
@@ -35,9 +37,24 @@ final class SettingReader implements Config.Source {
 
   @Override
   public String place(String name) {
-    if (environment.names().contains(Setting.variable(name))) {
-      return "install.sh --set, or the environment variable " + Setting.variable(name);
+    return place(name, Setting.variable(name));
+  }
+
+  /**
+   * @param variable its environment variable; Zeppelin's own settings have irregular ones
+   */
+  String place(String name, String variable) {
+    if (environment.names().contains(variable)) {
+      return Objects.equals(System.getenv(variable), installed.values.get(name))
+          ? "install.sh --set"
+          : "the environment variable " + variable;
     }
-    return System.getProperty(name) == null ? "zeppelin-site.xml" : "the Java option -D" + name;
+    if (System.getProperty(name) == null) {
+      return "zeppelin-site.xml";
+    }
+    if (installed.hidden.contains(name)) {
+      return "install.sh --set-from";
+    }
+    return installed.values.containsKey(name) ? "install.sh --set" : "the Java option -D" + name;
   }
 }

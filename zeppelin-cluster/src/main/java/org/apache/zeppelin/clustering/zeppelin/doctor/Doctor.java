@@ -16,12 +16,15 @@ import org.apache.zeppelin.clustering.install.InstallReport;
 import org.apache.zeppelin.clustering.install.OriginalFiles;
 import org.apache.zeppelin.clustering.interpreters.Machine;
 import org.apache.zeppelin.clustering.metadata.Membership;
+import org.apache.zeppelin.clustering.metadata.raft.MetadataServer;
 import org.apache.zeppelin.clustering.probe.ConnectProbe;
 import org.apache.zeppelin.clustering.probe.Probe;
 import org.apache.zeppelin.clustering.security.ClusterTls;
 import org.apache.zeppelin.clustering.zeppelin.check.StartCheck;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
 import org.apache.zeppelin.clustering.zeppelin.config.ComparedSettings;
+import org.apache.zeppelin.clustering.zeppelin.config.GivenSettings;
+import org.apache.zeppelin.clustering.zeppelin.config.PlainStart;
 import org.apache.zeppelin.clustering.zeppelin.release.Releases;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
@@ -62,8 +65,7 @@ public final class Doctor {
     if (!check && facts.isPresent()) {
       out.println(new Gson().toJson(facts.get()));
     } else {
-      doctor.findings.problems().forEach(problem -> out.println("PROBLEM  " + problem));
-      doctor.findings.notes().forEach(note -> out.println("note     " + note));
+      doctor.findings.print(out);
       if (doctor.findings.problems().isEmpty()) {
         out.println("No problem found.");
       }
@@ -79,6 +81,12 @@ public final class Doctor {
       ZeppelinRelease zeppelin = Releases.present();
       ZeppelinConfiguration configuration = zeppelin.configuration();
       if (!ClusterSettings.wanted(configuration)) {
+        Optional<String> refusal = PlainStart.refusal(configuration);
+        if (refusal.isPresent()) {
+          findings.problem(refusal.get());
+          return Optional.empty();
+        }
+        new GivenSettings(configuration).problems().forEach(findings::problem);
         findings.problem(
             "zeppelin.cluster.addr is not set, so this Zeppelin runs without a cluster",
             "Set it to the host:port of all servers, separated by commas");
@@ -90,6 +98,8 @@ public final class Doctor {
       if (check) {
         StartCheck.require(Releases.presentVersion(), ZeppelinConfiguration.class.getClassLoader());
         settings.warnings().forEach(findings::note);
+        settings.problems().forEach(findings::problem);
+        MetadataServer.checkStored(settings.config());
         settings.unresolvedNames().forEach(name -> findings.problem(name + "."));
         directories(settings, compared);
         installation(settings);

@@ -4,6 +4,8 @@ package org.apache.zeppelin.clustering.zeppelin.doctor;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
 
 /** Finds differences between two servers that prevent a cluster, or surprise its users. */
 final class FactComparison {
@@ -70,9 +72,22 @@ final class FactComparison {
     }
   }
 
+  /** Release 0.2.0 has the text as it was typed, also for a default. */
+  private static Object meaning(String name, String text) {
+    return Settings.all()
+        .filter(row -> row.key().equals(name))
+        .findFirst()
+        .<Object>map(
+            row ->
+                row.validIn(Map.of(name, text))
+                    .map(Object.class::cast)
+                    .orElse(Config.DEFAULTS.get(row)))
+        .orElse(text);
+  }
+
   private void setting(String name, String value) {
     Map<String, String> theirs = other.settings;
-    if (theirs.containsKey(name) && !theirs.get(name).equals(value)) {
+    if (theirs.containsKey(name) && !meaning(name, theirs.get(name)).equals(meaning(name, value))) {
       findings.problem(
           name
               + " is "

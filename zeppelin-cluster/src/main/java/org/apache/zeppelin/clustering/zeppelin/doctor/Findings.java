@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.doctor;
 
+import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.zeppelin.clustering.words.Words;
@@ -30,6 +31,16 @@ final class Findings {
 
   void note(String note) {
     notes.add(note + ".");
+  }
+
+  void noteSentences(String sentences) {
+    notes.add(sentences);
+  }
+
+  void print(PrintStream out) {
+    problems.forEach(problem -> out.println("PROBLEM  " + problem));
+    notes.forEach(note -> out.println("note     " + note));
+    out.flush();
   }
 
   List<String> problems() {

@@ -228,6 +228,7 @@ public final class ClusterServices {
         settings.servers(),
         release);
     settings.warnings().forEach(LOGGER::warn);
+    settings.problems().forEach(LOGGER::warn);
     settings.unresolvedNames().forEach(LOGGER::warn);
     settings.bindWarning().ifPresent(LOGGER::warn);
     settings.securityWarning().ifPresent(LOGGER::warn);

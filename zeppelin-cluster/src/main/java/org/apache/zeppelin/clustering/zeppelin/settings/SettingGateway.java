@@ -105,7 +105,7 @@ final class SettingGateway {
     stopOlder(id, shared.change(SettingChange.EDIT, Keys.setting(id), json.toString()));
   }
 
-  private static SettingJson json(
+  private SettingJson json(
       String name,
       String group,
       InterpreterOption option,
@@ -116,7 +116,16 @@ final class SettingGateway {
       throw new IOException(
           "Interpreter " + name + " needs an option, properties and dependencies (empty or not)");
     }
-    return SettingJson.of(name, group, option, properties, dependencies);
+    SettingJson json = SettingJson.of(name, group, option, properties, dependencies);
+    List<String> faults = PropertyCheck.faults(json);
+    if (settings.get(name) != null) {
+      // Health reports what a former release has saved. That must not block other changes.
+      faults.removeAll(PropertyCheck.faults(SettingJson.of(settings.get(name))));
+    }
+    if (!faults.isEmpty()) {
+      throw new IOException(String.join(" ", faults) + " Nothing was saved.");
+    }
+    return json;
   }
 
   private void remove(String id) throws IOException {

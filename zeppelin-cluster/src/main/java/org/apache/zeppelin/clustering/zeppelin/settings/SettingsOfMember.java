@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.zeppelin.settings;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.config.Settings;
@@ -106,6 +107,11 @@ public final class SettingsOfMember implements AutoCloseable {
   public void installed() {
     shared.compareAgain();
     packages.compareAgain();
+  }
+
+  /** A sentence for each saved property that does not have the effect that it seems to have. */
+  public List<String> faults() {
+    return local.faults();
   }
 
   public long version(String settingId, long index) throws IOException {

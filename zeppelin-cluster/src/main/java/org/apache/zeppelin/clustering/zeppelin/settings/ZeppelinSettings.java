@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.ObjLongConsumer;
+import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.settings.LocalSettings;
@@ -58,6 +59,13 @@ final class ZeppelinSettings implements LocalSettings {
   /** True while the calling thread applies a committed change. */
   boolean following() {
     return following.isSet();
+  }
+
+  List<String> faults() {
+    return settings.get().stream()
+        .flatMap(each -> PropertyCheck.faults(SettingJson.of(each)).stream())
+        .sorted()
+        .collect(Collectors.toList());
   }
 
   @Override

@@ -39,7 +39,8 @@ public class BackupReportTest {
   }
 
   private void publish(String server, long goodMillis, String failure) {
-    publish(server, Optional.of(new BackupReport(server, goodMillis, 60_000, failure)));
+    publish(
+        server, Optional.of(new BackupReport(server, goodMillis, 60_000, failure, "/my backups")));
   }
 
   private List<BackupReport> reports() {

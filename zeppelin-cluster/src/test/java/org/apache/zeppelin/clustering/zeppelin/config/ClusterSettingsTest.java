@@ -10,17 +10,24 @@ import static org.mockito.ArgumentMatchers.eq;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.InvalidSettingException;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.junit.Before;
+import org.junit.Rule;
 import org.junit.Test;
+import org.junit.rules.TemporaryFolder;
 
 public class ClusterSettingsTest {
+
+  @Rule public final TemporaryFolder home = new TemporaryFolder();
 
   private final ZeppelinConfiguration configuration = mock(ZeppelinConfiguration.class);
 
@@ -79,5 +86,39 @@ public class ClusterSettingsTest {
     assertEquals(Optional.empty(), sharedDirectory("*S3NotebookRepo,", "notes"));
     assertEquals(Optional.empty(), sharedDirectory("*VFSNotebookRepo", "sftp://host/notes"));
     assertEquals("own storage", Optional.empty(), sharedDirectory("*GitNotebookRepo", "notes"));
+  }
+
+  @Test
+  public void aTildeStopsOnlyAServerThatHasNeverRun() throws IOException {
+    Path root = home.getRoot().toPath();
+    when(configuration.getAbsoluteDir(anyString())).thenReturn(root.toString());
+    set("zeppelin.cluster.backup.dir", "~/backup");
+    String message =
+        assertThrows(InvalidSettingException.class, () -> ClusterSettings.read(configuration))
+            .getMessage();
+    assertTrue(
+        message, message.contains(root + "/~/backup") && message.contains("zeppelin-site.xml"));
+
+    Files.writeString(
+        home.newFolder("cluster").toPath().resolve("member"),
+        "cluster=zeppelin\nserver=localhost:6000\n");
+    Config upgraded = ClusterSettings.read(configuration).config();
+    assertEquals(Optional.of(root.resolve("~/backup")), upgraded.get(Settings.BACKUP_DIR));
+    assertEquals(message, upgraded.misread().get(0).getMessage());
+  }
+
+  @Test
+  public void timesMustFitTogether() {
+    set("zeppelin.cluster.heartbeat.interval.ms", "2s");
+    String message =
+        assertThrows(InvalidSettingException.class, () -> ClusterSettings.read(configuration))
+            .getMessage();
+    assertTrue(message, message.startsWith("zeppelin.cluster.session.timeout.ms=5000"));
+    set("zeppelin.cluster.session.timeout.ms", "6s");
+    set("zeppelin.cluster.load.window.ms", "1s");
+    message =
+        assertThrows(InvalidSettingException.class, () -> ClusterSettings.read(configuration))
+            .getMessage();
+    assertTrue(message, message.startsWith("zeppelin.cluster.load.window.ms=1000"));
   }
 }

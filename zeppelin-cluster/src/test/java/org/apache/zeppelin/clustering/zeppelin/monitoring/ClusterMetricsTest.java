@@ -74,9 +74,9 @@ public class ClusterMetricsTest {
     metrics.mirror(() -> Optional.of(Duration.ofSeconds(40)), () -> 3);
     List<BackupReport> backups =
         List.of(
-            new BackupReport("a:1", 0, 3_600_000, ""),
-            new BackupReport("b:1", 1_000, 60_000, ""),
-            new BackupReport("c:1", 80_000, 3_600_000, ""));
+            new BackupReport("a:1", 0, 3_600_000, "", "/my backups"),
+            new BackupReport("b:1", 1_000, 60_000, "", "/my backups"),
+            new BackupReport("c:1", 80_000, 3_600_000, "", "/my backups"));
     metrics.backups(() -> backups, () -> 200_000);
     metrics.runs(RunCounts.of(runs), () -> 2);
     registry.add(prometheus);

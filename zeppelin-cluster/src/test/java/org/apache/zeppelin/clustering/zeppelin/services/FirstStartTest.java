@@ -35,6 +35,7 @@ public class FirstStartTest {
         .thenAnswer(call -> values.getOrDefault(call.getArgument(1), call.getArgument(2)));
     ClusterSettings settings = spy(ClusterSettings.read(configuration));
     doReturn(List.of()).when(settings).warnings();
+    doReturn(List.of()).when(settings).problems();
     doReturn(ports.get(1)).when(settings).servicePort();
     return settings;
   }

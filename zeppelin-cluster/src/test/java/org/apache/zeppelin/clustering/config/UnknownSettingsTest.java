@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.apache.zeppelin.clustering.zeppelin.config;
+package org.apache.zeppelin.clustering.config;
 
 import static org.junit.Assert.assertEquals;
 
@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.apache.zeppelin.clustering.config.Setting;
 import org.junit.Test;
 
 /** Tests the warnings for misspelled and former settings. */

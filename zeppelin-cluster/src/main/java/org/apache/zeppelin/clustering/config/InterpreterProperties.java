@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.config;
+
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Optional;
+import org.apache.zeppelin.clustering.words.Words;
+
+/** Checks the module's properties in the setting of an interpreter. Pure. */
+public final class InterpreterProperties {
+
+  private InterpreterProperties() {}
+
+  /** Says why a property does not have the effect that it seems to have; empty if it has. */
+  public static Optional<String> fault(String key, String text) {
+    if (text.isBlank() || !key.toLowerCase(Locale.ROOT).trim().startsWith("zep")) {
+      return Optional.empty();
+    }
+    Optional<Setting<?>> row =
+        Settings.all()
+            .filter(each -> each.isOfInterpreters() && each.key().equals(key))
+            .findFirst();
+    if (row.isEmpty()) {
+      return UnknownSettings.warning(key, true).map(sentence -> Words.printable(sentence) + ".");
+    }
+    try {
+      row.get().parse(text, Path.of(""));
+      return row.get().misread(text, Path.of("")).map(Exception::getMessage);
+    } catch (InvalidSettingException e) {
+      return Optional.of(e.getMessage());
+    }
+  }
+}

@@ -1,0 +1,174 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.config;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+
+/**
+ * The usual spellings and mistakes of a value. Which kind of value a setting has follows from its
+ * key and its default, as a reader would guess it, and not from its declared type.
+ */
+public final class Spellings {
+
+  private static final Map<String, List<String>> CHOICES =
+      Map.of(
+          "zeppelin.cluster.notes.storage", List.of("own", "shared"),
+          "zeppelin.cluster.interpreter.tls", List.of("require", "off"),
+          "zeppelin.cluster.placement.policy",
+              List.of("least-loaded", "spread", "pack", "local-first"),
+          "zeppelin.cluster.runs.webhook.outcomes", List.of("succeeded", "missed"),
+          "zeppelin.cluster.runs.webhook.triggers", List.of("browser", "rest"));
+
+  /** A value other than the default, as {@link Config#text} shows it. */
+  public final String meant;
+
+  /** Each must be understood. */
+  public final List<String> right;
+
+  /** Each must be refused, or be reported as misread. */
+  public final List<String> wrong;
+
+  /**
+   * @param right separated by bars; @ stands for the text
+   */
+  private Spellings(Object meant, Object text, String right, String wrong) {
+    this.meant = meant.toString();
+    this.right =
+        List.of(
+            (right + "|" + right.replaceFirst("\\|.*", "").replaceFirst(".+", "  $0 "))
+                .replace("@", text.toString())
+                .split("\\|"));
+    this.wrong =
+        wrong.isEmpty() ? List.of() : List.of(wrong.replace("@", text.toString()).split("\\|"));
+  }
+
+  /**
+   * @param home the base of the setting's relative paths
+   */
+  public static Spellings of(Setting<?> setting, Random random, Path home) {
+    String key = setting.key();
+    Object otherwise = Config.DEFAULTS.get(setting);
+    long n = 11 + 2 * random.nextInt(12);
+    String never = "|-@|@,5|1,000|0x@|@e|ten|@ # comment|@ apples|99999999999999999999";
+    if (key.endsWith(".ms")) {
+      long ms = n * 3_600_000;
+      return new Spellings(
+          ms,
+          n,
+          ms
+              + "|+"
+              + ms
+              + "|\""
+              + ms
+              + "\"|"
+              + ms
+              + "ms|"
+              + (double) ms
+              + "|"
+              + (ms / 1_000)
+              + "s|"
+              + (n * 60)
+              + "m|"
+              + (n * 60)
+              + " min|@h|@H|@ hours|'@h'|@\u00a0h|"
+              + (n - 1)
+              + "h60m|"
+              + (n - 1)
+              + ".5h 30min",
+          "@M|@MB|@%|h|@h@h|1.500s|0.5|0.0001s|@:30|@y" + never);
+    }
+    if (key.endsWith(".bytes") || key.endsWith(".mb")) {
+      long bare = key.endsWith(".mb") ? n : n << 20;
+      return new Spellings(
+          bare,
+          n,
+          bare
+              + "|"
+              + bare
+              + ".0|@M|@m|@MB|@ MB|@Mi|@MiB|\"@mb\"|"
+              + (n << 10)
+              + "k|"
+              + (n << 20)
+              + " bytes",
+          "@s|@ms|@%|@Mbit|M|1.500GB|0.1B" + never);
+    }
+    if (key.endsWith(".days")) {
+      return new Spellings(n, n, "@|@d|@ days|" + (n * 24) + "h", "@h|@m|@MB" + never);
+    }
+    if (key.endsWith(".percent")) {
+      return new Spellings(n, n, "@|@%|@ %", "0.@|@s" + never);
+    }
+    if (otherwise instanceof Integer) {
+      return new Spellings(
+          n * 1_000 + 1, n, "@001|+@001|@_001|@ 001|'@001'|0@001", "@.001|@,001|@k|@s|@%" + never);
+    }
+    if (otherwise instanceof Boolean) {
+      boolean value = !(Boolean) otherwise;
+      return new Spellings(
+          value,
+          value,
+          value ? "@|TRUE|True|yes|ON|1|\"@\"" : "@|FALSE|False|no|OFF|0|'@'",
+          "ture|flase|2|enabled|@,|@ # comment");
+    }
+    if (otherwise instanceof Double || key.contains("threshold")) {
+      long percent = n + 30;
+      return new Spellings(
+          "0." + percent,
+          percent,
+          "0.@|.@|0.@0|@%|@ %|\"0.@\"",
+          "0,@|-0.@|NaN|Infinity|half|0.@ # comment" + (key.contains("weight") ? "" : "|@|1@%"));
+    }
+    if (CHOICES.containsKey(key)) {
+      String choice = CHOICES.get(key).get(random.nextInt(CHOICES.get(key).size()));
+      return new Spellings(
+          choice,
+          choice,
+          "@|\"@\"|"
+              + choice.toUpperCase(Locale.ROOT).replace('-', '_')
+              + (otherwise instanceof Set ? "|@,|@, @" : ""),
+          "@s|true|@,other|@ # comment");
+    }
+    return ofText(key, n, home);
+  }
+
+  private static Spellings ofText(String key, long n, Path home) {
+    String stray = "\"@\"|'@'|\u201c@\u201d|@ # comment|@\u00a0|\u200b@";
+    if (key.matches(".*\\.(file|dir)|.*\\.tls\\..*")) {
+      Path file = home.resolve("my data" + n);
+      return new Spellings(
+          file,
+          "my data" + n,
+          "@|@/|" + file,
+          "~/@|~ann/@|$HOME/@|${HOME}/@|/home/$USER/@|%HOME%\\@|C:\\@|s3://bucket/@|file:///@|host:/@|none|"
+              + stray);
+    }
+    switch (key.substring(key.lastIndexOf('.') + 1)) {
+      case "addr":
+        return new Spellings(
+            "a:" + n + ",b.org:" + n,
+            n,
+            "a:@,b.org:@|a:@, b.org:@|a:@,b.org:@,|,a:@,,b.org:@|A:@,B.Org:@|a:@ b.org:@|a:@;b.org:@|\"a:@,b.org:@\"",
+            "a|a:@,b|a:@,A:@|http://a:@|a:@/|a:0|a:70000|[a:@]|a:@ # comment|,");
+      case "server":
+        return new Spellings("a:" + n, n, "a:@|A:@|'a:@'", "a|http://a:@|a:@,b:@");
+      case "bind":
+        return new Spellings("10.0.0." + n, "10.0.0." + n, "@|\"@\"", "@:6000|@/24|*|http://@|@,@");
+      case "labels":
+        return new Spellings(
+            "big,gpu" + n, "gpu" + n, "big,@|@, big|big,@,", "big @|big;@|[big,@]|" + stray);
+      case "role":
+        return new Spellings("ops " + n, "ops " + n, "@", "@,admin|" + stray);
+      case "name":
+      case "at":
+      case "code":
+        // Any text is a name or code. PropertyCheckTest has the times.
+        return new Spellings("text" + n, "text" + n, "@", "");
+      default:
+        return new Spellings("text" + n, "text" + n, "@", stray);
+    }
+  }
+}
