@@ -156,6 +156,7 @@ public final class ReceivedParagraphs extends Application {
     }
 
     @Override
+    @SuppressWarnings("UnsynchronizedOverridesSynchronized") // A cancel must not wait for it.
     public void open() throws InterpreterException {
       interpreter.open();
     }
