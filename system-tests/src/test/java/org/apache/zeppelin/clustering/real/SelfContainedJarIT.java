@@ -2,18 +2,24 @@
 package org.apache.zeppelin.clustering.real;
 
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertNotNull;
 import static org.junit.Assert.assertTrue;
 
 import java.io.File;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
 import org.junit.Test;
@@ -46,6 +52,39 @@ public class SelfContainedJarIT {
       }
     }
     assertEquals(Set.of(), foreign);
+  }
+
+  /** Follows all references from the Helium applications, which interpreter processes load. */
+  @Test
+  public void classesForProcessesRunOnJava8() throws Exception {
+    Deque<String> open = new ArrayDeque<>();
+    Map<String, String> classes = new HashMap<>();
+    try (JarFile jar = new JarFile(JAR)) {
+      for (String entry : entries()) {
+        if (entry.matches("org/apache/zeppelin/clustering/(?!shaded/).*\\.class")) {
+          byte[] file = jar.getInputStream(jar.getEntry(entry)).readAllBytes();
+          String name = entry.replace(".class", "");
+          classes.put(name, new String(file, StandardCharsets.ISO_8859_1));
+          if (classes.get(name).contains("org/apache/zeppelin/helium/ApplicationContext")) {
+            open.add(name);
+          }
+        }
+      }
+    }
+    assertFalse(open.isEmpty());
+    // The JVM does not load an annotation.
+    classes.remove("org/apache/zeppelin/clustering/hooks/TouchesZeppelin");
+    while (!open.isEmpty()) {
+      String name = open.remove();
+      String file = classes.remove(name);
+      if (file != null) {
+        assertEquals("major version of " + name, 52, file.charAt(7));
+        Pattern.compile("org/apache/zeppelin/clustering/[\\w/$]+")
+            .matcher(file)
+            .results()
+            .forEach(reference -> open.add(reference.group()));
+      }
+    }
   }
 
   @Test
