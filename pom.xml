@@ -48,7 +48,7 @@
     <bytebuddy.version>1.18.17-jdk5</bytebuddy.version>
     <picocli.version>4.7.7</picocli.version>
     <ayza.version>10.0.0</ayza.version>
-    <bouncycastle.version>1.82</bouncycastle.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <slf4j.version>1.7.30</slf4j.version>
     <junit.version>4.13.2</junit.version>
     <mockito.version>5.24.0</mockito.version>
