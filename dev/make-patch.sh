@@ -90,14 +90,22 @@ archive_files() {
     <fileSet>
       <directory>${cluster.archive}</directory>
       <outputDirectory>zeppelin-cluster</outputDirectory>
+      <excludes><exclude>bin/**</exclude></excludes>
     </fileSet>
     <fileSet>
-      <directory>${cluster.archive}</directory>
-      <outputDirectory>.</outputDirectory>
-      <includes>
-        <include>bin/zeppelin-cluster</include>
-        <include>conf/**</include>
-      </includes>
+      <directory>${cluster.archive}/bin</directory>
+      <outputDirectory>zeppelin-cluster/bin</outputDirectory>
+      <fileMode>0755</fileMode>
+    </fileSet>
+    <fileSet>
+      <directory>${cluster.archive}/bin</directory>
+      <outputDirectory>bin</outputDirectory>
+      <includes><include>zeppelin-cluster</include></includes>
+      <fileMode>0755</fileMode>
+    </fileSet>
+    <fileSet>
+      <directory>${cluster.archive}/conf</directory>
+      <outputDirectory>conf</outputDirectory>
     </fileSet>
 XML
 }
@@ -147,6 +155,7 @@ weave_hooks() {
                       <groupId>org.apache.zeppelin.clustering</groupId>
                       <artifactId>zeppelin-cluster-hooks</artifactId>
                       <version>$version</version>
+                      <packaging>jar</packaging>
                       <plugin>org.apache.zeppelin.clustering.hooks.WeavePlugin</plugin>
                     </transformation>
                   </transformations>
