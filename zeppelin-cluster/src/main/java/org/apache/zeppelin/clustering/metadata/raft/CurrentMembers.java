@@ -3,9 +3,7 @@ package org.apache.zeppelin.clustering.metadata.raft;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
@@ -70,10 +68,10 @@ final class CurrentMembers {
     return picture().others;
   }
 
-  /** The server id of a peer, or Ratis's id if the peer is unknown. */
+  /** The server id of a peer, also of one that this server's log does not have yet. */
   String name(RaftPeerId peer) {
-    String name = picture().names.get(peer);
-    return name == null ? peer.toString() : name;
+    // Reverses RaftOptions.peerId: no host name has an underscore.
+    return peer.toString().replace('_', ':');
   }
 
   private Picture picture() {
@@ -94,7 +92,6 @@ final class CurrentMembers {
     private final List<Set<String>> electorates;
     private final boolean belongs;
     private final List<String> others;
-    private final Map<RaftPeerId, String> names;
 
     private Picture(RaftConfiguration of, Config settings) {
       this.of = of;
@@ -111,10 +108,6 @@ final class CurrentMembers {
       }
       known.remove(self);
       others = List.copyOf(known);
-      Map<RaftPeerId, String> byId = new HashMap<>();
-      members.all().forEach(server -> byId.put(RaftOptions.peerId(server), server));
-      settings.get(Settings.ADDR).forEach(server -> byId.put(RaftOptions.peerId(server), server));
-      names = Map.copyOf(byId);
     }
 
     private static Membership members(RaftConfiguration present) {
