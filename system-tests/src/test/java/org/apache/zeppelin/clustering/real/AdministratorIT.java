@@ -12,6 +12,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,13 +22,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.config.Setting;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.config.Spellings;
+import org.apache.zeppelin.clustering.metadata.Await;
 import org.apache.zeppelin.clustering.ports.FreePorts;
 import org.junit.After;
 import org.junit.Before;
@@ -61,7 +61,10 @@ public class AdministratorIT extends InstallScripts {
         command(
             "bash",
             "-ec",
-            "cd \"$0\"; for f in *; do case $f in bin | conf) cp -RL $f \"$1\";; lib) cp -Rs \"$PWD/lib\" \"$1\";; notebook | logs | run) ;; *) ln -s \"$PWD/$f\" \"$1\";; esac; done; [ -e bin/common.sh ] || cp \"$2\"/machine/bin/* \"$1/bin\"",
+            "cd \"$0\"; for f in *; do case $f in bin | conf) cp -RL $f \"$1\";; "
+                + "lib) cp -Rs \"$PWD/lib\" \"$1\";; "
+                + "notebook | logs | run) ;; *) ln -s \"$PWD/$f\" \"$1\";; esac; done;"
+                + " [ -e bin/common.sh ] || cp \"$2\"/machine/bin/* \"$1/bin\"",
             release.toAbsolutePath(),
             home,
             DEV));
@@ -126,13 +129,25 @@ public class AdministratorIT extends InstallScripts {
                   .redirectOutput(logs.resolve("zeppelin.out").toFile())
                   .start());
     }
-    List<String> refusal = command("bash", "-c", "grep -h '^" + REFUSAL + "' \"$0\"/*.out", logs);
+
     try {
-      await(() -> !run(refusal).said.isEmpty() || answers());
+      Await.until("the web port or a refusal", () -> !refusal(logs).isEmpty() || answers());
     } catch (AssertionError e) {
       throw new AssertionError(run(command("bash", "-c", "tail -n 30 \"$0\"/*", logs)).said, e);
     }
-    return run(refusal).said;
+    return refusal(logs);
+  }
+
+  private static String refusal(Path logs) throws IOException {
+    StringBuilder said = new StringBuilder();
+    try (DirectoryStream<Path> outputs = Files.newDirectoryStream(logs, "*.out")) {
+      for (Path output : outputs) {
+        Files.readAllLines(output, StandardCharsets.ISO_8859_1).stream()
+            .filter(line -> line.startsWith(REFUSAL))
+            .forEach(said::append);
+      }
+    }
+    return said.toString();
   }
 
   private boolean answers() throws InterruptedException {
@@ -140,14 +155,6 @@ public class AdministratorIT extends InstallScripts {
       return call("GET", "notebook", "").statusCode() == 200;
     } catch (IOException e) {
       return false;
-    }
-  }
-
-  private static void await(Callable<Boolean> condition) throws Exception {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(90);
-    while (!condition.call()) {
-      assertTrue("The condition is not reached", System.nanoTime() < end);
-      TimeUnit.MILLISECONDS.sleep(250);
     }
   }
 
@@ -243,13 +250,18 @@ public class AdministratorIT extends InstallScripts {
     assertEquals(302, page.statusCode());
     assertEquals("/", URI.create(page.headers().firstValue("Location").orElseThrow()).getPath());
     savesOnlyPropertiesWithAnEffect();
-    await(
+    Await.until(
+        "a backup with its gaps",
         () ->
             run(tool("backup", top.resolve("backup"), "--url", url))
                 .said
                 .contains("zeppelin-cluster.options"));
-    await(() -> call("GET", "cluster/status", "").body().contains(home + "/my backups"));
-    await(() -> call("GET", "cluster/status", "").body().contains("lables is unknown"));
+    Await.until(
+        "health names the backups",
+        () -> call("GET", "cluster/status", "").body().contains(home + "/my backups"));
+    Await.until(
+        "health names the misspelled key",
+        () -> call("GET", "cluster/status", "").body().contains("lables is unknown"));
     Files.delete(home.resolve("conf/zeppelin-site.xml"));
     refused(checked("zeppelin.cluster.name=other"), "belongs to cluster=zeppelin");
     succeed(checked("--unset zeppelin.cluster.idle.timeout.ms"));
@@ -269,7 +281,8 @@ public class AdministratorIT extends InstallScripts {
             "zeppelin.cluster.service.port=" + ports.get(1),
             "zeppelin.cluster.dir=data"));
     assertEquals("", startServer());
-    await(() -> run(tool("backup", top.resolve("backup"), "--url", url)).status == 0);
+    Await.until(
+        "a backup", () -> run(tool("backup", top.resolve("backup"), "--url", url)).status == 0);
     assertEquals(200, call("POST", "notebook", "{'name':'kept','notePath':'kept'}").statusCode());
     stopServer();
 
@@ -293,7 +306,8 @@ public class AdministratorIT extends InstallScripts {
         "{'name':'small','group':'"
             + group
             + "','dependencies':[],'option':{'remote':true},'properties':{'KEY':{'name':'KEY','value':'VALUE'}}}";
-    await(() -> call("GET", "cluster/servers", "").body().contains("ONLINE"));
+    Await.until(
+        "the server is online", () -> call("GET", "cluster/servers", "").body().contains("ONLINE"));
     assertSays(
         call("POST", "interpreter/setting", setting.replace("KEY", MEMORY).replace("VALUE", "lots"))
             .body(),

@@ -18,7 +18,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "settings",
     description = {
-      "Prints each setting of the server on this machine that differs from its default, with its value and the place where it is set. Secrets are hidden.",
+      "Prints each setting of the server on this machine that differs from its default,"
+          + " with its value and the place where it is set. Secrets are hidden.",
       "These are the values for the next start. The exit status is 1 if one is invalid or has no effect."
     })
 final class SettingsCommand implements Callable<Integer> {

@@ -25,7 +25,8 @@ public final class PlainStart {
       return Optional.of(
           "install.sh has made this server part of a cluster, but zeppelin-env.sh does not load the module."
               + harm
-              + "Run install.sh again. Its line must stay at the end of zeppelin-env.sh, also in the template of a tool that writes this file."
+              + "Run install.sh again. Its line must stay at the end of zeppelin-env.sh,"
+              + " also in the template of a tool that writes this file."
               + leave);
     }
     Path home = Path.of(configuration.getAbsoluteDir(".")).normalize();
