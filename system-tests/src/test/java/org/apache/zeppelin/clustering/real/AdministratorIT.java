@@ -262,6 +262,8 @@ public class AdministratorIT extends InstallScripts {
     Await.until(
         "health names the misspelled key",
         () -> call("GET", "cluster/status", "").body().contains("lables is unknown"));
+    stopServer();
+
     Files.delete(home.resolve("conf/zeppelin-site.xml"));
     refused(checked("zeppelin.cluster.name=other"), "belongs to cluster=zeppelin");
     succeed(checked("--unset zeppelin.cluster.idle.timeout.ms"));
