@@ -24,6 +24,7 @@ import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.CurrentParagraph;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.JobCancel;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinGroups;
+import org.apache.zeppelin.display.Input;
 import org.apache.zeppelin.interpreter.Interpreter;
 import org.apache.zeppelin.interpreter.InterpreterException;
 import org.apache.zeppelin.interpreter.InterpreterNotFoundException;
@@ -254,7 +255,7 @@ public final class ParagraphJob extends JobRunner {
     }
   }
 
-  /** Leaves out cancels, refusals and the start or the end of a process. */
+  /** Leaves out cancels, refusals, wrong forms, and the start or the end of a process. */
   private void countSend(Answer answer) {
     if (current.process().isEmpty() || (answer != Answer.SUCCESS && answer != Answer.ERROR)) {
       return;
@@ -268,6 +269,8 @@ public final class ParagraphJob extends JobRunner {
     } else if (answer == Answer.ERROR
         && !life().isCancelled()
         && life().obstacle().isEmpty()
+        // Zeppelin reads the forms of the code after it has the process, and returns a stack trace.
+        && !result.toString().contains("at " + Input.class.getName() + ".")
         && server.owns(noteId())) {
       server
           .countSend(setting)

@@ -173,6 +173,8 @@ public class JobsTest {
         .when(interpreter)
         .interpret(any(), any());
 
+    start("ann", "p", "${wrong:form}", null);
+    assertTrue(runAll().contains("Could not recognize dynamic form"));
     start("ann", "p", "first", null);
     start("ann", "q", "second", null);
     runAll();
