@@ -200,6 +200,7 @@ read_settings() {
   [[ $file != - ]] || file=/dev/stdin
   [[ -r $file && ! -d $file ]] || fail "--set-from $1: the file cannot be read: use another file, or -"
   content=$(saved_text "$file") || fail "--set-from $1: unknown encoding: save the file as UTF-8"
+  [[ -n $content ]] || say "--set-from $1: the file is empty, so it sets nothing"
   while IFS= read -r text; do
     where="--set-from $1, line $((++number))"
     [[ ! $text =~ ^[[:space:]]*([#\;!]|$) ]] || continue
@@ -215,6 +216,7 @@ read_settings() {
       *)
         hidden_options+=("$option")
         case ${option#*=} in
+          '') say "$where: the value of $key is empty" ;;
           [\ \"\']* | *' ' | *' #'*)
             say "$where: the quotes, spaces or comment around the value of $key are part of it"
             ;;
