@@ -232,6 +232,32 @@
         <plugin>
           <artifactId>maven-antrun-plugin</artifactId>
           <version>${plugin.antrun}</version>
+          <executions>
+            <execution>
+              <!-- Each build writes the jars again. A jar with the same bytes gets its former time,
+                   or Maven would compile the modules that use it. A module with a shaded jar lists
+                   this plugin after the one that shades. -->
+              <id>keep-the-time-of-unchanged-jars</id>
+              <phase>package</phase>
+              <goals>
+                <goal>run</goal>
+              </goals>
+              <configuration>
+                <target>
+                  <mkdir dir="${project.build.directory}/former"/>
+                  <copy todir="${project.build.directory}/former" overwrite="true" preservelastmodified="true">
+                    <fileset dir="${project.build.directory}" includes="zeppelin-*.jar,tests/*.jar">
+                      <different targetdir="${project.build.directory}/former"/>
+                    </fileset>
+                  </copy>
+                  <touch>
+                    <fileset dir="${project.build.directory}/former" includes="**/*.jar"/>
+                    <globmapper from="*" to="${project.build.directory}/*"/>
+                  </touch>
+                </target>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <artifactId>maven-assembly-plugin</artifactId>
@@ -282,6 +308,10 @@
         <plugin>
           <artifactId>maven-jar-plugin</artifactId>
           <version>${plugin.jar}</version>
+          <configuration>
+            <!-- Otherwise a second build would shade the shaded jar, and get other bytes. -->
+            <forceCreation>true</forceCreation>
+          </configuration>
         </plugin>
         <plugin>
           <artifactId>maven-resources-plugin</artifactId>

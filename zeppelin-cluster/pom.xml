@@ -158,47 +158,6 @@
         </executions>
       </plugin>
       <plugin>
-        <artifactId>maven-antrun-plugin</artifactId>
-        <executions>
-          <execution>
-            <!-- Interpreter processes load these classes, and can run on Java 8. The compiler adds
-                 the classes that they use. -->
-            <id>classes-for-processes</id>
-            <phase>process-classes</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <target>
-                <delete dir="${project.build.directory}/java8"/>
-                <mkdir dir="${project.build.directory}/java8"/>
-                <javac srcdir="${project.build.sourceDirectory}" destdir="${project.build.directory}/java8" release="8" debug="true" encoding="UTF-8" classpathref="maven.compile.classpath" includeantruntime="false">
-                  <filename regex="(BackgroundWork|DeadPython|ReceivedParagraphs|ReconnectedProcess|ResentOutput)\.java"/>
-                  <compilerarg line="-proc:none -Xprefer:source -Xlint:-options"/>
-                </javac>
-                <copy todir="${project.build.outputDirectory}" overwrite="true">
-                  <fileset dir="${project.build.directory}/java8"/>
-                </copy>
-              </target>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- Bouncy Castle has no licence file, but a class that prints the licence. -->
-            <id>bouncy-castle-license</id>
-            <phase>process-resources</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <target>
-                <mkdir dir="${project.build.outputDirectory}/META-INF/licenses/bouncycastle"/>
-                <java classname="org.bouncycastle.LICENSE" classpathref="maven.compile.classpath" fork="true" failonerror="true" output="${project.build.outputDirectory}/META-INF/licenses/bouncycastle/LICENSE"/>
-              </target>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
         <artifactId>maven-shade-plugin</artifactId>
         <executions>
           <execution>
@@ -317,6 +276,49 @@
             </goals>
             <configuration>
               <outputDirectory>${project.build.directory}/tests</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- Interpreter processes load these classes, and can run on Java 8. The compiler adds
+                 the classes that they use. -->
+            <id>classes-for-processes</id>
+            <phase>process-classes</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <delete dir="${project.build.directory}/java8"/>
+                <mkdir dir="${project.build.directory}/java8"/>
+                <javac srcdir="${project.build.sourceDirectory}" destdir="${project.build.directory}/java8" release="8" debug="true" encoding="UTF-8" classpathref="maven.compile.classpath" includeantruntime="false">
+                  <filename regex="(BackgroundWork|DeadPython|ReceivedParagraphs|ReconnectedProcess|ResentOutput)\.java"/>
+                  <compilerarg line="-proc:none -Xprefer:source -Xlint:-options"/>
+                </javac>
+                <copy todir="${project.build.outputDirectory}" overwrite="true">
+                  <fileset dir="${project.build.directory}/java8">
+                    <different targetdir="${project.build.outputDirectory}"/>
+                  </fileset>
+                </copy>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- Bouncy Castle has no licence file, but a class that prints the licence. -->
+            <id>bouncy-castle-license</id>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <mkdir dir="${project.build.outputDirectory}/META-INF/licenses/bouncycastle"/>
+                <java classname="org.bouncycastle.LICENSE" classpathref="maven.compile.classpath" fork="true" failonerror="true" output="${project.build.outputDirectory}/META-INF/licenses/bouncycastle/LICENSE"/>
+              </target>
             </configuration>
           </execution>
         </executions>
