@@ -3,7 +3,6 @@ package org.apache.zeppelin.clustering.install;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
@@ -23,13 +22,19 @@ import org.slf4j.LoggerFactory;
  */
 public enum PublishedLines {
   /** See {@link InstallReport}. */
-  REPORT,
+  REPORT(Keys.LOCK_PREFIX + "report/"),
   /** Settings that do not have the effect that they seem to have. */
-  SETTINGS;
+  SETTINGS(Keys.LOCK_PREFIX + "settings/");
 
   private static final Logger LOGGER = LoggerFactory.getLogger(PublishedLines.class);
   private static final int SHOWN_LINES = 50;
   private static final int LINE_CHARS = 1_000;
+
+  private final String prefix;
+
+  PublishedLines(String prefix) {
+    this.prefix = prefix;
+  }
 
   /**
    * Commits the first lines if they have changed. After a failure, the next call tries again.
@@ -79,7 +84,7 @@ public enum PublishedLines {
    * The entry locks nothing: its two texts are the path and the lines. Every format can store it.
    */
   private String key(String server) {
-    return Keys.LOCK_PREFIX + name().toLowerCase(Locale.ROOT) + "/" + server;
+    return prefix + server;
   }
 
   private static List<String> linesOf(Entry entry) {

@@ -107,6 +107,7 @@ public class BackupMetadataTest {
             "home/",
             "last-used/",
             "lock/author/",
+            "lock/locked-out/",
             "lock/ran/",
             "login/",
             "paragraph-users/",
