@@ -43,7 +43,7 @@ public class UpgradeIT {
 
   private final Belongings team = new Belongings();
 
-private volatile boolean working = true;
+  private volatile boolean working = true;
   private final List<String> accepted = new CopyOnWriteArrayList<>();
 
   private interface Step {
@@ -198,12 +198,12 @@ private volatile boolean working = true;
   }
 
   private String note(int server, String name) throws Exception {
-String id = ann.note(server, name);
-team.expect(id, "/" + name);
-return id;
-}
+    String id = ann.note(server, name);
+    team.expect(id, "/" + name);
+    return id;
+  }
 
-private void lead(int server) throws Exception {
+  private void lead(int server) throws Exception {
     String id = ann.server(1, server).get("id").getAsString();
     ann.await(
         "server " + server + " leads",
