@@ -97,9 +97,7 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
   /** Creates the classes that need the owners of notes. */
   void connect(
       Peers peers, OpenNotes openNotes, NoteSaver saver, FileStore store, NotebookRepo storage) {
-    files =
-        listing.map(
-            each -> new SharedFiles(metadata, follower, each, openNotes, store, this::soon));
+    files = listing.map(each -> new SharedFiles(metadata, follower, openNotes, store, this::soon));
     ClusterTree tree =
         new ClusterTree(
             metadata,

@@ -65,7 +65,7 @@ final class SimulatedServer extends Member {
             System::nanoTime);
     runs.addListener(promises.runs::ended);
     ScheduledExecutorService timer = DaemonThreads.scheduler("cluster-note-tree");
-    SharedFiles files = new SharedFiles(metadata, follower, listing, openNotes, store, timer);
+    SharedFiles files = new SharedFiles(metadata, follower, openNotes, store, timer);
     zeppelin.use(
         new ClusterTree(
             metadata, servers, peers, follower, openNotes, retries::submit, Integer.MAX_VALUE),

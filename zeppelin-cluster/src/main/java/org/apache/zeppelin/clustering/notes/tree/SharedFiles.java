@@ -54,7 +54,6 @@ public final class SharedFiles implements MetadataListener {
 
   private final Metadata metadata;
   private final TreeFollower follower;
-  private final StorageListing listing;
   private final OpenNotes openNotes;
   private final FileStore store;
   private final Executor executor;
@@ -89,13 +88,11 @@ public final class SharedFiles implements MetadataListener {
   public SharedFiles(
       Metadata metadata,
       TreeFollower follower,
-      StorageListing listing,
       OpenNotes openNotes,
       FileStore store,
       Executor executor) {
     this.metadata = metadata;
     this.follower = follower;
-    this.listing = listing;
     this.openNotes = openNotes;
     this.store = store;
     this.executor = executor;

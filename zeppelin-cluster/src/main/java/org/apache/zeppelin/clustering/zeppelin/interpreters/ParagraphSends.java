@@ -42,10 +42,6 @@ public final class ParagraphSends {
   private static final String UNKNOWN_RESULT =
       "The connection to the interpreter process broke, and the result of this run is unknown."
           + " Check the paragraph's effects, then run it again.";
-  private static final String UNKNOWN_JOB =
-      "The server that ran this paragraph was lost, and the process of interpreter group %s does"
-          + " not have the run: it did not arrive there, or its result was not fetched in time."
-          + " Check its effects. Run the paragraph again.";
   private static final String DROPPED =
       "The paragraph was not run: it was cancelled in the queue of its interpreter process.";
   private static final String NO_RESULT =
@@ -137,7 +133,12 @@ public final class ParagraphSends {
     }
     if (life.isContinued()) {
       return isUnknown(answer)
-          ? request.fail(Answer.LOST, String.format(UNKNOWN_JOB, job.record().group()))
+          ? request.fail(
+              Answer.LOST,
+              "The server that ran this paragraph was lost, and the process of interpreter group "
+                  + job.record().group()
+                  + " does not have the run: it did not arrive there, or its result was not fetched in time."
+                  + " Check its effects. Run the paragraph again.")
           : answer;
     }
     // Without an id, the answer can be that of the paragraph's last job.

@@ -137,7 +137,7 @@ public class TreeActionsTest {
     // Without the hooks, the storage names a file by the path in memory, like a remote one.
     store = spy(directory.files);
     doReturn(false).when(store).areFenced();
-    files = new SharedFiles(metadata, follower, listing, openNotes, store, Runnable::run);
+    files = new SharedFiles(metadata, follower, openNotes, store, Runnable::run);
     ClusterTree tree =
         new ClusterTree(
             metadata, servers, mock(Peers.class), follower, openNotes, retrying, MAX_NOTES);
