@@ -128,8 +128,9 @@ public class JobCases {
     // The JVM creates the file, and waits until it is deleted.
     String pause =
         " -XX:+UnlockDiagnosticVMOptions -XX:+PauseAtStartup -XX:PauseAtStartupFile=" + gate;
-    cluster.sampleSetting(
-        "starting", Map.of("ZEPPELIN_INTP_JAVA_OPTS", RealCluster.FAST_START + pause));
+    // By this property, the end of the cluster finds a JVM that still waits.
+    String options = RealCluster.FAST_START + " -Dzeppelin.cluster.dev=" + SHARED.dir() + pause;
+    cluster.sampleSetting("starting", Map.of("ZEPPELIN_INTP_JAVA_OPTS", options));
     String note = cluster.note(1, "starting", append("starting", "cancelled"));
     cluster.start(1, note, first(note));
     cluster.await("the JVM", () -> Files.exists(gate), paused -> paused);
