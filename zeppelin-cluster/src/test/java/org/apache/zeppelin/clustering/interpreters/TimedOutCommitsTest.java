@@ -18,15 +18,11 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.health.Operations;
+import org.apache.zeppelin.clustering.metadata.AppliedLog;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataUnavailableException;
-import org.apache.zeppelin.clustering.metadata.state.ApplyResult;
-import org.apache.zeppelin.clustering.metadata.state.MetadataState;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.LogRecord;
 import org.apache.zeppelin.clustering.metadata.wire.OpenSessionCommand;
-import org.apache.zeppelin.clustering.metadata.wire.Request;
-import org.apache.zeppelin.clustering.metadata.wire.RequestId;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.servers.Servers;
@@ -68,7 +64,7 @@ public class TimedOutCommitsTest {
           local,
           (key, commands) -> commit(commands));
   private final List<List<Command>> timedOut = new ArrayList<>();
-  private MetadataState state = MetadataState.empty();
+  private final AppliedLog log = new AppliedLog();
   private boolean silent;
 
   @Before
@@ -76,9 +72,10 @@ public class TimedOutCommitsTest {
     when(servers.id()).thenReturn("me");
     when(servers.requireSession()).thenReturn("mine");
     when(servers.session()).thenReturn(Optional.of("mine"));
-    when(metadata.local()).thenAnswer(call -> state);
+    when(metadata.local()).thenAnswer(call -> log.state());
     when(metadata.get(any()))
-        .thenAnswer(call -> CompletableFuture.completedFuture(state.get(call.getArgument(0))));
+        .thenAnswer(
+            call -> CompletableFuture.completedFuture(log.state().get(call.getArgument(0))));
     when(metadata.commit(any())).thenAnswer(call -> commit(call.getArgument(0)));
 
     open("mine", "me");
@@ -86,7 +83,7 @@ public class TimedOutCommitsTest {
   }
 
   private void open(String session, String owner) {
-    apply(List.of(Command.openSession(new OpenSessionCommand(session, owner, 5_000))));
+    log.apply(List.of(Command.openSession(new OpenSessionCommand(session, owner, 5_000))));
   }
 
   private CompletableFuture<Result> commit(List<Command> commands) {
@@ -95,21 +92,13 @@ public class TimedOutCommitsTest {
       return CompletableFuture.failedFuture(
           new MetadataUnavailableException("no answer", List.of(), null));
     }
-    return CompletableFuture.completedFuture(apply(commands));
-  }
-
-  private Result apply(List<Command> commands) {
-    long index = state.index() + 1;
-    Request request = new Request(new RequestId("client", index, 1), commands);
-    ApplyResult applied = state.apply(new LogRecord(request, 0), 1, index);
-    state = applied.state();
-    return applied.results().get(0);
+    return CompletableFuture.completedFuture(log.apply(commands));
   }
 
   /** Ends the time in which commits time out, and applies those that have. */
   private void applyTimedOut() {
     silent = false;
-    timedOut.forEach(this::apply);
+    timedOut.forEach(log::apply);
   }
 
   @Test
@@ -118,9 +107,9 @@ public class TimedOutCommitsTest {
     assertThrows(
         MetadataUnavailableException.class, () -> starts.claim(REQUEST, "mine", reason -> {}));
     applyTimedOut();
-    assertTrue(state.get(KEY).isPresent());
+    assertTrue(log.state().get(KEY).isPresent());
     starts.deleteUnusedClaims();
-    assertEquals(Optional.empty(), state.get(KEY));
+    assertEquals(Optional.empty(), log.state().get(KEY));
   }
 
   @Test
@@ -128,7 +117,7 @@ public class TimedOutCommitsTest {
     // Checks after the claim is applied, and before the start has the result.
     doAnswer(
             call -> {
-              apply(call.getArgument(0));
+              log.apply(call.getArgument(0));
               doAnswer(next -> commit(next.getArgument(0))).when(metadata).commit(any());
               starts.deleteUnusedClaims();
               return CompletableFuture.failedFuture(
@@ -138,16 +127,16 @@ public class TimedOutCommitsTest {
         .commit(any());
     assertThrows(
         MetadataUnavailableException.class, () -> starts.claim(REQUEST, "mine", reason -> {}));
-    assertTrue(state.get(KEY).isPresent());
+    assertTrue(log.state().get(KEY).isPresent());
 
     starts.deleteUnusedClaims();
-    assertEquals(Optional.empty(), state.get(KEY));
+    assertEquals(Optional.empty(), log.state().get(KEY));
   }
 
   @Test
   public void claimOfAnotherServerIsNotDeleted() {
-    apply(ProcessCommands.claim(REQUEST, "other", "theirs"));
+    log.apply(ProcessCommands.claim(REQUEST, "other", "theirs"));
     starts.deleteUnusedClaims();
-    assertTrue(state.get(KEY).isPresent());
+    assertTrue(log.state().get(KEY).isPresent());
   }
 }

@@ -24,6 +24,7 @@ import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.hooks.TokenUser;
 import org.apache.zeppelin.clustering.login.ApiTokens.Created;
 import org.apache.zeppelin.clustering.login.ApiTokens.RefusedException;
+import org.apache.zeppelin.clustering.metadata.AppliedLog;
 import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Format;
@@ -54,7 +55,7 @@ public class ApiTokensTest {
           List.of(),
           List.of());
 
-  private final MemoryLog log = new MemoryLog();
+  private final AppliedLog log = new AppliedLog();
   private final Map<String, Account> accounts = new HashMap<>();
   private final AtomicLong nanos = new AtomicLong();
   private final SharedLogins first = server("a:1", accounts);
@@ -97,12 +98,12 @@ public class ApiTokensTest {
   }
 
   private void raise(int format) {
-    log.commit(List.of(Command.raiseFormat(new RaiseFormatCommand(format, "test"))));
+    log.apply(List.of(Command.raiseFormat(new RaiseFormatCommand(format, "test"))));
   }
 
   private void logIn(String role) {
     LoginEntry login = new LoginEntry(0, 0, -1, List.of(new LoginPrincipal("", "ann")), Map.of());
-    log.commit(
+    log.apply(
         List.of(EntryCommands.set(LOGIN, 0, EntryValue.login(login.setRoles(List.of(role))))));
   }
 
@@ -232,7 +233,7 @@ public class ApiTokensTest {
     create("bob");
     accounts.put("ann", Account.ABSENT_AT_START);
     accounts.put("bob", Account.ABSENT_AT_START);
-    log.commit(
+    log.apply(
         List.of(EntryCommands.set(Keys.RESTORED, 0, EntryValue.lock(new LockEntry("1", "")))));
     assertFalse(works(ann));
     assertTrue(works(cat));
@@ -246,7 +247,7 @@ public class ApiTokensTest {
     logIn("admin");
     Principal ann = () -> "ann";
     String secret = create(ann).secret;
-    log.commit(List.of(EntryCommands.remove(LOGIN)));
+    log.apply(List.of(EntryCommands.remove(LOGIN)));
     assertEquals(Set.of(), second.tokens().userOf(secret).orElseThrow().roles());
     logIn("guest");
     assertEquals(Set.of("guest"), second.tokens().userOf(secret).orElseThrow().roles());
@@ -267,9 +268,9 @@ public class ApiTokensTest {
   public void aRecoveryEndsEarlierTokens() {
     raise(Format.RECORDS);
     Created earlier = create("ann");
-    log.commit(List.of(RecoveryMark.set(log.state(), ClusterIdentity.NEW.completed(7))));
+    log.apply(List.of(RecoveryMark.set(log.state(), ClusterIdentity.NEW.completed(7))));
     Created later = create("bob");
-    log.commit(RecoveryMark.checked(log.state()));
+    log.apply(RecoveryMark.checked(log.state()));
     assertFalse(works(earlier));
     assertTrue(works(later));
   }

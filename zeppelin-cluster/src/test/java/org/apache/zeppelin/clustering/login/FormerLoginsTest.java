@@ -17,6 +17,7 @@ import org.apache.shiro.session.mgt.eis.SessionDAO;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Fixed;
 import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.metadata.AppliedLog;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
@@ -31,7 +32,7 @@ import org.junit.Test;
 /** One server whose log has logins of format 1. */
 public class FormerLoginsTest {
 
-  private final MemoryLog log = new MemoryLog();
+  private final AppliedLog log = new AppliedLog();
   private final Metadata metadata = log.server(false);
   private final SharedLogins logins =
       new SharedLogins(
@@ -68,10 +69,10 @@ public class FormerLoginsTest {
     long now = System.currentTimeMillis();
     LoginEntry login =
         new LoginEntry(now, now, 600_000, List.of(new LoginPrincipal("ini", user)), Map.of());
-    log.commit(List.of(Command.put(new PutCommand(formerKey(id), EntryValue.login(login)))));
+    log.apply(List.of(Command.put(new PutCommand(formerKey(id), EntryValue.login(login)))));
     TicketEntry tickets =
         new TicketEntry("list", List.of(), List.of(KeyDigest.of(formerTicket(id))));
-    log.commit(List.of(Command.put(new PutCommand("ticket/" + user, EntryValue.ticket(tickets)))));
+    log.apply(List.of(Command.put(new PutCommand("ticket/" + user, EntryValue.ticket(tickets)))));
     return id;
   }
 
@@ -110,7 +111,7 @@ public class FormerLoginsTest {
     assertEquals(List.of(), log.state().list(""));
 
     String eve = formerLogin("eve");
-    log.commit(List.of(EntryCommands.remove("ticket/eve"), EntryCommands.remove(formerKey(eve))));
+    log.apply(List.of(EntryCommands.remove("ticket/eve"), EntryCommands.remove(formerKey(eve))));
     assertNoCookie(eve);
     assertFalse(logins.acceptsTicket("eve", formerTicket(eve), true));
   }

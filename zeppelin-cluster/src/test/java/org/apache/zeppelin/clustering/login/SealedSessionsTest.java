@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.apache.shiro.session.UnknownSessionException;
 import org.apache.shiro.session.mgt.SimpleSession;
+import org.apache.zeppelin.clustering.metadata.AppliedLog;
 import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
@@ -29,12 +30,12 @@ public class SealedSessionsTest extends LoginServers {
   private static final String STATE = "OidcClient$stateSessionParameter";
   private static final URI OBJECT = URI.create("token:of-the-provider");
 
-  private final MemoryLog log = new MemoryLog();
+  private final AppliedLog log = new AppliedLog();
 
   @Before
   @Override
   public void up() {
-    log.commit(List.of(Commands.raise(2, "0.1.0")));
+    log.apply(List.of(Commands.raise(2, "0.1.0")));
     for (int server = 0; server < 3; server++) {
       add(log.server(true), 0);
     }
@@ -138,7 +139,7 @@ public class SealedSessionsTest extends LoginServers {
     assertEquals(Set.of("staff"), server.keptRoles("4711"));
 
     long before = namings.get();
-    log.commit(List.of(EntryCommands.remove("ticket/bob")));
+    log.apply(List.of(EntryCommands.remove("ticket/bob")));
     assertEquals(Set.of("staff"), server.keptRoles("4711"));
     assertEquals(before, namings.get());
 

@@ -1,17 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.metadata;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.junit.Assert.assertEquals;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyLong;
-import static org.mockito.ArgumentMatchers.anyString;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 import static org.mockito.Mockito.withSettings;
 
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.metadata.state.ApplyResult;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.state.MetadataState;
@@ -29,26 +30,45 @@ import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.metadata.wire.SegmentPointer;
 import org.apache.zeppelin.clustering.metadata.wire.StoreEntry;
 
-/** The real state machine of one server, without Raft, for tests with thousands of entries. */
+/** The real state machine of one server, without Raft. Its metadata records no calls. */
 public final class AppliedLog {
 
-  private final Metadata metadata = mock(Metadata.class, withSettings().stubOnly());
-  private MetadataState state = MetadataState.empty();
+  private final Metadata metadata = server(false);
+  private volatile MetadataState state = MetadataState.empty();
 
-  public AppliedLog() {
-    when(metadata.local()).thenAnswer(call -> state);
-    when(metadata.get(anyString()))
-        .thenAnswer(call -> CompletableFuture.completedFuture(state.get(call.getArgument(0))));
-    when(metadata.applied(anyLong())).thenAnswer(call -> CompletableFuture.completedFuture(state));
-    when(metadata.commit(any()))
-        .thenAnswer(call -> CompletableFuture.completedFuture(apply(call.getArgument(0))));
+  /**
+   * @param lags true for a server that applies the log only when it reads or writes
+   */
+  public Metadata server(boolean lags) {
+    Metadata server = mock(Metadata.class, withSettings().stubOnly());
+    AtomicReference<MetadataState> applied = new AtomicReference<>(state);
+    Supplier<MetadataState> latest = () -> applied.updateAndGet(former -> state);
+    when(server.local()).thenAnswer(call -> lags ? applied.get() : state);
+    when(server.latest()).thenAnswer(call -> latest.get());
+    when(server.applied(anyLong())).thenAnswer(call -> completedFuture(latest.get()));
+    when(server.get(any()))
+        .thenAnswer(call -> completedFuture(latest.get().get(call.getArgument(0))));
+    when(server.list(any()))
+        .thenAnswer(call -> completedFuture(latest.get().list(call.getArgument(0))));
+    when(server.commit(any()))
+        .thenAnswer(
+            call -> {
+              Result result = apply(call.getArgument(0));
+              applied.set(state);
+              return completedFuture(result);
+            });
+    return server;
   }
 
   public Metadata metadata() {
     return metadata;
   }
 
-  private Result apply(List<Command> commands) {
+  public MetadataState state() {
+    return state;
+  }
+
+  public Result apply(List<Command> commands) {
     long index = state.index() + 1;
     Request request = new Request(new RequestId("client", index, index), commands);
     ApplyResult applied = state.apply(new LogRecord(request, index), 1, index);
@@ -56,8 +76,9 @@ public final class AppliedLog {
     return applied.results().get(0);
   }
 
-  public void commit(Command command) {
-    assertEquals(ResultCode.OK, apply(List.of(command)).getCode());
+  /** Applies commands that must succeed. */
+  public void commit(Command... commands) {
+    assertEquals(ResultCode.OK, apply(List.of(commands)).getCode());
   }
 
   public void put(String key, EntryValue value) {

@@ -14,13 +14,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import org.apache.zeppelin.clustering.metadata.state.ApplyResult;
-import org.apache.zeppelin.clustering.metadata.state.MetadataState;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.LogRecord;
-import org.apache.zeppelin.clustering.metadata.wire.Request;
-import org.apache.zeppelin.clustering.metadata.wire.RequestId;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.junit.Before;
 import org.junit.Test;
@@ -31,14 +26,13 @@ public class MetadataUpdateTest {
   private static final String KEY = "note/n";
 
   private final Metadata metadata = mock(Metadata.class);
-  private MetadataState state = MetadataState.empty();
-  private long index;
+  private final AppliedLog log = new AppliedLog();
   private boolean answered = true;
 
   @Before
   public void connect() {
     when(metadata.update(any(), any())).thenCallRealMethod();
-    when(metadata.commit(any())).thenAnswer(call -> answer(commit(call.getArgument(0))));
+    when(metadata.commit(any())).thenAnswer(call -> answer(log.apply(call.getArgument(0))));
   }
 
   private CompletableFuture<Result> answer(Result result) {
@@ -46,14 +40,6 @@ public class MetadataUpdateTest {
         ? CompletableFuture.completedFuture(result)
         : CompletableFuture.failedFuture(
             new MetadataUnavailableException("no answer in time", List.of(), null));
-  }
-
-  private Result commit(List<Command> commands) {
-    index++;
-    Request request = new Request(new RequestId("client", index, index), commands);
-    ApplyResult applied = state.apply(new LogRecord(request, 0), 1, index);
-    state = applied.state();
-    return applied.results().get(0);
   }
 
   private static String owner(Optional<Entry> entry) {
@@ -68,11 +54,11 @@ public class MetadataUpdateTest {
   @Test
   public void aChangeIsComputedAgainIfAnotherOneIsCommittedFirst() {
     metadata.update(Optional.empty(), present -> append("a", present));
-    Optional<Entry> outdated = state.get(KEY);
+    Optional<Entry> outdated = log.state().get(KEY);
     metadata.update(outdated, present -> append("b", present));
     OptionalLong last = metadata.update(outdated, present -> append("c", present));
-    assertEquals("abc", owner(state.get(KEY)));
-    assertEquals(OptionalLong.of(state.get(KEY).get().getVersion()), last);
+    assertEquals("abc", owner(log.state().get(KEY)));
+    assertEquals(OptionalLong.of(log.state().get(KEY).get().getVersion()), last);
   }
 
   @Test
@@ -81,14 +67,14 @@ public class MetadataUpdateTest {
     assertThrows(
         MetadataUnavailableException.class,
         () -> metadata.update(Optional.empty(), present -> append("a", present)));
-    assertEquals("a", owner(state.get(KEY)));
-    assertEquals(1, index);
+    assertEquals("a", owner(log.state().get(KEY)));
+    assertEquals(1, log.state().index());
   }
 
   @Test
   public void anEntryThatIsLeftAsItIsCausesNoCommit() {
-    assertEquals(OptionalLong.empty(), metadata.update(state.get(KEY), present -> List.of()));
-    assertEquals(0, index);
+    assertEquals(OptionalLong.empty(), metadata.update(log.state().get(KEY), present -> List.of()));
+    assertEquals(0, log.state().index());
   }
 
   @Test
@@ -110,10 +96,10 @@ public class MetadataUpdateTest {
                 metadata.update(
                     Optional.empty(),
                     present -> {
-                      commit(List.of(put(KEY, "x")));
+                      log.apply(List.of(put(KEY, "x")));
                       return append("a", present);
                     }));
     assertTrue(refusal.getMessage(), refusal.getMessage().endsWith("Try again"));
-    assertEquals(2 * Metadata.UPDATE_ATTEMPTS, index);
+    assertEquals(2 * Metadata.UPDATE_ATTEMPTS, log.state().index());
   }
 }

@@ -13,26 +13,23 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
-import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.LeaderDuties;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
 import org.apache.zeppelin.clustering.metadata.MetadataUnavailableException;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.state.ApplyResult;
+import org.apache.zeppelin.clustering.metadata.state.MetadataState;
 import org.apache.zeppelin.clustering.metadata.state.StateChange;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.CompareAndSetCommand;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.ExpireSessionCommand;
-import org.apache.zeppelin.clustering.metadata.wire.OpenSessionCommand;
-import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
-import org.apache.zeppelin.clustering.metadata.wire.RaiseFormatCommand;
-import org.apache.zeppelin.clustering.metadata.wire.RequireEntryCommand;
+import org.apache.zeppelin.clustering.metadata.wire.LogRecord;
+import org.apache.zeppelin.clustering.metadata.wire.Request;
+import org.apache.zeppelin.clustering.metadata.wire.RequestId;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
-import org.apache.zeppelin.clustering.metadata.wire.Session;
 
 /**
- * The metadata of several servers, in the memory of one process. It supports sessions, puts, an
+ * The metadata of several servers, in the memory of one process. It has the real state machine, an
  * elected leader and disconnected servers. One thread applies the log, another one calls the
  * listeners.
  */
@@ -44,12 +41,10 @@ final class FakeCluster implements AutoCloseable {
   private final List<MetadataListener> listeners = new CopyOnWriteArrayList<>();
   private final ExecutorService log = Executors.newSingleThreadExecutor();
   private final ExecutorService telling = Executors.newSingleThreadExecutor();
-  private TreeMap<String, Entry> entries = new TreeMap<>();
-  private TreeMap<String, Session> sessions = new TreeMap<>();
+  private MetadataState state = MetadataState.empty();
   private Optional<String> leader = Optional.empty();
   private long term;
-  private long index;
-  private Format format = Format.FIRST;
+  private long commits;
 
   FakeCluster(String... servers) {
     this.servers = List.of(servers);
@@ -87,12 +82,13 @@ final class FakeCluster implements AutoCloseable {
     cutOff.remove(id);
   }
 
+  /** Counts only the requests that have succeeded. */
   synchronized long commits() {
-    return index;
+    return commits;
   }
 
-  synchronized FakeView view() {
-    return new FakeView(index, format, entries, sessions);
+  synchronized MetadataView view() {
+    return state;
   }
 
   synchronized Optional<String> leader() {
@@ -150,85 +146,14 @@ final class FakeCluster implements AutoCloseable {
   }
 
   synchronized Result apply(List<Command> commands) {
-    for (Command command : commands) {
-      if (command.isSetExpireSession()) {
-        ExpireSessionCommand expire = command.getExpireSession();
-        if (expire.isSetTerm() && expire.getTerm() != term) {
-          return new Result(ResultCode.REFUSED, index).setMessage("decided in another term");
-        }
-        if (!sessions.containsKey(expire.getId())) {
-          return new Result(ResultCode.NO_SESSION, index).setMessage("no such session");
-        }
-      }
-      if (command.isSetCompareAndSet()) {
-        Entry standing = entries.get(command.getCompareAndSet().getKey());
-        long version = standing == null ? 0 : standing.getVersion();
-        if (version != command.getCompareAndSet().getExpectedVersion()) {
-          return new Result(ResultCode.CONFLICT, index).setCurrent(standing);
-        }
-      }
-      if (command.isSetRequireEntry()) {
-        RequireEntryCommand require = command.getRequireEntry();
-        if (view().version(require.getKey()) != require.getVersion()) {
-          return new Result(ResultCode.CONFLICT, index);
-        }
-      }
-    }
-    index++;
-    entries = new TreeMap<>(entries);
-    sessions = new TreeMap<>(sessions);
-    commands.forEach(this::apply);
-    return new Result(ResultCode.OK, index);
-  }
-
-  private void apply(Command command) {
-    if (command.isSetOpenSession()) {
-      open(command.getOpenSession());
-    } else if (command.isSetExpireSession()) {
-      end(command.getExpireSession().getId(), command.getExpireSession().getReason());
-    } else if (command.isSetPut()) {
-      PutCommand put = command.getPut();
-      Entry after = new Entry(put.getKey(), put.getValue(), index, index, 0);
-      after.setSession(put.getSession());
-      tell(StateChange.entry(index, entries.put(put.getKey(), after), after));
-    } else if (command.isSetCompareAndSet() && command.getCompareAndSet().isSetValue()) {
-      CompareAndSetCommand set = command.getCompareAndSet();
-      apply(Command.put(new PutCommand(set.getKey(), set.getValue()).setSession(set.getSession())));
-    } else if (command.isSetCompareAndSet()) {
-      remove(command.getCompareAndSet().getKey());
-    } else if (command.isSetRaiseFormat()) {
-      RaiseFormatCommand raise = command.getRaiseFormat();
-      format = new Format(raise.getFormat(), raise.getRelease());
-    } else if (!command.isSetRequireEntry()) {
-      throw new UnsupportedOperationException(command.toString());
-    }
-  }
-
-  private void remove(String key) {
-    Entry before = entries.remove(key);
-    if (before != null) {
-      tell(StateChange.entry(index, before, null));
-    }
-  }
-
-  private void open(OpenSessionCommand open) {
-    for (Session session : new ArrayList<>(sessions.values())) {
-      if (session.getOwner().equals(open.getOwner())) {
-        end(session.getId(), "another session was opened");
-      }
-    }
-    Session session = new Session(open.getId(), open.getOwner(), open.getTimeoutMillis(), index);
-    sessions.put(open.getId(), session);
-  }
-
-  private void end(String id, String reason) {
-    Session ended = sessions.remove(id);
-    for (Entry entry : new ArrayList<>(entries.values())) {
-      if (id.equals(entry.getSession())) {
-        remove(entry.getKey());
-      }
-    }
-    tell(StateChange.sessionExpired(index, ended, reason));
+    long index = state.index() + 1;
+    Request request = new Request(new RequestId("client", index, index), commands);
+    ApplyResult applied = state.apply(new LogRecord(request, 0), term, index);
+    state = applied.state();
+    applied.changes().forEach(this::tell);
+    Result result = applied.results().get(0);
+    commits += result.getCode() == ResultCode.OK ? 1 : 0;
+    return result;
   }
 
   private void tell(StateChange change) {

@@ -18,22 +18,17 @@ import java.util.function.Function;
 import org.apache.zeppelin.clustering.interpreters.life.Effect.Kind;
 import org.apache.zeppelin.clustering.interpreters.life.Effect.Outcome;
 import org.apache.zeppelin.clustering.interpreters.life.ProcessLife.Phase;
+import org.apache.zeppelin.clustering.metadata.AppliedLog;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Format;
-import org.apache.zeppelin.clustering.metadata.state.ApplyResult;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.state.MetadataState;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
-import org.apache.zeppelin.clustering.metadata.wire.LogRecord;
 import org.apache.zeppelin.clustering.metadata.wire.OpenSessionCommand;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
 import org.apache.zeppelin.clustering.metadata.wire.RaiseFormatCommand;
-import org.apache.zeppelin.clustering.metadata.wire.Request;
-import org.apache.zeppelin.clustering.metadata.wire.RequestId;
-import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.metadata.wire.SettingEntry;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.rpc.wire.StaleException;
@@ -51,7 +46,7 @@ public class ProcessLifeTest {
   private boolean expendable;
   private final Lives<String> lives =
       new Lives<>(GRACE, (view, entry) -> expendable, effects::add, life -> {});
-  private MetadataState state = MetadataState.empty();
+  private final AppliedLog log = new AppliedLog();
   private Optional<String> session = Optional.of("mine");
   private boolean pid = true;
   private long nowMillis;
@@ -60,9 +55,9 @@ public class ProcessLifeTest {
 
   @Before
   public void cluster() {
-    apply(Command.raiseFormat(new RaiseFormatCommand(Format.UNDERSTOOD, "test")));
-    apply(Command.openSession(new OpenSessionCommand("mine", "me", 5_000)));
-    apply(Command.openSession(new OpenSessionCommand("theirs", "other", 5_000)));
+    log.commit(Command.raiseFormat(new RaiseFormatCommand(Format.UNDERSTOOD, "test")));
+    log.commit(Command.openSession(new OpenSessionCommand("mine", "me", 5_000)));
+    log.commit(Command.openSession(new OpenSessionCommand("theirs", "other", 5_000)));
     ofLostManager();
   }
 
@@ -70,27 +65,19 @@ public class ProcessLifeTest {
     ProcessEntry process =
         new ProcessEntry("group", "s", "s", "ann", "note", ProcessState.RUNNING, "lost", "ended");
     put(process.setHost("10.0.0.3").setPort(4000).setLauncher("host3:6000"));
-    ref = new ProcessRef("group", state.index());
+    ref = new ProcessRef("group", log.state().index());
   }
 
   private void put(ProcessEntry process) {
-    apply(Command.put(new PutCommand(KEY, EntryValue.process(process))));
-  }
-
-  private void apply(Command command) {
-    long index = state.index() + 1;
-    Request request = new Request(new RequestId("client", index, 1), List.of(command));
-    ApplyResult applied = state.apply(new LogRecord(request, 0), 1, index);
-    assertEquals(ResultCode.OK, applied.results().get(0).getCode());
-    state = applied.state();
+    log.commit(Command.put(new PutCommand(KEY, EntryValue.process(process))));
   }
 
   private ProcessEntry stored() {
-    return state.get(KEY).orElseThrow().getValue().getProcess();
+    return log.state().get(KEY).orElseThrow().getValue().getProcess();
   }
 
   private Situation now() {
-    return new Situation("me", session, state, nowMillis);
+    return new Situation("me", session, log.state(), nowMillis);
   }
 
   private <R> R ask(Function<ProcessLife<String>, R> event) {
@@ -118,9 +105,9 @@ public class ProcessLifeTest {
       Outcome outcome = outcomes.getOrDefault(effect.kind, Outcome.DONE);
       if (outcome == Outcome.DONE) {
         if (effect.kind == Kind.WRITE) {
-          apply(EntryCommands.set(KEY, effect.entry.getVersion(), effect.entry.getValue()));
+          log.commit(EntryCommands.set(KEY, effect.entry.getVersion(), effect.entry.getValue()));
         } else if (effect.kind == Kind.DELETE) {
-          apply(EntryCommands.remove(KEY, effect.entry.getVersion()));
+          log.commit(EntryCommands.remove(KEY, effect.entry.getVersion()));
           recorded = effect.reason;
         } else if (effect.kind == Kind.TAKE_OVER) {
           lives.tell(ref, now(), life -> life.connected(effect, "connection", pid));
@@ -280,7 +267,7 @@ public class ProcessLifeTest {
   public void aServerWithoutASessionEndsAReplacedProcessAtOnce() {
     serve();
     session = Optional.empty();
-    apply(EntryCommands.remove(KEY));
+    log.commit(EntryCommands.remove(KEY));
     assertEquals("KILL FORGET DISCONNECT", tick(1));
   }
 
@@ -314,7 +301,8 @@ public class ProcessLifeTest {
 
   @Test
   public void aProcessThatIsOlderThanItsSettingDoesNotServe() {
-    apply(Command.put(new PutCommand(Keys.setting("s"), EntryValue.setting(new SettingEntry()))));
+    log.commit(
+        Command.put(new PutCommand(Keys.setting("s"), EntryValue.setting(new SettingEntry()))));
     assertEquals("WRITE TAKE_OVER WRITE CLOSE KILL FORGET DELETE DISCONNECT", tick(0));
   }
 }

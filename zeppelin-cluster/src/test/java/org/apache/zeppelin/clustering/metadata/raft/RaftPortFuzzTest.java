@@ -25,13 +25,13 @@ import org.apache.zeppelin.clustering.config.Fixed;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.fuzz.Heap;
 import org.apache.zeppelin.clustering.fuzz.Inputs;
-import org.apache.zeppelin.clustering.fuzz.Recorder;
 import org.apache.zeppelin.clustering.fuzz.Wire;
 import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.metadata.wire.Session;
+import org.apache.zeppelin.clustering.rpc.Relay;
 import org.apache.zeppelin.clustering.security.ClusterTls;
 import org.apache.zeppelin.clustering.security.TestAuthority;
 import org.junit.Rule;
@@ -108,16 +108,16 @@ public class RaftPortFuzzTest {
 
   private static byte[] said(String server, RaftClientRequest request) throws Exception {
     RaftChannels channels = new RaftChannels(settings(), Optional.empty());
-    try (Recorder recorder = new Recorder(port(server));
+    try (Relay relay = new Relay(port(server));
         RaftClientRpc rpc = channels.client(Membership.of(List.of(), List.of()))) {
       rpc.addRaftPeers(
           List.of(
               RaftPeer.newBuilder()
                   .setId(RaftOptions.peerId(server))
-                  .setAddress("127.0.0.1:" + recorder.port())
+                  .setAddress("127.0.0.1:" + relay.port())
                   .build()));
       rpc.sendRequest(request);
-      byte[] said = recorder.said();
+      byte[] said = relay.heard();
       assertTrue(said.length > 100);
       return said;
     }

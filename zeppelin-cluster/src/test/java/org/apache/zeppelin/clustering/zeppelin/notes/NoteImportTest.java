@@ -29,28 +29,22 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.install.InstallReport;
 import org.apache.zeppelin.clustering.install.OriginalFiles;
 import org.apache.zeppelin.clustering.interpreters.HomeEntries;
+import org.apache.zeppelin.clustering.metadata.AppliedLog;
 import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
-import org.apache.zeppelin.clustering.metadata.state.ApplyResult;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.state.MetadataState;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
-import org.apache.zeppelin.clustering.metadata.wire.LogRecord;
 import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
 import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
-import org.apache.zeppelin.clustering.metadata.wire.Request;
-import org.apache.zeppelin.clustering.metadata.wire.RequestId;
-import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.StoreEntry;
 import org.apache.zeppelin.clustering.notes.NoteClaimer;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
@@ -75,7 +69,8 @@ public class NoteImportTest {
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
 
-  private final Metadata metadata = mock(Metadata.class);
+  private final AppliedLog log = new AppliedLog();
+  private final Metadata metadata = log.metadata();
   private final OwnNotebookRepo storage = mock(OwnNotebookRepo.class);
   private final NoteClaimer claimer = mock(NoteClaimer.class);
   private final GitHistory history = mock(GitHistory.class);
@@ -98,7 +93,7 @@ public class NoteImportTest {
   private boolean lost;
 
   private final List<String> steps = new ArrayList<>();
-  private MetadataState state = MetadataState.empty();
+
   private NoteImport imports;
 
   /** A server after its start, with a new session. */
@@ -111,8 +106,8 @@ public class NoteImportTest {
     when(former.get(anyString(), anyString(), any())).thenAnswer(call -> read(call.getArgument(0)));
     doAnswer(call -> save(call.getArgument(0))).when(storage).importNote(any());
     doAnswer(call -> saveAll(call.getArgument(0))).when(storage).importNotes(any());
-    String session = server + state.index();
-    commit(List.of(Commands.open(session, server)));
+    String session = server + log.state().index();
+    log.apply(List.of(Commands.open(session, server)));
     Servers servers = mock(Servers.class);
     when(servers.id()).thenReturn(server);
     when(servers.session()).thenReturn(Optional.of(session));
@@ -172,41 +167,25 @@ public class NoteImportTest {
   }
 
   private List<String> paths() {
-    return state.list(Keys.PATH_PREFIX).stream()
+    return log.state().list(Keys.PATH_PREFIX).stream()
         .map(entry -> entry.getValue().getPath().getPath())
         .collect(Collectors.toList());
   }
 
   @Before
   public void up() throws IOException {
-    when(metadata.local()).thenAnswer(call -> state);
-    when(metadata.latest()).thenAnswer(call -> state);
-    when(metadata.get(anyString()))
-        .thenAnswer(call -> CompletableFuture.completedFuture(state.get(call.getArgument(0))));
-    when(metadata.list(anyString()))
-        .thenAnswer(call -> CompletableFuture.completedFuture(state.list(call.getArgument(0))));
-    when(metadata.commit(any()))
-        .thenAnswer(call -> CompletableFuture.completedFuture(commit(call.getArgument(0))));
     when(claimer.whileUnused(anyCollection(), any()))
         .thenAnswer(call -> closed(call.getArgument(0), call.getArgument(1)));
     when(claimer.helping(any())).thenReturn(Runnable::run);
-    commit(List.of(Commands.raise(Format.UNDERSTOOD, "test")));
+    log.apply(List.of(Commands.raise(Format.UNDERSTOOD, "test")));
     imports = create(SERVER, storage, notes, 0);
     toImport(Map.of(SERVER, 2));
     notes.put("n1", new NoteInfo("n1", "/one"));
     notes.put("n2", new NoteInfo("n2", "/two"));
   }
 
-  private Result commit(List<Command> commands) {
-    long index = state.index() + 1;
-    Request request = new Request(new RequestId("client", index, index), commands);
-    ApplyResult applied = state.apply(new LogRecord(request, 0), 1, index);
-    state = applied.state();
-    return applied.results().get(0);
-  }
-
   private void put(String key, EntryValue value) {
-    commit(List.of(Command.put(new PutCommand(key, value))));
+    log.apply(List.of(Command.put(new PutCommand(key, value))));
   }
 
   private Note read(String noteId) throws IOException {
@@ -244,28 +223,28 @@ public class NoteImportTest {
 
   private Object save(Note note) {
     steps.add(note.getId());
-    commit(List.of(EntryCommands.found(note.getId(), 0, note.getPath())));
+    log.apply(List.of(EntryCommands.found(note.getId(), 0, note.getPath())));
     return null;
   }
 
   @Test
   public void aServerWithRealNotesBecomesTheirHome() {
     assertTrue(imports.attempt());
-    assertEquals(List.of("a"), HomeEntries.ofBroughtNotes(state));
+    assertEquals(List.of("a"), HomeEntries.ofBroughtNotes(log.state()));
   }
 
   @Test
   public void examplesFoundNoHome() {
     notes.replaceAll((id, note) -> new NoteInfo(id, "/Spark Tutorial/" + id));
     assertTrue(imports.attempt());
-    assertEquals(List.of(), state.list(Keys.HOME_PREFIX));
+    assertEquals(List.of(), log.state().list(Keys.HOME_PREFIX));
   }
 
   @Test
   public void restoredNotesFoundNoHome() {
     put(Keys.RESTORED, EntryValue.lock(new LockEntry("1", "")));
     assertTrue(imports.attempt());
-    assertEquals(List.of(), state.list(Keys.HOME_PREFIX));
+    assertEquals(List.of(), log.state().list(Keys.HOME_PREFIX));
   }
 
   /** Another server makes a note public if it lists the note before its permissions. */
@@ -287,7 +266,7 @@ public class NoteImportTest {
     doThrow(new IOException("no answer")).when(storage).importNotes(any());
     assertTrue(imports.attempt());
     verify(storage, times(2)).importNote(any());
-    assertEquals(2, state.notes().size());
+    assertEquals(2, log.state().notes().size());
   }
 
   @Test
@@ -308,7 +287,7 @@ public class NoteImportTest {
     claimed.clear();
     imports.attempt();
     NoteImport.requireComplete(metadata);
-    assertEquals(2, state.list(Keys.PATH_PREFIX).size());
+    assertEquals(2, log.state().list(Keys.PATH_PREFIX).size());
   }
 
   /** Zeppelin 0.10 reads the id of the original from the file. */
@@ -354,7 +333,7 @@ public class NoteImportTest {
   }
 
   private void remove(String noteId) {
-    commit(
+    log.apply(
         List.of(
             EntryCommands.remove(Keys.path(noteId)),
             EntryCommands.remove(Keys.permission(noteId))));
@@ -447,7 +426,7 @@ public class NoteImportTest {
     assertTrue(create(OTHER, mock(OwnNotebookRepo.class), notes("n1", "/mine"), 0).attempt());
     NoteImport.requireComplete(metadata);
     assertReported(OTHER, "mine_n1.zpln", "Import the file on Zeppelin's start page");
-    assertEquals(List.of(), state.list(Keys.LOCK_PREFIX));
+    assertEquals(List.of(), log.state().list(Keys.LOCK_PREFIX));
   }
 
   /** Users can edit the note while the import waits for the other server. */
