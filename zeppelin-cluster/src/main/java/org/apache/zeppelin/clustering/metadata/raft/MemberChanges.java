@@ -46,7 +46,6 @@ final class MemberChanges implements Members {
 
   private static final Logger LOG = LoggerFactory.getLogger(MemberChanges.class);
   private static final long CHANGE_MILLIS = 30_000;
-  private static final long RELIEVE_MILLIS = 10_000;
   private static final int ATTEMPT_MILLIS = 15_000;
   private static final long PAUSE_MILLIS = 200;
 
@@ -172,47 +171,10 @@ final class MemberChanges implements Members {
     }
   }
 
-  /**
-   * Transfers leadership to another voter, because the leader does not send this server the log
-   * entries that it lacks.
-   *
-   * @param leader status of the leader, which may be a member that is not in this server's log yet
-   */
-  void relieve(PeerStatus leader) {
-    Membership members = leader.members();
-    Optional<String> next =
-        members.voters().stream()
-            .filter(
-                voter -> !voter.equals(leader.by()) && !voter.equals(settings.get(Settings.SERVER)))
-            .min(Comparator.comparing((String voter) -> !present.test(voter)));
-    String why = "entries up to " + leader.committed() + " of the log are missing";
-    if (next.isEmpty()) {
-      LOG.warn(
-          "Leader does not send log entries, no other voter can lead leader={} reason={}",
-          leader.by(),
-          why);
-      return;
-    }
-    LOG.warn(
-        "Leader does not send log entries, requesting another one leader={} reason={} next={}",
-        leader.by(),
-        why,
-        next.get());
-    try {
-      lead(members, next.get(), RELIEVE_MILLIS);
-    } catch (MetadataException e) {
-      LOG.warn("Leader not replaced yet leader={} reason={}", leader.by(), e.getMessage());
-    }
-  }
-
   private void lead(String server, long waitMillis) {
-    lead(membership.members(), server, waitMillis);
-  }
 
-  private void lead(Membership members, String server, long waitMillis) {
     RaftPeerId wanted = RaftOptions.peerId(server);
     repeat(
-        members,
         "Server " + server + " did not become the leader",
         () -> wanted.equals(local.leader()),
         (id, leader) ->
@@ -229,7 +191,6 @@ final class MemberChanges implements Members {
               + ", is no member of the cluster");
     }
     repeat(
-        membership.members(),
         failure,
         () -> change.apply(present()).equals(present()),
         (id, leader) -> request(id, leader, present(), change.apply(present())),
@@ -262,15 +223,13 @@ final class MemberChanges implements Members {
   /**
    * Sends a change to the leader, until this server has received the change.
    *
-   * @param members servers that can be the leader
    * @param failure the first part of the error message
    * @throws MetadataException if the leader refuses the change, or does not carry it out in time
    */
-  private void repeat(
-      Membership members, String failure, BooleanSupplier done, Request request, long waitMillis) {
+  private void repeat(String failure, BooleanSupplier done, Request request, long waitMillis) {
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(waitMillis);
     String last = "no leader is known";
-    try (RaftClientRpc rpc = channels.client(members, ATTEMPT_MILLIS)) {
+    try (RaftClientRpc rpc = channels.client(present(), ATTEMPT_MILLIS)) {
       while (!done.getAsBoolean()) {
         if (end - System.nanoTime() <= 0) {
           throw new MetadataException(failure + ": " + last);

@@ -49,12 +49,6 @@ public final class MetadataServer implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(MetadataServer.class);
 
-  /**
-   * Longer than the transfer of a snapshot. If nothing has arrived by then, the leader does not
-   * send it.
-   */
-  private static final long STUCK_NANOS = 15_000_000_000L;
-
   private static final int CALLBACK_THREADS = 4;
   private static final long STEP_DOWN_MILLIS = 2_000;
   private static final long IDENTIFY_MILLIS = 250;
@@ -75,7 +69,6 @@ public final class MetadataServer implements AutoCloseable {
   private final CertificateAdmission admission;
   private final PeerStatusClient statusClient;
   private final MembershipMonitor membershipMonitor;
-  private final CatchUp catchUp = new CatchUp(STUCK_NANOS);
   private final MemberChanges changes;
   private final Reachability reachability;
   private final Invitations invitations;
@@ -397,16 +390,6 @@ public final class MetadataServer implements AutoCloseable {
     replacement.answered(status.by());
     admission.received(status);
     membershipMonitor.received(status);
-    boolean stuck;
-    synchronized (catchUp) {
-      if (disk().hangs()) {
-        catchUp.excuse();
-      }
-      stuck = catchUp.stuck(System.nanoTime(), node.applied(), status);
-    }
-    if (stuck && membershipMonitor.gone().isEmpty()) {
-      DaemonThreads.offer(callbacks, () -> changes.relieve(status));
-    }
   }
 
   /** The replicated map. Works until this server is closed. */
