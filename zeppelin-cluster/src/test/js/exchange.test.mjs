@@ -244,15 +244,6 @@ for (const fault of ['deaf', 'mute']) {
   });
 }
 
-scenario('an owner of release 0.1.0 gets no witness, and its offer of one is ignored', (world, tab) => {
-  tab.run('n1');
-  tab.exchange.fromServer({op: 'CLUSTER_RECEIPT', data: {outcome: 'witness', number: tab.exchange.number, text: 'process'}});
-  world.settle();
-  tab.run('n1');
-  assert.doesNotMatch(tab.connection.up.join(), /process|clusterRun/);
-  assert.deepEqual(tab.told, []);
-});
-
 scenario('"Run all" begins once, and leaves the title of a colleague', (world, tab, colleague) => {
   apart(world, tab, () => [1, 2].forEach(() => runAll(tab)), () => colleague.commit({...colleague.editor('n2'), title: 'theirs'}));
   assert.deepEqual(world.owner.others.map(({data}) => JSON.parse(data.paragraphs)[1].title), ['theirs']);

@@ -32,7 +32,7 @@ import org.junit.rules.TemporaryFolder;
 
 /**
  * The commands import and restore, and API tokens, change only what was asked. New notes are
- * public. Server 2 first has release 0.1.0, and restarts with a shiro.ini that lacks eve.
+ * public. Server 2 restarts with a shiro.ini that lacks eve.
  */
 public class AskedChangesIT {
   @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();

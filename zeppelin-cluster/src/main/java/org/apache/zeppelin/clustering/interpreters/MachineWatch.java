@@ -182,7 +182,7 @@ public final class MachineWatch implements AutoCloseable {
     return Optional.ofNullable(measured.getOrDefault(group, measuredElsewhere.get(group)));
   }
 
-  /** Also completes the details of the managed processes, which metrics and older servers read. */
+  /** Also completes the details of the managed processes, which metrics read. */
   void addTo(ServerDetails details) {
     details.setMeasured(measured);
     if (details.isSetProcesses()) {

@@ -238,7 +238,7 @@ public final class ProcessControl {
               + ". Open this port in the firewall");
     }
     servers.requireSession();
-    supervisor.accept(ref, version == 0 ? present.get().getVersion() : version);
+    supervisor.accept(ref, version);
   }
 
   /** Reports to the manager why a process of this machine ends. */

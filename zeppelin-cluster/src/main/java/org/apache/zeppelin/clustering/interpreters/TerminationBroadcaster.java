@@ -17,7 +17,7 @@ final class TerminationBroadcaster {
   private static final Logger LOGGER = LoggerFactory.getLogger(TerminationBroadcaster.class);
   private static final String WHOLE_PROCESS = "";
 
-  /** In place of a session: the process is being stopped. Older releases find no such session. */
+  /** In place of a session: the process is being stopped. */
   static final String ALL_RUNS = "<all runs>";
 
   /** Covers the wait of a server for a process that hangs, and leaves most of the time to close. */

@@ -41,15 +41,7 @@ public final class WarmUps {
     this.servers = servers;
   }
 
-  /**
-   * True if all servers accept warm processes. One of an earlier release does not: it would drop
-   * their marks, and refuse {@code %conf} paragraphs because of them.
-   */
-  public static boolean areOffered(MetadataView view) {
-    return view.sessions().stream().allMatch(s -> view.get(OFFER + s.getOwner()).isPresent());
-  }
-
-  /** Makes this server accept warm processes, until its session ends. */
+  /** A server of 0.2.0 starts warm processes only while each server has this entry. */
   public void offer() {
     if (metadata.local().get(OFFER + servers.id()).isEmpty()) {
       servers

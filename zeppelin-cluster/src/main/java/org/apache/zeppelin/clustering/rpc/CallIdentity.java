@@ -12,7 +12,7 @@ import org.apache.zeppelin.clustering.shaded.thrift.protocol.TType;
 
 /**
  * Sends the identity of the cluster as the first argument of each call, and refuses the calls of
- * other clusters. Earlier releases skip the argument. Thread safe.
+ * other clusters. Thread safe.
  */
 final class CallIdentity {
 

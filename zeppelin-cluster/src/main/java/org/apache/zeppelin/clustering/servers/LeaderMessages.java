@@ -18,7 +18,7 @@ final class LeaderMessages {
    */
   static final String LOAD_COUNTS = "load-counts";
 
-  /** Gives a new leader the {@link CpuHistory} of a server. Older releases reject it. */
+  /** Gives a new leader the {@link CpuHistory} of a server. */
   static final String CPU_HISTORY = "cpu-history";
 
   /** See {@link FormatOffer}. */

@@ -15,8 +15,7 @@ import org.apache.zeppelin.clustering.servers.wire.ServerLoad;
 
 /**
  * Tells from the heartbeats on which machine each interpreter process runs, and what it uses. A
- * process that no server measures, as in a container or under an older release, counts for its
- * manager. Immutable.
+ * process that no server measures, as in a container, counts for its manager. Immutable.
  */
 public final class MachineReports {
 

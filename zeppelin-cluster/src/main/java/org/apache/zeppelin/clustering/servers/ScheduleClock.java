@@ -20,7 +20,6 @@ public final class ScheduleClock {
   private final LongSupplier wallMillis;
 
   private OptionalLong offset = OptionalLong.empty();
-  private boolean olderServers;
 
   /**
    * @param nanoTicker must not follow steps of the wall clock, as {@link ElapsedTime} does
@@ -36,7 +35,7 @@ public final class ScheduleClock {
   }
 
   synchronized void received(HeartbeatReply reply) {
-    olderServers = !reply.isSetScheduleMillis();
+
     if (reply.getScheduleMillis() != 0) {
       offset = OptionalLong.of(reply.getScheduleMillis() - tickMillis());
     }
@@ -46,7 +45,7 @@ public final class ScheduleClock {
   public synchronized OptionalLong now() {
     long own = wallMillis.getAsLong();
     if (offset.isEmpty()) {
-      return olderServers ? OptionalLong.of(own) : OptionalLong.empty();
+      return OptionalLong.empty();
     }
     long agreed = tickMillis() + offset.getAsLong();
     return OptionalLong.of(Math.abs(own - agreed) <= TOLERANCE_MILLIS ? own : agreed);

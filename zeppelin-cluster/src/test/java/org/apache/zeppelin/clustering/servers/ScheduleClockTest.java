@@ -101,11 +101,4 @@ public class ScheduleClockTest {
     beat(0);
     assertEquals(OptionalLong.of(now + HOUR), clocks[0].now());
   }
-
-  @Test
-  public void underAnOlderLeaderTheOwnClockCounts() {
-    start(0);
-    clocks[0].received(new HeartbeatReply(true));
-    assertEquals(OptionalLong.of(now), clocks[0].now());
-  }
 }

@@ -161,15 +161,6 @@ public class SegmentRepairTest {
   }
 
   @Test
-  public void anEmptyDiskGetsItsNotesFromAnEarlierRelease() throws Exception {
-    manyNotes();
-    servers.areOlder();
-    repair.run(servers.metadata());
-    assertEquals(new NoteCopies(true, 0, 0, 0), repair.state());
-    assertEquals(MANY_NOTES, servers.store().notes().size());
-  }
-
-  @Test
   public void aDamagedFileAmongManyComesFromAnotherServer() throws Exception {
     manyNotes();
     NewSegment note = save("n1", 2);

@@ -21,11 +21,9 @@ import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.content.Pointers;
+import org.apache.zeppelin.clustering.metadata.AppliedLog;
 import org.apache.zeppelin.clustering.metadata.state.MetadataState;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.LogRecord;
-import org.apache.zeppelin.clustering.metadata.wire.Request;
-import org.apache.zeppelin.clustering.metadata.wire.RequestId;
 import org.apache.zeppelin.clustering.rpc.RpcCall;
 import org.apache.zeppelin.clustering.rpc.wire.ClusterService;
 import org.apache.zeppelin.clustering.rpc.wire.SegmentCall;
@@ -33,7 +31,6 @@ import org.apache.zeppelin.clustering.rpc.wire.UnavailableException;
 import org.apache.zeppelin.clustering.segments.SegmentRef;
 import org.apache.zeppelin.clustering.segments.SegmentStore;
 import org.apache.zeppelin.clustering.servers.Peers;
-import org.apache.zeppelin.clustering.shaded.thrift.TApplicationException;
 import org.apache.zeppelin.clustering.shaded.thrift.TException;
 
 /** The metadata and the disk of server a, and other servers that answer as a test says. */
@@ -43,12 +40,11 @@ final class SegmentServers {
   private static final long CALL_MILLIS = 500;
 
   private final Set<String> others = new TreeSet<>();
-  private MetadataState metadata = MetadataState.empty();
+  private final AppliedLog log = new AppliedLog();
   private final Map<String, byte[]> files = new HashMap<>();
   private final Peers peers = mock(Peers.class);
   private final NoteDisk disk = mock(NoteDisk.class);
   private final SegmentTransfer transfer = new SegmentTransfer(SELF, disk, peers, CALL_MILLIS);
-  private boolean sendsMany = true;
   private Callable<?> beforeRead = () -> null;
 
   SegmentServers(File directory) throws IOException {
@@ -59,13 +55,11 @@ final class SegmentServers {
 
   /** What server a has applied. */
   MetadataState metadata() {
-    return metadata;
+    return log.state();
   }
 
   void commit(Command command) {
-    long index = metadata.index() + 1;
-    Request request = new Request(new RequestId("client", index, index), List.of(command));
-    metadata = metadata.apply(new LogRecord(request, 0), 1, index).state();
+    log.commit(command);
   }
 
   SegmentTransfer transfer() {
@@ -95,20 +89,13 @@ final class SegmentServers {
         .thenAnswer(
             call -> {
               beforeRead.call();
-              if (!sendsMany) {
-                throw new TApplicationException(TApplicationException.UNKNOWN_METHOD);
-              }
+
               return call.<List<SegmentCall>>getArgument(0).stream()
                   .map(each -> files.getOrDefault(server + each.getSegment(), new byte[0]))
                   .map(ByteBuffer::wrap)
                   .collect(Collectors.toList());
             });
     joins(server, service);
-  }
-
-  /** Gives the other servers a release that sends one segment with each call. */
-  void areOlder() {
-    sendsMany = false;
   }
 
   /** Brings a server online that handles a request to store a segment as the test says. */

@@ -8,7 +8,6 @@ import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Codec;
-import org.apache.zeppelin.clustering.metadata.state.CommandCheck;
 import org.apache.zeppelin.clustering.metadata.state.RequestGroup;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.RaiseFormatCommand;
@@ -41,27 +40,18 @@ final class ProposalAdmission {
    * @throws MetadataException if a request must not be written; the message has the reason
    */
   List<Request> admitted(byte[] bytes, MetadataView state) {
-    Format agreed = state.format();
+
     Requests proposed = Codec.decodeWhole(bytes, new Requests());
-    agreed.require(proposed.getFormat());
+    state.format().require(proposed.getFormat());
     List<Request> requests = proposed.getRequests();
     RequestGroup.requireSound(requests);
     for (Request request : requests) {
-      request.getCommands().forEach(command -> admit(command, agreed));
+      request.getCommands().forEach(this::admit);
     }
     return requests;
   }
 
-  private void admit(Command command, Format agreed) {
-    if (CommandCheck.format(command) > agreed.number()) {
-      // A server that supports only the present format would stop at the command.
-      throw new MetadataException(
-          "this needs format "
-              + CommandCheck.format(command)
-              + " of the metadata, but the cluster has "
-              + agreed.number()
-              + ". Upgrade zeppelin-cluster on all servers, and start or remove the members that are down");
-    }
+  private void admit(Command command) {
     if (command.isSetRaiseFormat()) {
       RaiseFormatCommand raise = command.getRaiseFormat();
       new Format(raise.getFormat(), raise.getRelease()).require(understood);

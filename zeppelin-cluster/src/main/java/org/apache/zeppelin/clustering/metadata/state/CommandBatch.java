@@ -51,14 +51,9 @@ final class CommandBatch {
    */
   Result run(List<Command> commands) {
     for (int i = 0; i < commands.size(); i++) {
-      Command command = commands.get(i);
-      Result failure = run(LockRecords.TO_TYPED.command(command));
+      Result failure = run(LockRecords.command(commands.get(i)));
       if (failure != null) {
-        failure.setFailedCommand(i);
-        // The sender may support only the form that it has sent.
-        return LockRecords.TO_TYPED.translates(command)
-            ? LockRecords.TO_LOCK.result(failure)
-            : failure;
+        return failure.setFailedCommand(i);
       }
     }
     return success;

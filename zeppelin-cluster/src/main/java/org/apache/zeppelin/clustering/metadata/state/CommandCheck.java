@@ -56,19 +56,6 @@ public final class CommandCheck {
     return Optional.empty();
   }
 
-  /** Returns the lowest {@link Format} of a log that may contain the command. */
-  public static int format(Command command) {
-    if (LockRecords.TO_LOCK.translates(command)) {
-      return Format.RECORDS;
-    }
-    if (command.isSetTree()) {
-      return Format.TREE;
-    }
-    return command.isSetRequireEntry()
-        ? Format.OWN_NOTES
-        : key(command).map(Keys::format).orElse(Format.FIRST.number());
-  }
-
   /** Returns the key that the command changes. */
   static Optional<String> key(Command command) {
     switch (command.getSetField()) {

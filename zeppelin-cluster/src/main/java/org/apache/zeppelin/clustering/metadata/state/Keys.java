@@ -4,7 +4,6 @@ package org.apache.zeppelin.clustering.metadata.state;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
-import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 
 /** Keys of the metadata. The prefix of a key determines the type of its value. */
@@ -156,24 +155,6 @@ public final class Keys {
 
   public static String file(String noteId) {
     return FILE_PREFIX + noteId;
-  }
-
-  /** Returns the lowest {@link Format} whose log may have the key. */
-  static int format(String key) {
-    if (LockRecords.TO_LOCK.translates(key)
-        || key.startsWith(PARAGRAPH_USERS_PREFIX)
-        || key.startsWith(HOME_PREFIX)
-        || key.startsWith(TOKEN_PREFIX)) {
-      return Format.RECORDS;
-    }
-    if (key.startsWith(DRAFT_PREFIX) || key.startsWith(FILE_PREFIX)) {
-      return Format.TREE;
-    }
-    return key.startsWith(CONTENT_PREFIX)
-            || key.startsWith(STORE_PREFIX)
-            || key.startsWith(PATH_PREFIX)
-        ? Format.OWN_NOTES
-        : Format.FIRST.number();
   }
 
   /** Returns the error in the key; empty if there is none. */

@@ -38,7 +38,7 @@ public final class RequestGroup {
         case PUT:
         case REMOVE:
         case COMPARE_AND_SET:
-          CommandCheck.key(command).map(LockRecords.TO_TYPED::key).ifPresent(keys::add);
+          CommandCheck.key(command).map(LockRecords::key).ifPresent(keys::add);
           break;
         case TREE:
           Optional<List<String>> ofNote = TreeRules.keys(command.getTree());

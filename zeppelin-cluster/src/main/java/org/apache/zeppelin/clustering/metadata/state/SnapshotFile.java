@@ -16,7 +16,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.zip.CRC32C;
@@ -70,12 +69,7 @@ public final class SnapshotFile {
         header.setRelease(state.format().release());
       }
       writeStruct(out, header);
-      List<Entry> entries = all(state.entryTree());
-      if (LockRecords.applies(state)) {
-        entries.replaceAll(LockRecords.TO_LOCK::entry);
-        entries.sort(Comparator.comparing(Entry::getKey));
-      }
-      for (Entry entry : entries) {
+      for (Entry entry : all(state.entryTree())) {
         writeStruct(out, entry);
       }
       for (Session session : all(state.sessionTree())) {
@@ -118,7 +112,7 @@ public final class SnapshotFile {
           file,
           "it has term " + header.getTerm() + " and index " + header.getIndex());
       List<Entry> entries = readAll(in, length, header.getEntries(), Entry::new);
-      entries.replaceAll(LockRecords.TO_TYPED::entry);
+      entries.replaceAll(LockRecords::entry);
       List<Session> sessions = readAll(in, length, header.getSessions(), Session::new);
       List<ClientResults> clients = readAll(in, length, header.getClients(), ClientResults::new);
       require(in.readAllBytes().length == Integer.BYTES, file, "its header has wrong counts");

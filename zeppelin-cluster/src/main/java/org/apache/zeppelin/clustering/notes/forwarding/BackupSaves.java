@@ -21,8 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Makes the owners of all notes save typed text before a backup. The request is a forwarded REST
- * call with a path that Zeppelin does not have, so a server of an earlier release just refuses it.
- * Any thread may call.
+ * call with a path that Zeppelin does not have. Any thread may call.
  */
 public final class BackupSaves {
 

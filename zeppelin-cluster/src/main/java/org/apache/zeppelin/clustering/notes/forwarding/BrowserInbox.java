@@ -18,11 +18,7 @@ import org.apache.zeppelin.clustering.rpc.wire.BrowserTexts;
  */
 final class BrowserInbox {
 
-  /**
-   * Sent in place of a message, to ask whether the browser still uses the sending server. An older
-   * release that does not support this question passes it to the browser, where Zeppelin's page
-   * ignores this operation.
-   */
+  /** Sent in place of a message, to ask whether the browser still uses the sending server. */
   static final String STILL_THERE = "{\"op\":\"PING\"}";
 
   private final Views views;

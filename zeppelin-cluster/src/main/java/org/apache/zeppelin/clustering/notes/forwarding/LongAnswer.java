@@ -14,8 +14,7 @@ import org.slf4j.LoggerFactory;
  * An answer to a forwarded REST call whose body travels in parts. This object itself is never sent.
  *
  * <p>The owner first sends an {@link #offer}: a pending answer with the status, the length and the
- * number of parts. The caller then asks for {@code ID/0}, {@code ID/1} and so on. A server of an
- * earlier release sees only a pending answer, asks for {@code ID/}, and gets the whole body.
+ * number of parts. The caller then asks for {@code ID/0}, {@code ID/1} and so on.
  */
 public final class LongAnswer extends RestAnswer {
 
@@ -60,11 +59,11 @@ public final class LongAnswer extends RestAnswer {
    * @param name the end of the id that the caller has asked for, after the slash
    */
   RestAnswer part(String name) throws IOException {
-    return withBody(name.isEmpty() ? parts.whole() : parts.part(Integer.parseInt(name)));
+    return withBody(parts.part(Integer.parseInt(name)));
   }
 
   boolean endsWith(String name) {
-    return name.isEmpty() || Integer.parseInt(name) == parts.count() - 1;
+    return Integer.parseInt(name) == parts.count() - 1;
   }
 
   private RestAnswer withBody(byte[] bytes) {

@@ -48,7 +48,7 @@ import org.slf4j.LoggerFactory;
 @TouchesZeppelin("add and replace notes from files")
 public final class FileImport implements ClusterActions.Import {
 
-  /** The path of the forwarded call. A server of an earlier release does not find it. */
+  /** The path of the forwarded call. */
   public static final String CALL = "cluster-import";
 
   private static final Logger LOGGER = LoggerFactory.getLogger(FileImport.class);
@@ -243,10 +243,7 @@ public final class FileImport implements ClusterActions.Import {
   private void update(RestCall call) throws IOException {
     RestAnswer answer = member.openNotes().requests().forward(call).orElseGet(() -> handle(call));
     if (answer.getStatus() != OK) {
-      throw new IOException(
-          answer.getStatus() == FAILED
-              ? new String(answer.getBody(), UTF_8)
-              : "A server with an earlier release has the note open. Complete the upgrade");
+      throw new IOException(new String(answer.getBody(), UTF_8));
     }
   }
 

@@ -209,7 +209,7 @@ public final class NoteImport implements Runnable {
 
   private boolean proceed(ImportOrder order) throws IOException {
     if (order.isComplete()) {
-      // The last server can have been removed, or have an older release.
+      // The last server can have been removed.
       conflicts.forget();
       finished = importMended();
       return finished;

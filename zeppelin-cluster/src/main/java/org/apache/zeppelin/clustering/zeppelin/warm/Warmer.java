@@ -108,7 +108,7 @@ final class Warmer {
   private boolean next() throws IOException, InterruptedException {
     List<Wish> due = wishes.due(System.nanoTime());
     due.removeIf(this::mustNotStart);
-    if (due.isEmpty() || !WarmUps.areOffered(metadata.local())) {
+    if (due.isEmpty()) {
       return false;
     }
     List<ServerLoad> loads = servers.loads().getServers();

@@ -9,10 +9,16 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
+import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
 
 import java.util.concurrent.ExecutionException;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.metadata.AppliedLog;
 import org.apache.zeppelin.clustering.metadata.Await;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
@@ -24,8 +30,8 @@ import org.junit.rules.TemporaryFolder;
 /** Tests clusters whose servers support different formats of the log, as during an upgrade. */
 public class FormatTest {
 
-  private static final int OLD = 2;
-  private static final int NEW = 3;
+  private static final int OLD = Format.JOBS;
+  private static final int NEW = Format.UNDERSTOOD;
   private static final String INSTALL = "install zeppelin-cluster 0.3.0 or later";
   private static final int THRESHOLD = 20;
 
@@ -56,6 +62,22 @@ public class FormatTest {
     MetadataException refusal =
         assertThrows(MetadataException.class, () -> start(cluster, server, OLD));
     assertTrue(refusal.getMessage(), refusal.getMessage().contains(INSTALL));
+  }
+
+  @Test
+  public void noSnapshotIsWrittenThatTheEarlierReleaseCannotRead() throws Exception {
+    for (int format = 1; format <= Format.UNDERSTOOD; format++) {
+      RaftStorage storage = mock(RaftStorage.class, RETURNS_DEEP_STUBS);
+      when(storage.getStorageDir().getStateMachineDir()).thenReturn(folder.newFolder());
+      when(storage.getStorageDir().getCurrentDir()).thenReturn(folder.newFolder());
+      SnapshotStore snapshots = new SnapshotStore(Format.UNDERSTOOD);
+      snapshots.open(storage);
+      AppliedLog log = new AppliedLog();
+      log.commit(raise(format, "test"));
+      snapshots.take(log.state(), TermIndex.valueOf(1, 1));
+      snapshots.close();
+      assertEquals("format " + format, format >= 2 && format <= 5, snapshots.newest() == null);
+    }
   }
 
   @Category(Slow.class)

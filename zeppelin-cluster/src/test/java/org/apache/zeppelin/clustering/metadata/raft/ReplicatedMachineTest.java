@@ -14,7 +14,6 @@ import static org.mockito.Mockito.when;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -29,19 +28,15 @@ import org.apache.ratis.protocol.exceptions.StateMachineException;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.zeppelin.clustering.metadata.Commands;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.state.Codec;
 import org.apache.zeppelin.clustering.metadata.state.MetadataState;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.LogRecord;
 import org.apache.zeppelin.clustering.metadata.wire.Request;
 import org.apache.zeppelin.clustering.metadata.wire.RequestId;
 import org.apache.zeppelin.clustering.metadata.wire.Requests;
-import org.apache.zeppelin.clustering.metadata.wire.SegmentPointer;
 import org.apache.zeppelin.clustering.metadata.wire.TermAnswer;
 import org.junit.Test;
 
@@ -114,25 +109,6 @@ public class ReplicatedMachineTest {
     Exception refusal =
         refusal(new Requests(List.of(request(Commands.raise(UNDERSTOOD + 1, "0.4.0")))));
     assertTrue(refusal.getMessage().contains("install zeppelin-cluster 0.4.0 or later"));
-  }
-
-  @Test
-  public void theLeaderWritesNothingThatTheFormatDoesNotHave() throws Exception {
-    ContentEntry content =
-        new ContentEntry(new SegmentPointer(1, 1, 1, ByteBuffer.wrap(new byte[32])));
-    List<Command> commands =
-        List.of(
-            EntryCommands.requireVersion("note/a", 1),
-            EntryCommands.set("content/a", 1, EntryValue.content(content)),
-            EntryCommands.remove("path/a"));
-    for (int format = 2; format <= 3; format++) {
-      LogRecord raise = new LogRecord(request(Commands.raise(format, "0.3.0")), 0);
-      appliedState.publish(MetadataState.empty().apply(raise, 1, 1).state(), List.of());
-      for (Command command : commands) {
-        Exception refusal = refusal(new Requests(List.of(request(command))).setFormat(3));
-        assertEquals(format + " " + command, format == 2, refusal != null);
-      }
-    }
   }
 
   @Test

@@ -2,13 +2,9 @@
 package org.apache.zeppelin.clustering.metadata.state;
 
 import static org.junit.Assert.assertEquals;
-import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertThrows;
-import static org.junit.Assert.assertTrue;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -26,8 +22,6 @@ import org.apache.zeppelin.clustering.metadata.wire.LogRecord;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEndEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessUsersEntry;
 import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
-import org.apache.zeppelin.clustering.metadata.wire.Result;
-import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.metadata.wire.UsedInterpreter;
 import org.apache.zeppelin.clustering.metadata.wire.WarmEntry;
 import org.apache.zeppelin.clustering.metadata.wire.WarmOfferEntry;
@@ -127,13 +121,12 @@ public class LockRecordsTest {
   }
 
   @Test
-  public void commandsAreTranslatedInBothDirections() {
+  public void commandsGetTheirTypes() {
     List<Command> locks = commands(lockKey, lock);
     List<Command> types = commands(key, typed);
     for (int i = 0; i < locks.size(); i++) {
-      assertEquals(locks.get(i), LockRecords.TO_LOCK.command(types.get(i)));
-      assertEquals(types.get(i), LockRecords.TO_TYPED.command(locks.get(i)));
-      assertEquals(Format.RECORDS, CommandCheck.format(types.get(i)));
+
+      assertEquals(types.get(i), LockRecords.command(locks.get(i)));
     }
   }
 
@@ -147,16 +140,18 @@ public class LockRecordsTest {
         log.state.get(key).orElseThrow().setModifiedMillis(0));
   }
 
-  /** As the first use and the end of a warm process, of which one was sent before the raise. */
+  /** The file has the entry as the earlier release has written it. */
   @Test
-  public void ofTwoDeletionsInDifferentFormsOnlyOneSucceeds() {
-    raise();
-    for (List<String> keys : List.of(List.of(lockKey, key), List.of(key, lockKey))) {
-      long version = writeAsLock();
-      assertEquals(ResultCode.OK, log.commit(EntryCommands.remove(keys.get(0), version)).getCode());
-      assertEquals(
-          ResultCode.CONFLICT, log.commit(EntryCommands.remove(keys.get(1), version)).getCode());
-    }
+  public void aSnapshotWithTheLockGivesTheType() throws IOException {
+    Entry stored = new Entry(lockKey, lock, 1, 1, 0);
+    Path file = folder.newFile().toPath();
+    SnapshotFile.write(
+        MetadataState.of(1, log.state.format(), List.of(stored), List.of(), List.of()),
+        Log.TERM,
+        file);
+    assertEquals(
+        List.of(new Entry(key, typed, 1, 1, 0)),
+        SnapshotFile.read(file, Log.TERM, 1, Format.UNDERSTOOD).list(""));
   }
 
   @Test
@@ -169,43 +164,14 @@ public class LockRecordsTest {
   }
 
   @Test
-  public void aConflictHasTheFormOfItsCommand() {
-    writeAsLock();
-    Result conflict = log.commit(EntryCommands.requireAbsent(lockKey));
-    assertEquals(lockKey, conflict.getCurrent().getKey());
-    assertEquals(lock, conflict.getCurrent().getValue());
-    raise();
-    assertEquals(typed, log.commit(EntryCommands.requireAbsent(key)).getCurrent().getValue());
-  }
-
-  @Test
-  public void aSnapshotHasTheLockUntilTheFormatIsRaised() throws IOException {
-    writeAsLock();
-    Entry entry = log.state.get(key).orElseThrow();
-    assertTrue(snapshot().contains(text(Codec.encode(entry.setKey(lockKey).setValue(lock)))));
-    raise();
-    assertFalse(snapshot().contains(Keys.LOCK_PREFIX));
-  }
-
-  @Test
   public void damagedTextStopsNoReplica() throws IOException {
     for (String text : List.of("", "{", "[1]", "{epoch:x}", "{text:null,noteIds:[null]}")) {
       log.commit(Command.put(new PutCommand(lockKey, EntryValue.lock(new LockEntry(text, "")))));
-      assertTrue(snapshot().contains(lockKey));
+      Path file = folder.newFile().toPath();
+      SnapshotFile.write(log.state, Log.TERM, file);
+      assertEquals(
+          List.of(log.state.get(key).orElseThrow()),
+          SnapshotFile.read(file, Log.TERM, log.index(), Format.UNDERSTOOD).list(""));
     }
-  }
-
-  /** Also checks that the snapshot restores the entries. */
-  private String snapshot() throws IOException {
-    Path file = folder.newFile().toPath();
-    SnapshotFile.write(log.state, Log.TERM, file);
-    assertEquals(
-        log.state.list(""),
-        SnapshotFile.read(file, Log.TERM, log.index(), Format.UNDERSTOOD).list(""));
-    return text(Files.readAllBytes(file));
-  }
-
-  private static String text(byte[] bytes) {
-    return new String(bytes, StandardCharsets.ISO_8859_1);
   }
 }

@@ -5,8 +5,6 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 
-import com.google.gson.Gson;
-import com.google.gson.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -136,13 +134,6 @@ public class BrowserInboxTest {
     take("life", 4, false, BrowserInbox.STILL_THERE);
     assertEquals("the browser has disconnected", List.of(number, number), gone);
     assertEquals(List.of("a"), heard);
-  }
-
-  /** An older release passes the question to the browser, like any other message. */
-  @Test
-  public void theQuestionIsAMessageThatZeppelinsPageIgnores() {
-    JsonObject message = new Gson().fromJson(BrowserInbox.STILL_THERE, JsonObject.class);
-    assertEquals("an operation that the page ignores", "PING", message.get("op").getAsString());
   }
 
   /**

@@ -87,16 +87,6 @@ public class LongAnswerTest {
   }
 
   @Test
-  public void aServerOfAnEarlierReleaseGetsTheWholeBody() throws Exception {
-    RestAnswer offer = begin(LONG);
-    RestAnswer answer = calls.later(offer.getPending());
-    assertFalse(answer.isSetPending());
-    assertEquals("201 " + TYPE, answer.getStatus() + " " + answer.getContentType());
-    assertEquals(LONG, new String(answer.getBody(), StandardCharsets.UTF_8));
-    assertDropped(offer);
-  }
-
-  @Test
   public void theOwnerDropsTheAnswerWhenTheClientLeaves() throws Exception {
     RestAnswer offer = begin(LONG);
     OutputStream client = OutputStream.nullOutputStream();
