@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.interpreters;
 
+import com.google.common.base.Throwables;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
@@ -106,9 +107,7 @@ final class EventInbox {
     try {
       return answer.join();
     } catch (CompletionException e) {
-      if (e.getCause() instanceof RuntimeException) {
-        throw (RuntimeException) e.getCause();
-      }
+      Throwables.throwIfInstanceOf(e.getCause(), RuntimeException.class);
       throw e;
     }
   }

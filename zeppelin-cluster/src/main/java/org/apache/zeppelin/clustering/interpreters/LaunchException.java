@@ -9,7 +9,6 @@ import org.apache.zeppelin.clustering.rpc.wire.LaunchFailure;
 /** Thrown when no server could start a process. The message contains the cause of each server. */
 public final class LaunchException extends IOException {
 
-  private final transient List<LaunchFailure> failures;
   private final boolean byUser;
 
   public LaunchException(String message, List<LaunchFailure> failures) {
@@ -22,7 +21,6 @@ public final class LaunchException extends IOException {
   LaunchException(String message, List<LaunchFailure> failures, boolean byUser) {
     super(message + describe(failures));
     this.byUser = byUser;
-    this.failures = List.copyOf(failures);
   }
 
   private static String describe(List<LaunchFailure> failures) {
@@ -34,9 +32,5 @@ public final class LaunchException extends IOException {
   /** True if the failure says nothing about the health of the cluster. */
   boolean isByUser() {
     return byUser;
-  }
-
-  public List<LaunchFailure> failures() {
-    return failures;
   }
 }

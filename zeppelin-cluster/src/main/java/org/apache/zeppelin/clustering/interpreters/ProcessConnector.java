@@ -23,6 +23,7 @@ import org.apache.zeppelin.clustering.rpc.TunnelRefusedException.Reason;
 import org.apache.zeppelin.clustering.rpc.TunnelRequest;
 import org.apache.zeppelin.clustering.rpc.TunnelTargets;
 import org.apache.zeppelin.clustering.servers.Servers;
+import org.apache.zeppelin.clustering.threads.Pause;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -200,12 +201,7 @@ public final class ProcessConnector implements TunnelTargets, AutoCloseable {
   }
 
   private static void pause() throws IOException {
-    try {
-      TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException("Interrupted while connecting to an interpreter process", e);
-    }
+    Pause.of(PAUSE_MILLIS, "Interrupted while connecting to an interpreter process");
   }
 
   @Override

@@ -32,6 +32,7 @@ import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.shaded.thrift.TApplicationException;
 import org.apache.zeppelin.clustering.shaded.thrift.TException;
+import org.apache.zeppelin.clustering.threads.Action;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -255,7 +256,7 @@ public final class ProcessUse {
    * Runs the step at the manager, or at its successor. Returns false if the process had already
    * ended.
    */
-  private boolean ending(RunningProcess process, Step here, RpcCall.Action there)
+  private boolean ending(RunningProcess process, Action<TException> here, RpcCall.Action there)
       throws IOException {
     long end =
         nanoTicker.getAsLong()
@@ -288,7 +289,8 @@ public final class ProcessUse {
   }
 
   /** Runs the step at the manager. If the manager is lost, continues with the next one. */
-  void atManager(RunningProcess process, Step here, long timeoutMillis, RpcCall<Void> there)
+  void atManager(
+      RunningProcess process, Action<TException> here, long timeoutMillis, RpcCall<Void> there)
       throws IOException {
     long end =
         nanoTicker.getAsLong()
@@ -325,7 +327,7 @@ public final class ProcessUse {
   }
 
   private void callManager(
-      RunningProcess process, Step here, long timeoutMillis, RpcCall<Void> there)
+      RunningProcess process, Action<TException> here, long timeoutMillis, RpcCall<Void> there)
       throws TException {
     if (process.manager().equals(servers.id())) {
       here.run();
@@ -363,9 +365,5 @@ public final class ProcessUse {
      * @throws IOException if it must not wait any longer
      */
     boolean await(ProcessRef process) throws IOException;
-  }
-
-  interface Step {
-    void run() throws TException;
   }
 }

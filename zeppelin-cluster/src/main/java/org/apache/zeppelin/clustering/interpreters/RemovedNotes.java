@@ -13,6 +13,7 @@ import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
+import org.apache.zeppelin.clustering.threads.Action;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -92,7 +93,7 @@ final class RemovedNotes implements MetadataListener {
     return session.substring(session.lastIndexOf(':') + 1);
   }
 
-  private void end(String what, Step step) {
+  private void end(String what, Action<IOException> step) {
     LOGGER.info("Ending interpreters of a removed note process={}", what);
     executor.execute(
         () -> {
@@ -102,9 +103,5 @@ final class RemovedNotes implements MetadataListener {
             LOGGER.warn("Interpreters of a removed note not ended process={}", what, e);
           }
         });
-  }
-
-  private interface Step {
-    void run() throws IOException;
   }
 }

@@ -19,6 +19,7 @@ import org.apache.zeppelin.clustering.interpreters.placement.Placement;
 import org.apache.zeppelin.clustering.interpreters.placement.PlacementDecision;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.rpc.wire.LaunchFailure;
+import org.apache.zeppelin.clustering.threads.Pause;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -226,11 +227,8 @@ final class ServerChoice {
   }
 
   private void pause() throws IOException {
-    try {
-      TimeUnit.MILLISECONDS.sleep(settings.get(Settings.PLACEMENT_RECHECK_MS));
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException("Interrupted while waiting for a server with free capacity", e);
-    }
+    Pause.of(
+        settings.get(Settings.PLACEMENT_RECHECK_MS),
+        "Interrupted while waiting for a server with free capacity");
   }
 }

@@ -116,11 +116,6 @@ final class SealedSessions {
     return Optional.empty();
   }
 
-  /** The causes that this server has warned of. */
-  Set<String> reported() {
-    return Set.copyOf(reported);
-  }
-
   private synchronized void admit() {
     long now = nanoTicker.getAsLong();
     if (now - minuteStart >= MINUTE_NANOS) {

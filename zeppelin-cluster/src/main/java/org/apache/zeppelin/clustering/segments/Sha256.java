@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.segments;
 
+import com.google.common.io.BaseEncoding;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -85,10 +86,6 @@ public final class Sha256 {
   /** 64 hex digits, as {@code sha256sum} prints them. */
   @Override
   public String toString() {
-    StringBuilder hex = new StringBuilder(2 * BYTES);
-    for (byte b : sum) {
-      hex.append(String.format("%02x", b));
-    }
-    return hex.toString();
+    return BaseEncoding.base16().lowerCase().encode(sum);
   }
 }

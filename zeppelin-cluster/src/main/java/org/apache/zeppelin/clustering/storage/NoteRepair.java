@@ -19,6 +19,7 @@ import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.segments.SegmentId;
 import org.apache.zeppelin.clustering.segments.SegmentRef;
 import org.apache.zeppelin.clustering.segments.SegmentStore;
+import org.apache.zeppelin.clustering.threads.Action;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,12 +29,6 @@ final class NoteRepair {
   private static final Logger LOG = LoggerFactory.getLogger(NoteRepair.class);
 
   private static final int ROUNDS = 4;
-
-  /** Reads segments from other servers. */
-  @FunctionalInterface
-  private interface Fetch {
-    void run() throws IOException;
-  }
 
   /** State of a note on this server. */
   enum Outcome {
@@ -125,7 +120,8 @@ final class NoteRepair {
 
   /** Reads a segment from another server. If all replicas lack it, adds it to the lost ones. */
   private static void unlessLost(
-      MetadataView view, SegmentRef segment, Set<SegmentRef> lost, Fetch fetch) throws IOException {
+      MetadataView view, SegmentRef segment, Set<SegmentRef> lost, Action<IOException> fetch)
+      throws IOException {
     try {
       fetch.run();
     } catch (NoCopyException e) {

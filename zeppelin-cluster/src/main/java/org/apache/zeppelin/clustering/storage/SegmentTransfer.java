@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.zeppelin.clustering.content.Pointers;
 import org.apache.zeppelin.clustering.metadata.wire.SegmentPointer;
+import org.apache.zeppelin.clustering.rpc.RpcCall;
 import org.apache.zeppelin.clustering.rpc.wire.ClusterService;
 import org.apache.zeppelin.clustering.rpc.wire.SegmentCall;
 import org.apache.zeppelin.clustering.rpc.wire.UnavailableException;
@@ -24,7 +25,6 @@ import org.apache.zeppelin.clustering.segments.SegmentRef;
 import org.apache.zeppelin.clustering.segments.SegmentStore;
 import org.apache.zeppelin.clustering.segments.SegmentWriter;
 import org.apache.zeppelin.clustering.servers.Peers;
-import org.apache.zeppelin.clustering.shaded.thrift.TApplicationException;
 import org.apache.zeppelin.clustering.shaded.thrift.TException;
 import org.apache.zeppelin.clustering.threads.StripedLocks;
 import org.slf4j.Logger;
@@ -148,7 +148,7 @@ final class SegmentTransfer {
 
   /**
    * Checks whether servers that are online do not keep notes on their disks: they have another
-   * setting or an older release.
+   * setting.
    *
    * @return the names of these servers and what to do; empty if there are none
    */
@@ -157,7 +157,7 @@ final class SegmentTransfer {
     for (String server : peers.others(self)) {
       try {
         peers.callIdempotent(server, callMillis, ClusterService.Iface::segmentsComplete);
-      } catch (UnavailableException | TApplicationException e) {
+      } catch (UnavailableException e) {
         if (peers.isListed(server)) {
           found.add(server);
         }
@@ -185,12 +185,7 @@ final class SegmentTransfer {
       call.setContent(ByteBuffer.wrap(segment.content()));
     }
     peers.callIdempotent(
-        server,
-        timeoutMillis(segment),
-        client -> {
-          client.storeSegment(call);
-          return null;
-        });
+        server, timeoutMillis(segment), RpcCall.of(client -> client.storeSegment(call)));
   }
 
   /**
@@ -207,13 +202,7 @@ final class SegmentTransfer {
     if (server.equals(self)) {
       store(calls);
     } else {
-      peers.callIdempotent(
-          server,
-          callMillis,
-          client -> {
-            client.storeSegments(calls);
-            return null;
-          });
+      peers.callIdempotent(server, callMillis, RpcCall.of(client -> client.storeSegments(calls)));
     }
   }
 

@@ -9,12 +9,6 @@ public final class ThreadFlag {
 
   private final ThreadLocal<Boolean> set = new ThreadLocal<>();
 
-  /** An action without a result. */
-  @FunctionalInterface
-  public interface Action<E extends Exception> {
-    void run() throws E;
-  }
-
   /** An action with a result. */
   @FunctionalInterface
   public interface Call<T, E extends Exception> {

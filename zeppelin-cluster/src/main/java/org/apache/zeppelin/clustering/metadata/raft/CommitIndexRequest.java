@@ -8,8 +8,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Requests the commit index from the leader while a reader waits for it. Ratis's leader sends it
@@ -18,8 +16,6 @@ import org.slf4j.LoggerFactory;
  * Appenders#tellCommitted}.
  */
 final class CommitIndexRequest {
-
-  private static final Logger LOG = LoggerFactory.getLogger(CommitIndexRequest.class);
 
   /**
    * With delays that double from 1 ms on, half a second in total: longer than a heartbeat interval.

@@ -10,7 +10,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -102,22 +101,10 @@ final class Reachability {
     clock.shutdownNow();
     askers.shutdownNow();
     statusClient.close();
-    try {
-      askers.awaitTermination(5, TimeUnit.SECONDS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    DaemonThreads.await(askers);
   }
 
   private void askAll() {
-    try {
-      askEach();
-    } catch (RejectedExecutionException e) {
-      LOG.debug("Closed, servers not polled", e);
-    }
-  }
-
-  private void askEach() {
     Collection<String> voting = voters.get();
     List<String> present = others.get();
     // A removed server is not polled any more, and would count as unreachable for ever.
@@ -125,7 +112,7 @@ final class Reachability {
     for (String server : turns.take(present, voting, voting.contains(self), faults.isEmpty())) {
       // One request at a time: a paused server would accumulate them.
       if (being.add(server)) {
-        askers.execute(() -> ask(server));
+        DaemonThreads.offer(askers, () -> ask(server));
       }
     }
   }

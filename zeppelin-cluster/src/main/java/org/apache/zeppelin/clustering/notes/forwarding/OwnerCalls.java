@@ -20,6 +20,7 @@ import org.apache.zeppelin.clustering.rpc.wire.RefusedException;
 import org.apache.zeppelin.clustering.rpc.wire.UnavailableException;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.shaded.thrift.TException;
+import org.apache.zeppelin.clustering.threads.Pause;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -200,11 +201,6 @@ final class OwnerCalls {
               + ", which has the note open, cannot be reached. Try again in a moment",
           reason);
     }
-    try {
-      TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException("The request was not executed: this server is stopping", e);
-    }
+    Pause.of(PAUSE_MILLIS, "The request was not executed: this server is stopping");
   }
 }

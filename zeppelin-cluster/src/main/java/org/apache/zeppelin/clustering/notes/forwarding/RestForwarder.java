@@ -3,7 +3,6 @@ package org.apache.zeppelin.clustering.notes.forwarding;
 
 import java.io.IOException;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Fixed;
 import org.apache.zeppelin.clustering.rpc.RpcUnreachableException;
@@ -11,6 +10,7 @@ import org.apache.zeppelin.clustering.rpc.wire.RestAnswer;
 import org.apache.zeppelin.clustering.rpc.wire.RestCall;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.shaded.thrift.TException;
+import org.apache.zeppelin.clustering.threads.Pause;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -100,13 +100,8 @@ final class RestForwarder {
    * once, and would be polled continuously.
    */
   private static void pause(long millis) throws IOException {
-    try {
-      TimeUnit.MILLISECONDS.sleep(millis);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException(
-          "This server is stopping. The server that has the note open still executes the request",
-          e);
-    }
+    Pause.of(
+        millis,
+        "This server is stopping. The server that has the note open still executes the request");
   }
 }

@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.notes.forwarding;
 
 import java.util.concurrent.Executor;
+import org.apache.zeppelin.clustering.rpc.RpcCall;
 import org.apache.zeppelin.clustering.rpc.wire.BrowserRef;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.servers.Servers;
@@ -49,13 +50,7 @@ final class VisitEndNotifier {
 
   private void call(String server, BrowserRef browser) {
     try {
-      peers.callIdempotent(
-          server,
-          callMillis,
-          client -> {
-            client.browserLeft(browser);
-            return null;
-          });
+      peers.callIdempotent(server, callMillis, RpcCall.of(client -> client.browserLeft(browser)));
     } catch (TException | IllegalStateException e) {
       // No retry: the other server asks about the browser later.
       LOGGER.debug("End of visit not reported server={} browser={}", server, browser, e);

@@ -28,6 +28,7 @@ import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.SegmentPointer;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
+import org.apache.zeppelin.clustering.threads.Action;
 
 /**
  * Writes the notes with their revisions, permissions, interpreter settings and credentials to a
@@ -82,11 +83,6 @@ public final class NoteBackup {
     } finally {
       running.unlock();
     }
-  }
-
-  @FunctionalInterface
-  private interface Step {
-    void run() throws IOException;
   }
 
   /** One backup. */
@@ -194,7 +190,7 @@ public final class NoteBackup {
     }
 
     /** A failure must not keep other notes from being written. */
-    private void forNote(String noteId, Step step) {
+    private void forNote(String noteId, Action<IOException> step) {
       try {
         step.run();
       } catch (IOException | RuntimeException e) {

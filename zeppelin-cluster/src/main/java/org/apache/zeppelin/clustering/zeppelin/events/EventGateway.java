@@ -13,6 +13,7 @@ import org.apache.zeppelin.clustering.interpreters.EventRelay;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
 import org.apache.zeppelin.clustering.interpreters.WarmUps;
 import org.apache.zeppelin.clustering.rpc.wire.EventCall;
+import org.apache.zeppelin.clustering.threads.Action;
 import org.apache.zeppelin.clustering.zeppelin.events.EventGuard.Verdict;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.AngularVariables;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.LiveOutput;
@@ -297,16 +298,12 @@ public final class EventGateway {
     return new Object[] {null};
   }
 
-  private interface OwnCall {
-    void make() throws TException;
-  }
-
   /** Calls this server's event server without another check. */
-  private void asChecked(Optional<String> user, OwnCall call) throws TException {
+  private void asChecked(Optional<String> user, Action<TException> call) throws TException {
     EventCall before = relayed.get();
     relayed.set(new EventCall().setSender(HERE).setUser(user.orElse(null)));
     try {
-      call.make();
+      call.run();
     } finally {
       relayed.set(before);
     }

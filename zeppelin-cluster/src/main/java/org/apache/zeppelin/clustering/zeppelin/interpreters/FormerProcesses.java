@@ -29,6 +29,7 @@ import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.probe.ConnectProbe;
 import org.apache.zeppelin.clustering.probe.Probe;
+import org.apache.zeppelin.clustering.threads.Pause;
 import org.apache.zeppelin.clustering.zeppelin.release.BackgroundWork;
 import org.apache.zeppelin.clustering.zeppelin.release.DeadPython;
 import org.apache.zeppelin.clustering.zeppelin.release.ReceivedParagraphs;
@@ -136,7 +137,7 @@ public final class FormerProcesses {
       if (end - System.nanoTime() <= 0) {
         return false;
       }
-      pause();
+      Pause.of(PROBE_PAUSE_MILLIS, "Interrupted while an interpreter process was being stopped");
     }
     return true;
   }
@@ -352,14 +353,5 @@ public final class FormerProcesses {
 
   Probe.Outcome probe(ProcessEntry process) {
     return new ConnectProbe(CONNECT_TIMEOUT_MILLIS).probe(process.getHost(), process.getPort());
-  }
-
-  private static void pause() throws IOException {
-    try {
-      TimeUnit.MILLISECONDS.sleep(PROBE_PAUSE_MILLIS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException("Interrupted while an interpreter process was being stopped", e);
-    }
   }
 }

@@ -14,6 +14,7 @@ import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.threads.Action;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.interpreter.ManagedInterpreterGroup;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreter;
@@ -202,16 +203,12 @@ public final class InterpreterCloser {
         || metadata.local().get(Keys.process(group.getId())).isPresent();
   }
 
-  private static void ask(String what, Step step) {
+  private static void ask(String what, Action<IOException> step) {
     try {
       step.run();
     } catch (IOException | MetadataException e) {
       LOGGER.warn("Interpreters not closed in the cluster: could not {}", what, e);
       throw new IllegalStateException("Could not " + what + ": " + e.getMessage(), e);
     }
-  }
-
-  private interface Step {
-    void run() throws IOException;
   }
 }

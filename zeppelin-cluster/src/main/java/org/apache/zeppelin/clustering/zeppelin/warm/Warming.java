@@ -32,6 +32,7 @@ import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.runs.Schedule;
+import org.apache.zeppelin.clustering.threads.Action;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.warm.LastUsed;
 import org.apache.zeppelin.clustering.warm.Wish;
@@ -369,12 +370,8 @@ public final class Warming implements MetadataListener, AutoCloseable {
     return runs.listed(noteId) && runs.mayRun(noteId, new HashSet<>(user.getUsersAndRoles()));
   }
 
-  private interface Task {
-    void run() throws IOException;
-  }
-
   @SuppressWarnings("FutureReturnValueIgnored") // The task logs its failure.
-  private void later(long millis, Task task) {
+  private void later(long millis, Action<IOException> task) {
     if (!settings.get(Settings.WARM)) {
       return;
     }
