@@ -23,7 +23,7 @@ final class Monitoring {
 
   /** Call this before Zeppelin accepts requests. */
   static void publishReadiness(ClusterServices services) {
-    attempt("Readiness", () -> new ReadinessCheck(services::unready).register());
+    attempt("Readiness", () -> new ReadinessCheck(services::readiness).register());
   }
 
   static void publishMetrics(
@@ -51,7 +51,7 @@ final class Monitoring {
     Metadata metadata = services.metadata();
     metrics.servers(
         metadata::status,
-        () -> services.unready().isEmpty(),
+        () -> services.readiness().isEmpty(),
         () -> metadata.local().sessions().size(),
         services.commits());
     metrics.health(services.servers().operations(), services::certificateRemaining);

@@ -17,6 +17,7 @@ import java.util.function.Consumer;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Fixed;
 import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.content.ImportOrder;
 import org.apache.zeppelin.clustering.files.DurableFiles;
 import org.apache.zeppelin.clustering.hooks.StartRefusedException;
 import org.apache.zeppelin.clustering.install.InstallReport;
@@ -46,6 +47,7 @@ import org.apache.zeppelin.clustering.rpc.TunnelServer;
 import org.apache.zeppelin.clustering.security.ClusterTls;
 import org.apache.zeppelin.clustering.servers.DrainFile;
 import org.apache.zeppelin.clustering.servers.FormatOffer;
+import org.apache.zeppelin.clustering.servers.ImportReadiness;
 import org.apache.zeppelin.clustering.servers.LeaderSessions;
 import org.apache.zeppelin.clustering.servers.ListedMembers;
 import org.apache.zeppelin.clustering.servers.LostServers;
@@ -84,6 +86,7 @@ public final class ClusterServices {
   private final Timeline timeline;
   private final LeaderSessions leader;
   private final Servers servers;
+  private final ImportReadiness importReadiness = new ImportReadiness();
   private final RetryQueue retries;
   private final RpcClients clients;
   private final Optional<ProcessConnector> connector;
@@ -194,6 +197,18 @@ public final class ClusterServices {
   /** Returns why load balancers should send no users to this server; empty if they should. */
   public Optional<String> unready() {
     return servers.unready(storage.map(OwnStorage::isUsable).orElseGet(this::isListed));
+  }
+
+  /** Like {@link #unready}, for new users. Pages that are open stay during the import. */
+  public Optional<String> readiness() {
+    return unready().or(() -> importReadiness.obstacle(isImporting(), System.nanoTime()));
+  }
+
+  private boolean isImporting() {
+    return metadata
+        .local()
+        .read(Keys.NOTE_STORE, store -> !new ImportOrder(store).isComplete())
+        .orElse(false);
   }
 
   /** A new cluster lists its shared storage first. */
