@@ -496,21 +496,22 @@ start_server() {
   printf '%d %s\n' "$pid" "$(process_field "$pid" start || printf 0)" >"$here/pid"
 }
 
-# await_servers N...: waits until all these servers answer.
+# await_servers N...: waits until all these servers answer. Asks only one at a time, because each
+# question creates processes, and the servers need the processors.
 await_servers() {
-  local began=$SECONDS told=0 n waiting
+  local began=$SECONDS told=0 n waiting=("$@") pids=()
+  for n in "$@"; do
+    pids[n]=$(server_pid "$n") || pids[n]=none
+  done
   while true; do
-    waiting=()
+    while ((${#waiting[@]})) && answers "${waiting[0]}"; do
+      waiting=("${waiting[@]:1}")
+    done
     for n in "$@"; do
-      case $(server_state "$n") in
-        stopped | off)
-          explain "$n"
-          say "server $n ended during its start: see its log above"
-          return 1
-          ;;
-        running) ;;
-        *) waiting+=("$n") ;;
-      esac
+      process_field "${pids[n]}" state >/dev/null && continue
+      explain "$n"
+      say "server $n ended during its start: see its log above"
+      return 1
     done
     ((${#waiting[@]})) || break
     if ((SECONDS - began >= start_seconds)); then
@@ -522,7 +523,7 @@ await_servers() {
       told=$((SECONDS - began))
       say "  $told s: waiting for server ${waiting[*]}"
     fi
-    sleep 0.2
+    sleep 0.4
   done
   say "servers are up after $((SECONDS - began)) s"
 }

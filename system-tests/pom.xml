@@ -112,8 +112,7 @@
           <systemPropertyVariables>
             <cluster.jar>${project.basedir}/../zeppelin-cluster/target/zeppelin-cluster-${project.version}.jar</cluster.jar>
             <zeppelin.home>${project.basedir}/../dev/home/target/zeppelin</zeppelin.home>
-            <!-- With the usual timeouts, servers on a busy machine elect leaders again and again. -->
-            <cluster.settings>zeppelin.cluster.election.timeout.min.ms=2000,zeppelin.cluster.election.timeout.max.ms=4000,zeppelin.cluster.notes.storage=${test.storage}</cluster.settings>
+            <cluster.settings>zeppelin.cluster.notes.storage=${test.storage}</cluster.settings>
             <cluster.turns>${project.build.directory}/turns.lock</cluster.turns>
             <cluster.logs>${project.build.directory}/failed</cluster.logs>
             <cluster.summary>${project.build.directory}/summary</cluster.summary>

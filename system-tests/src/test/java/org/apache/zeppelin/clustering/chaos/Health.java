@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 
-/** Waits until servers are online and have the same metadata. */
+/** Waits until servers have all notes and the same metadata. */
 final class Health {
 
   /** The digest of the metadata of 20,000 notes takes seconds on a busy machine. */
@@ -48,26 +48,6 @@ final class Health {
       TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
     }
     return true;
-  }
-
-  /** Returns true if every server reports all servers as online, and all report the same leader. */
-  boolean allOnline() throws InterruptedException {
-    Set<String> leaders = new HashSet<>();
-    for (int asked : servers.all()) {
-      List<JsonObject> all = api.list(asked, "/cluster/servers");
-      if (all == null || all.size() != servers.count()) {
-        return false;
-      }
-      for (JsonObject each : all) {
-        if (!each.get("state").getAsString().equals("ONLINE")) {
-          return false;
-        }
-        if (each.get("leader").getAsBoolean()) {
-          leaders.add(each.get("id").getAsString());
-        }
-      }
-    }
-    return leaders.size() == 1;
   }
 
   /** Waits until the server reports itself as online. Returns false after the time limit. */

@@ -38,7 +38,6 @@ public final class Main {
         return 0;
       }
       Path dir = Path.of(System.getProperty("chaos.dir"));
-      String script = System.getProperty("cluster.script");
       try (Network network =
           PROXIES ? proxies(options, dir) : Namespaces.make(options.servers, dir)) {
         Disks disks =
@@ -46,12 +45,12 @@ public final class Main {
         Stream.of(network.remark(), disks.remark())
             .filter(r -> !r.isEmpty())
             .forEach(findings::say);
-        TestServers servers = new TestServers(script, dir, options, network);
+        TestServers servers = new TestServers(dir, options, network);
         ExistingNotes notes = new ExistingNotes(options.notes, options.largeNotes);
         notes.write(servers.notebook());
         notes.writePermissions(dir.resolve("n1").resolve("conf"));
         try {
-          servers.up(System.getProperty("cluster.zeppelin", ""), options.older, disks);
+          servers.up(options.older, disks);
           new Trial(options, schedule, network, disks, servers, notes, findings).run();
         } finally {
           // An orderly shutdown of the whole cluster would only take longer.

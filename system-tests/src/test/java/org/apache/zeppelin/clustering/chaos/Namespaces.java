@@ -149,7 +149,7 @@ final class Namespaces implements Network {
         continue;
       }
       if (filters) {
-        Shell.run(Map.of(), rules(n), in(n, "nft", "-f", "-"));
+        Shell.runWith(rules(n), in(n, "nft", "-f", "-"));
       } else {
         routes(n);
       }

@@ -4,7 +4,6 @@ package org.apache.zeppelin.clustering.chaos;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
 
 /** Runs external programs and waits for their end. */
 public final class Shell {
@@ -13,15 +12,12 @@ public final class Shell {
 
   /** Returns the output of the program. If the program fails, the exception contains the output. */
   public static String run(String... command) throws IOException, InterruptedException {
-    return run(Map.of(), "", command);
+    return runWith("", command);
   }
 
-  /** Runs the program with these environment variables and this standard input. */
-  static String run(Map<String, String> environment, String input, String... command)
-      throws IOException, InterruptedException {
-    ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-    builder.environment().putAll(environment);
-    Process process = builder.start();
+  /** Runs the program with this standard input. */
+  static String runWith(String input, String... command) throws IOException, InterruptedException {
+    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
     process.getOutputStream().write(input.getBytes(StandardCharsets.UTF_8));
     process.getOutputStream().close();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -21,11 +21,13 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.real.Launcher;
 import org.apache.zeppelin.clustering.real.Logins;
+import org.apache.zeppelin.clustering.real.RealCluster;
 
 /**
- * Starts, stops and signals the servers of a cluster through {@code dev/cluster.sh}. Each server
- * has an agent that gives access to its metadata.
+ * The servers of a trial, with their files and signals. Each has an agent that gives access to its
+ * metadata.
  */
 final class TestServers {
 
@@ -34,7 +36,7 @@ final class TestServers {
   private static final int HTTP_PORT = 18080;
   static final int RAFT_PORT = HTTP_PORT + 1000;
 
-  private final String script;
+  private final RealCluster cluster;
   private final Path dir;
   private final Options options;
   private final Set<Browser> browsers = ConcurrentHashMap.newKeySet();
@@ -44,12 +46,12 @@ final class TestServers {
   /** The servers that are unavailable because of a fault, or that have not recovered from one. */
   private final Set<Integer> away = ConcurrentHashMap.newKeySet();
 
-  TestServers(String script, Path dir, Options options, Network network) {
-    this.script = script;
+  TestServers(Path dir, Options options, Network network) {
     this.dir = dir;
     this.options = options;
     this.network = network;
     this.processes = new Processes(dir);
+    this.cluster = Launcher.USUAL.at(dir, network::address, HTTP_PORT, environment());
   }
 
   int count() {
@@ -74,7 +76,7 @@ final class TestServers {
   }
 
   String url(int server) {
-    return "http://" + network.address(server) + ":" + (HTTP_PORT + server - 1);
+    return cluster.url(server);
   }
 
   /** Returns the id of the server in the cluster. */
@@ -148,12 +150,11 @@ final class TestServers {
   }
 
   /**
-   * Starts all servers, each with its own disk for the metadata.
+   * Starts all servers, each with its own disk for the metadata, and waits until they are ready.
    *
-   * @param zeppelin directory of a Zeppelin release; empty for the default
    * @param older jar of the module for the last server; empty for the same as on the others
    */
-  void up(String zeppelin, String older, Disks disks) throws IOException, InterruptedException {
+  void up(String older, Disks disks) throws IOException, InterruptedException {
     AgentJar.write(Files.createDirectories(shared()));
     Path shiro = dir.resolve("shiro.ini");
     Logins.writeShared(shiro);
@@ -167,10 +168,7 @@ final class TestServers {
       Files.createDirectories(raftDir(n));
       disks.make(raftDir(n));
     }
-    List<String> command =
-        new ArrayList<>(List.of(script, "up", "--dir", dir + "", "--servers", count() + ""));
-    command.addAll(List.of("--port", HTTP_PORT + ""));
-    command.addAll(network.options());
+    List<String> command = new ArrayList<>(network.options());
     if (!command.contains("--machines")) {
       command.add("--hosts");
       command.add(all().stream().map(network::address).collect(Collectors.joining(",")));
@@ -202,16 +200,27 @@ final class TestServers {
     } else {
       command.add("--shared-storage");
     }
-    if (!zeppelin.isEmpty()) {
-      command.addAll(List.of("--zeppelin", zeppelin));
-    }
     for (int n = 1; n <= count() && !older.isEmpty(); n++) {
       command.addAll(List.of("--module", n + ":" + older));
     }
-    Shell.run(environment(), "", command.toArray(new String[0]));
+    cluster.launch(count(), command.toArray(new String[0]));
     network.started();
     if (!older.isEmpty()) {
       upgradeAllButTheLast();
+    }
+    if (!awaitOnline()) {
+      throw new IOException("the servers did not form a cluster: see " + dir);
+    }
+  }
+
+  /** Returns false, and prints the reason, if a server does not become ready. */
+  boolean awaitOnline() throws IOException, InterruptedException {
+    try {
+      cluster.awaitOnline(count());
+      return true;
+    } catch (AssertionError e) {
+      System.err.println(e.getMessage());
+      return false;
     }
   }
 
@@ -277,10 +286,9 @@ final class TestServers {
 
   /** Runs a command of {@code dev/cluster.sh} for one server or its machine. */
   void command(String name, int server, String... values) throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>(List.of(script, name, String.valueOf(server)));
+    List<String> command = new ArrayList<>(List.of(name, String.valueOf(server)));
     command.addAll(List.of(values));
-    command.addAll(List.of("--dir", dir.toString()));
-    Shell.run(environment(), "", command.toArray(new String[0]));
+    cluster.script(command.toArray(new String[0]));
   }
 
   /** Returns the folder in which {@code dev/machine.sh} has the state of the server's machine. */

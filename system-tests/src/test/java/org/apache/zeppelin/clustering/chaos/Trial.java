@@ -13,7 +13,6 @@ import java.util.List;
 /** Runs the clients while the faults of the schedule occur, and then checks the guarantees. */
 final class Trial {
 
-  private static final int ONLINE_SECONDS = 90;
   private static final int LONGEST_ROUND_SECONDS = 80;
   private static final int AFTERWARDS_MILLIS = 6_000;
   private static final int ORPHAN_SECONDS = 30;
@@ -50,17 +49,16 @@ final class Trial {
   }
 
   void run() throws IOException, InterruptedException {
-    Api ann = login("ann", "spring");
-    Api bob = login("bob", "autumn");
+    Api ann = Api.login(servers, 1, "ann", "spring");
+    Api bob = Api.login(servers, 1, "bob", "autumn");
     Health health = new Health(servers, ann);
-    if (!Health.await(ONLINE_SECONDS, health::allOnline)
-        || !health.awaitNotes(servers.all(), Instant.EPOCH, NOTES_SECONDS)) {
-      throw new IOException("the servers did not form a cluster: see " + servers.dir());
+    if (!health.awaitNotes(servers.all(), Instant.EPOCH, NOTES_SECONDS)) {
+      throw new IOException("the servers did not get all notes: see " + servers.dir());
     }
     findings.say("all servers are online");
     List<Api> organizers = new ArrayList<>();
     for (int user = 1; user <= options.organizers; user++) {
-      organizers.add(login(TreeClients.login(user), TreeClients.PASSWORD));
+      organizers.add(Api.login(servers, 1, TreeClients.login(user), TreeClients.PASSWORD));
     }
     MetadataClients metadata = new MetadataClients(servers, findings);
     Folders folders = new Folders(servers, ann, findings);
@@ -111,9 +109,8 @@ final class Trial {
             findings);
     nemesis.play(schedule);
     findings.say("the faults have ended");
-    if (!Health.await(ONLINE_SECONDS, health::allOnline)) {
-      findings.violation(
-          "all servers are online after the faults", "not within " + ONLINE_SECONDS + " s");
+    if (!servers.awaitOnline()) {
+      findings.violation("all servers are online after the faults", "a server is not ready");
     } else {
       findings.say("all servers are online again");
     }
@@ -171,25 +168,6 @@ final class Trial {
     } else {
       findings.violation("SIGTERM ends all servers", "not within " + STOP_SECONDS + " s");
     }
-  }
-
-  private Api login(String user, String password) throws IOException, InterruptedException {
-    Api[] api = {null};
-    IOException[] last = {null};
-    Health.await(
-        ONLINE_SECONDS,
-        () -> {
-          try {
-            api[0] = Api.login(servers, 1, user, password);
-          } catch (IOException e) {
-            last[0] = e;
-          }
-          return api[0] != null;
-        });
-    if (api[0] == null) {
-      throw last[0];
-    }
-    return api[0];
   }
 
   private void look(

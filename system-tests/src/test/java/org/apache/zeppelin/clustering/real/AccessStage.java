@@ -80,14 +80,13 @@ final class AccessStage implements AutoCloseable {
         List.of(
             "--set", "zeppelin.notebook.default.owner.username=role-" + AccessRole.KEEPER.user));
     options.addAll(List.of("--set", "zeppelin.cluster.note.idle.ms=" + IDLE_MILLIS));
-    RealCluster cluster = RealCluster.up(home, servers, options.toArray(new String[0]));
+    RealCluster cluster =
+        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
+            .up(home, servers, options.toArray(new String[0]));
     AccessStage stage = new AccessStage(cluster, servers, plain);
     try {
       for (String name : names) {
-        stage.users.put(name, cluster.asSoonAsPossible(servers, name, "secret"));
-      }
-      if (!plain) {
-        stage.as(AccessRole.ADMINISTRATOR.user).awaitOnline(servers);
+        stage.users.put(name, cluster.as(servers, name, "secret"));
       }
     } catch (IOException | RuntimeException | Error e) {
       cluster.close();
@@ -163,7 +162,7 @@ final class AccessStage implements AutoCloseable {
 
   /** Logs a user in again, which creates another session. */
   RealCluster login(String user) throws IOException, InterruptedException {
-    return cluster.asSoonAsPossible(servers, user, "secret");
+    return cluster.as(servers, user, "secret");
   }
 
   /**

@@ -56,9 +56,8 @@ public class AskedChangesIT {
     shiro = FOLDER.newFile().toPath();
     Logins.writeShared(shiro);
     cluster = start(dir, 2);
-    ann = cluster.asSoonAsPossible(2, "ann", "spring");
-    bob = cluster.asSoonAsPossible(2, "bob", "autumn");
-    ann.awaitOnline(2);
+    ann = cluster.as(2, "ann", "spring");
+    bob = cluster.as(2, "bob", "autumn");
     ofEve = Bearer.of(cluster.as(1, "eve", "winter"));
     cluster.script("kill", "2");
     Files.writeString(
@@ -80,8 +79,8 @@ public class AskedChangesIT {
     options.addAll(List.of("--set", "zeppelin.cluster.notes.storage=auto"));
     // Zeppelin 0.10.0 needs this to convert Jupyter notebooks on Java 17.
     String jvm = RealCluster.FAST_START + " --add-opens=java.base/java.lang=ALL-UNNAMED";
-    return RealCluster.up(
-        dir, servers, Map.of("ZEPPELIN_JAVA_OPTS", jvm), options.toArray(new String[0]));
+    return Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
+        .up(dir, servers, Map.of("ZEPPELIN_JAVA_OPTS", jvm), options.toArray(new String[0]));
   }
 
   @AfterClass
@@ -394,8 +393,7 @@ public class AskedChangesIT {
     CommandLine.configure(dir, "n1/notebook", List.of("zeppelin.cluster.addr=127.0.0.1:6000"));
     CommandLine.restore(dir, backUp("backup"));
     try (RealCluster restored = start(dir, 1)) {
-      RealCluster admin = restored.asSoonAsPossible(1, "ann", "spring");
-      admin.awaitOnline(1);
+      RealCluster admin = restored.as(1, "ann", "spring");
       RestClient cookie =
           new RestClient(restored.port, Map.of(1, "JSESSIONID=" + bob.sessionId(1)));
       assertEquals(

@@ -91,19 +91,19 @@ public class AuditIT {
     Files.writeString(
         log4j, zeppelinsLog4j() + Files.readString(Balancer.conf("log4j-audit.properties")));
     cluster =
-        RealCluster.up(
-            dir,
-            2,
-            // Overrides the command lines of servers and interpreter processes.
-            Map.of("_JAVA_OPTIONS", "-Dlog4j.configuration=file:" + log4j),
-            "--shiro",
-            shiro.toString(),
-            "--set",
-            "zeppelin.notebook.public=false",
-            "--set",
-            "zeppelin.notebook.cron.enable=true");
-    ann = cluster.asSoonAsPossible(2, "ann", "s3cret-a");
-    ann.awaitOnline(2);
+        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
+            .up(
+                dir,
+                2,
+                // Overrides the command lines of servers and interpreter processes.
+                Map.of("_JAVA_OPTIONS", "-Dlog4j.configuration=file:" + log4j),
+                "--shiro",
+                shiro.toString(),
+                "--set",
+                "zeppelin.notebook.public=false",
+                "--set",
+                "zeppelin.notebook.cron.enable=true");
+    ann = cluster.as(2, "ann", "s3cret-a");
     bob = cluster.as(2, "bob", "s3cret-b");
   }
 
@@ -297,7 +297,7 @@ public class AuditIT {
     Files.writeString(log4j, zeppelinsLog4j());
     cluster.script("start", "1");
     assertTrue(answer.get(1, TimeUnit.MINUTES).statusCode() >= 500);
-    cluster.asSoonAsPossible(1, "ann", "s3cret-a");
+    cluster.awaitOnline(2);
     assertLines(begun, "2 ann paragraph.run unknown POST notebook/run/N/P P N /long");
   }
 

@@ -65,10 +65,10 @@ public class BackupIT {
     JsonArray runs;
     String exported;
     try (RealCluster cluster =
-        RealCluster.up(
-            first, 1, C_LOCALE, "--set", OWN, "--set", KEY, "--set", schedule, "--set",
-            SNAPSHOTS)) {
-      cluster.awaitOnline(1);
+        Launcher.with(Unusual.NO_WARMING)
+            .up(
+                first, 1, C_LOCALE, "--set", OWN, "--set", KEY, "--set", schedule, "--set",
+                SNAPSHOTS)) {
       cluster.await(
           "a scheduled backup",
           () -> cluster.get(1, "/cluster/status").toString(),
@@ -103,19 +103,19 @@ public class BackupIT {
     Files.delete(second.resolve("n1/conf/helium.json"));
     String files = "zeppelin.notebook.storage=org.apache.zeppelin.notebook.repo.VFSNotebookRepo";
     try (RealCluster cluster =
-        RealCluster.up(
-            second,
-            1,
-            C_LOCALE,
-            "--set",
-            OWN,
-            "--set",
-            KEY,
-            "--set",
-            files,
-            "--set",
-            "zeppelin.cluster.import.max.bytes=1000000")) {
-      cluster.awaitOnline(1);
+        Launcher.with(Unusual.NO_WARMING)
+            .up(
+                second,
+                1,
+                C_LOCALE,
+                "--set",
+                OWN,
+                "--set",
+                KEY,
+                "--set",
+                files,
+                "--set",
+                "zeppelin.cluster.import.max.bytes=1000000")) {
       cluster.await("the same paths", () -> paths(cluster), paths::equals);
       // Before anything opens the notes.
       cluster.await(
@@ -139,7 +139,7 @@ public class BackupIT {
 
     Path third = folder.newFolder().toPath();
     restore(third, export, "notebook");
-    try (RealCluster plain = RealCluster.up(third, 1, "--plain", "--set", KEY)) {
+    try (RealCluster plain = Launcher.USUAL.up(third, 1, "--plain", "--set", KEY)) {
       assertEquals(paths.keySet(), paths(plain).keySet());
       Set<String> substitutes = new TreeSet<>();
       for (Map.Entry<String, String> note : paths(plain).entrySet()) {

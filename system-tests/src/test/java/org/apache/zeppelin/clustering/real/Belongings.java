@@ -56,7 +56,7 @@ final class Belongings {
 
   void logIn(RealCluster cluster, int servers) throws IOException, InterruptedException {
     for (Map.Entry<String, String> user : PASSWORDS.entrySet()) {
-      users.put(user.getKey(), cluster.asSoonAsPossible(servers, user.getKey(), user.getValue()));
+      users.put(user.getKey(), cluster.as(servers, user.getKey(), user.getValue()));
     }
   }
 

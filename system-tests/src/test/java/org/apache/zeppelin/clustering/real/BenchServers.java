@@ -49,12 +49,12 @@ final class BenchServers {
     environment.put(
         "ZEPPELIN_JAVA_OPTS",
         jvmOptions + " " + System.getenv().getOrDefault("ZEPPELIN_JAVA_OPTS", ""));
-    return RealCluster.up(dir, servers, environment, all.toArray(new String[0]));
+    return Launcher.USUAL.up(dir, servers, environment, all.toArray(new String[0]));
   }
 
   static RealCluster administrator(RealCluster cluster, int servers)
       throws IOException, InterruptedException {
-    return cluster.asSoonAsPossible(servers, "ann", "spring");
+    return cluster.as(servers, "ann", "spring");
   }
 
   static RealCluster user(RealCluster cluster, int servers, int index)
@@ -72,9 +72,6 @@ final class BenchServers {
   static RealCluster prepare(RealCluster cluster, int servers)
       throws IOException, InterruptedException {
     RealCluster admin = administrator(cluster, servers);
-    if (servers > 1) {
-      admin.awaitOnline(servers);
-    }
     if (ShortText.CODE == ShortText.PYTHON) {
       String gateway = "zeppelin.python.gatewayserver_address";
       admin.changeSetting(

@@ -50,8 +50,8 @@ public class BuiltInIT {
   @Test
   public void threeServersFormAClusterWithoutAnAgent() throws Exception {
     try (RealCluster cluster =
-        RealCluster.up(FOLDER.newFolder().toPath(), SERVERS, "--zeppelin", zeppelin)) {
-      cluster.awaitOnline(SERVERS);
+        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
+            .up(FOLDER.newFolder().toPath(), SERVERS, "--zeppelin", zeppelin)) {
       assertNoAgent(cluster, SERVERS);
       String note = cluster.note(1, "built-in");
       String paragraph = cluster.paragraph(1, note, "%sample pid");
@@ -69,7 +69,7 @@ public class BuiltInIT {
   @Test
   public void theModuleIsInactiveWithoutItsSetting() throws Exception {
     try (RealCluster plain =
-        RealCluster.up(FOLDER.newFolder().toPath(), 1, "--plain", "--zeppelin", zeppelin)) {
+        Launcher.USUAL.up(FOLDER.newFolder().toPath(), 1, "--plain", "--zeppelin", zeppelin)) {
       assertNoAgent(plain, 1);
       String pid = plain.run(1, "%sample pid").success();
       assertTrue(pid, ProcessHandle.of(Long.parseLong(pid)).isPresent());

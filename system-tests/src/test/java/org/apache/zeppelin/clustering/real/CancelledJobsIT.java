@@ -29,8 +29,9 @@ public class CancelledJobsIT {
 
   @BeforeClass
   public static void start() throws Exception {
-    cluster = RealCluster.up(FOLDER.newFolder("cluster").toPath(), 3);
-    cluster.awaitOnline(3);
+    cluster =
+        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
+            .up(FOLDER.newFolder("cluster").toPath(), 3);
     // Server 2 is the only heir of server 1.
     cluster.script("drain", "3");
   }

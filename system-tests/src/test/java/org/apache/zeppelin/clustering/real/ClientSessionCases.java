@@ -44,8 +44,8 @@ public class ClientSessionCases {
     assumeTrue("nginx not found: install it, or set -Dcluster.nginx=PROGRAM", nginx.isPresent());
     cluster = SHARED.cluster();
     balancer = Balancer.nginx(nginx.get(), cluster, SERVERS, FOLDER.newFolder("nginx").toPath());
-    ann = cluster.asSoonAsPossible(SERVERS, "ann", "spring");
-    bob = cluster.asSoonAsPossible(SERVERS, "bob", "autumn");
+    ann = cluster.as(SERVERS, "ann", "spring");
+    bob = cluster.as(SERVERS, "bob", "autumn");
   }
 
   @AfterClass
@@ -135,7 +135,7 @@ public class ClientSessionCases {
       assertNull(session.getZeppelinClient().getSession(session.getSessionId()));
     } finally {
       cluster.script("start", String.valueOf(owner));
-      SHARED.awaitOnline();
+      cluster.awaitOnline(SERVERS);
     }
   }
 

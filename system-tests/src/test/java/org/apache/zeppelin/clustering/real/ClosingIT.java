@@ -43,7 +43,6 @@ public class ClosingIT {
     ExecutorService threads = Executors.newCachedThreadPool();
     try (RealCluster started = up()) {
       cluster = started;
-      cluster.awaitOnline(1);
       begin("idle");
       begin("hang");
       threads.submit(() -> restart("hang"));
@@ -72,19 +71,20 @@ public class ClosingIT {
   }
 
   private static RealCluster up() throws Exception {
-    return RealCluster.up(
-        FOLDER.newFolder("cluster").toPath(),
-        1,
-        "--interpreter",
-        SlowInterpreter.install(FOLDER.getRoot().toPath()),
-        "--set",
-        "zeppelin.cluster.interpreter.close.timeout.ms=12000",
-        "--set",
-        IDLE + "class=org.apache.zeppelin.interpreter.lifecycle.TimeoutLifecycleManager",
-        "--set",
-        IDLE + "timeout.threshold=5000",
-        "--set",
-        IDLE + "timeout.checkinterval=500");
+    return Launcher.with(Unusual.NO_WARMING)
+        .up(
+            FOLDER.newFolder("cluster").toPath(),
+            1,
+            "--interpreter",
+            SlowInterpreter.install(FOLDER.getRoot().toPath()),
+            "--set",
+            "zeppelin.cluster.interpreter.close.timeout.ms=12000",
+            "--set",
+            IDLE + "class=org.apache.zeppelin.interpreter.lifecycle.TimeoutLifecycleManager",
+            "--set",
+            IDLE + "timeout.threshold=5000",
+            "--set",
+            IDLE + "timeout.checkinterval=500");
   }
 
   /** Starts the process. A paragraph keeps it busy, unless it is to become idle. */

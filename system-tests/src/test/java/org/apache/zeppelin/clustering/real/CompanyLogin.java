@@ -69,8 +69,8 @@ public abstract class CompanyLogin {
             dir.resolveSibling("log4j.properties"),
             AuditIT.zeppelinsLog4j() + Files.readString(Balancer.conf("log4j-audit.properties")));
     cluster =
-        RealCluster.plan(
-            dir, SERVERS, Map.of("_JAVA_OPTIONS", "-Dlog4j.configuration=file:" + log4j));
+        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
+            .plan(dir, SERVERS, Map.of("_JAVA_OPTIONS", "-Dlog4j.configuration=file:" + log4j));
     key = dir.resolveSibling("key.pem");
     certificate = dir.resolveSibling("certificate.pem");
     openssl(
@@ -114,6 +114,7 @@ public abstract class CompanyLogin {
     return Files.writeString(dir.resolveSibling("shiro.ini"), text).toString();
   }
 
+  /** For servers with HTTPS or a context path, which {@link RealCluster#url} lacks. */
   void awaitReady(int servers) throws Exception {
     Visitor nobody = new Visitor();
     for (int server = 1; server <= servers; server++) {

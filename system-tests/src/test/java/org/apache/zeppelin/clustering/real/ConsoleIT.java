@@ -51,15 +51,15 @@ public class ConsoleIT {
     Path shiro = FOLDER.newFile("shiro.ini").toPath();
     Logins.write(shiro);
     cluster =
-        RealCluster.up(
-            FOLDER.newFolder("cluster").toPath(),
-            SERVERS,
-            "--shiro",
-            shiro.toString(),
-            "--set",
-            "zeppelin.cluster.placement.max=1");
-    ann = cluster.asSoonAsPossible(SERVERS, "ann", "spring");
-    ann.awaitOnline(SERVERS);
+        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
+            .up(
+                FOLDER.newFolder("cluster").toPath(),
+                SERVERS,
+                "--shiro",
+                shiro.toString(),
+                "--set",
+                "zeppelin.cluster.placement.max=1");
+    ann = cluster.as(SERVERS, "ann", "spring");
   }
 
   @AfterClass

@@ -61,7 +61,8 @@ public class ContainerIT {
 
   @BeforeClass
   public static void start() throws Exception {
-    cluster = RealCluster.plan(FOLDER.newFolder("cluster").toPath(), 1, Map.of());
+    cluster =
+        Launcher.with(Unusual.NO_WARMING).plan(FOLDER.newFolder("cluster").toPath(), 1, Map.of());
     portOfService = FreePorts.one();
     List<String> options = new ArrayList<>();
     options.addAll(List.of("--set", "zeppelin.cluster.placement.threshold.memory=" + THRESHOLD));
@@ -92,7 +93,6 @@ public class ContainerIT {
     }
     cluster.up(1, options.toArray(new String[0]));
     started = true;
-    cluster.awaitOnline(1);
   }
 
   @AfterClass

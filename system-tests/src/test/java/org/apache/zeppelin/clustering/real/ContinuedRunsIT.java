@@ -49,20 +49,20 @@ public class ContinuedRunsIT {
     // Without a login, Zeppelin 0.12 does not run scheduled notes.
     Logins.write(shiro);
     cluster =
-        RealCluster.up(
-            FOLDER.newFolder("cluster").toPath(),
-            SERVERS,
-            "--shiro",
-            shiro.toString(),
-            "--set",
-            "zeppelin.notebook.cron.enable=true",
-            // An interpreter does not close while a paragraph ignores its cancel.
-            "--set",
-            "zeppelin.cluster.interpreter.close.timeout.ms=3000",
-            "--set",
-            "zeppelin.credentials.encryptKey=0123456789abcdef");
-    ann = cluster.asSoonAsPossible(SERVERS, "ann", "spring");
-    ann.awaitOnline(SERVERS);
+        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
+            .up(
+                FOLDER.newFolder("cluster").toPath(),
+                SERVERS,
+                "--shiro",
+                shiro.toString(),
+                "--set",
+                "zeppelin.notebook.cron.enable=true",
+                // An interpreter does not close while a paragraph ignores its cancel.
+                "--set",
+                "zeppelin.cluster.interpreter.close.timeout.ms=3000",
+                "--set",
+                "zeppelin.credentials.encryptKey=0123456789abcdef");
+    ann = cluster.as(SERVERS, "ann", "spring");
     for (int server = 1; server <= SERVERS; server++) {
       int unused = server;
       cluster.await(

@@ -63,18 +63,18 @@ public class CronIT {
       OldNotes.writePublic(dir.resolve("n" + server + "/conf"), EXISTING);
     }
     cluster =
-        RealCluster.up(
-            dir,
-            SERVERS,
-            TIME_ZONES,
-            "--shiro",
-            shiro.toString(),
-            "--set",
-            "zeppelin.metric.enable.prometheus=true",
-            "--set",
-            "zeppelin.notebook.cron.enable=true");
-    ann = cluster.asSoonAsPossible(SERVERS, "ann", "spring");
-    ann.awaitOnline(SERVERS);
+        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
+            .up(
+                dir,
+                SERVERS,
+                TIME_ZONES,
+                "--shiro",
+                shiro.toString(),
+                "--set",
+                "zeppelin.metric.enable.prometheus=true",
+                "--set",
+                "zeppelin.notebook.cron.enable=true");
+    ann = cluster.as(SERVERS, "ann", "spring");
     for (int server = 1; server <= SERVERS; server++) {
       // Zeppelin 0.10 answers only when its scheduler has started.
       ann.get(server, "/notebook");
@@ -122,7 +122,8 @@ public class CronIT {
   /** A login ends with the server on which it began, and one test kills a server. */
   @Before
   public void login() throws Exception {
-    ann = cluster.asSoonAsPossible(SERVERS, "ann", "spring");
+    cluster.awaitOnline(SERVERS);
+    ann = cluster.as(SERVERS, "ann", "spring");
   }
 
   /** Each schedule starts a process every ten seconds. Some notes are already removed. */
@@ -273,7 +274,7 @@ public class CronIT {
       assertTrue(after.toString(), after.get(after.size() - 1).server != owner);
     } finally {
       cluster.script("start", String.valueOf(owner));
-      cluster.asSoonAsPossible(SERVERS, "ann", "spring").awaitOnline(SERVERS);
+      cluster.awaitOnline(SERVERS);
     }
   }
 
@@ -305,8 +306,8 @@ public class CronIT {
       ann.delete(1, drain);
     } finally {
       cluster.script("start", "3");
-      ann = cluster.asSoonAsPossible(SERVERS, "ann", "spring");
-      ann.awaitOnline(SERVERS);
+      cluster.awaitOnline(SERVERS);
+      ann = cluster.as(SERVERS, "ann", "spring");
     }
     awaitFound("pelican", edited, true);
     awaitFound("heron", edited, false);
@@ -332,7 +333,7 @@ public class CronIT {
 
   @Test
   public void aRestoredScheduleReachesAllServersWithTheUserWhoRestoredIt() throws Exception {
-    RealCluster bob = cluster.asSoonAsPossible(SERVERS, "bob", "autumn");
+    RealCluster bob = cluster.as(SERVERS, "bob", "autumn");
     Scheduled note = new Scheduled(1);
     note.schedule(2, FAR_AWAY);
     assertEquals("ann [\"admin\"]", userAndRoles(note.id));
@@ -356,7 +357,7 @@ public class CronIT {
 
   @Test
   public void aPageCannotNameAnotherUser() throws Exception {
-    RealCluster bob = cluster.asSoonAsPossible(SERVERS, "bob", "autumn");
+    RealCluster bob = cluster.as(SERVERS, "bob", "autumn");
     Scheduled note = new Scheduled(1);
     // Zeppelin 0.12.1 refuses other users itself, but accepts a role of the sender as a user.
     Map<String, Object> config =
@@ -371,7 +372,7 @@ public class CronIT {
 
   @Test
   public void aCloneHasNoScheduleUntilAUserSetsOne() throws Exception {
-    RealCluster bob = cluster.asSoonAsPossible(SERVERS, "bob", "autumn");
+    RealCluster bob = cluster.as(SERVERS, "bob", "autumn");
     String original = ann.note(1, "original", "%sample echo hi");
     ann.post(1, "/notebook/cron/" + original, Map.of("cron", FAR_AWAY));
     String clone =
@@ -529,8 +530,8 @@ public class CronIT {
     } finally {
       cluster.script("resume", "2");
       cluster.script("resume", "3");
-      ann = cluster.asSoonAsPossible(SERVERS, "ann", "spring");
-      ann.awaitOnline(SERVERS);
+      cluster.awaitOnline(SERVERS);
+      ann = cluster.as(SERVERS, "ann", "spring");
     }
     awaitInHistory(note, "missed");
     ann.delete(1, "/notebook/cron/" + note.id);

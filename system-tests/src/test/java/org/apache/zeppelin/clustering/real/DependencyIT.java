@@ -39,21 +39,21 @@ public class DependencyIT {
     folder = FOLDER.newFolder("cluster").toPath();
     // With this weight, placement prefers the server without the library.
     cluster =
-        RealCluster.up(
-            folder,
-            SERVERS,
-            // The tests need the same leader all the time, also on a busy machine.
-            "--set",
-            "zeppelin.cluster.election.timeout.min.ms=2000",
-            "--set",
-            "zeppelin.cluster.election.timeout.max.ms=10000",
-            "--set",
-            WITHOUT + ":zeppelin.cluster.weight=1000",
-            "--set",
-            WITHOUT + ":zeppelin.cluster.labels=without",
-            "--set",
-            "zeppelin.cluster.placement.wait.ms=2000");
-    cluster.awaitOnline(SERVERS);
+        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS)
+            .up(
+                folder,
+                SERVERS,
+                // The tests need the same leader all the time, also on a busy machine.
+                "--set",
+                "zeppelin.cluster.election.timeout.min.ms=2000",
+                "--set",
+                "zeppelin.cluster.election.timeout.max.ms=10000",
+                "--set",
+                WITHOUT + ":zeppelin.cluster.weight=1000",
+                "--set",
+                WITHOUT + ":zeppelin.cluster.labels=without",
+                "--set",
+                "zeppelin.cluster.placement.wait.ms=2000");
   }
 
   @AfterClass

@@ -46,7 +46,7 @@ public final class DistantBench {
     Files.writeString(secret, "AnExampleOfASecret0123456789");
     Files.setPosixFilePermissions(secret, PosixFilePermissions.fromString("rw-------"));
     try (RealCluster cluster =
-        RealCluster.up(
+        Launcher.USUAL.up(
             dir.resolve("cluster"),
             3,
             RealCluster.USUAL_JVMS,
@@ -61,7 +61,6 @@ public final class DistantBench {
             "1:zeppelin.cluster.labels=there",
             "--set",
             IN_CLEAR + ":zeppelin.cluster.interpreter.tls=off")) {
-      cluster.awaitOnline(3);
       cluster.changeSetting(1, SETTING, StartBench::elsewhere);
       Notes overTls = new Notes(cluster, OVER_TLS);
       Notes inClear = new Notes(cluster, IN_CLEAR);

@@ -46,20 +46,20 @@ public class DistantProcessIT {
     Files.writeString(secret, "AnExampleOfASecret0123456789");
     Files.setPosixFilePermissions(secret, PosixFilePermissions.fromString("rw-------"));
     cluster =
-        RealCluster.up(
-            FOLDER.newFolder("cluster").toPath(),
-            SERVERS,
-            "--hosts",
-            "127.0.0.1,127.0.0.2,127.0.0.3",
-            "--set",
-            "zeppelin.server.addr=0.0.0.0",
-            "--set",
-            "zeppelin.server.allowed.origins=*",
-            "--set",
-            "2:zeppelin.cluster.labels=second",
-            "--set",
-            Settings.SECRET_FILE.key() + "=" + secret);
-    cluster.awaitOnline(SERVERS);
+        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
+            .up(
+                FOLDER.newFolder("cluster").toPath(),
+                SERVERS,
+                "--hosts",
+                "127.0.0.1,127.0.0.2,127.0.0.3",
+                "--set",
+                "zeppelin.server.addr=0.0.0.0",
+                "--set",
+                "zeppelin.server.allowed.origins=*",
+                "--set",
+                "2:zeppelin.cluster.labels=second",
+                "--set",
+                Settings.SECRET_FILE.key() + "=" + secret);
   }
 
   @AfterClass

@@ -81,16 +81,17 @@ public class DistantStartIT {
     Files.writeString(runner, RUNNER);
     Files.setPosixFilePermissions(runner, PosixFilePermissions.fromString("rwxr-xr-x"));
     cluster =
-        RealCluster.up(
-            FOLDER.newFolder("cluster").toPath(),
-            SERVERS,
-            Map.of(
-                "ZEPPELIN_JAVA_OPTS",
-                RealCluster.FAST_START + " -Djdk.net.hosts.file=" + hosts + "{n}"),
-            "--set",
-            "2:zeppelin.cluster.labels=second",
-            "--set",
-            "zeppelin.interpreter.remoterunner=" + runner);
+        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
+            .up(
+                FOLDER.newFolder("cluster").toPath(),
+                SERVERS,
+                Map.of(
+                    "ZEPPELIN_JAVA_OPTS",
+                    RealCluster.FAST_START + " -Djdk.net.hosts.file=" + hosts + "{n}"),
+                "--set",
+                "2:zeppelin.cluster.labels=second",
+                "--set",
+                "zeppelin.interpreter.remoterunner=" + runner);
     cluster.awaitOnline(SERVERS);
     List<String> events = new ArrayList<>();
     for (int server = 1; server <= SERVERS; server++) {

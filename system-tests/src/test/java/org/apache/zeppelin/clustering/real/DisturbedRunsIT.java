@@ -149,9 +149,12 @@ public class DisturbedRunsIT {
     options.addAll(List.of("--shiro", shiro.toString()));
     Path dir = folder.newFolder(name).toPath();
     Map<String, String> loopback = Map.of("SPARK_LOCAL_IP", "127.0.0.1");
+    // Long elections would add to the measured delays.
     // Until the login, so that the servers also end if it fails.
-    ann = RealCluster.up(dir, servers, loopback, options.toArray(new String[0]));
-    return ann.asSoonAsPossible(servers, "ann", "spring");
+    ann =
+        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS)
+            .up(dir, servers, loopback, options.toArray(new String[0]));
+    return ann.as(servers, "ann", "spring");
   }
 
   /** Gives each note its own variables, and lets the notes run at the same time. */
@@ -179,19 +182,7 @@ public class DisturbedRunsIT {
   private void startRuns() throws Exception {
     Path shiro = folder.newFile().toPath();
     Logins.writeShared(shiro);
-    ann =
-        up(
-            "cluster",
-            SERVERS,
-            shiro,
-            "--set",
-            "zeppelin.notebook.cron.enable=true",
-            // The defaults. The longer timeouts of other tests would add to the measured delays.
-            "--set",
-            "zeppelin.cluster.election.timeout.min.ms=600",
-            "--set",
-            "zeppelin.cluster.election.timeout.max.ms=1200");
-    ann.awaitOnline(SERVERS);
+    ann = up("cluster", SERVERS, shiro, "--set", "zeppelin.notebook.cron.enable=true");
     useEngines(ann, SERVERS);
     DaemonThreads.repeat(pings, this::ping, 10, 10, TimeUnit.SECONDS);
     for (Way way : Way.values()) {

@@ -89,7 +89,6 @@ public class DrillIT {
     Path elsewhere = dir("elsewhere");
     restore(backup, elsewhere, "n1/notebook", "zeppelin.cluster.addr=127.0.0.1:6000");
     try (RealCluster cluster = online(cluster(elsewhere).up(SERVERS, options(sharedLogins)))) {
-      team.ann().awaitOnline(SERVERS);
       compare("It is restored on other servers", SERVERS);
       assertEquals("ann", team.ann().paragraphOf(2, plan, paragraph).get("user").getAsString());
       assertEquals(200, bob.status(cluster.url(2)));
@@ -191,9 +190,8 @@ public class DrillIT {
       // Without a jar of its own, a server gets that of this build.
       Files.delete(dir.resolve("module/" + server + "/zeppelin-cluster.jar"));
       cluster.script("start", String.valueOf(server));
-      team.ann().awaitSessions(SERVERS);
+      cluster.awaitOnline(SERVERS);
     }
-    team.ann().awaitOnline(SERVERS);
     String report =
         team.ann()
             .await(
@@ -235,18 +233,18 @@ public class DrillIT {
   }
 
   private RealCluster cluster(Path dir) throws Exception {
-    return RealCluster.plan(dir, SERVERS, environment);
+    return Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
+        .plan(dir, SERVERS, environment);
   }
 
   private RealCluster plain(Path dir) throws Exception {
-    return RealCluster.up(dir, 1, environment, options(plainLogins, "--plain"));
+    return Launcher.USUAL.up(dir, 1, environment, options(plainLogins, "--plain"));
   }
 
   private RealCluster online(RealCluster cluster) throws Exception {
     boolean online = false;
     try {
       team.logIn(cluster, SERVERS);
-      team.ann().awaitSessions(SERVERS);
       online = true;
       return cluster;
     } finally {

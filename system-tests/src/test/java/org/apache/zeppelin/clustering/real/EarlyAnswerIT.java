@@ -28,7 +28,6 @@ public class EarlyAnswerIT {
   public void theParagraphGetsItsResultAndRunsOnce() throws Exception {
     Path runs = folder.getRoot().toPath().resolve("runs");
     try (RealCluster cluster = up()) {
-      cluster.awaitOnline(1);
       String note = cluster.note(1, "race");
       String paragraph =
           cluster.paragraph(1, note, "%sample append " + runs + " ran\nsleep 300\necho done");
@@ -55,11 +54,12 @@ public class EarlyAnswerIT {
     attributes.putValue("Premain-Class", StatusRace.class.getName());
     Path agent = folder.newFile("race.jar").toPath();
     new JarOutputStream(Files.newOutputStream(agent), manifest).close();
-    return RealCluster.up(
-        folder.newFolder("cluster").toPath(),
-        1,
-        Map.of("ZEPPELIN_INTP_JAVA_OPTS", RealCluster.FAST_START + " -javaagent:" + agent),
-        options);
+    return Launcher.with(Unusual.NO_WARMING)
+        .up(
+            folder.newFolder("cluster").toPath(),
+            1,
+            Map.of("ZEPPELIN_INTP_JAVA_OPTS", RealCluster.FAST_START + " -javaagent:" + agent),
+            options);
   }
 
   private static String of(Class<?> type) {

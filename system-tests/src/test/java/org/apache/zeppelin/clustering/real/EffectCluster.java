@@ -63,7 +63,7 @@ final class EffectCluster implements AutoCloseable {
   RealCluster bob;
 
   EffectCluster(Path folder) {
-    office = new Office(folder);
+    office = new Office(Launcher.with(Unusual.NO_WARMING, Unusual.LONG_ELECTIONS), folder);
     parts.register(office::close);
     dir = folder.resolve("cluster");
     journal = dir.resolve("shared/journal");

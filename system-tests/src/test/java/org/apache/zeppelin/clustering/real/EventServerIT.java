@@ -60,22 +60,22 @@ public class EventServerIT {
     Path shiro = FOLDER.newFile("shiro.ini").toPath();
     Logins.write(shiro);
     cluster =
-        RealCluster.up(
-            FOLDER.newFolder("cluster").toPath(),
-            SERVERS,
-            // Not in a configuration file, which an interpreter process could read.
-            Map.of(
-                "ZEPPELIN_JAVA_OPTS",
-                RealCluster.FAST_START + " -Dzeppelin.credentials.encryptKey=" + ENCRYPT_KEY),
-            "--shiro",
-            shiro.toString(),
-            "--set",
-            "zeppelin.cluster.values.timeout.ms=60000",
-            "--set",
-            "zeppelin.cluster.placement.policy=spread");
-    ann = cluster.asSoonAsPossible(SERVERS, "ann", "spring");
-    bob = cluster.asSoonAsPossible(SERVERS, "bob", "autumn");
-    ann.awaitOnline(SERVERS);
+        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
+            .up(
+                FOLDER.newFolder("cluster").toPath(),
+                SERVERS,
+                // Not in a configuration file, which an interpreter process could read.
+                Map.of(
+                    "ZEPPELIN_JAVA_OPTS",
+                    RealCluster.FAST_START + " -Dzeppelin.credentials.encryptKey=" + ENCRYPT_KEY),
+                "--shiro",
+                shiro.toString(),
+                "--set",
+                "zeppelin.cluster.values.timeout.ms=60000",
+                "--set",
+                "zeppelin.cluster.placement.policy=spread");
+    ann = cluster.as(SERVERS, "ann", "spring");
+    bob = cluster.as(SERVERS, "bob", "autumn");
     ann.changeOption(
         SERVERS,
         "sample",

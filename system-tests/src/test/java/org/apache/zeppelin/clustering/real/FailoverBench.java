@@ -42,9 +42,8 @@ public final class FailoverBench {
 
   /** Starts the servers, measures, and stops the servers. */
   public void run() throws Exception {
-    try (RealCluster servers = RealCluster.up(dir.resolve("cluster"), SERVERS, "--fresh")) {
+    try (RealCluster servers = Launcher.USUAL.up(dir.resolve("cluster"), SERVERS, "--fresh")) {
       cluster = servers;
-      cluster.awaitOnline(SERVERS);
       for (int round = 0; round < rounds; round++) {
         crashOfAnOwner();
         silenceOfAnOwner();

@@ -43,16 +43,16 @@ public class FirewallAndSystemdIT {
     assumeTrue("nft is missing", Shell.works("nft", "--version"));
     dir = FOLDER.newFolder().toPath();
     cluster =
-        RealCluster.onMachines(
-            dir,
-            3,
-            "--set",
-            "zeppelin.server.rpc.portRange=7001:7001",
-            "--set",
-            "zeppelin.interpreter.rpc.portRange=7002:7199",
-            "--set",
-            "zeppelin.cluster.placement.policy=local-first");
-    cluster.awaitOnline(3);
+        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
+            .onMachines(
+                dir,
+                3,
+                "--set",
+                "zeppelin.server.rpc.portRange=7001:7001",
+                "--set",
+                "zeppelin.interpreter.rpc.portRange=7002:7199",
+                "--set",
+                "zeppelin.cluster.placement.policy=local-first");
     pid = cluster.run(1, "%sample pid").success();
     home = cluster.numberOf(1, cluster.process(1, "sample").get("server").getAsString());
     other = home % 3 + 1;

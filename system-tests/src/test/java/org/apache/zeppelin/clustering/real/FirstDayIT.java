@@ -108,24 +108,24 @@ public class FirstDayIT {
     }
     copyDisk(DISKS.get(perUser));
     try (RealCluster cluster =
-        RealCluster.onMachines(
-            dir,
-            3,
-            "--shiro",
-            shiro,
-            "--set",
-            "zeppelin.notebook.cron.enable=true",
-            // A process for the next minute's run would outlast its deleted schedule.
-            "--set",
-            "zeppelin.cluster.warm.lead.ms=0",
-            // The default, which dev/cluster.sh would replace.
-            "--set",
-            "zeppelin.cluster.placement.threshold.cpu=",
-            // By load alone, this machine would get no process.
-            "--set",
-            home + ":zeppelin.cluster.weight=0.001")) {
-      ann = cluster.asSoonAsPossible(3, "ann", "spring");
-      ann.awaitOnline(3);
+        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
+            .onMachines(
+                dir,
+                3,
+                "--shiro",
+                shiro,
+                "--set",
+                "zeppelin.notebook.cron.enable=true",
+                // A process for the next minute's run would outlast its deleted schedule.
+                "--set",
+                "zeppelin.cluster.warm.lead.ms=0",
+                // The default, which dev/cluster.sh would replace.
+                "--set",
+                "zeppelin.cluster.placement.threshold.cpu=",
+                // By load alone, this machine would get no process.
+                "--set",
+                home + ":zeppelin.cluster.weight=0.001")) {
+      ann = cluster.as(3, "ann", "spring");
       // With a shared storage, another server can list the notes before their home does.
       ann.await(
           "the home",
@@ -148,7 +148,7 @@ public class FirstDayIT {
             "[users]\nann = spring, admin\n[main]\nshiro.loginUrl = /api/login\n"
                 + "[urls]\n/api/version = anon\n/** = authc\n");
     try (RealCluster plain =
-        RealCluster.onMachines(
+        Launcher.USUAL.onMachines(
             old,
             1,
             "--plain",
@@ -156,7 +156,7 @@ public class FirstDayIT {
             shiro.toString(),
             "--set",
             "zeppelin.notebook.cron.enable=true")) {
-      ann = plain.asSoonAsPossible(1, "ann", "spring");
+      ann = plain.as(1, "ann", "spring");
       plain.script("run", "1", "mkdir data && echo 42 >data/put && echo 'x = 7' >data/local.py");
       if (!PYTHON) {
         ann.sampleSetting(READER, Map.of());

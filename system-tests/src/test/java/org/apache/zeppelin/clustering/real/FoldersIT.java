@@ -38,20 +38,20 @@ public class FoldersIT {
     Logins.write(shiro);
     Path dir = folder.newFolder("cluster").toPath();
     try (RealCluster cluster =
-        RealCluster.up(
-            dir,
-            SERVERS,
-            "--set",
-            "zeppelin.cluster.notes.storage=" + storage,
-            "--shiro",
-            shiro.toString(),
-            "--set",
-            "zeppelin.notebook.public=false",
-            "--set",
-            "zeppelin.notebook.storage=org.apache.zeppelin.notebook.repo." + repository)) {
-      RealCluster ann = cluster.asSoonAsPossible(SERVERS, "ann", "spring");
-      RealCluster bob = cluster.asSoonAsPossible(SERVERS, "bob", "autumn");
-      ann.awaitOnline(SERVERS);
+        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
+            .up(
+                dir,
+                SERVERS,
+                "--set",
+                "zeppelin.cluster.notes.storage=" + storage,
+                "--shiro",
+                shiro.toString(),
+                "--set",
+                "zeppelin.notebook.public=false",
+                "--set",
+                "zeppelin.notebook.storage=org.apache.zeppelin.notebook.repo." + repository)) {
+      RealCluster ann = cluster.as(SERVERS, "ann", "spring");
+      RealCluster bob = cluster.as(SERVERS, "bob", "autumn");
       String did = new FolderTrial(ann, bob, storage.equals("shared"), SEED).run(ROUNDS);
       System.out.printf("%d rounds, seed %d, %s %s: %s%n", ROUNDS, SEED, storage, repository, did);
     }

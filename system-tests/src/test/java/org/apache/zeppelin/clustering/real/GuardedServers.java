@@ -48,9 +48,8 @@ final class GuardedServers extends SharedServers {
 
   @Override
   void begin() throws IOException, InterruptedException {
-    ann = cluster().asSoonAsPossible(SERVERS, "ann", "spring");
-    bob = cluster().asSoonAsPossible(SERVERS, "bob", "autumn");
-    ann.awaitOnline(SERVERS);
+    ann = cluster().as(SERVERS, "ann", "spring");
+    bob = cluster().as(SERVERS, "bob", "autumn");
   }
 
   @Override

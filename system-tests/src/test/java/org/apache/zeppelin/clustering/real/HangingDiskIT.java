@@ -34,14 +34,14 @@ public class HangingDiskIT {
     assumeTrue("this user may not create machines (root may)", RealCluster.hasMachines());
     assumeTrue("gcc is not installed", LocalProgram.find("gcc").isPresent());
     cluster =
-        RealCluster.onMachines(
-            FOLDER.newFolder().toPath(),
-            3,
-            "--set",
-            "zeppelin.cluster.notes.storage=own",
-            "--set",
-            "zeppelin.metric.enable.prometheus=true");
-    cluster.awaitOnline(3);
+        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
+            .onMachines(
+                FOLDER.newFolder().toPath(),
+                3,
+                "--set",
+                "zeppelin.cluster.notes.storage=own",
+                "--set",
+                "zeppelin.metric.enable.prometheus=true");
   }
 
   @AfterClass

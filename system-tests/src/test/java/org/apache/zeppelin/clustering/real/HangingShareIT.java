@@ -21,8 +21,9 @@ public class HangingShareIT {
   @Test
   public void theServerWithdrawsUntilItsDirectoryAnswers() throws Exception {
     Path dir = folder.newFolder().toPath();
-    try (RealCluster cluster = RealCluster.up(dir, 3, "--shared-storage")) {
-      cluster.awaitOnline(3);
+    try (RealCluster cluster =
+        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
+            .up(dir, 3, "--shared-storage")) {
       String note = cluster.note(3, "kept", "%md text");
       List<String> paragraphs = new ArrayList<>(cluster.paragraphIds(3, note));
       Path check =
@@ -52,15 +53,15 @@ public class HangingShareIT {
     Path plugins = folder.newFolder().toPath();
     StoragePlugin.install(plugins, HangingRepo.class);
     try (RealCluster cluster =
-        RealCluster.up(
-            dir,
-            1,
-            "--shared-storage",
-            "--set",
-            "zeppelin.plugins.dir=" + plugins,
-            "--set",
-            "zeppelin.notebook.storage=" + HangingRepo.class.getName())) {
-      cluster.awaitOnline(1);
+        Launcher.with(Unusual.NO_WARMING)
+            .up(
+                dir,
+                1,
+                "--shared-storage",
+                "--set",
+                "zeppelin.plugins.dir=" + plugins,
+                "--set",
+                "zeppelin.notebook.storage=" + HangingRepo.class.getName())) {
       String note = cluster.note(1, "kept");
       awaitHealth(cluster, "All is well");
       // First with nobody at work, then with a storage that still answers reads.

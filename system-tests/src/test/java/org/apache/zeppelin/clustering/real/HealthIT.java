@@ -61,7 +61,9 @@ public class HealthIT {
   public static void up() throws Exception {
     dir = FILES.newFolder("cluster").toPath();
     certificates = FILES.newFolder("tls").toPath();
-    cluster = RealCluster.plan(dir, 3, Map.of());
+    cluster =
+        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
+            .plan(dir, 3, Map.of());
     certify(certificates, 365);
     Files.copy(certificates.resolve("authority.pem"), certificates.resolve("third.pem"));
     Path shiro = FILES.newFile("shiro.ini").toPath();
@@ -82,9 +84,8 @@ public class HealthIT {
             "zeppelin.notebook.cron.enable=true")
         .forEach(setting -> options.addAll(List.of("--set", setting)));
     cluster.up(3, options.toArray(new String[0]));
-    ann = cluster.asSoonAsPossible(3, "ann", "spring");
-    bob = cluster.asSoonAsPossible(3, "bob", "autumn");
-    ann.awaitOnline(3);
+    ann = cluster.as(3, "ann", "spring");
+    bob = cluster.as(3, "bob", "autumn");
   }
 
   @AfterClass
@@ -360,8 +361,6 @@ public class HealthIT {
         },
         done -> done);
     restart.get();
-    ann.await(
-        "the return", () -> ann.health(server, "readiness").statusCode(), status -> status == 200);
     ann.awaitOnline(3);
     warnings.removeIf(title -> title.contains("cannot decrypt"));
     assertEquals(Set.of(), warnings);

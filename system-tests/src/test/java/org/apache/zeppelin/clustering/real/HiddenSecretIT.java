@@ -66,15 +66,14 @@ public class HiddenSecretIT {
     Path shiro = FOLDER.newFile().toPath();
     Logins.write(shiro);
     cluster =
-        RealCluster.onMachines(
-            dir,
-            SERVERS,
-            "--shiro",
-            shiro.toString(),
-            "--set",
-            "zeppelin.cluster.warm=true",
-            "--set",
-            "zeppelin.cluster.warm.memory.fraction=1");
+        Launcher.with(Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
+            .onMachines(
+                dir,
+                SERVERS,
+                "--shiro",
+                shiro.toString(),
+                "--set",
+                "zeppelin.cluster.warm.memory.fraction=1");
     logIn();
     if (interpreters.contains("spark")) {
       String spark = shared + "/spark";
@@ -254,8 +253,8 @@ public class HiddenSecretIT {
   }
 
   private static void logIn() throws Exception {
-    ann = cluster.asSoonAsPossible(SERVERS, "ann", "spring");
-    ann.awaitOnline(SERVERS);
+    cluster.awaitOnline(SERVERS);
+    ann = cluster.as(SERVERS, "ann", "spring");
   }
 
   private static void assertDenied(String output) {

@@ -47,8 +47,8 @@ public class IdleProcessesIT {
       options.addAll(List.of("--set", "zeppelin.cluster." + setting));
     }
     cluster =
-        RealCluster.up(FOLDER.newFolder("cluster").toPath(), 2, options.toArray(new String[0]));
-    cluster.awaitOnline(2);
+        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
+            .up(FOLDER.newFolder("cluster").toPath(), 2, options.toArray(new String[0]));
   }
 
   @AfterClass

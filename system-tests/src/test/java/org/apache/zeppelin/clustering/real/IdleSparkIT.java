@@ -35,18 +35,18 @@ public class IdleSparkIT {
         Files.isDirectory(
             Path.of(System.getProperty("cluster.zeppelin", ""), "interpreter/spark")));
     try (RealCluster cluster =
-        RealCluster.up(
-            folder.newFolder().toPath(),
-            1,
-            "--set",
-            "zeppelin.cluster.idle.timeout.ms=2000",
-            "--set",
-            "zeppelin.cluster.idle.check.ms=200",
-            "--set",
-            "zeppelin.cluster.idle.cpu.percent=0",
-            "--set",
-            "zeppelin.cluster.heartbeat.interval.ms=300")) {
-      cluster.awaitOnline(1);
+        Launcher.with(Unusual.NO_WARMING)
+            .up(
+                folder.newFolder().toPath(),
+                1,
+                "--set",
+                "zeppelin.cluster.idle.timeout.ms=2000",
+                "--set",
+                "zeppelin.cluster.idle.check.ms=200",
+                "--set",
+                "zeppelin.cluster.idle.cpu.percent=0",
+                "--set",
+                "zeppelin.cluster.heartbeat.interval.ms=300")) {
       cluster.changeSetting(
           1,
           "spark",

@@ -87,11 +87,12 @@ public class ImportAndMirrorIT {
     String opens = " --add-opens=java.base/java.lang=ALL-UNNAMED ";
     Map<String, String> jvm =
         Map.of("ZEPPELIN_JAVA_OPTS", RealCluster.FAST_START + opens + host.trust());
-    cluster = RealCluster.up(servers, 2, jvm, options.toArray(new String[0]));
+    cluster =
+        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
+            .up(servers, 2, jvm, options.toArray(new String[0]));
     git("init", "--bare", "-b", "zeppelin-cluster");
-    ann = cluster.asSoonAsPossible(2, "ann", "spring");
-    bob = cluster.asSoonAsPossible(2, "bob", "autumn");
-    ann.awaitOnline(2);
+    ann = cluster.as(2, "ann", "spring");
+    bob = cluster.as(2, "bob", "autumn");
     ann.await(
         "both servers accept imports",
         () -> ann.call(2, "POST", "/cluster/import", Map.of("dryRun", true)).statusCode(),
@@ -520,8 +521,8 @@ public class ImportAndMirrorIT {
     Path dir = FOLDER.newFolder().toPath();
     Path files = FOLDER.newFolder().toPath();
     Path file = Files.writeString(files.resolve("new_2NEW00001.zpln"), note("2NEW00001", "text"));
-    try (RealCluster shared = RealCluster.up(dir, 1, "--set", RealCluster.SHARED_STORAGE)) {
-      shared.awaitOnline(1);
+    try (RealCluster shared =
+        Launcher.with(Unusual.NO_WARMING).up(dir, 1, "--set", RealCluster.SHARED_STORAGE)) {
       assertHas(
           CommandLine.at(dir, 1, 5, "import", files.toString(), "--url", shared.url(1)),
           "Put the files there, and reload the notes");

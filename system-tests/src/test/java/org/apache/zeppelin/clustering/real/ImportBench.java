@@ -62,7 +62,7 @@ public final class ImportBench {
     System.err.println("Notes written: " + notes);
     Map<String, String> environment = new HashMap<>(RealCluster.USUAL_JVMS);
     environment.put("ZEPPELIN_MEM", "-Xmx1g");
-    try (RealCluster cluster = RealCluster.up(dir, SERVERS, environment)) {
+    try (RealCluster cluster = Launcher.USUAL.plan(dir, SERVERS, environment).launch(SERVERS)) {
       long begin = System.nanoTime();
       String edited = cluster.await("an imported note", () -> small(cluster), id -> !id.isEmpty());
       for (int server = 1; server <= SERVERS; server++) {

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.eclipse.jgit.api.Git;
 import org.junit.Rule;
 import org.junit.Test;
@@ -31,7 +32,9 @@ public class ImportIT {
     Path marker = notebook.resolve("IMPORTED-BY-ZEPPELIN-CLUSTER.txt");
     Files.writeString(marker, "store=another\n");
     try (RealCluster cluster =
-        RealCluster.up(dir, 1, "--set", "zeppelin.cluster.notes.storage=auto")) {
+        Launcher.with(Unusual.NO_WARMING)
+            .plan(dir, 1, Map.of())
+            .launch(1, "--set", "zeppelin.cluster.notes.storage=auto")) {
       cluster.await(
           "the remedy in the log",
           () -> cluster.log(1).contains("or rename " + marker),
@@ -45,11 +48,8 @@ public class ImportIT {
       assertTrue(refusal, refusal.contains("is not complete. Try again later"));
 
       Files.delete(marker);
-      cluster.awaitReadiness(1, 200, "cluster");
-      cluster.await(
-          "the imported note",
-          () -> cluster.get(1, "/notebook").toString(),
-          notes -> notes.contains(NOTE));
+      cluster.awaitOnline(1);
+      assertTrue(cluster.get(1, "/notebook").toString().contains(NOTE));
       assertEquals(List.of("second: %md second", "first: %md first"), revisions(cluster));
     }
   }

@@ -136,10 +136,8 @@ final class KubernetesScenario {
                 + Files.readString(KubernetesIT.REPOSITORY.resolve("conf/shiro-cluster.ini"))
                 + "[roles]\nadmin = *\n[urls]\n/** = authc\n");
     kubectl("create", "secret", "generic", "logins", "--from-file=" + shiro);
-    for (String setting : System.getProperty("cluster.settings", "").split(",")) {
-      if (setting.contains(".election.")) {
-        settings.put(setting.split("=")[0], setting.split("=")[1]);
-      }
+    for (String setting : Unusual.LONG_ELECTIONS.settings) {
+      settings.put(setting.split("=")[0], setting.split("=")[1]);
     }
     // All servers share this machine, so there is no less busy one to wait for.
     settings.put("zeppelin.cluster.placement.threshold.cpu", "1");

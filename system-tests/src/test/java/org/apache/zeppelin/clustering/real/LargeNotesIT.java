@@ -40,15 +40,15 @@ public class LargeNotesIT {
   public static void up() throws Exception {
     Path dir = FOLDER.newFolder("cluster").toPath();
     cluster =
-        RealCluster.up(
-            dir,
-            SERVERS,
-            Map.of("ZEPPELIN_MEM", "-Xmx1g", "ZEPPELIN_INTP_MEM", "-Xmx512m"),
-            "--set",
-            "zeppelin.websocket.max.text.message.size=" + HUNDRED_MEGABYTES,
-            "--set",
-            "zeppelin.interpreter.output.limit=" + HUNDRED_MEGABYTES);
-    cluster.awaitOnline(SERVERS);
+        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
+            .up(
+                dir,
+                SERVERS,
+                Map.of("ZEPPELIN_MEM", "-Xmx1g", "ZEPPELIN_INTP_MEM", "-Xmx512m"),
+                "--set",
+                "zeppelin.websocket.max.text.message.size=" + HUNDRED_MEGABYTES,
+                "--set",
+                "zeppelin.interpreter.output.limit=" + HUNDRED_MEGABYTES);
   }
 
   @AfterClass

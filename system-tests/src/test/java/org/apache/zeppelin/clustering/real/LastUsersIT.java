@@ -37,9 +37,8 @@ public class LastUsersIT {
   @BeforeClass
   public static void up() throws Exception {
     cluster = start(SERVERS, "--set", "zeppelin.cluster.note.idle.ms=2000");
-    ann = cluster.asSoonAsPossible(SERVERS, "ann", "spring");
-    bob = cluster.asSoonAsPossible(SERVERS, "bob", "autumn");
-    ann.awaitOnline(SERVERS);
+    ann = cluster.as(SERVERS, "ann", "spring");
+    bob = cluster.as(SERVERS, "bob", "autumn");
   }
 
   @AfterClass
@@ -54,15 +53,16 @@ public class LastUsersIT {
     Logins.write(shiro);
     List<String> all = new ArrayList<>(List.of(options));
     all.addAll(List.of("--shiro", shiro.toString()));
-    return RealCluster.up(FOLDER.newFolder().toPath(), servers, all.toArray(new String[0]));
+    return Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
+        .up(FOLDER.newFolder().toPath(), servers, all.toArray(new String[0]));
   }
 
   @Test
   public void lastUsersAndPersonalCopiesSurviveEachChangeOfTheOwner() throws Exception {
     List<String> expected;
     try (RealCluster plain = start(1, "--plain")) {
-      RealCluster first = plain.asSoonAsPossible(1, "ann", "spring");
-      RealCluster second = plain.asSoonAsPossible(1, "bob", "autumn");
+      RealCluster first = plain.as(1, "ann", "spring");
+      RealCluster second = plain.as(1, "bob", "autumn");
       prepare(first, second, 1);
       String child = first.note(1, "child");
       fill(first, second, 1, child);

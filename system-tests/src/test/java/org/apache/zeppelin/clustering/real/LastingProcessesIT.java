@@ -45,7 +45,6 @@ public class LastingProcessesIT {
       plain.script("stop", "1");
 
       try (RealCluster cluster = up(folder.newFolder("cluster").toPath(), options)) {
-        cluster.awaitOnline(1);
         assertFinishesIn(pid, cluster, first, "first");
         assertEquals(pid, cluster.process(1, "slow").get("pid").getAsString());
 
@@ -65,7 +64,7 @@ public class LastingProcessesIT {
   private static RealCluster up(Path dir, List<String> options, String... more) throws Exception {
     List<String> all = new ArrayList<>(options);
     all.addAll(List.of(more));
-    return RealCluster.up(dir, 1, all.toArray(new String[0]));
+    return Launcher.with(Unusual.NO_WARMING).up(dir, 1, all.toArray(new String[0]));
   }
 
   private Path file(String name) {

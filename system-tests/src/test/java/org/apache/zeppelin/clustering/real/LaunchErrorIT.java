@@ -26,12 +26,12 @@ public class LaunchErrorIT {
     Files.writeString(runner, "#!/bin/sh\necho 'there is no java on this host' >&2\nexit 3\n");
     Files.setPosixFilePermissions(runner, PosixFilePermissions.fromString("rwxr-xr-x"));
     try (RealCluster cluster =
-        RealCluster.up(
-            folder.newFolder("cluster").toPath(),
-            2,
-            "--set",
-            "zeppelin.interpreter.remoterunner=" + runner)) {
-      cluster.awaitOnline(2);
+        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
+            .up(
+                folder.newFolder("cluster").toPath(),
+                2,
+                "--set",
+                "zeppelin.interpreter.remoterunner=" + runner)) {
       RealCluster.Outcome outcome = cluster.run(1, "%sample pid");
       assertEquals("ERROR", outcome.code);
       assertTrue(outcome.text, outcome.text.contains("there is no java on this host"));

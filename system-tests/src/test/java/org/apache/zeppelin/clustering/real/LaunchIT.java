@@ -34,8 +34,7 @@ public class LaunchIT {
     Path spark =
         Path.of(System.getProperty("cluster.script"))
             .resolveSibling("spark/target/interpreter/spark");
-    cluster = RealCluster.up(dir, 1, "--interpreter", spark.toString());
-    cluster.awaitOnline(1);
+    cluster = Launcher.with(Unusual.NO_WARMING).up(dir, 1, "--interpreter", spark.toString());
   }
 
   @AfterClass

@@ -108,7 +108,7 @@ public class LdapIT extends CompanyLogin {
     }
     List<String> options = new ArrayList<>(List.of("--shiro", shiro));
     settings.forEach(setting -> options.addAll(List.of("--set", setting)));
-    started(cluster.up(SERVERS, options.toArray(new String[0])));
+    started(cluster.launch(SERVERS, options.toArray(new String[0])));
     awaitRoundRobin();
   }
 

@@ -27,16 +27,16 @@ public class LocalFilesIT {
   public static void up() throws Exception {
     assumeTrue("this user may not create machines (root may)", RealCluster.hasMachines());
     cluster =
-        RealCluster.onMachines(
-            FOLDER.newFolder().toPath(),
-            2,
-            "--set",
-            "1:zeppelin.cluster.labels=one",
-            "--set",
-            "2:zeppelin.cluster.labels=two",
-            "--set",
-            "2:zeppelin.cluster.weight=1000");
-    cluster.awaitOnline(2);
+        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
+            .onMachines(
+                FOLDER.newFolder().toPath(),
+                2,
+                "--set",
+                "1:zeppelin.cluster.labels=one",
+                "--set",
+                "2:zeppelin.cluster.labels=two",
+                "--set",
+                "2:zeppelin.cluster.weight=1000");
   }
 
   @AfterClass

@@ -65,7 +65,7 @@ public class LoginCases {
     }
     SHARED.awaitStatus(dan, 1, 200);
     SHARED.awaitStatus(bob, 1, 200);
-    SHARED.awaitOnline();
+    cluster.awaitOnline(3);
   }
 
   @Test
@@ -187,7 +187,8 @@ public class LoginCases {
     Files.writeString(
         shiro, Files.readString(shiro).replace("autumn, role2", "autumn, role2, role3"));
     cluster.script("start", "2");
-    RealCluster cat = cluster.asSoonAsPossible(3, "cat", "winter");
+    cluster.awaitOnline(3);
+    RealCluster cat = cluster.as(3, "cat", "winter");
     for (int owner : new int[] {2, 3}) {
       String note = cat.note(owner, "roles-" + System.nanoTime(), "%sample echo meow");
       JsonObject permissions = new JsonObject();

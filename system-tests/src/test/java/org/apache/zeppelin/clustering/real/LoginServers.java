@@ -48,21 +48,12 @@ final class LoginServers extends SharedServers {
   }
 
   @Override
-  void begin() throws IOException, InterruptedException {
-    Person anybody = login(1, "bob", "autumn");
-    for (int server = 1; server <= SERVERS; server++) {
-      awaitStatus(anybody, server, 200);
-    }
-    awaitOnline();
-  }
-
-  /** Waits until all servers work. Call this after a fault. */
-  void awaitOnline() throws IOException, InterruptedException {
-    cluster().asSoonAsPossible(1, "dan", "summer").awaitOnline(SERVERS);
-  }
+  void begin() {}
 
   @Override
-  void cleanUp() {}
+  void cleanUp() throws IOException, InterruptedException {
+    cluster().awaitOnline(SERVERS);
+  }
 
   /** Logs a user in at the server, as soon as it accepts logins. */
   Person login(int server, String name, String password) throws IOException, InterruptedException {

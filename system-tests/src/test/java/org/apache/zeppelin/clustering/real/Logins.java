@@ -15,11 +15,6 @@ public final class Logins {
 
   private Logins() {}
 
-  /** Returns a client that is logged in as ann on server 1. */
-  public static RealCluster somebody(RealCluster cluster) throws IOException, InterruptedException {
-    return cluster.asSoonAsPossible(1, "ann", "spring");
-  }
-
   /** Writes the file for a cluster in which a login is valid on all servers. */
   public static void writeShared(Path file) throws IOException {
     write(file);

@@ -73,11 +73,8 @@ public final class LongRunBench {
     options.add("--fresh");
     options.addAll(given);
     try (RealCluster cluster =
-        RealCluster.up(
+        Launcher.USUAL.up(
             dir.resolve(name), servers, RealCluster.USUAL_JVMS, options.toArray(new String[0]))) {
-      if (servers > 1) {
-        cluster.awaitOnline(servers);
-      }
       cluster.run(1, TEXT).success();
       String note = note(cluster);
       run(cluster, servers, note);

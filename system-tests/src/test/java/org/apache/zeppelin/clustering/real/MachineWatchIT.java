@@ -45,14 +45,14 @@ public class MachineWatchIT {
     assumeTrue("this user may not create machines (root may)", RealCluster.hasMachines());
     assumeTrue("Python is not installed", Files.isExecutable(Path.of(PYTHON)));
     cluster =
-        RealCluster.onMachines(
-            FOLDER.newFolder().toPath(),
-            2,
-            "--set",
-            "2:zeppelin.cluster.labels=watched",
-            "--set",
-            "zeppelin.cluster.idle.check.ms=500");
-    cluster.awaitOnline(2);
+        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
+            .onMachines(
+                FOLDER.newFolder().toPath(),
+                2,
+                "--set",
+                "2:zeppelin.cluster.labels=watched",
+                "--set",
+                "zeppelin.cluster.idle.check.ms=500");
     hasPython = cluster.get(1, "/interpreter").getAsJsonObject().has("python");
   }
 

@@ -39,7 +39,9 @@ public class MachinesIT {
   @BeforeClass
   public static void start() throws Exception {
     assumeTrue("this user may not create machines (root may)", RealCluster.hasMachines());
-    cluster = RealCluster.onMachines(FOLDER.newFolder().toPath(), 3);
+    cluster =
+        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
+            .onMachines(FOLDER.newFolder().toPath(), 3);
   }
 
   @AfterClass

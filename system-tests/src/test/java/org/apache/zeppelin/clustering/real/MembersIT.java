@@ -36,9 +36,10 @@ public class MembersIT {
 
   @Test
   public void aServerCanBeAddedAndTheFirstOneRemoved() throws Exception {
-    try (RealCluster up = RealCluster.up(folder.newFolder("cluster").toPath(), 3)) {
+    try (RealCluster up =
+        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
+            .up(folder.newFolder("cluster").toPath(), 3)) {
       cluster = up;
-      cluster.awaitOnline(3);
       String note = cluster.note(1, "kept", "%sample echo before");
       String pid = cluster.run(1, "%sample pid").success();
       List<String> ids = all(1, "id");

@@ -40,14 +40,14 @@ public class MetricsIT {
   @BeforeClass
   public static void up() throws Exception {
     cluster =
-        RealCluster.up(
-            FOLDER.newFolder("cluster").toPath(),
-            SERVERS,
-            "--set",
-            "zeppelin.cluster.notes.storage=own",
-            "--set",
-            "zeppelin.metric.enable.prometheus=true");
-    cluster.awaitOnline(SERVERS);
+        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
+            .up(
+                FOLDER.newFolder("cluster").toPath(),
+                SERVERS,
+                "--set",
+                "zeppelin.cluster.notes.storage=own",
+                "--set",
+                "zeppelin.metric.enable.prometheus=true");
   }
 
   @AfterClass

@@ -18,7 +18,10 @@ import org.junit.Test;
 /** A note moves to the server of its only page, and the page does not notice. */
 public class MovingNotesIT {
   @ClassRule
-  public static final SharedServers SERVERS = new SharedServers("zeppelin.cluster.note.move.ms=1");
+  public static final SharedServers SERVERS =
+      new SharedServers(
+          Launcher.with(Unusual.NO_WARMING, Unusual.LONG_ELECTIONS),
+          "zeppelin.cluster.note.move.ms=1");
 
   private RealCluster cluster;
   private String note;

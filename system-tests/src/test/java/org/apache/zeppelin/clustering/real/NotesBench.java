@@ -69,8 +69,7 @@ public final class NotesBench {
     try (RealCluster plainServer = up("plain", 1, "--plain", "--shiro", logins.toString());
         RealCluster servers = up("cluster", SERVERS, "--shiro", shared.toString())) {
       RealCluster plain = plainServer.as(1, "ann", "spring");
-      RealCluster cluster = servers.asSoonAsPossible(SERVERS, "ann", "spring");
-      cluster.awaitOnline(SERVERS);
+      RealCluster cluster = servers.as(SERVERS, "ann", "spring");
       if (ownStorage) {
         largeNote(plain, cluster);
       }
@@ -90,7 +89,7 @@ public final class NotesBench {
   private RealCluster up(String name, int servers, String... options)
       throws IOException, InterruptedException {
     List<String> all = new ArrayList<>(List.of(options));
-    all.addAll(List.of("--fresh", "--set", RealCluster.FIXED_OWNERS));
+    all.add("--fresh");
     Map<String, String> environment = new HashMap<>(RealCluster.USUAL_JVMS);
     if (ownStorage) {
       environment.put("ZEPPELIN_MEM", "-Xmx1g");
@@ -98,7 +97,8 @@ public final class NotesBench {
     } else if (servers > 1) {
       all.add("--shared-storage");
     }
-    return RealCluster.up(dir.resolve(name), servers, environment, all.toArray(new String[0]));
+    return Launcher.with(Unusual.FIXED_OWNERS)
+        .up(dir.resolve(name), servers, environment, all.toArray(new String[0]));
   }
 
   private void oneNote(RealCluster plain, RealCluster cluster)

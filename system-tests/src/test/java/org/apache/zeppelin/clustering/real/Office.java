@@ -19,6 +19,7 @@ final class Office implements AutoCloseable {
   static final Map<String, String> PASSWORDS =
       Map.of("ann", "spring", "bob", "autumn", "eve", "winter");
 
+  private final Launcher launcher;
   private final Path dir;
   private final Closer parts = Closer.create();
   private RealCluster servers;
@@ -35,7 +36,8 @@ final class Office implements AutoCloseable {
     void happen() throws Exception;
   }
 
-  Office(Path dir) {
+  Office(Launcher launcher, Path dir) {
+    this.launcher = launcher;
     this.dir = dir;
   }
 
@@ -48,17 +50,13 @@ final class Office implements AutoCloseable {
   void open(String... settings) throws Exception {
     Path shiro = Files.createDirectories(dir).resolve("shiro.ini");
     Logins.writeShared(shiro);
-    List<String> options =
-        new ArrayList<>(
-            List.of("--fresh", "--set", RealCluster.FIXED_OWNERS, "--shiro", shiro.toString()));
+    List<String> options = new ArrayList<>(List.of("--fresh", "--shiro", shiro.toString()));
     for (String setting : settings) {
       options.addAll(List.of("--set", setting));
     }
-    servers =
-        RealCluster.onMachines(dir.resolve("cluster"), SERVERS, options.toArray(new String[0]));
+    servers = launcher.onMachines(dir.resolve("cluster"), SERVERS, options.toArray(new String[0]));
     parts.register(servers::close);
     cluster = logIn("ann");
-    cluster.awaitOnline(SERVERS);
     nginx =
         Balancer.nginx(
             LocalProgram.find("nginx").orElseThrow(),
@@ -76,7 +74,7 @@ final class Office implements AutoCloseable {
   }
 
   RealCluster logIn(String user) throws IOException, InterruptedException {
-    return servers.asSoonAsPossible(SERVERS, user, PASSWORDS.get(user));
+    return servers.as(SERVERS, user, PASSWORDS.get(user));
   }
 
   /** The caller closes the browser. */

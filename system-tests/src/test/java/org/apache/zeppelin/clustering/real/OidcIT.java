@@ -278,7 +278,7 @@ public class OidcIT extends CompanyLogin {
     List<String> options = new ArrayList<>(List.of(more));
     options.addAll(List.of("--shiro", shiro("shiro-oidc.ini", changes)));
     options.addAll(List.of("--zeppelin", withLibraries().toString()));
-    started(cluster.up(servers, options.toArray(new String[0])));
+    started(cluster.launch(servers, options.toArray(new String[0])));
   }
 
   /** Links to the files of Zeppelin, and adds the libraries as oidc-libraries.xml says. */

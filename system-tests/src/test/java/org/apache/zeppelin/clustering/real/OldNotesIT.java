@@ -58,11 +58,9 @@ public class OldNotesIT {
     writeOddNotes(server.resolve("notebook"));
     revision = OldNotes.writeCopy(server.resolve("notebook"));
     RemoteConfigStorage.install(server.resolve("conf"), REMOTE_FILES);
-    cluster = RealCluster.up(dir, 1, "--set", OWN_STORAGE, "--set", RemoteConfigStorage.SETTING);
-    cluster.await(
-        "the imported notes",
-        () -> cluster.get(1, "/notebook").toString(),
-        notes -> notes.contains(OldNotes.COPY));
+    cluster =
+        Launcher.with(Unusual.NO_WARMING)
+            .up(dir, 1, "--set", OWN_STORAGE, "--set", RemoteConfigStorage.SETTING);
   }
 
   @AfterClass
@@ -134,7 +132,6 @@ public class OldNotesIT {
 
   @Test
   public void theImportEndsAndListsWhatItLeftBehindUntilTheReportIsMoved() throws Exception {
-    cluster.awaitOnline(1);
     String removed = cluster.note(1, "removed");
     assertEquals(200, cluster.call(1, "DELETE", "/notebook/" + removed, null).statusCode());
 
@@ -168,9 +165,8 @@ public class OldNotesIT {
     Path shiro = FOLDER.newFile().toPath();
     Logins.write(shiro);
     String[] options = {"--shiro", shiro.toString(), "--set", OWN_STORAGE, "--set", CRON};
-    try (RealCluster guarded = RealCluster.up(dir, 1, options)) {
-      RealCluster ann = guarded.asSoonAsPossible(1, "ann", "spring");
-      ann.awaitOnline(1);
+    try (RealCluster guarded = Launcher.with(Unusual.NO_WARMING).up(dir, 1, options)) {
+      RealCluster ann = guarded.as(1, "ann", "spring");
       assertEquals(403, status(ann, OldNotes.ORIGINAL));
       String health = ann.get(1, "/cluster/status").toString();
       assertTrue(health, health.contains("3 notes are locked"));
@@ -182,7 +178,8 @@ public class OldNotesIT {
           notebook.resolve("Cut_" + CUT + ".zpln"),
           "{\"paragraphs\":[],\"config\":{\"cron\":\"* * * * * ?\",\"isZeppelinNotebookCronEnable\":true}}");
       guarded.script("start", "1");
-      RealCluster again = guarded.asSoonAsPossible(1, "ann", "spring");
+      guarded.awaitOnline(1);
+      RealCluster again = guarded.as(1, "ann", "spring");
       again.await("the unlocked note", () -> status(again, OldNotes.COPY), code -> code == 200);
       // The file can be an outdated one.
       assertEquals(403, status(again, OldNotes.ORIGINAL));
@@ -207,8 +204,9 @@ public class OldNotesIT {
       OldNotes.write(notebook, "Equal_2EQUAL001.zpln", "2EQUAL001", "equal");
       OldNotes.write(notebook, "Other_2OTHER001.zpln", "2OTHER001", "of " + each);
     }
-    try (RealCluster two = RealCluster.up(dir, 2, "--set", OWN_STORAGE)) {
-      two.awaitOnline(2);
+    try (RealCluster two =
+        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
+            .up(dir, 2, "--set", OWN_STORAGE)) {
       String conflict = "Other_2OTHER001.zpln cannot be imported: the cluster has another note";
       String health =
           two.await(

@@ -47,7 +47,9 @@ public class OldServerIT {
     Path dir = FOLDER.newFolder("cluster").toPath();
     revision = OldNotes.writeCopy(dir.resolve("notebook"));
     Path shiro = Files.writeString(FOLDER.newFile().toPath(), SHIRO);
-    cluster = RealCluster.up(dir, 2, "--shared-storage", "--shiro", shiro.toString());
+    cluster =
+        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
+            .up(dir, 2, "--shared-storage", "--shiro", shiro.toString());
     logIn();
     ann.changeSetting(1, "md", md -> ZeppelinClient.setProperty(md, "tuned", "in the cluster"));
     ann.put(1, "/credential", Map.of("entity", "db", "username", "new", "password", "new"));
@@ -70,9 +72,9 @@ public class OldServerIT {
   }
 
   private static void logIn() throws IOException, InterruptedException {
-    ann = cluster.asSoonAsPossible(2, "ann", "spring");
-    ann.awaitOnline(2);
-    bob = cluster.asSoonAsPossible(2, "bob", "autumn");
+    cluster.awaitOnline(2);
+    ann = cluster.as(2, "ann", "spring");
+    bob = cluster.as(2, "bob", "autumn");
   }
 
   private static Map<String, String> oldFiles(String defaults) {

@@ -34,18 +34,19 @@ public class OrdinaryMachinesIT {
     dir = FOLDER.newFolder().toPath();
     // G1 is the usual collector, and does not move large arrays. A paused server keeps its session.
     cluster =
-        RealCluster.up(
-            dir,
-            3,
-            Map.of(
-                "ZEPPELIN_MEM",
-                "-Xmx512m",
-                "ZEPPELIN_JAVA_OPTS",
-                "-XX:TieredStopAtLevel=1 -XX:+UseG1GC"),
-            "--machines",
-            "--debian-hosts",
-            "--set",
-            "zeppelin.cluster.session.timeout.ms=120000");
+        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
+            .up(
+                dir,
+                3,
+                Map.of(
+                    "ZEPPELIN_MEM",
+                    "-Xmx512m",
+                    "ZEPPELIN_JAVA_OPTS",
+                    "-XX:TieredStopAtLevel=1 -XX:+UseG1GC"),
+                "--machines",
+                "--debian-hosts",
+                "--set",
+                "zeppelin.cluster.session.timeout.ms=120000");
   }
 
   @AfterClass

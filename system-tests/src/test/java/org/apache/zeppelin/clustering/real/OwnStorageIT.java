@@ -104,7 +104,7 @@ public class OwnStorageIT {
     // Without the lines of conf/shiro-cluster.ini, which need the module.
     Logins.write(shiro);
     try (RealCluster plain =
-        RealCluster.up(
+        Launcher.USUAL.up(
             dir,
             1,
             "--plain",
@@ -112,26 +112,26 @@ public class OwnStorageIT {
             shiro.toString(),
             "--set",
             "zeppelin.notebook.dir=" + home(1).resolve("notebook"))) {
-      cluster = plain.asSoonAsPossible(1, "ann", "spring");
+      cluster = plain.as(1, "ann", "spring");
       assertRestored(plain, 1, secret);
     }
   }
 
   private RealCluster start() throws IOException, InterruptedException {
-    return RealCluster.up(
-        dir,
-        SERVERS,
-        "--set",
-        "zeppelin.cluster.notes.storage=auto",
-        "--shiro",
-        shiro.toString(),
-        "--set",
-        "zeppelin.cluster.note.idle.ms=3000");
+    return Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
+        .up(
+            dir,
+            SERVERS,
+            "--set",
+            "zeppelin.cluster.notes.storage=auto",
+            "--shiro",
+            shiro.toString(),
+            "--set",
+            "zeppelin.cluster.note.idle.ms=3000");
   }
 
   private void logIn(RealCluster up) throws IOException, InterruptedException {
-    cluster = up.asSoonAsPossible(SERVERS, "ann", "spring");
-    cluster.awaitOnline(SERVERS);
+    cluster = up.as(SERVERS, "ann", "spring");
   }
 
   /** Server 1 loses the notes on its disk, while two notes are edited on the others. */
@@ -182,7 +182,7 @@ public class OwnStorageIT {
   private void assertRestored(RealCluster up, int servers, String secret)
       throws IOException, InterruptedException {
     awaitPaths(servers, "/former", "/group/plan", "/team/secret", "/team/again");
-    RealCluster bob = up.asSoonAsPossible(servers, "bob", "autumn");
+    RealCluster bob = up.as(servers, "bob", "autumn");
     for (int server = 1; server <= servers; server++) {
       for (String note : acknowledged.keySet()) {
         String path = "/notebook/" + note;

@@ -60,19 +60,20 @@ public class OwnerCrashIT {
     // Without a login, Zeppelin 0.12 accepts no schedule.
     Logins.write(shiro);
     cluster =
-        RealCluster.up(
-            dir,
-            3,
-            Map.of("ZEPPELIN_MEM", "-Xmx512m"),
-            "--shiro",
-            shiro.toString(),
-            "--set",
-            "zeppelin.notebook.cron.enable=true",
-            // Otherwise the large note makes the owner save and release all notes before its crash.
-            "--set",
-            "zeppelin.cluster.note.idle.max.bytes=1000000000");
-    cluster = cluster.asSoonAsPossible(3, "ann", "spring");
-    cluster.awaitOnline(3);
+        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
+            .up(
+                dir,
+                3,
+                Map.of("ZEPPELIN_MEM", "-Xmx512m"),
+                "--shiro",
+                shiro.toString(),
+                "--set",
+                "zeppelin.notebook.cron.enable=true",
+                // Otherwise the large note makes the owner save and release all notes before its
+                // crash.
+                "--set",
+                "zeppelin.cluster.note.idle.max.bytes=1000000000");
+    cluster = cluster.as(3, "ann", "spring");
     // First, because a backup saves the changes of all notes.
     typeAndBackUp();
     for (List<Step> steps : NoteOperations.TYPING) {

@@ -50,9 +50,10 @@ public class PageTrialIT {
     Logins.writeShared(shared);
     Logins.write(single);
     try (RealCluster cluster =
-            RealCluster.up(dir.resolve("cluster"), SERVERS, "--shiro", shared.toString());
+            Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
+                .up(dir.resolve("cluster"), SERVERS, "--shiro", shared.toString());
         RealCluster plain =
-            RealCluster.up(
+            Launcher.USUAL.up(
                 dir.resolve("plain"),
                 1,
                 "--plain",
@@ -60,8 +61,7 @@ public class PageTrialIT {
                 single.toString(),
                 "--set",
                 WITHOUT_GIT)) {
-      RealCluster ann = cluster.asSoonAsPossible(SERVERS, "ann", "spring");
-      ann.awaitOnline(SERVERS);
+      RealCluster ann = cluster.as(SERVERS, "ann", "spring");
       List<String> command = new ArrayList<>(List.of("node", SCRIPTS + "/main.mjs"));
       command.addAll(List.of(cluster.url(1) + "," + cluster.url(2), plain.url(1)));
       command.addAll(lanes);

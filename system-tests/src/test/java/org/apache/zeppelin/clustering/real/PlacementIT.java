@@ -21,14 +21,14 @@ public class PlacementIT {
   @BeforeClass
   public static void up() throws Exception {
     cluster =
-        RealCluster.up(
-            FOLDER.newFolder("cluster").toPath(),
-            1,
-            "--set",
-            "zeppelin.cluster.placement.threshold.memory=0.0001",
-            "--set",
-            "zeppelin.cluster.placement.wait.ms=5000");
-    cluster.awaitOnline(1);
+        Launcher.with(Unusual.NO_WARMING)
+            .up(
+                FOLDER.newFolder("cluster").toPath(),
+                1,
+                "--set",
+                "zeppelin.cluster.placement.threshold.memory=0.0001",
+                "--set",
+                "zeppelin.cluster.placement.wait.ms=5000");
   }
 
   @AfterClass

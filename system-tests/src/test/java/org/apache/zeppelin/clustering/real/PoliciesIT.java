@@ -35,9 +35,9 @@ public class PoliciesIT {
       options.add(setting);
     }
     RealCluster cluster =
-        RealCluster.up(folder.newFolder().toPath(), SERVERS, options.toArray(new String[0]));
+        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS)
+            .up(folder.newFolder().toPath(), SERVERS, options.toArray(new String[0]));
     try {
-      cluster.awaitOnline(SERVERS);
       cluster.changeOption(SERVERS, SETTING, option -> option.addProperty("perNote", "isolated"));
       return cluster;
     } catch (Exception | AssertionError e) {

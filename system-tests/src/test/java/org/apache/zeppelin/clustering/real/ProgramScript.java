@@ -72,11 +72,13 @@ final class ProgramScript {
         });
     webhook.start();
     try (RealCluster cluster = start(webhook.getAddress().getPort())) {
-      ann = cluster.asSoonAsPossible(1, "ann", "spring");
-      environment.putAll(Printed.access(dir, cluster.url(1), "ann:spring"));
-      if (since("59e6c84c")) {
-        ann.awaitOnline(1);
+      if (release.equals(PRESENT)) {
+        cluster.awaitOnline(1);
+      } else {
+        Released.awaitReady(cluster, release, 1, since("59e6c84c"));
       }
+      ann = cluster.as(1, "ann", "spring");
+      environment.putAll(Printed.access(dir, cluster.url(1), "ann:spring"));
       lists(cluster.as(1, "bob", "autumn"));
       if (since("59e6c84c")) {
         commands();
@@ -123,7 +125,9 @@ final class ProgramScript {
             "zeppelin.cluster.runs.overdue.ms=3000",
             "zeppelin.cluster.runs.webhook.url.file=" + url)
         .forEach(setting -> options.addAll(List.of("--set", setting)));
-    return RealCluster.up(dir.resolve("cluster"), 1, options.toArray(new String[0]));
+    return Launcher.with(Unusual.NO_WARMING)
+        .plan(dir.resolve("cluster"), 1, Map.of())
+        .launch(1, options.toArray(new String[0]));
   }
 
   /** The line has DIR for the directory of this script. */

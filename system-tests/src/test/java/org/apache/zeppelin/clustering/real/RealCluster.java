@@ -6,6 +6,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.net.URI;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -14,18 +15,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
+import java.util.function.IntFunction;
 import org.apache.zeppelin.clustering.chaos.Shell;
-import org.apache.zeppelin.clustering.ports.FreePorts;
 
 /**
- * Starts real Zeppelin servers with {@code dev/cluster.sh}, each in its own JVM. {@link #close}
- * kills them.
+ * Real Zeppelin servers of {@code dev/cluster.sh}, each in its own JVM, from a {@link Launcher}.
+ * {@link #close} kills them.
  */
 public final class RealCluster extends ZeppelinClient implements AutoCloseable {
-
-  /** The Zeppelin to test, from {@code -Dcluster.zeppelin=DIR}. Empty for the one of the build. */
-  private static final String ZEPPELIN = System.getProperty("cluster.zeppelin", "");
 
   /**
    * A file that {@code dev/cluster.sh} locks for each start, from {@code -Dcluster.turns=FILE}. A
@@ -33,17 +30,6 @@ public final class RealCluster extends ZeppelinClient implements AutoCloseable {
    * tests until their leases end.
    */
   private static final String TURNS = System.getProperty("cluster.turns", "");
-
-  /**
-   * Settings of all test servers, from {@code -Dcluster.settings=NAME=VALUE,...}. Those of a test
-   * have precedence. Tests count processes, so none is warmed. They choose the owners of notes, so
-   * none moves to its page. Benchmarks do not set the property.
-   */
-  private static final String SETTINGS =
-      System.getProperties().containsKey("cluster.settings")
-          ? "zeppelin.cluster.warm=false,zeppelin.cluster.note.move.ms=0,"
-              + System.getProperty("cluster.settings")
-          : "";
 
   /**
    * JVM options for test servers and their processes. They spend most of their time starting, which
@@ -58,41 +44,26 @@ public final class RealCluster extends ZeppelinClient implements AutoCloseable {
   /** The setting for servers that share the directory {@code notebook} of the cluster. */
   public static final String SHARED_STORAGE = "zeppelin.cluster.notes.storage=shared";
 
-  /** The setting for benchmarks that choose the owner of a note: it does not move to its page. */
-  static final String FIXED_OWNERS = "zeppelin.cluster.note.move.ms=0";
+  /** More than the time for which an import keeps a server from being ready. */
+  private static final long READY_SECONDS = 90;
 
+  private final Launcher launcher;
   private final Path dir;
   private final Map<String, String> environment;
+  private volatile IntFunction<String> hosts;
 
-  /** The address of a machine without its last number; empty for servers without machines. */
-  private volatile String subnet = "";
-
-  private RealCluster(
-      Path dir, int port, Map<Integer, String> cookies, Map<String, String> environment) {
+  RealCluster(
+      Launcher launcher,
+      Path dir,
+      IntFunction<String> hosts,
+      int port,
+      Map<Integer, String> cookies,
+      Map<String, String> environment) {
     super(port, cookies, () -> LogExcerpts.of(dir));
-    this.environment = Map.copyOf(environment);
+    this.launcher = launcher;
     this.dir = dir;
-  }
-
-  /** Starts servers with options of {@code cluster.sh up}, and waits until they answer. */
-  public static RealCluster up(Path dir, int servers, String... options)
-      throws IOException, InterruptedException {
-    return up(dir, servers, Map.of(), options);
-  }
-
-  /** Starts servers with additional environment variables. */
-  public static RealCluster up(
-      Path dir, int servers, Map<String, String> environment, String... options)
-      throws IOException, InterruptedException {
-    return plan(dir, servers, environment).up(servers, options);
-  }
-
-  /** Starts each server on its own machine, with {@code --machines}. See {@link #hasMachines}. */
-  public static RealCluster onMachines(Path dir, int servers, String... options)
-      throws IOException, InterruptedException {
-    List<String> all = new ArrayList<>(List.of(options));
-    all.add("--machines");
-    return up(dir, servers, all.toArray(new String[0]));
+    this.hosts = hosts;
+    this.environment = Map.copyOf(environment);
   }
 
   /** True if this user can create machines on this host, which needs root. */
@@ -122,38 +93,37 @@ public final class RealCluster extends ZeppelinClient implements AutoCloseable {
 
   /** The address of the server's machine, or localhost. */
   String host(int server) {
-    return subnet.isEmpty() ? "localhost" : subnet + server;
-  }
-
-  /** Chooses the ports, and starts nothing. */
-  static RealCluster plan(Path dir, int servers, Map<String, String> environment)
-      throws IOException {
-    return new RealCluster(dir, freePorts(servers), Map.of(), environment);
-  }
-
-  /** For servers whose stored data contain their addresses. Starts nothing. */
-  static RealCluster at(Path dir, int port, Map<String, String> environment) {
-    return new RealCluster(dir, port, Map.of(), environment);
+    return hosts.apply(server);
   }
 
   int raftPort(int server) {
     return port + 1_000 + server - 1;
   }
 
-  /** Starts all servers. After {@link #close}, they start with their former files and ports. */
+  /**
+   * Starts all servers, and waits until they are ready. After {@link #close}, they start with their
+   * former files and ports.
+   */
   RealCluster up(int servers, String... options) throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>();
-    command.addAll(
-        List.of("up", "--servers", String.valueOf(servers), "--port", String.valueOf(port)));
-    for (String setting : SETTINGS.split(",")) {
-      if (!setting.isEmpty()) {
-        command.addAll(List.of("--set", setting));
+    launch(servers, options);
+    try {
+      if (!List.of(options).contains("--plain")) {
+        awaitOnline(servers);
       }
+    } catch (AssertionError | InterruptedException e) {
+      close();
+      throw e;
     }
-    command.addAll(List.of(options));
-    if (!ZEPPELIN.isEmpty() && !command.contains("--zeppelin")) {
-      command.addAll(List.of("--zeppelin", ZEPPELIN));
-    }
+    return this;
+  }
+
+  /** Like {@link #up}, for servers that are not expected to be ready. Waits until they answer. */
+  public RealCluster launch(int servers, String... options)
+      throws IOException, InterruptedException {
+    List<String> command =
+        new ArrayList<>(
+            List.of("up", "--servers", String.valueOf(servers), "--port", String.valueOf(port)));
+    command.addAll(launcher.options(options));
     StartedClusters.add(dir, this::close);
     StartedClusters.CLUSTERS.incrementAndGet();
     StartedClusters.SERVERS.addAndGet(servers);
@@ -161,7 +131,7 @@ public final class RealCluster extends ZeppelinClient implements AutoCloseable {
       script(command.toArray(new String[0]));
       if (command.contains("--machines")) {
         String first = URI.create(status(1).get("url").getAsString()).getHost();
-        subnet = first.substring(0, first.lastIndexOf('.') + 1);
+        hosts = server -> first.substring(0, first.lastIndexOf('.') + 1) + server;
       }
     } catch (IOException e) {
       try {
@@ -182,29 +152,7 @@ public final class RealCluster extends ZeppelinClient implements AutoCloseable {
 
   /** False with {@code -Dtest.storage=shared}. */
   public static boolean hasOwnStorageByDefault() {
-    return !SETTINGS.contains(SHARED_STORAGE);
-  }
-
-  /**
-   * Finds a port P for which P.., P+1000.. (Raft) and P+2000.. (service ports) are free, and
-   * reserves the first of each, so that no other test JVM chooses them.
-   */
-  private static int freePorts(int servers) throws IOException {
-    Random random = new Random();
-    for (int attempt = 0; attempt < 1_000; attempt++) {
-      int port = 20_000 + 10 * random.nextInt(900);
-      boolean free = true;
-      for (int offset = 0; free && offset < 3_000; offset += 1_000) {
-        free = FreePorts.reserve(port + offset);
-        for (int n = 1; free && n < servers; n++) {
-          free = FreePorts.isFree(port + offset + n);
-        }
-      }
-      if (free) {
-        return port;
-      }
-    }
-    throw new IOException("No free ports between 20000 and 32000");
+    return !Launcher.SETTINGS.contains(SHARED_STORAGE);
   }
 
   /** Runs {@code dev/cluster.sh} and returns its output. An exception contains it, too. */
@@ -239,18 +187,11 @@ public final class RealCluster extends ZeppelinClient implements AutoCloseable {
     return output;
   }
 
-  /** Like {@link #as}, but repeats the login until servers that have just started accept it. */
-  RealCluster asSoonAsPossible(int servers, String userName, String password)
-      throws IOException, InterruptedException {
-    return await("login of " + userName, () -> as(servers, userName, password), user -> true);
-  }
-
   /** Logs a user in at the first servers. The returned object sends its requests as this user. */
   RealCluster as(int servers, String userName, String password)
       throws IOException, InterruptedException {
-    RealCluster user = new RealCluster(dir, port, logIn(servers, userName, password), environment);
-    user.subnet = subnet;
-    return user;
+    return new RealCluster(
+        launcher, dir, hosts, port, logIn(servers, userName, password), environment);
   }
 
   /** The process id of the server. */
@@ -290,25 +231,27 @@ public final class RealCluster extends ZeppelinClient implements AutoCloseable {
   }
 
   /**
-   * Waits until the cluster has this number of servers, all are online, and their notes are
-   * imported. Before that, no note can be removed.
+   * Waits until each of the first servers says that it is ready: it has a valid lease, is not being
+   * drained, and can save and remove notes. Needs no login. Call this after a fault.
    */
   public void awaitOnline(int servers) throws IOException, InterruptedException {
-    awaitSessions(servers);
-    if (sharesStorage()) {
-      for (int server = 1; server <= servers; server++) {
-        int asked = server;
-        await(
-            "the first listing on server " + server,
-            () -> health(asked, "readiness").body(),
-            body -> !body.contains("The storage of notes is not ready"));
+    await(
+        servers + " ready servers",
+        READY_SECONDS,
+        LAST_POLL_MILLIS,
+        () -> obstacle(servers),
+        String::isEmpty);
+  }
+
+  /** The answer of the first server that is not ready; empty if all are. */
+  private String obstacle(int servers) throws IOException, InterruptedException {
+    for (int server = 1; server <= servers; server++) {
+      HttpResponse<String> answer = health(server, "readiness");
+      if (answer.statusCode() != 200) {
+        return "server " + server + ": " + answer.statusCode() + " " + answer.body();
       }
-    } else {
-      await(
-          "the end of the import",
-          () -> servers(1),
-          all -> all.stream().allMatch(NoteBackups::isImported));
     }
+    return "";
   }
 
   private boolean sharesStorage() throws IOException {

@@ -44,7 +44,7 @@ public class RefusedStartIT {
     String said =
         assertThrows(
                 IOException.class,
-                () -> RealCluster.up(folder.newFolder().toPath(), 1, "--set", setting).close())
+                () -> Launcher.USUAL.up(folder.newFolder().toPath(), 1, "--set", setting).close())
             .getMessage();
     // The first line is the command, which has the setting in any case.
     said = said.substring(said.indexOf('\n'));
@@ -140,7 +140,8 @@ public class RefusedStartIT {
     return assertThrows(
             IOException.class,
             () ->
-                RealCluster.up(folder.newFolder().toPath(), 1, "--zeppelin", other.toString())
+                Launcher.USUAL
+                    .up(folder.newFolder().toPath(), 1, "--zeppelin", other.toString())
                     .close())
         .getMessage();
   }

@@ -69,20 +69,20 @@ public class ReleaseIT {
     Path shiro = FOLDER.newFile().toPath();
     Logins.writeShared(shiro);
     cluster =
-        RealCluster.up(
-            dir,
-            SERVERS,
-            Map.of("JAVA_HOME", JAVA),
-            "--machines",
-            "--zeppelin",
-            release,
-            "--shiro",
-            shiro.toString(),
-            "--set",
-            "zeppelin.notebook.cron.enable=true");
-    ann = cluster.asSoonAsPossible(SERVERS, "ann", "spring");
-    bob = cluster.asSoonAsPossible(SERVERS, "bob", "autumn");
-    ann.awaitOnline(SERVERS);
+        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
+            .up(
+                dir,
+                SERVERS,
+                Map.of("JAVA_HOME", JAVA),
+                "--machines",
+                "--zeppelin",
+                release,
+                "--shiro",
+                shiro.toString(),
+                "--set",
+                "zeppelin.notebook.cron.enable=true");
+    ann = cluster.as(SERVERS, "ann", "spring");
+    bob = cluster.as(SERVERS, "bob", "autumn");
     ann.changeSetting(
         1,
         "python",

@@ -43,4 +43,29 @@ final class Released {
     assertEquals("exit status of " + script, 0, build.waitFor());
     return jar.trim();
   }
+
+  /** Waits for servers of a released commit, which have a login for ann. */
+  static void awaitReady(RealCluster cluster, String commit, int servers, boolean ownStorage)
+      throws IOException, InterruptedException {
+    if (commit.equals(COMMITS.get(0))) {
+      // It has no readiness check.
+      cluster.await(
+          "a session",
+          () -> cluster.as(1, "ann", "spring").servers(1).toString(),
+          all -> all.contains("ONLINE"));
+      return;
+    }
+    cluster.awaitOnline(servers);
+    if (ownStorage) {
+      awaitImport(cluster.as(1, "ann", "spring"));
+    }
+  }
+
+  /** Releases up to 0.2.0 say that they are ready before a note can be removed. */
+  static void awaitImport(RealCluster administrator) throws IOException, InterruptedException {
+    administrator.await(
+        "the end of the import",
+        () -> administrator.servers(1),
+        all -> all.stream().allMatch(NoteBackups::isImported));
+  }
 }

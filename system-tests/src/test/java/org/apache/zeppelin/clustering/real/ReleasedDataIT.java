@@ -145,8 +145,12 @@ public class ReleasedDataIT {
         options.addAll(List.of("--module", server + ":" + Released.jar(commit)));
       }
       try (RealCluster cluster =
-          RealCluster.at(old, port, JVM).up(servers, options.toArray(new String[0]))) {
-        use(cluster, commit, servers);
+          Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
+              .at(old, server -> "localhost", port, JVM)
+              .launch(servers, options.toArray(new String[0]))) {
+        Released.awaitReady(cluster, commit, servers, !shared);
+        team.logIn(cluster, servers);
+        team.fill();
         more.run();
         for (int server = 1; server <= servers; server++) {
           cluster.script("stop", String.valueOf(server));
@@ -159,11 +163,11 @@ public class ReleasedDataIT {
     unpack(recording, dir);
     team = new Gson().fromJson(Files.readString(dir.resolve(BELONGINGS)), Belongings.class);
     RealCluster cluster =
-        RealCluster.at(dir, port, JVM).up(servers, options(dir).toArray(new String[0]));
+        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
+            .at(dir, server -> "localhost", port, JVM)
+            .up(servers, options(dir).toArray(new String[0]));
     try {
       team.logIn(cluster, servers);
-      team.ann().awaitSessions(servers);
-      team.ann().awaitReadiness(1, 200, "");
       if (!shared) {
         // In a directory, Zeppelin loses the revisions of a renamed note.
         team.rename(servers, id("/nightly"), "/after/nightly");
@@ -184,18 +188,6 @@ public class ReleasedDataIT {
       cluster.close();
       throw e;
     }
-  }
-
-  private void use(RealCluster cluster, String commit, int servers) throws Exception {
-    team.logIn(cluster, servers);
-    if (commit.equals(Released.COMMITS.get(0))) {
-      // It has no readiness check.
-      cluster.await(
-          "a session", () -> team.ann().servers(1).toString(), all -> all.contains("ONLINE"));
-    } else {
-      team.ann().awaitOnline(servers);
-    }
-    team.fill();
   }
 
   /** Without a choice of the storage: an upgraded server must keep the one that it has. */

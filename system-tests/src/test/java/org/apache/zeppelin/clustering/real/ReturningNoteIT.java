@@ -19,8 +19,9 @@ public class ReturningNoteIT {
   public void aCancelStillStopsTheCode() throws Exception {
     Path starts = folder.newFile().toPath();
     String code = "%sample append " + starts + " began\nsleep 600000";
-    try (RealCluster cluster = RealCluster.up(folder.newFolder("cluster").toPath(), 3)) {
-      cluster.awaitOnline(3);
+    try (RealCluster cluster =
+        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
+            .up(folder.newFolder("cluster").toPath(), 3)) {
       // Each note gets its own queue.
       cluster.changeOption(1, "sample", option -> option.addProperty("perNote", "scoped"));
       cluster.script("drain", "3");

@@ -36,15 +36,8 @@ public final class RoundTripBench {
   /** Starts the servers, measures, and stops the servers. */
   public void run() throws Exception {
     try (RealCluster cluster =
-        RealCluster.onMachines(
-            dir.resolve("cluster"),
-            SERVERS,
-            "--fresh",
-            "--set",
-            RealCluster.FIXED_OWNERS,
-            "--set",
-            "zeppelin.cluster.warm=false")) {
-      cluster.awaitOnline(SERVERS);
+        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS)
+            .onMachines(dir.resolve("cluster"), SERVERS, "--fresh")) {
       boolean python = EffectCluster.releaseHas("python");
       cluster.run(1, python ? "%python x = 1" : "%sample set x 1").success();
       for (int owner = 1; owner <= SERVERS; owner++) {

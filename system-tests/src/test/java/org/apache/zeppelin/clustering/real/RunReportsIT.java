@@ -74,22 +74,22 @@ public class RunReportsIT {
     Path shiro = file("shiro.ini", "");
     Logins.writeShared(shiro);
     cluster =
-        RealCluster.up(
-            FOLDER.newFolder("cluster").toPath(),
-            SERVERS,
-            "--shiro",
-            shiro.toString(),
-            "--set",
-            "zeppelin.notebook.cron.enable=true",
-            "--set",
-            "zeppelin.notebook.public=false",
-            "--set",
-            "zeppelin.cluster.cron.runs.max=1",
-            "--set",
-            "zeppelin.metric.enable.prometheus=true",
-            "--set",
-            "zeppelin.cluster.runs.webhook.url.file=" + url);
-    cluster.asSoonAsPossible(SERVERS, "ann", "spring").awaitOnline(SERVERS);
+        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
+            .up(
+                FOLDER.newFolder("cluster").toPath(),
+                SERVERS,
+                "--shiro",
+                shiro.toString(),
+                "--set",
+                "zeppelin.notebook.cron.enable=true",
+                "--set",
+                "zeppelin.notebook.public=false",
+                "--set",
+                "zeppelin.cluster.cron.runs.max=1",
+                "--set",
+                "zeppelin.metric.enable.prometheus=true",
+                "--set",
+                "zeppelin.cluster.runs.webhook.url.file=" + url);
     bob = cluster.as(SERVERS, "bob", "autumn");
     eve = cluster.as(SERVERS, "eve", "winter");
   }

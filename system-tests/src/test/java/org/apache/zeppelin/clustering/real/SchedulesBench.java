@@ -81,8 +81,8 @@ public final class SchedulesBench {
     Path shiro = dir.resolve("shiro.ini");
     Logins.write(shiro);
     String[] options = {"--shiro", shiro.toString(), "--set", "zeppelin.notebook.cron.enable=true"};
-    try (RealCluster cluster = RealCluster.up(dir, SERVERS, options)) {
-      RealCluster ann = cluster.asSoonAsPossible(SERVERS, "ann", "spring");
+    try (RealCluster cluster = Launcher.USUAL.up(dir, SERVERS, options)) {
+      RealCluster ann = cluster.as(SERVERS, "ann", "spring");
       awaitSchedules(ann);
       List<JsonObject> ended = awaitRuns(ann);
       List<String> wrong = new ArrayList<>();

@@ -61,20 +61,20 @@ public class SecurityIT {
     certify(ours, "localhost", "elsewhere.example.com");
     certify(theirs, "localhost");
     cluster =
-        RealCluster.up(
-            FOLDER.newFolder("cluster").toPath(),
-            SERVERS,
-            "--set",
-            Settings.TLS_CERTIFICATE.key() + "=" + ours.resolve("localhost.pem"),
-            "--set",
-            Settings.TLS_KEY.key() + "=" + ours.resolve("localhost-key.pem"),
-            "--set",
-            Settings.TLS_AUTHORITY.key() + "=" + ours.resolve("authority.pem"),
-            "--set",
-            "zeppelin.cluster.tls.reload.ms=200",
-            "--set",
-            "zeppelin.cluster.placement.policy=spread");
-    cluster.awaitOnline(SERVERS);
+        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
+            .up(
+                FOLDER.newFolder("cluster").toPath(),
+                SERVERS,
+                "--set",
+                Settings.TLS_CERTIFICATE.key() + "=" + ours.resolve("localhost.pem"),
+                "--set",
+                Settings.TLS_KEY.key() + "=" + ours.resolve("localhost-key.pem"),
+                "--set",
+                Settings.TLS_AUTHORITY.key() + "=" + ours.resolve("authority.pem"),
+                "--set",
+                "zeppelin.cluster.tls.reload.ms=200",
+                "--set",
+                "zeppelin.cluster.placement.policy=spread");
   }
 
   @AfterClass
@@ -242,16 +242,15 @@ public class SecurityIT {
     if (guarded == null) {
       Path last = secret(SECRET);
       guarded =
-          RealCluster.up(
-              FOLDER.newFolder("guarded").toPath(),
-              SERVERS,
-              "--shared-storage",
-              "--set",
-              Settings.SECRET_FILE.key() + "=" + secret(SECRET),
-              "--set",
-              SERVERS + ":" + Settings.SECRET_FILE.key() + "=" + last);
-      // A new cluster would wait for a rejected server.
-      guarded.awaitOnline(SERVERS);
+          Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
+              .up(
+                  FOLDER.newFolder("guarded").toPath(),
+                  SERVERS,
+                  "--shared-storage",
+                  "--set",
+                  Settings.SECRET_FILE.key() + "=" + secret(SECRET),
+                  "--set",
+                  SERVERS + ":" + Settings.SECRET_FILE.key() + "=" + last);
       guarded.script("kill", String.valueOf(SERVERS));
       Files.writeString(last, OTHER);
       guarded.script("start", String.valueOf(SERVERS));

@@ -44,11 +44,11 @@ public final class ServerBench {
     Map<String, String> agent =
         Map.of("ZEPPELIN_JAVA_OPTS", "-javaagent:" + System.getProperty("cluster.jar"));
     try (RealCluster plain =
-            RealCluster.up(dir.resolve("plain"), 1, RealCluster.USUAL_JVMS, "--fresh", "--plain");
-        RealCluster notSet = RealCluster.up(dir.resolve("few"), 1, agent, "--fresh", "--plain");
+            Launcher.USUAL.up(
+                dir.resolve("plain"), 1, RealCluster.USUAL_JVMS, "--fresh", "--plain");
+        RealCluster notSet = Launcher.USUAL.up(dir.resolve("few"), 1, agent, "--fresh", "--plain");
         RealCluster cluster =
-            RealCluster.up(dir.resolve("cluster"), SERVERS, RealCluster.USUAL_JVMS, "--fresh")) {
-      cluster.awaitOnline(SERVERS);
+            Launcher.USUAL.up(dir.resolve("cluster"), SERVERS, RealCluster.USUAL_JVMS, "--fresh")) {
       startAnew(plain, 1);
       startAnew(notSet, 1);
       startAnew(cluster, SERVERS);

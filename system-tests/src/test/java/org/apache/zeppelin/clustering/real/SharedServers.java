@@ -23,6 +23,9 @@ import org.junit.rules.TemporaryFolder;
  */
 class SharedServers extends ExternalResource {
 
+  /** Two suites run at a time. No case depends on warming, or on a note that stays. */
+  private static final Launcher LAUNCHER = Launcher.with(Unusual.LONG_ELECTIONS);
+
   static final SharedServers THREE =
       new SharedServers(
           "zeppelin.jobmanager.enable=true",
@@ -35,6 +38,7 @@ class SharedServers extends ExternalResource {
   static final int SERVERS = 3;
 
   private final TemporaryFolder folder = new TemporaryFolder();
+  private final Launcher launcher;
   private final String[] options;
   private Map<String, JsonObject> settings;
   private RealCluster cluster;
@@ -44,6 +48,11 @@ class SharedServers extends ExternalResource {
    * @param options settings of the servers as NAME=VALUE
    */
   SharedServers(String... options) {
+    this(LAUNCHER, options);
+  }
+
+  SharedServers(Launcher launcher, String... options) {
+    this.launcher = launcher;
     this.options =
         Arrays.stream(options).flatMap(o -> Stream.of("--set", o)).toArray(String[]::new);
   }
@@ -52,7 +61,7 @@ class SharedServers extends ExternalResource {
   protected void before() throws Throwable {
     if (users == 0) {
       folder.create();
-      cluster = RealCluster.up(dir(), SERVERS, options(folder));
+      cluster = launcher.up(dir(), SERVERS, options(folder));
       boolean ready = false;
       try {
         begin();
@@ -77,7 +86,6 @@ class SharedServers extends ExternalResource {
 
   /** Prepares the servers for the first class. */
   void begin() throws IOException, InterruptedException {
-    cluster.awaitOnline(SERVERS);
     settings = settings();
   }
 
@@ -135,8 +143,12 @@ class SharedServers extends ExternalResource {
     }
     for (int server = 1; server <= SERVERS; server++) {
       int asked = server;
+      // The process of md can be warmed at any time for a page that is closed by now.
       cluster.await(
-          "no process on server " + server, () -> cluster.processes(asked), List::isEmpty);
+          "no process on server " + server,
+          () -> cluster.processes(asked),
+          all ->
+              all.stream().allMatch(process -> process.get("setting").getAsString().equals("md")));
     }
   }
 

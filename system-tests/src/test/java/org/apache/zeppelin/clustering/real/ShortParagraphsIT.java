@@ -42,12 +42,12 @@ public class ShortParagraphsIT {
   @BeforeClass
   public static void up() throws Exception {
     cluster =
-        RealCluster.up(
-            FOLDER.newFolder("cluster").toPath(),
-            1,
-            "--set",
-            "zeppelin.metric.enable.prometheus=true");
-    cluster.awaitOnline(1);
+        Launcher.with(Unusual.NO_WARMING)
+            .up(
+                FOLDER.newFolder("cluster").toPath(),
+                1,
+                "--set",
+                "zeppelin.metric.enable.prometheus=true");
     cluster.run(1, "%sample echo starts the process").success();
     cluster.run(1, "%md starts the process").success();
   }

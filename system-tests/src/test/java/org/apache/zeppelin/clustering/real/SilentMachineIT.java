@@ -85,16 +85,17 @@ public class SilentMachineIT {
     assumeTrue("this user may not create machines (root may)", RealCluster.hasMachines());
     dir = FOLDER.newFolder().toPath();
     cluster =
-        RealCluster.onMachines(
-            dir,
-            3,
-            "--set",
-            "zeppelin.cluster.placement.policy=local-first",
-            "--set",
-            "zeppelin.cluster.interpreter.grace.ms=50000",
-            "--set",
-            "zeppelin.cluster.interpreter.tls="
-                + System.getProperty("cluster.interpreter.tls", "prefer"));
+        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
+            .onMachines(
+                dir,
+                3,
+                "--set",
+                "zeppelin.cluster.placement.policy=local-first",
+                "--set",
+                "zeppelin.cluster.interpreter.grace.ms=50000",
+                "--set",
+                "zeppelin.cluster.interpreter.tls="
+                    + System.getProperty("cluster.interpreter.tls", "prefer"));
     python = cluster.get(1, "/interpreter").getAsJsonObject().has("python");
   }
 

@@ -34,15 +34,15 @@ public class SlowStorageIT {
     Path plugins = FOLDER.newFolder("plugins").toPath();
     StoragePlugin.install(plugins, SlowFolder.class);
     cluster =
-        RealCluster.up(
-            FOLDER.newFolder("cluster").toPath(),
-            SERVERS,
-            "--shared-storage",
-            "--set",
-            "zeppelin.plugins.dir=" + plugins,
-            "--set",
-            "zeppelin.notebook.storage=" + SlowFolder.class.getName());
-    cluster.awaitOnline(SERVERS);
+        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
+            .up(
+                FOLDER.newFolder("cluster").toPath(),
+                SERVERS,
+                "--shared-storage",
+                "--set",
+                "zeppelin.plugins.dir=" + plugins,
+                "--set",
+                "zeppelin.notebook.storage=" + SlowFolder.class.getName());
   }
 
   @AfterClass

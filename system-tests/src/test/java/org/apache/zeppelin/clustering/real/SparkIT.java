@@ -35,9 +35,8 @@ public class SparkIT {
         Path.of(System.getProperty("cluster.script"))
             .resolveSibling("spark/target/interpreter/spark");
     cluster =
-        RealCluster.up(
-            FOLDER.newFolder("cluster").toPath(), SERVERS, "--interpreter", spark.toString());
-    cluster.awaitOnline(SERVERS);
+        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
+            .up(FOLDER.newFolder("cluster").toPath(), SERVERS, "--interpreter", spark.toString());
   }
 
   @AfterClass

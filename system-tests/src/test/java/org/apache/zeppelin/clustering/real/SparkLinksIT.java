@@ -23,8 +23,9 @@ public class SparkLinksIT {
         "needs -Dcluster.zeppelin=DIR with the interpreter spark",
         Files.isDirectory(
             Path.of(System.getProperty("cluster.zeppelin", ""), "interpreter/spark")));
-    try (RealCluster cluster = RealCluster.up(folder.newFolder().toPath(), 3)) {
-      cluster.awaitOnline(3);
+    try (RealCluster cluster =
+        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
+            .up(folder.newFolder().toPath(), 3)) {
       cluster.changeSetting(
           1,
           "spark",

@@ -126,7 +126,7 @@ public final class StartBench {
               SERVERS,
               "--fresh",
               "--set",
-              RealCluster.FIXED_OWNERS,
+              Unusual.FIXED_OWNERS.settings.get(0),
               "--set",
               "2:zeppelin.cluster.labels=there");
       measured.addAll(plain.keySet());

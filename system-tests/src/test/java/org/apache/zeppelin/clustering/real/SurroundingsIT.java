@@ -69,21 +69,21 @@ public class SurroundingsIT {
             "networkaddress.cache.ttl=1\nnetworkaddress.cache.negative.ttl=1\n");
     String options = " -Djdk.net.hosts.file=" + hosts + " -Djava.security.properties=" + cache;
     cluster =
-        RealCluster.up(
-            dir,
-            SERVERS,
-            Map.of(
-                "ZEPPELIN_JAVA_OPTS", RealCluster.FAST_START + options,
-                "ZEPPELIN_INTP_JAVA_OPTS", RealCluster.FAST_START + options),
-            "--hosts",
-            "127.0.0.1,127.0.0.1,127.0.0.1",
-            "--names",
-            "node,process",
-            "--interpreter",
-            SlowInterpreter.install(FOLDER.getRoot().toPath()),
-            "--set",
-            "zeppelin.cluster.interpreter.close.timeout.ms=8000");
-    cluster.awaitOnline(SERVERS);
+        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
+            .up(
+                dir,
+                SERVERS,
+                Map.of(
+                    "ZEPPELIN_JAVA_OPTS", RealCluster.FAST_START + options,
+                    "ZEPPELIN_INTP_JAVA_OPTS", RealCluster.FAST_START + options),
+                "--hosts",
+                "127.0.0.1,127.0.0.1,127.0.0.1",
+                "--names",
+                "node,process",
+                "--interpreter",
+                SlowInterpreter.install(FOLDER.getRoot().toPath()),
+                "--set",
+                "zeppelin.cluster.interpreter.close.timeout.ms=8000");
     site = Files.readString(conf(3).resolve("zeppelin-site.xml"));
     ids = new ArrayList<>();
     cluster.servers(1).forEach(server -> ids.add(server.get("id").getAsString()));

@@ -33,16 +33,16 @@ public class TakenOverIT {
     Path conf = dir.resolve("n1").resolve("conf");
     Path raft = dir.resolve("n1").resolve("raft");
     try (RealCluster cluster =
-        RealCluster.up(
-            dir,
-            1,
-            "--shared-storage",
-            "--shiro",
-            shiro.toString(),
-            "--set",
-            "zeppelin.credentials.encryptKey=0123456789abcdef")) {
-      RealCluster ann = cluster.asSoonAsPossible(1, "ann", "spring");
-      ann.awaitOnline(1);
+        Launcher.with(Unusual.NO_WARMING)
+            .up(
+                dir,
+                1,
+                "--shared-storage",
+                "--shiro",
+                shiro.toString(),
+                "--set",
+                "zeppelin.credentials.encryptKey=0123456789abcdef")) {
+      RealCluster ann = cluster.as(1, "ann", "spring");
       String note = ann.note(1, "kept");
       List<String> names = List.of("ann");
       ann.put(
@@ -62,9 +62,9 @@ public class TakenOverIT {
       cluster.script("kill", "1");
       delete(raft);
       cluster.script("start", "1");
-      RealCluster again = cluster.asSoonAsPossible(1, "ann", "spring");
-      RealCluster bob = cluster.asSoonAsPossible(1, "bob", "autumn");
-      again.awaitOnline(1);
+      cluster.awaitOnline(1);
+      RealCluster again = cluster.as(1, "ann", "spring");
+      RealCluster bob = cluster.as(1, "bob", "autumn");
       again.await("permissions are taken over", () -> status(again, note), status -> status == 200);
       assertEquals(403, status(bob, note));
       again.await(

@@ -34,10 +34,7 @@ final class Team {
     this.servers = servers;
     this.sticky = sticky;
     for (String[] user : USERS) {
-      logins.add(cluster.asSoonAsPossible(servers, user[0], user[1]));
-    }
-    if (servers > 1) {
-      logins.get(0).awaitReadiness(1, 200, "");
+      logins.add(cluster.as(servers, user[0], user[1]));
     }
     this.shared = new ServedNote(logins.get(0), 1, "team/shared", http);
     shared.addText(1, "0123456789".repeat(sharedChars / 10));
@@ -77,7 +74,8 @@ final class Team {
             "ZEPPELIN_MEM", "-Xmx1g",
             "ZEPPELIN_JAVA_OPTS", javaOptions,
             "ZEPPELIN_INTP_JAVA_OPTS", "");
-    return RealCluster.up(dir.resolve(name), servers, environment, options.toArray(new String[0]));
+    return Launcher.USUAL.up(
+        dir.resolve(name), servers, environment, options.toArray(new String[0]));
   }
 
   /**

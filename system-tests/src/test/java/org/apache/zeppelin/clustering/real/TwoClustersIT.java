@@ -27,8 +27,9 @@ public class TwoClustersIT {
     dir = folder.newFolder().toPath();
     secret = Files.writeString(folder.newFile().toPath(), "0123456789abcdef".repeat(3));
     Files.setPosixFilePermissions(secret, PosixFilePermissions.fromString("rw-------"));
-    try (RealCluster cluster = RealCluster.up(dir, 3, options())) {
-      cluster.awaitOnline(3);
+    try (RealCluster cluster =
+        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
+            .up(dir, 3, options())) {
       String kept = cluster.note(1, "kept");
       String paragraph = cluster.paragraph(1, kept, "%sample echo kept");
       String data = dir.resolve("n1/raft").toString();
@@ -38,7 +39,7 @@ public class TwoClustersIT {
       cluster.script("down", "--kill");
 
       rebuild("lost");
-      cluster.up(
+      cluster.launch(
           3, options("2:zeppelin.cluster.addr=" + others, "3:zeppelin.cluster.addr=" + others));
       cluster.await("a note in the second cluster", () -> cluster.note(2, "other"), id -> true);
       String health =
@@ -53,7 +54,7 @@ public class TwoClustersIT {
       rebuild("second");
       String report = CommandLine.at(dir, 1, 0, "recover", data, "--members", all);
       assertTrue(report, report.contains("the first member of a new cluster.\n"));
-      cluster.up(3, options()).awaitOnline(3);
+      cluster.up(3, options());
       for (int server = 1; server <= 3; server++) {
         int asked = server;
         String notes =
@@ -72,9 +73,9 @@ public class TwoClustersIT {
     dir = folder.newFolder().toPath();
     Path shiro = folder.newFile().toPath();
     Logins.writeShared(shiro);
-    try (RealCluster cluster = RealCluster.up(dir, 1, "--shared-storage", "--shiro", "" + shiro)) {
-      RealCluster ann = Logins.somebody(cluster);
-      ann.awaitOnline(1);
+    try (RealCluster cluster =
+        Launcher.with(Unusual.NO_WARMING).up(dir, 1, "--shared-storage", "--shiro", "" + shiro)) {
+      RealCluster ann = cluster.as(1, "ann", "spring");
       String known = ann.note(1, "known");
       cluster.script("stop", "1");
       // The lost servers have written this note, and had its permissions.
@@ -83,9 +84,10 @@ public class TwoClustersIT {
       String data = dir.resolve("n1/raft").toString();
       CommandLine.at(dir, 1, 0, "recover", data, "--members", "localhost:" + cluster.raftPort(1));
       cluster.script("start", "1");
-      RealCluster bob = cluster.asSoonAsPossible(1, "bob", "autumn");
+      cluster.awaitOnline(1);
+      RealCluster bob = cluster.as(1, "bob", "autumn");
       bob.await("the known note", () -> bob.get(1, "/notebook/" + known), note -> true);
-      RealCluster admin = Logins.somebody(cluster);
+      RealCluster admin = cluster.as(1, "ann", "spring");
       admin.await(
           "the locked note",
           () -> admin.get(1, "/cluster/status").toString(),

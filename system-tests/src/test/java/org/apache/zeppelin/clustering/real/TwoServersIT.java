@@ -33,20 +33,20 @@ public class TwoServersIT {
   @BeforeClass
   public static void up() throws Exception {
     cluster =
-        RealCluster.up(
-            FOLDER.newFolder().toPath(),
-            2,
-            // The usual collector, which needs contiguous space for large arrays.
-            Map.of(
-                "ZEPPELIN_MEM", "-Xmx512m",
-                "ZEPPELIN_JAVA_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseG1GC"),
-            "--set",
-            "zeppelin.cluster.notes.storage=own",
-            "--set",
-            "zeppelin.metric.enable.prometheus=true",
-            "--set",
-            "1:zeppelin.cluster.backup.dir=" + FOLDER.newFolder());
-    cluster.awaitOnline(2);
+        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
+            .up(
+                FOLDER.newFolder().toPath(),
+                2,
+                // The usual collector, which needs contiguous space for large arrays.
+                Map.of(
+                    "ZEPPELIN_MEM", "-Xmx512m",
+                    "ZEPPELIN_JAVA_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseG1GC"),
+                "--set",
+                "zeppelin.cluster.notes.storage=own",
+                "--set",
+                "zeppelin.metric.enable.prometheus=true",
+                "--set",
+                "1:zeppelin.cluster.backup.dir=" + FOLDER.newFolder());
   }
 
   @AfterClass

@@ -33,15 +33,15 @@ public class TwoStoragesIT {
     Path plugins = FOLDER.newFolder("plugins").toPath();
     StoragePlugin.install(plugins, SecondFolder.class);
     cluster =
-        RealCluster.up(
-            FOLDER.newFolder("cluster").toPath(),
-            SERVERS,
-            "--shared-storage",
-            "--set",
-            "zeppelin.plugins.dir=" + plugins,
-            "--set",
-            "zeppelin.notebook.storage=" + GIT + "," + SecondFolder.class.getName());
-    cluster.awaitOnline(SERVERS);
+        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
+            .up(
+                FOLDER.newFolder("cluster").toPath(),
+                SERVERS,
+                "--shared-storage",
+                "--set",
+                "zeppelin.plugins.dir=" + plugins,
+                "--set",
+                "zeppelin.notebook.storage=" + GIT + "," + SecondFolder.class.getName());
   }
 
   @AfterClass

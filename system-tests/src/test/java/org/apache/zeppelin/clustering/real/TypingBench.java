@@ -34,7 +34,7 @@ public final class TypingBench {
     if (!Office.isPossible()) {
       throw new IllegalStateException("This benchmark needs root, chromedriver, nginx and haproxy");
     }
-    try (Office opened = new Office(dir)) {
+    try (Office opened = new Office(Launcher.with(Unusual.FIXED_OWNERS), dir)) {
       office = opened;
       office.open();
       for (int round = 0; round < rounds; round++) {

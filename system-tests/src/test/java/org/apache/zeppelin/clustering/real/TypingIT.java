@@ -46,7 +46,10 @@ public class TypingIT {
   @BeforeClass
   public static void up() throws Exception {
     assumeTrue("needs root, chromedriver, nginx and haproxy", Office.isPossible());
-    office = new Office(FOLDER.getRoot().toPath());
+    office =
+        new Office(
+            Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS),
+            FOLDER.getRoot().toPath());
     office.open();
     cluster = office.cluster;
     ALL.add(office.arrive("ann", office.nginx, false));

@@ -27,19 +27,18 @@ public class UnsharedDirectoryIT {
     Path dir = folder.newFolder("cluster").toPath();
     Path notes = folder.getRoot().toPath().resolve("notes");
     try (RealCluster cluster =
-        RealCluster.up(
-            dir,
-            2,
-            "--set",
-            "zeppelin.cluster.notes.storage=auto",
-            "--set",
-            "zeppelin.notebook.dir=" + notes,
-            "--set",
-            "zeppelin.plugins.dir=" + plugins,
-            "--set",
-            "zeppelin.notebook.storage=" + GIT + "," + SecondFolder.class.getName())) {
-      cluster.awaitSessions(2);
-      cluster.awaitReadiness(1, 200, "");
+        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
+            .up(
+                dir,
+                2,
+                "--set",
+                "zeppelin.cluster.notes.storage=auto",
+                "--set",
+                "zeppelin.notebook.dir=" + notes,
+                "--set",
+                "zeppelin.plugins.dir=" + plugins,
+                "--set",
+                "zeppelin.notebook.storage=" + GIT + "," + SecondFolder.class.getName())) {
       cluster.note(1, "kept", "%md kept");
 
       cluster.script("kill", "2");

@@ -53,10 +53,12 @@ public class UpgradeIT {
   /** Each mix of releases is used under a leader of either release. */
   @Test
   public void withOwnStorageAndWithoutDrains() throws Exception {
-    try (RealCluster cluster = RealCluster.up(dir(), SERVERS, options())) {
+    try (RealCluster cluster =
+        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
+            .up(dir(), SERVERS, options())) {
       team.logIn(cluster, SERVERS);
       ann = team.ann();
-      ann.awaitOnline(SERVERS);
+      Released.awaitImport(ann);
       // Each note starts a process of its own.
       ann.changeOption(SERVERS, "sample", option -> option.addProperty("perNote", "isolated"));
       team.fill();
@@ -86,10 +88,11 @@ public class UpgradeIT {
             "zeppelin.cluster.warm=true",
             "zeppelin.cluster.warm.memory.fraction=1",
             "zeppelin.cluster.idle.check.ms=200");
-    try (RealCluster cluster = RealCluster.up(dir(), SERVERS, options)) {
-      ann = cluster.asSoonAsPossible(SERVERS, "ann", "spring");
-      RealCluster bob = cluster.asSoonAsPossible(SERVERS, "bob", "autumn");
-      ann.awaitOnline(SERVERS);
+    try (RealCluster cluster =
+        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
+            .up(dir(), SERVERS, options)) {
+      ann = cluster.as(SERVERS, "ann", "spring");
+      RealCluster bob = cluster.as(SERVERS, "bob", "autumn");
       ann.sampleSetting("used", Map.of());
       ann.sampleSetting("restarted", Map.of());
       ann.sampleSetting("idle", Map.of("zeppelin.cluster.idle.timeout.ms", "1000"));
@@ -219,7 +222,7 @@ public class UpgradeIT {
    * server 1 uses them through all servers, as behind a load balancer with round robin.
    */
   private void assertServersWorkTogether(RealCluster cluster) throws Exception {
-    String cookie = "JSESSIONID=" + cluster.asSoonAsPossible(1, "ann", "spring").sessionId(1);
+    String cookie = "JSESSIONID=" + cluster.as(1, "ann", "spring").sessionId(1);
     RestClient roaming = new RestClient(cluster.port, Map.of(1, cookie, 2, cookie, 3, cookie));
     String ticket =
         roaming.get(1, "/security/ticket").getAsJsonObject().get("ticket").getAsString();

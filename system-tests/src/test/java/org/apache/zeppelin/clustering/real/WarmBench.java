@@ -76,7 +76,7 @@ public final class WarmBench {
                 + "[roles]\nadmin = *\n[urls]\n/api/version = anon\n/** = authc\n");
     ExecutorService threads = Executors.newFixedThreadPool(CROWD);
     try (RealCluster started =
-        RealCluster.up(
+        Launcher.USUAL.up(
             dir.resolve("cluster"),
             SERVERS,
             RealCluster.USUAL_JVMS,
@@ -86,8 +86,7 @@ public final class WarmBench {
             "--shiro",
             shiro.toString())) {
       cluster = started;
-      ann = cluster.asSoonAsPossible(SERVERS, "ann", PASSWORD);
-      ann.awaitOnline(SERVERS);
+      ann = cluster.as(SERVERS, "ann", PASSWORD);
       long capacity =
           ann.await(
               "the load", () -> ann.server(1, 1).get("memoryCapacity").getAsLong(), b -> b > 0);

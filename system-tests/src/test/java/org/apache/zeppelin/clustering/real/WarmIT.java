@@ -51,26 +51,24 @@ public class WarmIT {
             + Files.readString(Balancer.conf("shiro-cluster.ini"))
             + "[roles]\nadmin = *\n[urls]\n/api/version = anon\n/** = authc\n");
     cluster =
-        RealCluster.up(
-            FILES.newFolder().toPath(),
-            SERVERS,
-            "--shiro",
-            shiro.toString(),
-            "--set",
-            "zeppelin.cluster.warm=true",
-            "--set",
-            "zeppelin.cluster.warm.lead.ms=10000",
-            "--set",
-            "zeppelin.cluster.idle.check.ms=200",
-            // The result must not depend on the size of the machine.
-            "--set",
-            "zeppelin.cluster.warm.memory.fraction=1",
-            "--set",
-            "zeppelin.server.allowed.origins=*",
-            "--set",
-            "zeppelin.notebook.cron.enable=true");
-    ann = cluster.asSoonAsPossible(SERVERS, "ann", "spring");
-    ann.awaitOnline(SERVERS);
+        Launcher.with(Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
+            .up(
+                FILES.newFolder().toPath(),
+                SERVERS,
+                "--shiro",
+                shiro.toString(),
+                "--set",
+                "zeppelin.cluster.warm.lead.ms=10000",
+                "--set",
+                "zeppelin.cluster.idle.check.ms=200",
+                // The result must not depend on the size of the machine.
+                "--set",
+                "zeppelin.cluster.warm.memory.fraction=1",
+                "--set",
+                "zeppelin.server.allowed.origins=*",
+                "--set",
+                "zeppelin.notebook.cron.enable=true");
+    ann = cluster.as(SERVERS, "ann", "spring");
   }
 
   @AfterClass

@@ -46,9 +46,9 @@ public class WarmSparkIT {
             Path.of(System.getProperty("cluster.zeppelin", ""), "interpreter/spark")));
     Path dir = folder.newFolder().toPath();
     try (RealCluster started =
-        RealCluster.up(dir, 2, RealCluster.USUAL_JVMS, "--set", "zeppelin.cluster.warm=true")) {
+        Launcher.with(Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
+            .up(dir, 2, RealCluster.USUAL_JVMS)) {
       cluster = started;
-      cluster.awaitOnline(2);
       cluster.changeSetting(
           1,
           "spark",

@@ -99,7 +99,7 @@ public class WithoutSettingIT {
 
   private static Seen see(Map<String, String> environment) throws Exception {
     Path dir = FOLDER.newFolder().toPath();
-    try (RealCluster server = RealCluster.up(dir, 1, environment, "--plain")) {
+    try (RealCluster server = Launcher.USUAL.up(dir, 1, environment, "--plain")) {
       return new Seen(server, dir);
     }
   }

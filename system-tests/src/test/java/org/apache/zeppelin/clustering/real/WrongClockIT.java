@@ -32,8 +32,7 @@ public class WrongClockIT {
   public void aWrongClockNeitherStartsNorStopsASchedule() throws Exception {
     try (RealCluster started = up()) {
       cluster = started;
-      ann = cluster.asSoonAsPossible(SERVERS, "ann", "spring");
-      ann.awaitOnline(SERVERS);
+      ann = cluster.as(SERVERS, "ann", "spring");
       lead(1);
       int hour = LocalTime.now(ZoneOffset.UTC).getHour();
       String other = schedule("other", (hour + 2) % 24 + "-" + (hour + 23) % 24);
@@ -76,26 +75,27 @@ public class WrongClockIT {
     // Without a login, Zeppelin 0.12 does not run scheduled notes.
     Path shiro = folder.newFile("shiro.ini").toPath();
     Logins.write(shiro);
-    return RealCluster.up(
-        dir,
-        SERVERS,
-        Map.of("ZEPPELIN_JAVA_OPTS", RealCluster.FAST_START + " -Duser.timezone=UTC"),
-        "--shiro",
-        shiro.toString(),
-        "--set",
-        "zeppelin.notebook.cron.enable=true",
-        "--env",
-        "LD_PRELOAD=" + library.get(),
-        "--env",
-        "FAKETIME_TIMESTAMP_FILE=clock",
-        "--env",
-        "FAKETIME_CACHE_DURATION=1",
-        "--env",
-        "FAKETIME_DONT_FAKE_MONOTONIC=1",
-        "--env",
-        "FAKETIME_FORCE_MONOTONIC_FIX=0",
-        "--env",
-        "NO_FAKE_STAT=1");
+    return Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
+        .up(
+            dir,
+            SERVERS,
+            Map.of("ZEPPELIN_JAVA_OPTS", RealCluster.FAST_START + " -Duser.timezone=UTC"),
+            "--shiro",
+            shiro.toString(),
+            "--set",
+            "zeppelin.notebook.cron.enable=true",
+            "--env",
+            "LD_PRELOAD=" + library.get(),
+            "--env",
+            "FAKETIME_TIMESTAMP_FILE=clock",
+            "--env",
+            "FAKETIME_CACHE_DURATION=1",
+            "--env",
+            "FAKETIME_DONT_FAKE_MONOTONIC=1",
+            "--env",
+            "FAKETIME_FORCE_MONOTONIC_FIX=0",
+            "--env",
+            "NO_FAKE_STAT=1");
   }
 
   /** The file is in the working directory of the server. */

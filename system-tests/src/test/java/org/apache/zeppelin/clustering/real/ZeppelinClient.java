@@ -20,7 +20,7 @@ class ZeppelinClient extends RestClient {
 
   private static final long AWAIT_SECONDS = 60;
   private static final long FIRST_POLL_MILLIS = 25;
-  private static final long LAST_POLL_MILLIS = 200;
+  static final long LAST_POLL_MILLIS = 200;
 
   private final Supplier<String> logs;
 
@@ -200,33 +200,6 @@ class ZeppelinClient extends RestClient {
     List<JsonObject> objects = new ArrayList<>();
     ((JsonArray) array).forEach(e -> objects.add(e.getAsJsonObject()));
     return objects;
-  }
-
-  /**
-   * Waits until the cluster has this number of servers, all are online, and each has a valid lease.
-   */
-  void awaitSessions(int servers) throws IOException, InterruptedException {
-    await(
-        servers + " servers online",
-        () -> servers(1),
-        members ->
-            members.size() == servers
-                && members.stream().allMatch(s -> s.get("state").getAsString().equals("ONLINE")));
-    for (int server = 1; server <= servers; server++) {
-      awaitLease(server);
-    }
-  }
-
-  /** The session of a server stays in the metadata for some time after its lease has ended. */
-  private void awaitLease(int server) throws IOException, InterruptedException {
-    await(
-        "a valid lease of server " + server,
-        () -> health(server, "readiness"),
-        // These two reasons are reported only with a valid lease.
-        answer ->
-            answer.statusCode() == 200
-                || answer.body().contains("is being drained")
-                || answer.body().contains("The storage of notes is not ready"));
   }
 
   /** Waits until the readiness check of the server answers with this status and text. */

@@ -49,18 +49,18 @@ public class ZeppelinUpgradeIT {
     Path shiro = folder.newFile().toPath();
     Logins.writeShared(shiro);
     cluster =
-        RealCluster.up(
-            folder.newFolder().toPath(),
-            SERVERS,
-            "--zeppelin",
-            releases[0],
-            "--shiro",
-            shiro.toString(),
-            "--set",
-            "zeppelin.notebook.cron.enable=true");
-    ann = cluster.asSoonAsPossible(SERVERS, "ann", "spring");
-    bob = cluster.asSoonAsPossible(SERVERS, "bob", "autumn");
-    ann.awaitOnline(SERVERS);
+        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
+            .up(
+                folder.newFolder().toPath(),
+                SERVERS,
+                "--zeppelin",
+                releases[0],
+                "--shiro",
+                shiro.toString(),
+                "--set",
+                "zeppelin.notebook.cron.enable=true");
+    ann = cluster.as(SERVERS, "ann", "spring");
+    bob = cluster.as(SERVERS, "bob", "autumn");
 
     ann.changeSetting(
         1,

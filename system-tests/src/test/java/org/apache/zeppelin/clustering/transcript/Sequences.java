@@ -30,9 +30,7 @@ final class Sequences implements AutoCloseable {
           "zeppelin.cluster.note.move.ms=1",
           // The results must not depend on the size and the load of this host.
           "zeppelin.cluster.placement.threshold.together=1",
-          "zeppelin.cluster.warm.memory.fraction=1",
-          "zeppelin.cluster.election.timeout.min.ms=2000",
-          "zeppelin.cluster.election.timeout.max.ms=4000");
+          "zeppelin.cluster.warm.memory.fraction=1");
 
   /** Less than the limit of {@link Await}. */
   private static final long MOST_PATIENCE_NANOS = Duration.ofSeconds(50).toNanos();

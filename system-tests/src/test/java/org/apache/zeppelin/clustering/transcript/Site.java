@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.metadata.Await;
-import org.apache.zeppelin.clustering.real.Logins;
 
 /** The plain Zeppelin or the cluster, with the users and interpreters that all sequences share. */
 final class Site {
@@ -37,13 +36,7 @@ final class Site {
 
   private void logIn() throws Exception {
     for (String user : Sequence.USERS) {
-      Rest nobody = new Rest(stage.cluster());
-      Await.until(
-          "the login of " + user,
-          () -> {
-            users.put(user, nobody.login(1, user, PASSWORDS.get(user), answer -> {}));
-            return !users.get(user).ticket().isEmpty();
-          });
+      users.put(user, new Rest(stage.cluster()).login(1, user, PASSWORDS.get(user), answer -> {}));
     }
   }
 
@@ -137,7 +130,7 @@ final class Site {
     } else {
       stage.cluster().script("kill", String.valueOf(victim));
       stage.cluster().script("start", String.valueOf(victim));
-      Logins.somebody(stage.cluster()).awaitOnline(stage.servers());
+      stage.cluster().awaitOnline(stage.servers());
       logIn();
     }
   }

@@ -5,20 +5,20 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.zeppelin.clustering.real.Logins;
+import org.apache.zeppelin.clustering.real.Launcher;
 import org.apache.zeppelin.clustering.real.RealCluster;
+import org.apache.zeppelin.clustering.real.Unusual;
 
 /** The running servers for a script: one plain Zeppelin, or a cluster. */
 final class Stage implements AutoCloseable {
 
   /** Many steps need the scheduler or the job manager, which are off by default. */
   private static final List<String> SETTINGS =
-      List.of(
-          "zeppelin.notebook.cron.enable=true",
-          "zeppelin.jobmanager.enable=true",
-          // Browsers of all servers must reach one owner.
-          "zeppelin.cluster.note.move.ms=0",
-          "zeppelin.cluster.warm=true");
+      List.of("zeppelin.notebook.cron.enable=true", "zeppelin.jobmanager.enable=true");
+
+  /** Browsers of all servers must reach one owner, and a plain Zeppelin shares the machine. */
+  private static final Launcher LAUNCHER =
+      Launcher.with(Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS);
 
   private final RealCluster cluster;
   private final int servers;
@@ -41,23 +41,14 @@ final class Stage implements AutoCloseable {
       throws IOException, InterruptedException {
     List<String> options = options(settings, more);
     options.add("--plain");
-    return new Stage(RealCluster.up(dir, 1, options.toArray(new String[0])), 1, dir);
+    return new Stage(Launcher.USUAL.up(dir, 1, options.toArray(new String[0])), 1, dir);
   }
 
-  /** Starts a cluster and waits until all servers are members and notes can be removed. */
+  /** Starts a cluster, and waits until it is ready. */
   static Stage cluster(Path dir, int servers, List<String> settings, String... more)
       throws IOException, InterruptedException {
-    RealCluster cluster =
-        RealCluster.up(dir, servers, options(settings, more).toArray(new String[0]));
-    try {
-      // Servers with further options require a login.
-      RealCluster asked = more.length == 0 ? cluster : Logins.somebody(cluster);
-      asked.awaitOnline(servers);
-    } catch (IOException | InterruptedException | AssertionError e) {
-      cluster.close();
-      throw e;
-    }
-    return new Stage(cluster, servers, dir);
+    return new Stage(
+        LAUNCHER.up(dir, servers, options(settings, more).toArray(new String[0])), servers, dir);
   }
 
   private static List<String> options(List<String> settings, String... more) {
