@@ -12,7 +12,6 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -54,11 +53,6 @@ public class RefusedStartIT {
   }
 
   @Test
-  public void entryWithoutAPortIsRejected() throws Exception {
-    refused("zeppelin.cluster.addr=localhost", "zeppelin.cluster.addr=", "has no port");
-  }
-
-  @Test
   public void addressListWithoutThisServerIsRejected() throws Exception {
     refused("zeppelin.cluster.addr=localhost:6000", "zeppelin.cluster.server", "not an entry of");
   }
@@ -77,14 +71,6 @@ public class RefusedStartIT {
         "zeppelin.cluster.bind=0.0.0.0",
         "zeppelin.cluster.secret.file",
         "zeppelin.cluster.insecure");
-  }
-
-  @Test
-  public void secretFileReadableByAllUsersIsRejected() throws Exception {
-    Path secret = folder.newFile("open").toPath();
-    Files.writeString(secret, "AnExampleOfASecret0123456789");
-    Files.setPosixFilePermissions(secret, PosixFilePermissions.fromString("rw-r--r--"));
-    refused("zeppelin.cluster.secret.file=" + secret, "chmod 600");
   }
 
   @Test

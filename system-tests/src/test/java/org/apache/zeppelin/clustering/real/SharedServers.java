@@ -61,7 +61,7 @@ class SharedServers extends ExternalResource {
   protected void before() throws Throwable {
     if (users == 0) {
       folder.create();
-      cluster = launcher.up(dir(), SERVERS, options(folder));
+      cluster = launcher.up(dir(), SERVERS, environment(folder), options(folder));
       boolean ready = false;
       try {
         begin();
@@ -82,6 +82,11 @@ class SharedServers extends ExternalResource {
    */
   String[] options(TemporaryFolder files) throws IOException {
     return options.clone();
+  }
+
+  /** Returns further environment variables of the servers. */
+  Map<String, String> environment(TemporaryFolder files) throws IOException {
+    return Map.of();
   }
 
   /** Prepares the servers for the first class. */

@@ -12,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.AfterClass;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
 import org.junit.Test;
@@ -22,7 +21,7 @@ import org.junit.rules.TemporaryFolder;
  * Tests an interpreter with a library that one of three servers cannot get. Its process must not
  * start on that server.
  */
-public class DependencyIT {
+public class DependencyCases {
 
   private static final int SERVERS = 3;
   private static final int WITHOUT = 2;
@@ -31,36 +30,12 @@ public class DependencyIT {
 
   @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
 
-  private static Path folder;
+  @ClassRule public static final SharedServers SHARED = UnequalServers.THREE;
   private static RealCluster cluster;
 
   @BeforeClass
-  public static void up() throws Exception {
-    folder = FOLDER.newFolder("cluster").toPath();
-    // With this weight, placement prefers the server without the library.
-    cluster =
-        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS)
-            .up(
-                folder,
-                SERVERS,
-                // The tests need the same leader all the time, also on a busy machine.
-                "--set",
-                "zeppelin.cluster.election.timeout.min.ms=2000",
-                "--set",
-                "zeppelin.cluster.election.timeout.max.ms=10000",
-                "--set",
-                WITHOUT + ":zeppelin.cluster.weight=1000",
-                "--set",
-                WITHOUT + ":zeppelin.cluster.labels=without",
-                "--set",
-                "zeppelin.cluster.placement.wait.ms=2000");
-  }
-
-  @AfterClass
-  public static void down() throws Exception {
-    if (cluster != null) {
-      cluster.close();
-    }
+  public static void up() {
+    cluster = SHARED.cluster();
   }
 
   private static String status(int server) throws IOException, InterruptedException {
@@ -68,15 +43,10 @@ public class DependencyIT {
   }
 
   private static void require(String label) throws IOException, InterruptedException {
-    JsonObject property = new JsonObject();
-    property.addProperty("name", "zeppelin.cluster.placement.labels");
-    property.addProperty("value", label);
-    property.addProperty("type", "string");
     cluster.changeSetting(
         1,
         SETTING,
-        body ->
-            body.getAsJsonObject("properties").add("zeppelin.cluster.placement.labels", property));
+        body -> ZeppelinClient.setProperty(body, "zeppelin.cluster.placement.labels", label));
   }
 
   @Test
@@ -84,7 +54,7 @@ public class DependencyIT {
     for (int server = 1; server <= SERVERS; server++) {
       if (server != WITHOUT) {
         // Each server looks for the file in its own working directory.
-        Files.writeString(folder.resolve("n" + server).resolve(LIBRARY), "any");
+        Files.writeString(SHARED.dir().resolve("n" + server).resolve(LIBRARY), "any");
       }
     }
     JsonObject library = new JsonObject();
@@ -97,7 +67,7 @@ public class DependencyIT {
     cluster.run(1, "%sample pid").success();
     String manager = cluster.process(1, SETTING).get("server").getAsString();
     assertNotEquals(WITHOUT, cluster.numberOf(1, manager));
-    require("without");
+    require("second");
     cluster.await("status READY", () -> status(1), "READY"::equals);
     cluster.await("status ERROR", () -> status(WITHOUT), "ERROR"::equals);
     RealCluster.Outcome waited = cluster.run(1, "%sample pid");
@@ -111,9 +81,9 @@ public class DependencyIT {
     JsonObject library = new JsonObject();
     library.addProperty("groupArtifactVersion", source.toString());
     library.add("exclusions", new JsonArray());
-    cluster.sampleSetting("renewed", Map.of("zeppelin.cluster.placement.labels", "without"));
+    cluster.sampleSetting("renewed", Map.of("zeppelin.cluster.placement.labels", "second"));
     cluster.changeSetting(1, "renewed", body -> body.getAsJsonArray("dependencies").add(library));
-    Path copy = folder.resolve("n" + WITHOUT).resolve("dep-repo/renewed").resolve(LIBRARY);
+    Path copy = SHARED.dir().resolve("n" + WITHOUT).resolve("dep-repo/renewed").resolve(LIBRARY);
     cluster.await("the copy", () -> Files.readString(copy), "old"::equals);
     for (int server : List.of(1, WITHOUT)) {
       cluster.await(
