@@ -18,8 +18,8 @@ import org.junit.rules.TemporaryFolder;
  * longer than most tests. Suites such as {@link SharedProcessesIT} keep them running between their
  * classes. A class that runs alone starts its own.
  *
- * <p>A class may kill and pause servers if it starts them again. After each class, all notes are
- * removed, and the interpreter settings are as they were before it.
+ * <p>A class may kill and pause servers if it starts them again, or is the last of its suite. For
+ * each class, all notes are removed, and the interpreter settings are as they were at the start.
  */
 class SharedServers extends ExternalResource {
 
@@ -43,6 +43,7 @@ class SharedServers extends ExternalResource {
   private Map<String, JsonObject> settings;
   private RealCluster cluster;
   private int users;
+  private boolean used;
 
   /**
    * @param options settings of the servers as NAME=VALUE
@@ -71,7 +72,10 @@ class SharedServers extends ExternalResource {
           cluster.close();
         }
       }
+    } else if (used) {
+      cleanUp();
     }
+    used = false;
     users++;
   }
 
@@ -96,18 +100,23 @@ class SharedServers extends ExternalResource {
 
   @Override
   protected void after() {
+    used = true;
+    if (--users > 0) {
+      return;
+    }
     try {
-      if (--users > 0) {
-        cleanUp();
-        return;
-      }
-      cluster.close();
+      stop();
       folder.delete();
     } catch (IOException e) {
-      throw new AssertionError("The servers cannot be used by the next test class", e);
+      throw new AssertionError("The servers were not stopped", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  /** Ends the servers after the last class. */
+  void stop() throws IOException, InterruptedException {
+    cluster.close();
   }
 
   /** Sends requests without a login. */
