@@ -9,6 +9,7 @@ import org.junit.runners.Suite.SuiteClasses;
 /** Runs the test classes about state of notes and processes that share three servers. */
 @RunWith(Suite.class)
 @SuiteClasses({
+  ReplacedNotesCases.class,
   SharedStateCases.class,
   SharedValuesCases.class,
   VisitsCases.class,

@@ -20,11 +20,9 @@ import org.junit.ClassRule;
 import org.junit.Test;
 
 /** A reload and a restored revision put another object of a note into the owner's memory. */
-public class ReplacedNotesIT {
+public class ReplacedNotesCases {
 
-  @ClassRule
-  public static final SharedServers SHARED =
-      new SharedServers("zeppelin.cluster.notes.storage=shared");
+  @ClassRule public static final SharedServers SHARED = StateServers.THREE;
 
   private static final int EDITS = 100;
   private static final int RESTORES = 20;
