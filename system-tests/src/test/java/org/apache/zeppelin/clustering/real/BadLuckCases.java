@@ -89,35 +89,6 @@ public class BadLuckCases {
   }
 
   @Test
-  public void errorsWithoutAMajorityNameTheMissingServers() throws Exception {
-    String note = cluster.note(1, "minority-" + System.nanoTime());
-    String paragraph = cluster.paragraph(1, note, "%sample pid");
-    kill(2);
-    kill(3);
-    List<String> ids = List.of(idOf(2), idOf(3));
-    List<String> refusals =
-        List.of(
-            assertThrows(IOException.class, () -> cluster.note(1, "nowhere")).getMessage(),
-            cluster.await(
-                "an error for the open note",
-                () -> cluster.raw(1, "/notebook/" + note),
-                answer -> answer.startsWith("503")),
-            cluster.refused(1, "/notebook/run/" + note + "/" + paragraph, Map.of()));
-    for (String refusal : refusals) {
-      for (String id : ids) {
-        assertTrue(id + " is missing in: " + refusal, refusal.contains(id));
-      }
-    }
-    start(2);
-    cluster.await(
-        "a run with a majority",
-        () -> cluster.run(1, "%sample pid"),
-        run -> run.code.equals("SUCCESS"));
-    start(3);
-    cluster.awaitOnline(SERVERS);
-  }
-
-  @Test
   public void browsersAreNotifiedWhenTheirServerLosesAndRegainsTheCluster() throws Exception {
     String note = cluster.note(1, "cut-off", "%sample echo one");
     String paragraph = cluster.paragraphIds(1, note).get(0);
@@ -203,18 +174,11 @@ public class BadLuckCases {
   private int launchedBy(long pid) throws Exception {
     String environment = Files.readString(Path.of("/proc", String.valueOf(pid), "environ"));
     for (int server = 1; server <= SERVERS; server++) {
-      if (environment.contains("ZEPPELIN_CLUSTER_LAUNCHED_BY=" + idOf(server) + "\0")) {
+      if (environment.contains("ZEPPELIN_CLUSTER_LAUNCHED_BY=" + cluster.id(server) + "\0")) {
         return server;
       }
     }
     throw new AssertionError("No server of this cluster launched pid " + pid);
-  }
-
-  private String idOf(int server) throws Exception {
-    String status = cluster.script("status", "--json");
-    String after = status.substring(status.indexOf("\"n\":" + server));
-    String id = after.substring(after.indexOf("\"cluster\":\"") + "\"cluster\":\"".length());
-    return id.substring(0, id.indexOf('"'));
   }
 
   @Test

@@ -1,201 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.real;
 
-import static org.junit.Assert.assertEquals;
-import static org.junit.Assert.assertFalse;
-import static org.junit.Assert.assertNotEquals;
-import static org.junit.Assert.assertThrows;
-import static org.junit.Assert.assertTrue;
-import static org.junit.Assume.assumeTrue;
-
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
-import java.net.SocketException;
-import java.net.SocketTimeoutException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
-import org.apache.zeppelin.clustering.chaos.Shell;
-import org.junit.AfterClass;
-import org.junit.Before;
-import org.junit.BeforeClass;
 import org.junit.ClassRule;
-import org.junit.Test;
-import org.junit.rules.TemporaryFolder;
+import org.junit.runner.RunWith;
+import org.junit.runners.Suite;
+import org.junit.runners.Suite.SuiteClasses;
 
-/** The isolation and the faults of {@code dev/cluster.sh up --machines}. Faults hit machine 3. */
+/** Runs the test classes that share three machines. */
+@RunWith(Suite.class)
+@SuiteClasses({
+  // First, because the shared processes must have no home yet.
+  LocalFilesCases.class,
+  HangingDiskCases.class,
+  MachineToolCases.class,
+  // Last, because it shuts a machine down.
+  FirewallAndSystemdCases.class,
+})
 public class MachinesIT {
 
-  @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
-
-  private static final int ANSWER_MILLIS = 60_000;
-  private static final int SILENCE_MILLIS = 200;
-
-  private static RealCluster cluster;
-
-  @BeforeClass
-  public static void start() throws Exception {
-    assumeTrue("this user may not create machines (root may)", RealCluster.hasMachines());
-    cluster =
-        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
-            .onMachines(FOLDER.newFolder().toPath(), 3);
-  }
-
-  @AfterClass
-  public static void stopAndCheckThatNoPacketCanLeave() throws Exception {
-    if (cluster != null) {
-      cluster.close();
-      assertEquals("off", state());
-      assertContains("unreachable", Shell.run("ip", "route", "show", "match", cluster.host(3)));
-    }
-  }
-
-  @Before
-  public void awaitAllServers() throws Exception {
-    cluster.awaitOnline(3);
-  }
-
-  @Test
-  public void machinesShareNoNamesProcessesOrFiles() throws Exception {
-    assertEquals("machine1 zeppelin /var/lib/zeppelin", on(1, "echo $HOSTNAME $(id -un) $PWD"));
-    assertEquals("machine2 zeppelin /var/lib/zeppelin", on(2, "echo $HOSTNAME $(id -un) $PWD"));
-    assertNotEquals(0, Files.getAttribute(Path.of("/proc/" + cluster.pid(1)), "unix:uid"));
-    assertEquals("1", on(1, "grep -ls 'Zeppelin[S]erver' /proc/[0-9]*/cmdline | wc -l"));
-    assertContains(cluster.host(2), on(1, "getent hosts machine2"));
-    assertNotEquals(on(1, "cat /etc/hosts"), on(2, "cat /etc/hosts"));
-    assertEquals("", on(1, "ip route show default"));
-    for (String file : List.of("/tmp/own", "/var/lib/zeppelin/own", "/opt/zeppelin/own")) {
-      on(1, "touch " + file);
-      on(2, "test ! -e " + file);
-    }
-  }
-
-  @Test
-  public void installedServersShareAnInterpreterProcess() throws Exception {
-    assertEquals(2, cluster.numberOf(1, cluster.id(2)));
-    assertEquals(cluster.run(1, "%sample pid").success(), cluster.run(2, "%sample pid").success());
-  }
-
-  @Test
-  public void anUnpluggedMachineIsSilentAndKeepsItsConnections() throws Exception {
-    try (Socket echo = connectEcho()) {
-      cluster.script("unplug", "3");
-      try {
-        assertEquals("unplugged", state());
-        echo.getOutputStream().write('x');
-        assertSilent(echo);
-      } finally {
-        cluster.script("plug", "3");
-      }
-      assertEquals('x', echo.getInputStream().read());
-    }
-  }
-
-  @Test
-  public void aMachineWithoutPowerIsSilentAndBootsWithItsDisk() throws Exception {
-    on(3, "touch kept /tmp/lost");
-    long server = cluster.pid(3);
-    assertRefused("already on", "boot", "3");
-    try (Socket echo = connectEcho()) {
-      cluster.script("power-off", "3");
-      try {
-        assertEquals("off", state());
-        assertFalse(ProcessHandle.of(server).isPresent());
-        assertRefused("use 'boot'", "start", "3");
-        assertSilent(echo);
-      } finally {
-        cluster.script("boot", "3");
-      }
-      echo.getOutputStream().write('x');
-      assertThrows(SocketException.class, () -> echo.getInputStream().read());
-    }
-    on(3, "test -e kept -a ! -e /tmp/lost");
-    cluster.awaitOnline(3);
-  }
-
-  @Test
-  public void fsyncWaitsUntilItsDelayIsOver() throws Exception {
-    assumeTrue("gcc is not installed", LocalProgram.find("gcc").isPresent());
-    assertRefused("milliseconds, or hang", "fsync", "3", "slow");
-    cluster.script("lead", "1");
-    cluster.script("fsync", "3", "hang");
-    try {
-      on(3, "(sync . && touch synced) >/dev/null 2>&1 &");
-      cluster.note(1, "saved by the majority");
-      String server = String.valueOf(cluster.pid(3));
-      cluster.await(
-          "a thread of the server in fsync",
-          () -> Shell.run("kill", "-QUIT", server) + on(3, "cat logs/console.log"),
-          threads -> threads.contains(".force0("));
-      cluster.script("fsync", "3", "3600000");
-      on(2, "sync .");
-      on(3, "test ! -e synced");
-      cluster.script("fsync", "3", "50");
-      cluster.await("the end of fsync", () -> on(3, "ls synced"), "synced"::equals);
-    } finally {
-      cluster.script("fsync", "3", "0");
-    }
-  }
-
-  @Test
-  public void theKernelKillsTheLargestProcessAtTheMemoryLimit() throws Exception {
-    assumeTrue("no cgroup v1", Files.isWritable(Path.of("/sys/fs/cgroup/memory/cgroup.procs")));
-    assertRefused("the machine uses", "memory", "3", "1");
-    // The score makes dd count as the largest process.
-    String allocate = "choom -n 1000 -- dd if=/dev/zero of=/dev/null bs=1G count=1; echo status $?";
-    cluster.script("memory", "3", "1024");
-    try {
-      assertContains("status 137", on(3, allocate));
-    } finally {
-      cluster.script("memory", "3", "unlimited");
-    }
-    assertContains("status 0", on(3, allocate));
-  }
-
-  /** Connects to a program on machine 3 that returns each byte, and has no idle timeout. */
-  private static Socket connectEcho() throws Exception {
-    String host = cluster.host(254);
-    try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getByName(host))) {
-      on(3, "exec 3<>/dev/tcp/" + host + "/" + listener.getLocalPort() + "; cat <&3 >&3 2>&3 &");
-      return listener.accept();
-    }
-  }
-
-  /** No answer and no error arrives, even after the other servers detect the loss. */
-  private static void assertSilent(Socket echo) throws Exception {
-    cluster.await(
-        "the loss of server 3",
-        () -> cluster.server(1, 3).get("state").getAsString(),
-        state -> !state.equals("ONLINE"));
-    echo.setSoTimeout(SILENCE_MILLIS);
-    assertThrows(SocketTimeoutException.class, () -> echo.getInputStream().read());
-    echo.setSoTimeout(ANSWER_MILLIS);
-    try (Socket another = new Socket()) {
-      InetSocketAddress address = new InetSocketAddress(cluster.host(3), cluster.raftPort(3));
-      assertThrows(SocketTimeoutException.class, () -> another.connect(address, SILENCE_MILLIS));
-    }
-    // With these entries, no ARP request can fail later.
-    assertContains("PERMANENT", Shell.run("ip", "neighbour", "show", cluster.host(3)));
-    assertContains("PERMANENT", on(1, "ip neighbour show " + cluster.host(3)));
-  }
-
-  private static String on(int machine, String command) throws IOException, InterruptedException {
-    return cluster.script("run", String.valueOf(machine), command).trim();
-  }
-
-  private static String state() throws Exception {
-    return cluster.status(3).get("state").getAsString();
-  }
-
-  private static void assertRefused(String reason, String... command) {
-    assertContains(
-        reason, assertThrows(IOException.class, () -> cluster.script(command)).getMessage());
-  }
-
-  private static void assertContains(String part, String text) {
-    assertTrue(text, text.contains(part));
-  }
+  @ClassRule public static final SharedServers SHARED = MachineServers.THREE;
 }

@@ -34,7 +34,7 @@ public class RecoveryCases {
           .mapToObj(i -> "line " + i + "\n")
           .collect(Collectors.joining());
 
-  @ClassRule public static final SharedServers SHARED = SharedServers.USUAL;
+  @ClassRule public static final SharedServers SHARED = InterruptedJobsIT.SHARED;
 
   private static RealCluster cluster;
 
@@ -120,26 +120,6 @@ public class RecoveryCases {
   }
 
   @Test
-  public void nextOwnerDeliversTheWholeOutputWhenTheOwnerIsKilled() throws Exception {
-    cluster.run(1, "%sample pid").success();
-    int manager = manager(1);
-    int owner = not(manager);
-    String[] run = begin(owner, STREAM);
-    kill(owner);
-    int third = not(manager, owner);
-    Browser browser = Browser.open(cluster, third, run[0]);
-    try {
-      cluster.await("the end", () -> status(third, run[0], run[1]), "FINISHED"::equals);
-    } finally {
-      browser.close();
-    }
-    for (int server : new int[] {manager, third}) {
-      assertEquals("FINISHED", status(server, run[0], run[1]));
-      assertEquals(OUTPUT, output(server, run[0], run[1]));
-    }
-  }
-
-  @Test
   public void resultIsStoredWhenTheOwnerThatAlsoManagesTheProcessIsKilled() throws Exception {
     cluster.run(1, "%sample pid").success();
     int manager = manager(1);
@@ -156,19 +136,6 @@ public class RecoveryCases {
         assertEquals(OUTPUT, output(server, run[0], run[1]));
       }
     }
-  }
-
-  @Test
-  public void runContinuesWhenTheManagerOfItsProcessIsKilled() throws Exception {
-    cluster.run(1, "%sample pid").success();
-    int manager = manager(1);
-    int owner = not(manager);
-    String[] run = begin(owner, STREAM);
-    kill(manager);
-    awaitEnd(owner, run, "FINISHED");
-    assertEquals(OUTPUT, output(owner, run[0], run[1]));
-    int third = not(manager, owner);
-    assertEquals(OUTPUT, output(third, run[0], run[1]));
   }
 
   @Test

@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.real;
 
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 
 import com.google.gson.JsonArray;
@@ -10,6 +11,8 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.stream.StreamSupport;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
@@ -86,10 +89,24 @@ public class StatusCases {
   }
 
   @Test
-  public void withoutAMajorityAServerShowsWhatItKnewLast() throws Exception {
+  public void withoutAMajorityErrorsNameTheMissingServersAndTheStatusStays() throws Exception {
+    String note = cluster.note(1, "minority");
+    String paragraph = cluster.paragraph(1, note, "%sample pid");
     status(1);
     cluster.script("kill", "2");
     cluster.script("kill", "3");
+
+    List<String> refusals =
+        List.of(
+            assertThrows(IOException.class, () -> cluster.note(1, "nowhere")).getMessage(),
+            cluster.await(
+                "an error for the open note",
+                () -> cluster.raw(1, "/notebook/" + note),
+                answer -> answer.startsWith("503")),
+            cluster.refused(1, "/notebook/run/" + note + "/" + paragraph, Map.of()));
+    for (String refusal : refusals) {
+      assertTrue(refusal, refusal.contains(cluster.id(2)) && refusal.contains(cluster.id(3)));
+    }
     JsonObject status = cluster.await("the loss", () -> status(1), s -> level(s).equals("error"));
     assertFalse(status.get("majority").getAsBoolean());
     assertEquals(SERVERS, status.getAsJsonArray("servers").size());
@@ -99,6 +116,10 @@ public class StatusCases {
     assertTrue("answered after " + took, took.compareTo(LONGEST_ANSWER) < 0);
 
     cluster.script("start", "2");
+    cluster.await(
+        "a run with a majority",
+        () -> cluster.run(1, "%sample pid"),
+        run -> run.code.equals("SUCCESS"));
     cluster.script("start", "3");
     cluster.awaitOnline(SERVERS);
     status = cluster.await("all is well", () -> status(1), s -> level(s).equals("ok"));

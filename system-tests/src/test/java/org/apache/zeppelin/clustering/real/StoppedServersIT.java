@@ -9,13 +9,13 @@ import org.junit.runners.Suite.SuiteClasses;
 /** Runs the test classes that kill, stop and start three shared servers. */
 @RunWith(Suite.class)
 @SuiteClasses({
-  JobCases.class,
-  RecoveryCases.class,
   RollingRestartCases.class,
   StatusCases.class,
   TakeoverCases.class,
   BadLuckCases.class,
   CommandLineCases.class,
+  // Last, because it removes server 1.
+  MembersCases.class,
 })
 public class StoppedServersIT {
 

@@ -22,10 +22,10 @@ import org.junit.rules.TemporaryFolder;
  * Tests what a page shows of running paragraphs while a server is killed, paused or drained. The
  * paragraphs end only after the page has shown what they printed during the fault.
  */
-public class LiveOutputIT {
+public class LiveOutputCases {
 
   private static final int SERVERS = 3;
-  private static final int LIMIT_BYTES = 50_000;
+  static final int LIMIT_BYTES = 50_000;
   private static final String LONG_LINE = "x".repeat(LIMIT_BYTES);
 
   /** The positions of the notes, each with one paragraph. */
@@ -35,9 +35,7 @@ public class LiveOutputIT {
   private static final int CLEARED = 2;
   private static final int TOO_LONG = 3;
 
-  @ClassRule
-  public static final SharedServers SHARED =
-      new SharedServers("zeppelin.interpreter.output.limit=" + LIMIT_BYTES);
+  @ClassRule public static final SharedServers SHARED = InterruptedJobsIT.SHARED;
 
   /** Outlives each test, so that its paragraphs also end after a failure. */
   @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();

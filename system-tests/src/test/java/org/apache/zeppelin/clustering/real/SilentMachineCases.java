@@ -9,27 +9,24 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.apache.zeppelin.clustering.chaos.Shell;
-import org.junit.AfterClass;
 import org.junit.Before;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
 import org.junit.Test;
-import org.junit.rules.TemporaryFolder;
 
 /**
  * Tests the processes of machine 3 while it is off the network, without power, or drained. They run
  * Python if the Zeppelin has it, and otherwise {@code %sample}.
  */
-public class SilentMachineIT {
-  @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
+public class SilentMachineCases {
+  @ClassRule public static final SharedServers SHARED = MachineServers.LOCAL_FIRST;
 
   private static RealCluster cluster;
-  private static Path dir;
+
   private static boolean python;
 
   /** A paragraph that was started. It is read through server 1. */
@@ -82,28 +79,8 @@ public class SilentMachineIT {
 
   @BeforeClass
   public static void up() throws Exception {
-    assumeTrue("this user may not create machines (root may)", RealCluster.hasMachines());
-    dir = FOLDER.newFolder().toPath();
-    cluster =
-        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
-            .onMachines(
-                dir,
-                3,
-                "--set",
-                "zeppelin.cluster.placement.policy=local-first",
-                "--set",
-                "zeppelin.cluster.interpreter.grace.ms=50000",
-                "--set",
-                "zeppelin.cluster.interpreter.tls="
-                    + System.getProperty("cluster.interpreter.tls", "prefer"));
+    cluster = SHARED.cluster();
     python = cluster.get(1, "/interpreter").getAsJsonObject().has("python");
-  }
-
-  @AfterClass
-  public static void down() throws Exception {
-    if (cluster != null) {
-      cluster.close();
-    }
   }
 
   @Before
@@ -312,7 +289,7 @@ public class SilentMachineIT {
 
   private static String firewall(String commands) throws IOException, InterruptedException {
     return Shell.run(
-        RealCluster.machineScript(), "run-as-root", dir + "/machines/3", "nft", commands);
+        RealCluster.machineScript(), "run-as-root", SHARED.dir() + "/machines/3", "nft", commands);
   }
 
   /** Creates a setting with a session for each note, and returns the note that has started it. */

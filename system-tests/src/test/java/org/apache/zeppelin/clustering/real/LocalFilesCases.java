@@ -4,19 +4,16 @@ package org.apache.zeppelin.clustering.real;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
-import static org.junit.Assume.assumeTrue;
 
 import java.util.Map;
-import org.junit.AfterClass;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
 import org.junit.Test;
-import org.junit.rules.TemporaryFolder;
 
 /** Processes follow the files of their note to machine 1, although machine 2 has more weight. */
-public class LocalFilesIT {
+public class LocalFilesCases {
 
-  @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
+  @ClassRule public static final SharedServers SHARED = MachineServers.THREE;
 
   private static final String LABELS = "zeppelin.cluster.placement.labels";
   private static final String HINT = "This paragraph ran on machine ";
@@ -24,33 +21,15 @@ public class LocalFilesIT {
   private static RealCluster cluster;
 
   @BeforeClass
-  public static void up() throws Exception {
-    assumeTrue("this user may not create machines (root may)", RealCluster.hasMachines());
-    cluster =
-        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
-            .onMachines(
-                FOLDER.newFolder().toPath(),
-                2,
-                "--set",
-                "1:zeppelin.cluster.labels=one",
-                "--set",
-                "2:zeppelin.cluster.labels=two",
-                "--set",
-                "2:zeppelin.cluster.weight=1000");
-  }
-
-  @AfterClass
-  public static void down() throws Exception {
-    if (cluster != null) {
-      cluster.close();
-    }
+  public static void up() {
+    cluster = SHARED.cluster();
   }
 
   @Test
   public void aUsersProcessJoinsTheSharedOneOrItsErrorNamesBothMachines() throws Exception {
     cluster.sampleSetting("common", Map.of(LABELS, "one"));
     cluster.sampleSetting("own", Map.of());
-    cluster.changeOption(2, "own", option -> option.addProperty("perUser", "isolated"));
+    cluster.changeOption(3, "own", option -> option.addProperty("perUser", "isolated"));
     String note = cluster.note(1, "together");
     cluster.run(1, note, cluster.paragraph(1, note, "%common append /tmp/both a")).success();
     String failing = cluster.paragraph(1, note, "%own append /tmp/both b\ncat /tmp/missing");

@@ -19,14 +19,13 @@ import org.junit.ClassRule;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.ErrorCollector;
-import org.junit.rules.TemporaryFolder;
 
 /**
  * Tests what a server does for the processes of its machine, which is machine 2. Python runs in
  * {@code %python} if the Zeppelin has it, and otherwise as a child of {@code %sample}.
  */
-public class MachineWatchIT {
-  @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
+public class MachineWatchCases {
+  @ClassRule public static final SharedServers SHARED = MachineServers.LOCAL_FIRST;
 
   /** A Python below /usr that has the packages for IPython; null to test without IPython. */
   private static final String IPYTHON = System.getProperty("cluster.ipython");
@@ -37,29 +36,22 @@ public class MachineWatchIT {
 
   private static RealCluster cluster;
   private static boolean hasPython;
+  private static boolean limited;
 
   @Rule public final ErrorCollector errors = new ErrorCollector();
 
   @BeforeClass
   public static void up() throws Exception {
-    assumeTrue("this user may not create machines (root may)", RealCluster.hasMachines());
+
     assumeTrue("Python is not installed", Files.isExecutable(Path.of(PYTHON)));
-    cluster =
-        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
-            .onMachines(
-                FOLDER.newFolder().toPath(),
-                2,
-                "--set",
-                "2:zeppelin.cluster.labels=watched",
-                "--set",
-                "zeppelin.cluster.idle.check.ms=500");
+    cluster = SHARED.cluster();
     hasPython = cluster.get(1, "/interpreter").getAsJsonObject().has("python");
   }
 
   @AfterClass
-  public static void down() throws Exception {
-    if (cluster != null) {
-      cluster.close();
+  public static void removeTheLimit() throws Exception {
+    if (limited) {
+      cluster.script("memory", "2", "unlimited");
     }
   }
 
@@ -154,6 +146,7 @@ public class MachineWatchIT {
   public void theProcessThatFillsTheMachineIsEndedAndNothingElse() throws Exception {
     assumeTrue("no cgroup v1", Files.isWritable(Path.of("/sys/fs/cgroup/memory/cgroup.procs")));
     cluster.script("memory", "2", "3072");
+    limited = true;
     setting("neighbour", Map.of());
     setting("greedy", Map.of());
     String neighbour = cluster.note(2, "neighbour");
@@ -168,7 +161,7 @@ public class MachineWatchIT {
         "oom_kill 0",
         on(
             "grep -w oom_kill /sys/fs/cgroup/memory$(sed -n 's/^[0-9]*:memory://p' /proc/self/cgroup)/memory.oom_control"));
-    cluster.awaitOnline(2);
+    cluster.awaitOnline(3);
   }
 
   /** Creates a setting with one process on machine 2, and a session for each note. */

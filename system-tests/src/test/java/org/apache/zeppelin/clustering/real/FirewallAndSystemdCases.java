@@ -12,19 +12,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.apache.zeppelin.clustering.chaos.Shell;
-import org.junit.AfterClass;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
 import org.junit.FixMethodOrder;
 import org.junit.Test;
-import org.junit.rules.TemporaryFolder;
 import org.junit.runners.MethodSorters;
 
 /** Three machines with the README's ranges of ports, a firewall, and a running systemd. */
 @FixMethodOrder(MethodSorters.NAME_ASCENDING)
-public class FirewallAndSystemdIT {
+public class FirewallAndSystemdCases {
 
-  @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
+  @ClassRule public static final SharedServers SHARED = MachineServers.THREE;
 
   private static final String DISK = "/var/lib/zeppelin";
 
@@ -39,30 +37,13 @@ public class FirewallAndSystemdIT {
 
   @BeforeClass
   public static void up() throws Exception {
-    assumeTrue("machines need root", RealCluster.hasMachines());
+
     assumeTrue("nft is missing", Shell.works("nft", "--version"));
-    dir = FOLDER.newFolder().toPath();
-    cluster =
-        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
-            .onMachines(
-                dir,
-                3,
-                "--set",
-                "zeppelin.server.rpc.portRange=7001:7001",
-                "--set",
-                "zeppelin.interpreter.rpc.portRange=7002:7199",
-                "--set",
-                "zeppelin.cluster.placement.policy=local-first");
+    dir = SHARED.dir();
+    cluster = SHARED.cluster();
     pid = cluster.run(1, "%sample pid").success();
     home = cluster.numberOf(1, cluster.process(1, "sample").get("server").getAsString());
     other = home % 3 + 1;
-  }
-
-  @AfterClass
-  public static void down() throws IOException {
-    if (cluster != null) {
-      cluster.close();
-    }
   }
 
   @Test
@@ -98,7 +79,7 @@ public class FirewallAndSystemdIT {
     cluster.script("kill", String.valueOf(home));
     writeUnits();
     machine("systemd", DISK + "/units");
-    Turns.inTurn(FirewallAndSystemdIT::startCrashAndRestart);
+    Turns.inTurn(FirewallAndSystemdCases::startCrashAndRestart);
 
     String note = cluster.note(other, "last");
     String paragraph = cluster.paragraph(other, note, "%sample sleep 8000");

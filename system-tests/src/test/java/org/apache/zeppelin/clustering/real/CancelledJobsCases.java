@@ -22,23 +22,23 @@ import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
 
 /** Several owners send jobs to one session, which executes one at a time. */
-public class CancelledJobsIT {
+public class CancelledJobsCases {
+  @ClassRule public static final SharedServers SHARED = InterruptedJobsIT.SHARED;
+
   @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
 
   private static RealCluster cluster;
 
   @BeforeClass
   public static void start() throws Exception {
-    cluster =
-        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
-            .up(FOLDER.newFolder("cluster").toPath(), 3);
+    cluster = SHARED.cluster();
     // Server 2 is the only heir of server 1.
     cluster.script("drain", "3");
   }
 
   @AfterClass
-  public static void stop() throws Exception {
-    cluster.close();
+  public static void undrain() throws Exception {
+    cluster.script("undrain", "3");
   }
 
   @Test
@@ -53,6 +53,7 @@ public class CancelledJobsIT {
   public void aJobStopsAlthoughItsNextOwnerWaitsBehindIt() throws Exception {
     Pair cancelled = new Pair("cancelled");
     Pair removed = new Pair("removed");
+    int logged = cluster.log(1).length();
     cluster.script("pause", "1");
     try {
       for (Pair pair : List.of(cancelled, removed)) {
@@ -64,8 +65,8 @@ public class CancelledJobsIT {
     }
     cluster.await(
         "a new session of server 1",
-        () -> cluster.log(1),
-        log -> log.indexOf("Session opened") < log.lastIndexOf("Session opened"));
+        () -> cluster.log(1).substring(logged),
+        log -> log.contains("Session opened"));
 
     cancelled.cancel();
     cancelled.awaitCopy();

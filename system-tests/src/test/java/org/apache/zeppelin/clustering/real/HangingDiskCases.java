@@ -17,38 +17,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.After;
-import org.junit.AfterClass;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
 import org.junit.Test;
-import org.junit.rules.TemporaryFolder;
 
 /** Lets fsync hang on separate machines, and prints the time until work goes on. */
-public class HangingDiskIT {
-  @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
+public class HangingDiskCases {
+  @ClassRule public static final SharedServers SHARED = MachineServers.THREE;
 
   private static RealCluster cluster;
 
   @BeforeClass
-  public static void start() throws Exception {
-    assumeTrue("this user may not create machines (root may)", RealCluster.hasMachines());
-    assumeTrue("gcc is not installed", LocalProgram.find("gcc").isPresent());
-    cluster =
-        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
-            .onMachines(
-                FOLDER.newFolder().toPath(),
-                3,
-                "--set",
-                "zeppelin.cluster.notes.storage=own",
-                "--set",
-                "zeppelin.metric.enable.prometheus=true");
-  }
+  public static void start() {
 
-  @AfterClass
-  public static void stop() throws Exception {
-    if (cluster != null) {
-      cluster.close();
-    }
+    assumeTrue("gcc is not installed", LocalProgram.find("gcc").isPresent());
+    cluster = SHARED.cluster();
   }
 
   @After
