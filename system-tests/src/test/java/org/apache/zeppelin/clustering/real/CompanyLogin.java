@@ -64,13 +64,10 @@ public abstract class CompanyLogin {
   public void plan() throws Exception {
     usualTrust = SSLContext.getDefault();
     dir = folder.newFolder("cluster").toPath();
-    Path log4j =
-        Files.writeString(
-            dir.resolveSibling("log4j.properties"),
-            AuditIT.zeppelinsLog4j() + Files.readString(Balancer.conf("log4j-audit.properties")));
+
     cluster =
         Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
-            .plan(dir, SERVERS, Map.of("_JAVA_OPTIONS", "-Dlog4j.configuration=file:" + log4j));
+            .plan(dir, SERVERS, AuditCases.withAuditLog(dir));
     key = dir.resolveSibling("key.pem");
     certificate = dir.resolveSibling("certificate.pem");
     openssl(
@@ -304,7 +301,7 @@ public abstract class CompanyLogin {
   private List<String> auditLines() throws IOException {
     List<String> lines = new ArrayList<>();
     for (int server = 1; server <= SERVERS; server++) {
-      lines.addAll(AuditIT.file(dir, server));
+      lines.addAll(AuditCases.file(dir, server));
     }
     return lines;
   }

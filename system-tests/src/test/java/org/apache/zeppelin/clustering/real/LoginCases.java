@@ -211,15 +211,6 @@ public class LoginCases {
   }
 
   @Test
-  public void aRestartedServerAcceptsExistingLogins() throws Exception {
-    Person bob = SHARED.login(1, "bob", "autumn");
-    cluster.script("kill", "2");
-    cluster.script("start", "2");
-    SHARED.awaitStatus(bob, 2, 200);
-    assertEquals(bob.ticket(), bob.ticketAt(cluster.url(2)));
-  }
-
-  @Test
   public void withoutAMajorityLoginsAreNotAcceptedButNotEnded() throws Exception {
     Person bob = SHARED.login(1, "bob", "autumn");
     Browser browser = bob.browser(cluster.url(1));

@@ -103,6 +103,7 @@ public class LoginEndCases {
         StandardOpenOption.APPEND);
     cluster.script("start", "2");
     SHARED.awaitStatus(bob, 2, 200);
+    assertEquals(bob.ticket(), bob.ticketAt(cluster.url(2)));
 
     // Each server reads the roles from its own shiro.ini.
     assertFalse(lists(bob, 2, note));

@@ -8,7 +8,8 @@ import org.junit.runners.Suite.SuiteClasses;
 
 /**
  * Runs the test classes about permissions, credentials, secrets and the processes of users, on
- * three shared servers with logins. The last two change an interpreter setting.
+ * three shared servers with logins. Two of them change an interpreter setting, and the last one
+ * locks a server out.
  */
 @RunWith(Suite.class)
 @SuiteClasses({
@@ -16,6 +17,7 @@ import org.junit.runners.Suite.SuiteClasses;
   RevocationCases.class,
   BindingModesCases.class,
   ImpersonationCases.class,
+  SecretCases.class,
 })
 public class PermissionsIT {
 

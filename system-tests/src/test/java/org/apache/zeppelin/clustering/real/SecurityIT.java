@@ -17,7 +17,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -36,22 +35,19 @@ import org.junit.ClassRule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
 
-/** Tests which clients can use the ports of servers with certificates or with a shared secret. */
+/** Tests which clients can use the ports of servers with certificates. */
 public class SecurityIT {
 
-  private static final int SERVERS = 3;
-  private static final int RAFT = 1_000;
-  private static final int SERVICE = 2_000;
+  private static final int SERVERS = 2;
+  static final int RAFT = 1_000;
+  static final int SERVICE = 2_000;
   private static final int PATIENCE_MILLIS = 20_000;
-  private static final String SECRET = "AnExampleOfASecret0123456789";
-  private static final String OTHER = "AnotherExampleOfASecret0123456789";
 
   @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
 
   private static Path ours;
   private static Path theirs;
   private static RealCluster cluster;
-  private static RealCluster guarded;
 
   @BeforeClass
   public static void up() throws Exception {
@@ -79,10 +75,8 @@ public class SecurityIT {
 
   @AfterClass
   public static void down() throws Exception {
-    for (RealCluster each : new RealCluster[] {cluster, guarded}) {
-      if (each != null) {
-        each.close();
-      }
+    if (cluster != null) {
+      cluster.close();
     }
   }
 
@@ -112,7 +106,7 @@ public class SecurityIT {
   }
 
   /** The first byte that the port sends after the handshake, or -1 if it closes the connection. */
-  private static int answer(ClusterTls tls, int port) throws IOException {
+  static int answer(ClusterTls tls, int port) throws IOException {
     try (SSLSocket socket =
         (SSLSocket) tls.newContext().getSocketFactory().createSocket("localhost", port)) {
       socket.setSoTimeout(PATIENCE_MILLIS);
@@ -143,7 +137,7 @@ public class SecurityIT {
   }
 
   /** A port that accepts the certificate and then stays silent does not reject it. */
-  private static void assertRejected(ClusterTls caller, int port) {
+  static void assertRejected(ClusterTls caller, int port) {
     IOException e = assertThrows(IOException.class, () -> answer(caller, port));
     assertFalse(e.toString(), e instanceof SocketTimeoutException);
   }
@@ -235,76 +229,5 @@ public class SecurityIT {
           log -> log.contains("Certificates reloaded"));
     }
     aProcessOfAnyServerIsUsedThroughAllOthers();
-  }
-
-  /** Starts three servers, unless they run. The last one has another secret than the others. */
-  private static RealCluster guarded() throws Exception {
-    if (guarded == null) {
-      Path last = secret(SECRET);
-      guarded =
-          Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
-              .up(
-                  FOLDER.newFolder("guarded").toPath(),
-                  SERVERS,
-                  "--shared-storage",
-                  "--set",
-                  Settings.SECRET_FILE.key() + "=" + secret(SECRET),
-                  "--set",
-                  SERVERS + ":" + Settings.SECRET_FILE.key() + "=" + last);
-      guarded.script("kill", String.valueOf(SERVERS));
-      Files.writeString(last, OTHER);
-      guarded.script("start", String.valueOf(SERVERS));
-      guarded.await(
-          "the servers with the same secret are online",
-          () -> guarded.servers(1),
-          servers ->
-              servers.stream().filter(s -> s.get("state").getAsString().equals("ONLINE")).count()
-                  == SERVERS - 1);
-    }
-    return guarded;
-  }
-
-  @Test
-  public void sharedSecretReplacesCertificates() throws Exception {
-    RealCluster members = guarded();
-    String pid = members.run(1, "%sample pid").success();
-    assertEquals(pid, members.run(2, "%sample pid").success());
-    assertFalse((members.log(1) + members.log(2)).contains(SECRET));
-    int first = URI.create(members.url(1)).getPort();
-    try (ClusterTls member = knowing(SECRET)) {
-      assertEquals('Z', answer(member, first + SERVICE));
-    }
-    try (ClusterTls stranger = knowing(OTHER)) {
-      assertRejected(stranger, first + SERVICE);
-      assertRejected(stranger, first + RAFT);
-    }
-  }
-
-  @Test
-  public void serverWithAnotherSecretIsRejectedAndLogsTheReason() throws Exception {
-    RealCluster members = guarded();
-    members.await(
-        "the rejected server logs the reason",
-        () -> members.log(SERVERS),
-        log -> log.contains("do not accept each other's certificates"));
-    assertEquals("OFFLINE", members.server(1, SERVERS).get("state").getAsString());
-    String pid = members.run(1, "%sample pid").success();
-    assertEquals(pid, members.run(2, "%sample pid").success());
-    String refusal = members.raw(SERVERS, "/cluster/servers");
-    assertTrue(refusal, refusal.startsWith("503 "));
-    assertTrue(refusal, refusal.contains("no majority"));
-  }
-
-  private static ClusterTls knowing(String secret) throws IOException {
-    return ClusterTls.open(SecuritySettings.secret(secret(secret), "zeppelin", "localhost", 60_000))
-        .get();
-  }
-
-  /** Creates a file with the secret that only its owner can read. */
-  private static Path secret(String secret) throws IOException {
-    Path file = FOLDER.newFile().toPath();
-    Files.writeString(file, secret);
-    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
-    return file;
   }
 }

@@ -62,7 +62,7 @@ class SharedServers extends ExternalResource {
   protected void before() throws Throwable {
     if (users == 0) {
       folder.create();
-      cluster = launcher.up(dir(), SERVERS, environment(folder), options(folder));
+      cluster = launcher.up(dir(), servers(), environment(folder), options(folder));
       boolean ready = false;
       try {
         begin();
@@ -117,6 +117,10 @@ class SharedServers extends ExternalResource {
   /** Ends the servers after the last class. */
   void stop() throws IOException, InterruptedException {
     cluster.close();
+  }
+
+  int servers() {
+    return SERVERS;
   }
 
   /** Sends requests without a login. */

@@ -28,13 +28,11 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import org.junit.AfterClass;
 import org.junit.Before;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
 import org.junit.FixMethodOrder;
 import org.junit.Test;
-import org.junit.rules.TemporaryFolder;
 import org.junit.runners.MethodSorters;
 
 /**
@@ -42,9 +40,9 @@ import org.junit.runners.MethodSorters;
  * Server 1 owns the notes, and users call server 2. Each test compares all new lines of both.
  */
 @FixMethodOrder(MethodSorters.NAME_ASCENDING)
-public class AuditIT {
+public class AuditCases {
 
-  @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
+  @ClassRule public static final UserServers SHARED = ReportsIT.SHARED;
 
   private static final Gson GSON = new Gson();
   private static final HttpClient HTTP = HttpClient.newHttpClient();
@@ -53,7 +51,7 @@ public class AuditIT {
   private static final String SECRET = "s3cret";
 
   private static final String ACCOUNTS =
-      "[users]\nann = s3cret-a, admin\nbob = s3cret-b\ncat = s3cret-c\n";
+      "[users]\nann = s3cret-a, admin\nbob = s3cret-b\ncat = s3cret-c\neve = s3cret-e\n";
 
   /** Like the callback of OpenID Connect, the filter logs the user in and answers by itself. */
   private static final String RULES =
@@ -74,7 +72,7 @@ public class AuditIT {
   private static final Map<String, String> NAMES = new LinkedHashMap<>();
 
   private static Path dir;
-  private static Path log4j;
+
   private static RealCluster cluster;
   private static RealCluster ann;
   private static RealCluster bob;
@@ -83,41 +81,35 @@ public class AuditIT {
 
   @BeforeClass
   public static void up() throws Exception {
-    dir = FOLDER.newFolder().toPath();
-    Path shiro = FOLDER.newFile().toPath();
-    Files.writeString(
-        shiro, ACCOUNTS + Files.readString(Balancer.conf("shiro-cluster.ini")) + RULES);
-    log4j = FOLDER.newFile("log4j.properties").toPath();
-    Files.writeString(
-        log4j, zeppelinsLog4j() + Files.readString(Balancer.conf("log4j-audit.properties")));
-    cluster =
-        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
-            .up(
-                dir,
-                2,
-                // Overrides the command lines of servers and interpreter processes.
-                Map.of("_JAVA_OPTIONS", "-Dlog4j.configuration=file:" + log4j),
-                "--shiro",
-                shiro.toString(),
-                "--set",
-                "zeppelin.notebook.public=false",
-                "--set",
-                "zeppelin.notebook.cron.enable=true");
-    ann = cluster.as(2, "ann", "s3cret-a");
-    bob = cluster.as(2, "bob", "s3cret-b");
+    dir = SHARED.dir();
+    cluster = SHARED.cluster();
+    ann = SHARED.as("ann", "s3cret-a");
+    bob = SHARED.as("bob", "s3cret-b");
+    UserServers.endSampleProcesses(ann);
+    cluster.await(
+        "the last line of this preparation",
+        () -> file(dir, 1),
+        lines -> lines.toString().contains("interpreter.restart"));
   }
 
-  static String zeppelinsLog4j() throws IOException {
+  static String shiro() throws IOException {
+    return ACCOUNTS + Files.readString(Balancer.conf("shiro-cluster.ini")) + RULES;
+  }
+
+  /** The environment for servers in this folder that write an audit log. */
+  static Map<String, String> withAuditLog(Path servers) throws IOException {
+    Path log4j =
+        Files.writeString(
+            servers.resolveSibling("log4j.properties"),
+            zeppelinsLog4j() + Files.readString(Balancer.conf("log4j-audit.properties")));
+    // Overrides the command lines of servers and interpreter processes.
+    return Map.of("_JAVA_OPTIONS", "-Dlog4j.configuration=file:" + log4j);
+  }
+
+  private static String zeppelinsLog4j() throws IOException {
     String release = System.getProperty("cluster.zeppelin", "");
     Path home = Path.of(release.isEmpty() ? System.getProperty("zeppelin.home") : release);
     return Files.readString(home.resolve("conf/log4j.properties"));
-  }
-
-  @AfterClass
-  public static void down() throws IOException {
-    if (cluster != null) {
-      cluster.close();
-    }
   }
 
   @Before
@@ -294,7 +286,7 @@ public class AuditIT {
     String begun = "1 ann paragraph.run accepted POST notebook/run/N/P P N /long";
     assertLines(begun);
     cluster.script("kill", "1");
-    Files.writeString(log4j, zeppelinsLog4j());
+    Files.writeString(dir.resolveSibling("log4j.properties"), zeppelinsLog4j());
     cluster.script("start", "1");
     assertTrue(answer.get(1, TimeUnit.MINUTES).statusCode() >= 500);
     cluster.awaitOnline(2);

@@ -19,7 +19,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import org.junit.AfterClass;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
 import org.junit.FixMethodOrder;
@@ -31,10 +30,11 @@ import org.junit.runners.MethodSorters;
 
 /** Runs of whole notes, started in each way, while their server is drained, paused or killed. */
 @FixMethodOrder(MethodSorters.NAME_ASCENDING)
-public class ContinuedRunsIT {
+public class ContinuedRunsCases {
   private static final int SERVERS = 3;
   private static final List<String> ALL = List.of("1", "2", "3", "4", "5");
 
+  @ClassRule public static final UserServers SHARED = LostOwnersIT.SHARED;
   @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
 
   /** A read from a pipe has no limit. */
@@ -45,40 +45,10 @@ public class ContinuedRunsIT {
 
   @BeforeClass
   public static void up() throws Exception {
-    Path shiro = FOLDER.newFile("shiro.ini").toPath();
-    // Without a login, Zeppelin 0.12 does not run scheduled notes.
-    Logins.write(shiro);
-    cluster =
-        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
-            .up(
-                FOLDER.newFolder("cluster").toPath(),
-                SERVERS,
-                "--shiro",
-                shiro.toString(),
-                "--set",
-                "zeppelin.notebook.cron.enable=true",
-                // An interpreter does not close while a paragraph ignores its cancel.
-                "--set",
-                "zeppelin.cluster.interpreter.close.timeout.ms=3000",
-                "--set",
-                "zeppelin.credentials.encryptKey=0123456789abcdef");
-    ann = cluster.as(SERVERS, "ann", "spring");
-    for (int server = 1; server <= SERVERS; server++) {
-      int unused = server;
-      cluster.await(
-          "the scheduler of a server without a request for notes",
-          () -> cluster.log(unused),
-          log -> log.contains("NON_CLUSTERED started"));
-    }
+    cluster = SHARED.cluster();
+    ann = SHARED.as("ann", "spring");
     // Otherwise Zeppelin runs the paragraphs of several notes one after the other.
     ann.changeOption(SERVERS, "sample", option -> option.addProperty("perNote", "scoped"));
-  }
-
-  @AfterClass
-  public static void down() throws IOException {
-    if (cluster != null) {
-      cluster.close();
-    }
   }
 
   /**

@@ -10,7 +10,6 @@ import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -39,7 +38,7 @@ import org.junit.runners.MethodSorters;
  * and Eve are no administrators. The last test kills a server.
  */
 @FixMethodOrder(MethodSorters.NAME_ASCENDING)
-public class RunReportsIT {
+public class RunReportsCases {
 
   private static final int SERVERS = 2;
   private static final String RUNS = "/cluster/runs";
@@ -50,6 +49,7 @@ public class RunReportsIT {
       "return [...document.querySelectorAll('.runs > tbody > tr')]"
           + ".map(row => row.textContent).join('\\n')";
 
+  @ClassRule public static final UserServers SHARED = ReportsIT.SHARED;
   @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
 
   private static final List<JsonObject> POSTED = new CopyOnWriteArrayList<>();
@@ -60,7 +60,8 @@ public class RunReportsIT {
 
   @BeforeClass
   public static void up() throws Exception {
-    receiver = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    URI url = URI.create(Files.readString(SHARED.dir().resolveSibling("url")).strip());
+    receiver = HttpServer.create(new InetSocketAddress(url.getHost(), url.getPort()), 0);
     receiver.createContext(
         "/s3cret",
         exchange -> {
@@ -70,36 +71,14 @@ public class RunReportsIT {
           exchange.close();
         });
     receiver.start();
-    Path url = file("url", "http://127.0.0.1:" + receiver.getAddress().getPort() + "/s3cret\n");
-    Path shiro = file("shiro.ini", "");
-    Logins.writeShared(shiro);
-    cluster =
-        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
-            .up(
-                FOLDER.newFolder("cluster").toPath(),
-                SERVERS,
-                "--shiro",
-                shiro.toString(),
-                "--set",
-                "zeppelin.notebook.cron.enable=true",
-                "--set",
-                "zeppelin.notebook.public=false",
-                "--set",
-                "zeppelin.cluster.cron.runs.max=1",
-                "--set",
-                "zeppelin.metric.enable.prometheus=true",
-                "--set",
-                "zeppelin.cluster.runs.webhook.url.file=" + url);
-    bob = cluster.as(SERVERS, "bob", "autumn");
-    eve = cluster.as(SERVERS, "eve", "winter");
+    cluster = SHARED.cluster();
+    bob = SHARED.as("bob", "s3cret-b");
+    eve = SHARED.as("eve", "s3cret-e");
   }
 
   @AfterClass
-  public static void down() throws Exception {
+  public static void down() {
     receiver.stop(0);
-    if (cluster != null) {
-      cluster.close();
-    }
   }
 
   private static Path file(String name, String text) throws IOException {
@@ -239,7 +218,7 @@ public class RunReportsIT {
     }
     cluster.await(
         "the end of the warnings",
-        RunReportsIT::health,
+        RunReportsCases::health,
         all -> !all.contains("overdue") && !all.contains("cannot start"));
   }
 
@@ -284,7 +263,7 @@ public class RunReportsIT {
     List<String> command =
         CommandLine.command("runs", note, "--start", "--wait", "--param", "word=given");
     command.addAll(List.of("--url", cluster.url(2), "--timeout", "60"));
-    command.addAll(List.of("--login", file("parameters-login", "bob:autumn").toString()));
+    command.addAll(List.of("--login", file("parameters-login", "bob:s3cret-b").toString()));
     ProcessBuilder start = new ProcessBuilder(command).redirectErrorStream(true);
     int status = start.redirectOutput(out.toFile()).start().waitFor();
     assertEquals(Files.readString(out), 0, status);
@@ -307,7 +286,7 @@ public class RunReportsIT {
 
   @Test
   public void errorOfPythonIsTheLineOfItsException() throws Exception {
-    RealCluster ann = cluster.as(SERVERS, "ann", "spring");
+    RealCluster ann = cluster.as(SERVERS, "ann", "s3cret-a");
     assumeTrue(
         "this Zeppelin has no Python", ann.get(1, "/interpreter").getAsJsonObject().has("python"));
     String note = bob.note(1, "python", "%python\nprint('loading')\ndict()[1]");
@@ -357,12 +336,12 @@ public class RunReportsIT {
   @Test
   public void theTabShowsFailuresFirstAndStartsAndCancelsRuns() throws Exception {
     Optional<String> driver = LocalProgram.find("chromedriver");
-    assumeTrue("not found: chromedriver. Install it, as for ConsoleIT", driver.isPresent());
+    assumeTrue("not found: chromedriver. Install it, as for ConsoleCases", driver.isPresent());
     String slow = bob.note(1, "page/a slow one", "%sample echo first", ENDLESS);
     schedule(slow, NEVER);
     runToItsEnd(bob.note(1, "page/broken <i>", "%sample throw " + MARKUP));
     try (Chromium browser = Chromium.start(driver.orElseThrow(), cluster)) {
-      browser.logIn(cluster.url(2), "bob", "autumn");
+      browser.logIn(cluster.url(2), "bob", "s3cret-b");
       browser.open(cluster.url(2) + "/api/cluster/console/");
       press(browser, "Runs");
       filter(browser, "page/");
@@ -384,7 +363,8 @@ public class RunReportsIT {
   }
 
   private static void press(Chromium browser, String button) throws Exception {
-    cluster.await("button " + button, () -> browser.run(ConsoleIT.PRESS, button), "true"::equals);
+    cluster.await(
+        "button " + button, () -> browser.run(ConsoleCases.PRESS, button), "true"::equals);
   }
 
   private static void filter(Chromium browser, String text) throws Exception {
@@ -406,7 +386,7 @@ public class RunReportsIT {
     Path err = file("err", "");
     List<String> command = CommandLine.command("runs", "/pipeline", "--start", "--wait", "--json");
     command.addAll(List.of("--url", cluster.url(2) + "," + cluster.url(1)));
-    command.addAll(List.of("--login", file("login", "bob:autumn").toString()));
+    command.addAll(List.of("--login", file("login", "bob:s3cret-b").toString()));
     Process waiting =
         new ProcessBuilder(command)
             .redirectOutput(out.toFile())

@@ -17,21 +17,23 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import org.junit.AfterClass;
+import org.junit.Before;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
 
 /** Tests the metrics with a real Prometheus, and the readiness of real servers. */
-public class MetricsIT {
+public class MetricsCases {
 
   private static final int SERVERS = 3;
   private static final int NOT_READY = 500;
 
+  @ClassRule public static final UserServers SHARED = MonitoringIT.SHARED;
   @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
 
   private static final HttpClient HTTP = HttpClient.newHttpClient();
@@ -39,22 +41,22 @@ public class MetricsIT {
 
   @BeforeClass
   public static void up() throws Exception {
-    cluster =
-        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
-            .up(
-                FOLDER.newFolder("cluster").toPath(),
-                SERVERS,
-                "--set",
-                "zeppelin.cluster.notes.storage=own",
-                "--set",
-                "zeppelin.metric.enable.prometheus=true");
+    cluster = SHARED.as("ann", "spring");
+    // The tests count the notes, and the starts of processes.
+    UserServers.endSampleProcesses(cluster);
+    for (JsonObject note : ZeppelinClient.objects(cluster.get(1, "/notebook"))) {
+      cluster.delete(1, "/notebook/" + note.get("id").getAsString());
+    }
   }
 
-  @AfterClass
-  public static void down() throws Exception {
-    if (cluster != null) {
-      cluster.close();
-    }
+  /** A login ends with its server. */
+  @Before
+  public void logIn() throws Exception {
+    cluster = SHARED.as("ann", "spring");
+  }
+
+  private static String drainOfThird() {
+    return "/cluster/servers/" + cluster.id(3) + "/drain";
   }
 
   @Test
@@ -62,11 +64,11 @@ public class MetricsIT {
     for (int server = 1; server <= SERVERS; server++) {
       cluster.awaitReadiness(server, 200, "cluster");
     }
-    cluster.script("drain", "3");
+    cluster.post(1, drainOfThird(), Map.of("processes", "stay"));
     cluster.awaitReadiness(3, NOT_READY, "drained");
     assertEquals(200, cluster.health(3, "liveness").statusCode());
     cluster.awaitReadiness(1, 200, "cluster");
-    cluster.script("undrain", "3");
+    cluster.delete(1, drainOfThird());
     cluster.awaitReadiness(3, 200, "cluster");
 
     cluster.script("pause", "2");
@@ -89,9 +91,9 @@ public class MetricsIT {
     try (Balancer balancer =
         Balancer.haproxy(program, cluster, SERVERS, FOLDER.newFolder("haproxy").toPath())) {
       awaitAnswering(balancer, SERVERS);
-      cluster.script("drain", "3");
+      cluster.post(1, drainOfThird(), Map.of("processes", "stay"));
       awaitAnswering(balancer, SERVERS - 1);
-      cluster.script("undrain", "3");
+      cluster.delete(1, drainOfThird());
       awaitAnswering(balancer, SERVERS);
     }
   }

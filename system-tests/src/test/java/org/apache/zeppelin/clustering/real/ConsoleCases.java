@@ -8,18 +8,15 @@ import static org.junit.Assert.assertTrue;
 import static org.junit.Assume.assumeTrue;
 
 import com.google.gson.JsonObject;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.AfterClass;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
 import org.junit.Test;
-import org.junit.rules.TemporaryFolder;
 
 /** Tests the page "Cluster" in Chromium. Ann is an administrator, Bob is not. */
-public class ConsoleIT {
+public class ConsoleCases {
 
   private static final int SERVERS = 3;
   private static final String WELL = "All is well: 3 of 3 servers work.";
@@ -35,7 +32,7 @@ public class ConsoleIT {
   private static final String LOG =
       "return (document.querySelector('[data-log]') || {textContent: ''}).textContent";
 
-  @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
+  @ClassRule public static final UserServers SHARED = MonitoringIT.SHARED;
 
   private static Optional<String> driver;
   private static RealCluster cluster;
@@ -48,25 +45,8 @@ public class ConsoleIT {
         "not found: chromedriver. Install Debian's packages chromium and chromium-driver, or set"
             + " -Dcluster.chromedriver",
         driver.isPresent());
-    Path shiro = FOLDER.newFile("shiro.ini").toPath();
-    Logins.write(shiro);
-    cluster =
-        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
-            .up(
-                FOLDER.newFolder("cluster").toPath(),
-                SERVERS,
-                "--shiro",
-                shiro.toString(),
-                "--set",
-                "zeppelin.cluster.placement.max=1");
-    ann = cluster.as(SERVERS, "ann", "spring");
-  }
-
-  @AfterClass
-  public static void down() throws Exception {
-    if (cluster != null) {
-      cluster.close();
-    }
+    cluster = SHARED.cluster();
+    ann = SHARED.as("ann", "spring");
   }
 
   private static Chromium page(int server, String name, String password) throws Exception {

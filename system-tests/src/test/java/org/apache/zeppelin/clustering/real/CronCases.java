@@ -24,7 +24,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.After;
-import org.junit.AfterClass;
 import org.junit.Before;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
@@ -34,7 +33,7 @@ import org.junit.rules.TemporaryFolder;
 /**
  * Tests that a scheduled note runs once for each scheduled time, also after a crash of its owner.
  */
-public class CronIT {
+public class CronCases {
 
   private static final int SERVERS = 3;
   private static final long PERIOD_MILLIS = 10_000;
@@ -42,10 +41,7 @@ public class CronIT {
   private static final String FAR_AWAY = "0 0 0 1 1 ? 2098";
   private static final String EXISTING = "2EXISTING";
 
-  /** The servers are in the time zones GMT+1, GMT+2 and GMT+3. */
-  private static final Map<String, String> TIME_ZONES =
-      Map.of("ZEPPELIN_JAVA_OPTS", RealCluster.FAST_START + " -Duser.timezone=GMT+{n}");
-
+  @ClassRule public static final UserServers SHARED = SchedulesIT.SHARED;
   @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
 
   private static final List<String> NOTES = new ArrayList<>();
@@ -54,27 +50,8 @@ public class CronIT {
 
   @BeforeClass
   public static void up() throws Exception {
-    Path shiro = FOLDER.newFile("shiro.ini").toPath();
-    // Without a login, Zeppelin 0.12 does not run scheduled notes.
-    Logins.write(shiro);
-    Path dir = FOLDER.newFolder("cluster").toPath();
-    writeExistingNote(RealCluster.notebook(dir));
-    for (int server = 1; server <= SERVERS; server++) {
-      OldNotes.writePublic(dir.resolve("n" + server + "/conf"), EXISTING);
-    }
-    cluster =
-        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
-            .up(
-                dir,
-                SERVERS,
-                TIME_ZONES,
-                "--shiro",
-                shiro.toString(),
-                "--set",
-                "zeppelin.metric.enable.prometheus=true",
-                "--set",
-                "zeppelin.notebook.cron.enable=true");
-    ann = cluster.as(SERVERS, "ann", "spring");
+    cluster = SHARED.cluster();
+    ann = SHARED.as("ann", "spring");
     for (int server = 1; server <= SERVERS; server++) {
       // Zeppelin 0.10 answers only when its scheduler has started.
       ann.get(server, "/notebook");
@@ -82,16 +59,21 @@ public class CronIT {
   }
 
   private static Path runsOfExistingNote() {
-    return FOLDER.getRoot().toPath().resolve("existing-ran");
+    return SHARED.dir().resolveSibling("existing-ran");
   }
 
-  private static void writeExistingNote(Path notebook) throws IOException {
+  /** Writes a note with a schedule, before the first start of the servers. */
+  static void writeExistingNote(Path dir) throws IOException {
+    for (int server = 1; server <= SERVERS; server++) {
+      OldNotes.writePublic(dir.resolve("n" + server + "/conf"), EXISTING);
+    }
     Map<String, Object> paragraph =
         Map.of("id", "p1", "text", "%sample append " + runsOfExistingNote() + " ran");
     Map<String, Object> config =
         Map.of("cron", EVERY_PERIOD, "cronExecutingUser", "ann", "cronExecutingRoles", "[]");
     Files.writeString(
-        Files.createDirectories(notebook).resolve("existing_" + EXISTING + ".zpln"),
+        Files.createDirectories(RealCluster.notebook(dir))
+            .resolve("existing_" + EXISTING + ".zpln"),
         new Gson()
             .toJson(
                 Map.of(
@@ -112,18 +94,10 @@ public class CronIT {
     ann.delete(1, "/notebook/cron/" + EXISTING);
   }
 
-  @AfterClass
-  public static void down() throws Exception {
-    if (cluster != null) {
-      cluster.close();
-    }
-  }
-
   /** A login ends with the server on which it began, and one test kills a server. */
   @Before
   public void login() throws Exception {
-    cluster.awaitOnline(SERVERS);
-    ann = cluster.as(SERVERS, "ann", "spring");
+    ann = SHARED.as("ann", "spring");
   }
 
   /** Each schedule starts a process every ten seconds. Some notes are already removed. */
@@ -306,8 +280,7 @@ public class CronIT {
       ann.delete(1, drain);
     } finally {
       cluster.script("start", "3");
-      cluster.awaitOnline(SERVERS);
-      ann = cluster.as(SERVERS, "ann", "spring");
+      ann = SHARED.as("ann", "spring");
     }
     awaitFound("pelican", edited, true);
     awaitFound("heron", edited, false);
@@ -397,18 +370,18 @@ public class CronIT {
   public void aNoteThatBecomesPrivateLeavesTheMetricAndTheListOfDoctor() throws Exception {
     Scheduled note = new Scheduled(1);
     note.schedule(1);
-    cluster.await("the name", CronIT::metrics, all -> all.contains(note.name));
+    cluster.await("the name", CronCases::metrics, all -> all.contains(note.name));
     note.schedule(1, FAR_AWAY);
     String listed = note.name + " (" + note.id + ") runs as ann";
-    cluster.await("the schedule", CronIT::doctor, output -> output.contains(listed));
+    cluster.await("the schedule", CronCases::doctor, output -> output.contains(listed));
 
     List<String> only = List.of("ann");
     ann.put(
         2,
         "/notebook/" + note.id + "/permissions",
         Map.of("owners", only, "writers", only, "runners", only, "readers", only));
-    cluster.await("no name", CronIT::metrics, all -> !all.contains(note.name));
-    cluster.await("no schedule", CronIT::doctor, output -> !output.contains(listed));
+    cluster.await("no name", CronCases::metrics, all -> !all.contains(note.name));
+    cluster.await("no schedule", CronCases::doctor, output -> !output.contains(listed));
   }
 
   private static String metrics() throws IOException {
@@ -428,7 +401,7 @@ public class CronIT {
       return cluster.execute(
           List.of(
               "env",
-              "ZEPPELIN_CONF_DIR=" + FOLDER.getRoot().toPath().resolve("cluster/n3/conf"),
+              "ZEPPELIN_CONF_DIR=" + SHARED.dir().resolve("n3/conf"),
               Path.of(System.getProperty("java.home"), "bin", "java").toString(),
               "-jar",
               System.getProperty("cluster.jar"),
@@ -530,8 +503,7 @@ public class CronIT {
     } finally {
       cluster.script("resume", "2");
       cluster.script("resume", "3");
-      cluster.awaitOnline(SERVERS);
-      ann = cluster.as(SERVERS, "ann", "spring");
+      ann = SHARED.as("ann", "spring");
     }
     awaitInHistory(note, "missed");
     ann.delete(1, "/notebook/cron/" + note.id);

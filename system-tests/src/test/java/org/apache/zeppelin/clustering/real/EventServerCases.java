@@ -5,14 +5,13 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.regex.Matcher;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.thrift.TException;
@@ -29,22 +28,20 @@ import org.junit.Before;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
 import org.junit.Test;
-import org.junit.rules.TemporaryFolder;
 
 /**
  * Tests which calls the event ports of the servers reject. Code that bob runs in an interpreter
  * process, and a local process without a login, try to use ann's private note.
  */
-public class EventServerIT {
+public class EventServerCases {
 
-  private static final int SERVERS = 2;
+  private static final int SERVERS = SharedServers.SERVERS;
   private static final int CALL_MILLIS = 20_000;
-  private static final String ENCRYPT_KEY = "sixteen-letters!";
   private static final List<String> ANN = List.of("ann");
   private static final Pattern EVENT_SERVER =
       Pattern.compile("InterpreterEventServer is starting at ([^:\\s]+):([0-9]+)");
 
-  @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
+  @ClassRule public static final UserServers SHARED = SchedulesIT.SHARED;
 
   private static RealCluster cluster;
   private static RealCluster ann;
@@ -57,25 +54,9 @@ public class EventServerIT {
 
   @BeforeClass
   public static void up() throws Exception {
-    Path shiro = FOLDER.newFile("shiro.ini").toPath();
-    Logins.write(shiro);
-    cluster =
-        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
-            .up(
-                FOLDER.newFolder("cluster").toPath(),
-                SERVERS,
-                // Not in a configuration file, which an interpreter process could read.
-                Map.of(
-                    "ZEPPELIN_JAVA_OPTS",
-                    RealCluster.FAST_START + " -Dzeppelin.credentials.encryptKey=" + ENCRYPT_KEY),
-                "--shiro",
-                shiro.toString(),
-                "--set",
-                "zeppelin.cluster.values.timeout.ms=60000",
-                "--set",
-                "zeppelin.cluster.placement.policy=spread");
-    ann = cluster.as(SERVERS, "ann", "spring");
-    bob = cluster.as(SERVERS, "bob", "autumn");
+    cluster = SHARED.cluster();
+    ann = SHARED.as("ann", "spring");
+    bob = SHARED.as("bob", "autumn");
     ann.changeOption(
         SERVERS,
         "sample",
@@ -87,10 +68,7 @@ public class EventServerIT {
   }
 
   @AfterClass
-  public static void down() throws Exception {
-    if (cluster != null) {
-      cluster.close();
-    }
+  public static void down() {
     if (threads != null) {
       threads.shutdownNow();
     }
@@ -171,8 +149,13 @@ public class EventServerIT {
   public void callsOfOtherLocalProcessesAreRejected() throws Exception {
     assertEquals("treasure", ann.run(1, secret, treasure).success());
     for (int server = 1; server <= SERVERS; server++) {
-      Matcher events = EVENT_SERVER.matcher(cluster.log(server));
-      assertTrue("no event port in the log", events.find());
+      // After a restart, the last line counts.
+      MatchResult events =
+          EVENT_SERVER
+              .matcher(cluster.log(server))
+              .results()
+              .reduce((former, next) -> next)
+              .orElseThrow();
       try (TSocket socket =
           new TSocket(events.group(1), Integer.parseInt(events.group(2)), CALL_MILLIS)) {
         socket.open();

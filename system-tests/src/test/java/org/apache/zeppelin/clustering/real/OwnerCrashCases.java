@@ -32,15 +32,14 @@ import org.junit.AfterClass;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
 import org.junit.Test;
-import org.junit.rules.TemporaryFolder;
 
 /**
  * Server 1 handles each operation that changes a note, and is killed. Each operation has its own
  * note, so that a later save cannot hide a missing one.
  */
-public class OwnerCrashIT {
+public class OwnerCrashCases {
 
-  @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
+  @ClassRule public static final UserServers SHARED = LostOwnersIT.SHARED;
 
   private static final Pattern CALL = Pattern.compile("`([A-Z]+ [^`]+)`");
   private static final Map<String, String> NOTE_IDS = new LinkedHashMap<>();
@@ -51,29 +50,13 @@ public class OwnerCrashIT {
   private static String backedUp;
   private static byte[] fromOwner;
   private static byte[] forwarded;
+  private static String large;
   private static String interrupted;
 
   @BeforeClass
   public static void workAndCrash() throws Exception {
-    dir = FOLDER.newFolder("cluster").toPath();
-    Path shiro = FOLDER.newFile("shiro.ini").toPath();
-    // Without a login, Zeppelin 0.12 accepts no schedule.
-    Logins.write(shiro);
-    cluster =
-        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
-            .up(
-                dir,
-                3,
-                Map.of("ZEPPELIN_MEM", "-Xmx512m"),
-                "--shiro",
-                shiro.toString(),
-                "--set",
-                "zeppelin.notebook.cron.enable=true",
-                // Otherwise the large note makes the owner save and release all notes before its
-                // crash.
-                "--set",
-                "zeppelin.cluster.note.idle.max.bytes=1000000000");
-    cluster = cluster.as(3, "ann", "spring");
+    dir = SHARED.dir();
+    cluster = SHARED.as("ann", "spring");
     // First, because a backup saves the changes of all notes.
     typeAndBackUp();
     for (List<Step> steps : NoteOperations.TYPING) {
@@ -90,9 +73,13 @@ public class OwnerCrashIT {
   }
 
   @AfterClass
-  public static void down() throws IOException {
-    if (cluster != null) {
-      cluster.close();
+  public static void restart() throws Exception {
+    if (interrupted != null) {
+      cluster.await(
+          "the removal",
+          () -> cluster.call(2, "DELETE", "/notebook/" + large, null).statusCode(),
+          status -> status == 200);
+      cluster.script("start", "1");
     }
   }
 
@@ -141,13 +128,13 @@ public class OwnerCrashIT {
 
   /** The answer is longer than the buffers of a connection, and a large part of the heap. */
   private static void crashDuringALongAnswer() throws Exception {
-    String noteId = NoteOperations.imported(cluster, "large", 36, "0123456789".repeat(100_000));
-    try (InputStream own = download(1, noteId);
-        InputStream other = download(2, noteId)) {
+    large = NoteOperations.imported(cluster, "large", 36, "0123456789".repeat(100_000));
+    try (InputStream own = download(1, large);
+        InputStream other = download(2, large)) {
       fromOwner = own.readAllBytes();
       forwarded = other.readAllBytes();
     }
-    try (InputStream answer = download(2, noteId)) {
+    try (InputStream answer = download(2, large)) {
       cluster.script("kill", "1");
       try {
         interrupted = "complete with " + answer.readAllBytes().length + " bytes";

@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.real;
+
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertTrue;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import org.apache.zeppelin.clustering.security.ClusterTls;
+import org.apache.zeppelin.clustering.security.SecuritySettings;
+import org.junit.ClassRule;
+import org.junit.Test;
+import org.junit.rules.TemporaryFolder;
+
+/**
+ * Tests which clients can use the ports of servers with a shared secret. Server 3 gets another
+ * secret, and keeps it.
+ */
+public class SecretCases {
+
+  private static final String OTHER = "AnotherExampleOfASecret0123456789";
+
+  @ClassRule public static final GuardedServers SHARED = GuardedServers.THREE;
+  @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
+
+  private final RealCluster ann = SHARED.ann();
+
+  @Test
+  public void sharedSecretReplacesCertificates() throws Exception {
+    int first = URI.create(ann.url(1)).getPort();
+    try (ClusterTls member = knowing(GuardedServers.SECRET)) {
+      assertEquals('Z', SecurityIT.answer(member, first + SecurityIT.SERVICE));
+    }
+    try (ClusterTls stranger = knowing(OTHER)) {
+      SecurityIT.assertRejected(stranger, first + SecurityIT.SERVICE);
+      SecurityIT.assertRejected(stranger, first + SecurityIT.RAFT);
+    }
+  }
+
+  @Test
+  public void serverWithAnotherSecretIsRejectedAndLogsTheReason() throws Exception {
+    ann.script("kill", "3");
+    Path site = SHARED.dir().resolve("n3/conf/zeppelin-site.xml");
+    String usual = SHARED.dir().resolveSibling("secret").toString();
+    Files.writeString(site, Files.readString(site).replace(usual, secret(OTHER).toString()));
+    ann.script("start", "3");
+
+    ann.await(
+        "the rejected server logs the reason",
+        () -> ann.log(3),
+        log -> log.contains("do not accept each other's certificates"));
+    ann.await(
+        "the end of its lease",
+        () -> ann.server(1, 3).get("state").getAsString(),
+        "OFFLINE"::equals);
+    ann.awaitOnline(2);
+    for (int server = 1; server <= 2; server++) {
+      ann.run(server, "%md text").success();
+    }
+    String refusal = ann.as(3, "ann", "spring").raw(3, "/cluster/servers");
+    assertTrue(refusal, refusal.startsWith("503 "));
+    assertTrue(refusal, refusal.contains("no majority"));
+  }
+
+  private static ClusterTls knowing(String secret) throws IOException {
+    return ClusterTls.open(SecuritySettings.secret(secret(secret), "zeppelin", "localhost", 60_000))
+        .get();
+  }
+
+  /** Creates a file with the secret that only its owner can read. */
+  private static Path secret(String secret) throws IOException {
+    Path file = Files.writeString(FOLDER.newFile().toPath(), secret);
+    return Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+  }
+}
