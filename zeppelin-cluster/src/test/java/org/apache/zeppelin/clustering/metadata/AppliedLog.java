@@ -33,8 +33,8 @@ import org.apache.zeppelin.clustering.metadata.wire.StoreEntry;
 /** The real state machine of one server, without Raft. Its metadata records no calls. */
 public final class AppliedLog {
 
-  private final Metadata metadata = server(false);
   private volatile MetadataState state = MetadataState.empty();
+  private final Metadata metadata = server(false);
 
   /**
    * @param lags true for a server that applies the log only when it reads or writes
