@@ -136,10 +136,7 @@ struct ServerDetails {
   /** By interpreter group, the processes on the server's machine, whichever server manages them. */
   32: optional map<string, ProcessMeasurement> measured,
   50: optional TakeoverPorts ports,
-  /** What a takeover needs and this server cannot connect to: `host:port (purpose)`. */
-  51: optional list<string> blocked,
-  /** True if a remote storage of notes does not answer this server in time. */
-  52: optional bool storageHangs,
+  // Release 0.2.0 has used 51 and 52.
   /** By name, what must be the same on all servers. Secrets have only a short checksum. */
   60: optional map<string, string> facts,
   /** Since the start of the server, or the last change of these facts. */

@@ -6,6 +6,7 @@ import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -91,7 +92,10 @@ final class HealthClients {
     String level = first.get("level").getAsString();
     String title = first.get("title").getAsString().replaceAll("[0-9]+([.:][0-9]+)*", "N");
     findings.count("health, " + level + ": " + title);
-    rules.sample(api.servers().id(server), System.nanoTime(), health, edits.get());
+    long now = System.nanoTime();
+    rules.sample(api.servers().id(server), now, health, edits.get());
+    // The restart and the repair after a fault can take minutes on a busy machine.
+    api.servers().away().forEach(each -> rules.fault(now, now, Set.of(api.servers().id(each))));
     return HealthRules.warnings(health).isEmpty() ? "ok" : "warning";
   }
 

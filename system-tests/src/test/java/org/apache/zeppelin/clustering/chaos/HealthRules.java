@@ -23,7 +23,7 @@ public final class HealthRules {
   /** After so long without an edit, a warning must have named a server that is involved. */
   private static final long OUTAGE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-  /** A server restarts within a minute after its fault, and a report lasts for another one. */
+  /** An operation can fail for a minute after a fault, and its report lasts for another one. */
   static final int RECOVERY_SECONDS = 120;
 
   /** After a longer gap between two samples, the server or the tool may not have run at all. */

@@ -216,6 +216,26 @@ public class ConsoleCases {
   }
 
   @Test
+  public void goodBackupsAreOneSmallLineAndSizesHaveTheirUnit() throws Exception {
+    try (Chromium browser = page(1, "ann", "spring")) {
+      awaitText(browser, WELL);
+      assertEquals(
+          "health ok: All is well. | quiet calm: Last good backup: 5 min ago on a, 1 h ago on b.",
+          browser.run(
+              "const titles = ['All is well.', 'The last good backup of a is 5 min old.',"
+                  + " 'The last good backup of b is 1 h old.'];"
+                  + " return import(new URL('health.js', location.href).href).then(({health}) =>"
+                  + " health(titles.map(title => ({level: 'ok', title}))).flat()"
+                  + ".map(part => part.className + ': ' + part.textContent.trim()).join(' | '))"));
+      assertEquals(
+          "72 MB,1.5 GB",
+          browser.run(
+              "return import(new URL('words.js', location.href).href).then(({size}) =>"
+                  + " [72 * 2 ** 20, 1.5 * 2 ** 30].map(size).join())"));
+    }
+  }
+
+  @Test
   public void aUserCreatesAndRevokesAToken() throws Exception {
     try (Chromium browser = page(2, "bob", "autumn")) {
       press(browser, "API tokens");

@@ -114,9 +114,16 @@ public class DisturbedRunsIT {
     try {
       startRuns();
       int number = 2;
-      for (Fault fault : Fault.values()) {
-        for (int server = 1; server <= SERVERS; server++) {
-          disturb(fault, server, number++);
+      // The drains come first, and are no reason for a warning.
+      try (HealthWitness health = new HealthWitness(ann, SERVERS)) {
+        for (Fault fault : Fault.values()) {
+          for (int server = 1; server <= SERVERS; server++) {
+            long begin = System.nanoTime();
+            disturb(fault, server, number++);
+            if (fault != Fault.DRAIN) {
+              health.fault(begin, server);
+            }
+          }
         }
       }
       compareEnds();

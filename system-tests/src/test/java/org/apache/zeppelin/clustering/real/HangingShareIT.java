@@ -73,8 +73,7 @@ public class HangingShareIT {
           new Thread(edit).start();
         }
         awaitHealth(
-            cluster,
-            call.equals("get") ? "The storage of notes does not answer" : "Saving notes fails");
+            cluster, call.equals("get") ? "Checking the storage fails" : "Saving notes fails");
         new RandomAccessFile(Files.move(pipe, dir.resolve(call)).toFile(), "rw").close();
         awaitHealth(cluster, "All is well");
       }

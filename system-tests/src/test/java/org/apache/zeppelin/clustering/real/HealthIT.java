@@ -28,6 +28,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.AfterClass;
 import org.junit.BeforeClass;
@@ -143,6 +145,14 @@ public class HealthIT {
 
   @Test
   public void aUserWithALimitGetsThatManyProcessesAndSchedulesWait() throws Exception {
+    // The starts use all processors. Neither that nor the limit is a reason for a warning.
+    HealthWitness health = new HealthWitness(ann, 3);
+    try (health) {
+      startMoreThanTheLimit();
+    }
+  }
+
+  private static void startMoreThanTheLimit() throws Exception {
     ann.changeOption(3, "sample", option -> option.addProperty("perNote", "isolated"));
     List<String> notes = new ArrayList<>();
     List<FutureTask<RealCluster.Outcome>> runs = new ArrayList<>();
@@ -188,11 +198,16 @@ public class HealthIT {
     awaitHealth(WELL);
   }
 
-  /** No rule knows these causes: a file in place of a folder, and a wrong option of a JVM. */
+  /**
+   * No rule knows these causes: a file in place of a folder and the reverse, a link to nowhere, a
+   * wrong option of a JVM, and an interpreter that does not open.
+   */
   @Test
   public void causesWithoutARuleAreNamedButNoMistakeOfAUser() throws Exception {
     ann.sampleSetting("broken", NO_JVM);
     ann.sampleSetting("misused", Map.of());
+    ann.sampleSetting("closed", Map.of("sample.fail.open", "no licence"));
+    JsonObject md = ann.setting(3, "md");
     String note = ann.note(2, "sales/plan");
     String edit = "/notebook/" + note + "/paragraph/" + ann.paragraph(2, note, "first");
     Path folder = dir.resolve("notebook/sales");
@@ -203,33 +218,58 @@ public class HealthIT {
     bob.run(1, own, bob.paragraph(1, own, "%misused.conf\nZEPPELIN_INTP_JAVA_OPTS -XX:Nonsense"))
         .success();
     String misuse = bob.paragraph(1, own, "%misused pid");
+    String closed = bob.paragraph(1, own, "%closed pid");
+    ann.await("the settings", () -> ann.setting(3, "closed"), Objects::nonNull);
+    Path settings = dir.resolve("n3/conf/interpreter.json");
+    Files.delete(settings);
+    Files.createDirectory(settings);
+    Path check =
+        dir.resolve("notebook/.zeppelin-cluster/.disk-check-" + cluster.id(3).replace(':', '_'));
+    ann.await("the first check", () -> Files.exists(check), there -> there);
+    Path link = Files.createSymbolicLink(dir.resolve("link"), dir.resolve("unmounted/file"));
+    Files.move(link, check, StandardCopyOption.ATOMIC_MOVE);
+    List<String> titles =
+        List.of(
+            "Saving notes fails on " + cluster.id(2) + ".",
+            "Starting interpreters fails on " + cluster.id(1) + ".",
+            "Running paragraphs fails on " + cluster.id(1) + ".",
+            "Changing interpreter settings fails on " + cluster.id(3) + ".",
+            "Checking the storage fails on " + cluster.id(3) + ".");
     String health =
         ann.await(
-            "failing saves and starts",
+            titles.toString(),
             () -> {
               assertEquals("ERROR", bob.run(1, own, misuse).code);
               assertEquals(403, cluster.curl(1, "/login", "userName=bob&password=no").statusCode());
               assertNotEquals(200, bob.callText(1, "POST", "/notebook", "{no JSON").statusCode());
               ann.call(2, "PUT", edit, Map.of("text", "second"));
               assertEquals("ERROR", ann.run(1, "%broken pid").code);
+              assertEquals("ERROR", bob.run(1, own, closed).code);
+              assertEquals(500, ann.call(3, "PUT", "/interpreter/setting/md", md).statusCode());
               return health(ann, 3);
             },
-            it -> it.contains("Saving notes fails") && it.contains("Starting interpreters fails"));
-    assertTrue(health, health.contains("Saving notes fails on " + cluster.id(2) + "."));
+            it -> titles.stream().allMatch(it::contains));
+    assertTrue(health, health.contains("no licence") && health.contains("interpreter.json"));
     assertTrue(health, health.contains("note " + note) && health.contains("sales"));
     assertTrue(health, health.contains("interpreter broken") && health.contains("Nonsense"));
     assertFalse(health, health.contains(WELL) || health.contains("misused"));
-    assertEquals(health, 2, health.split("\"level\"", -1).length - 1);
+    assertEquals(health, titles.size(), health.split("\"level\"", -1).length - 1);
     assertEquals(1, metric(2, "operation_failing.*\"save\""), 0);
     String ofUser = health(bob, 3);
     assertTrue(
         ofUser, ofUser.contains("Saving notes fails on Server 2.") && !ofUser.contains(note));
 
+    Files.delete(check);
+    Files.delete(settings);
+    ann.put(3, "/interpreter/setting/md", md);
     Files.delete(folder);
     Files.move(dir.resolve("sales"), folder);
     ann.changeSetting(
         1, "broken", it -> it.getAsJsonObject("properties").remove("ZEPPELIN_INTP_JAVA_OPTS"));
+    ann.changeSetting(
+        1, "closed", it -> it.getAsJsonObject("properties").remove("sample.fail.open"));
     ann.run(1, "%broken pid").success();
+    bob.run(1, own, closed).success();
     awaitHealth(WELL);
     assertEquals(0, metric(2, "operation_failing.*\"save\""), 0);
   }
@@ -309,6 +349,57 @@ public class HealthIT {
     JsonObject kept = cluster.as(1, "eve", "winter").get(1, "/notebook/" + note).getAsJsonObject();
     assertFalse(kept.toString(), kept.getAsJsonObject("config").has("cron"));
     assertTrue(kept.toString(), kept.toString().contains("%sample pid"));
+  }
+
+  /** With {@code -Dhealth.silent.seconds=240}, the printed growth is that of a long outage. */
+  @Test
+  public void logsRepeatNoProblemWhileAServerIsSilent() throws Exception {
+    int seconds = Integer.getInteger("health.silent.seconds", 10);
+    int[] before = {cluster.log(1).length(), cluster.log(2).length()};
+    cluster.script("pause", "3");
+    try {
+      ann.await(
+          "the loss", () -> health(ann, 1), it -> it.contains(cluster.id(3) + " does not answer"));
+      // The first half has the lines of the event itself.
+      beRefusedFor(seconds / 2);
+      int[] half = {cluster.log(1).length(), cluster.log(2).length()};
+      beRefusedFor(seconds / 2);
+      for (int server = 1; server <= 2; server++) {
+        String log = cluster.log(server);
+        long daily = (log.length() - half[server - 1]) * 86_400L / (seconds / 2);
+        System.out.println(
+            "The log of server " + server + " grows by " + daily / 1_000 + " KB a day");
+        Map<String, Long> problems =
+            log.substring(before[server - 1])
+                .lines()
+                .filter(line -> line.matches(".{0,30}\\b(WARN|ERROR) .* - .*"))
+                .map(line -> line.split(" - ", 2)[1].replaceAll("\\d", ""))
+                .collect(Collectors.groupingBy(line -> line, Collectors.counting()));
+        assertTrue(
+            log, problems.keySet().stream().anyMatch(it -> it.startsWith("Request refused")));
+        problems.values().removeIf(count -> count <= 6 + seconds / 60);
+        assertEquals(Map.of(), problems);
+      }
+    } finally {
+      cluster.script("resume", "3");
+    }
+    ann.awaitOnline(3);
+    awaitHealth(WELL);
+  }
+
+  private static void beRefusedFor(int seconds) throws Exception {
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
+    bob.await(
+        "the end of the measurement",
+        2L * seconds + 60,
+        ZeppelinClient.LAST_POLL_MILLIS,
+        () -> {
+          for (int server = 1; server <= 2; server++) {
+            assertEquals(403, bob.call(server, "GET", "/cluster/servers", null).statusCode());
+          }
+          return System.nanoTime() - end > 0;
+        },
+        over -> over);
   }
 
   @Test

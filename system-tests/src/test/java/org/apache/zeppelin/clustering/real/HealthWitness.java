@@ -25,6 +25,9 @@ import org.apache.zeppelin.clustering.chaos.HealthRules;
  */
 final class HealthWitness implements AutoCloseable {
 
+  /** A request to a machine that was off would otherwise hang long after its return. */
+  private static final long CALL_SECONDS = 10;
+
   private final RealCluster admin;
   private final HealthRules rules;
   private final ScheduledExecutorService threads;
@@ -46,13 +49,16 @@ final class HealthWitness implements AutoCloseable {
       AtomicLong edits = new AtomicLong();
       repeat(
           () -> {
-            int status = admin.call(server, "PUT", path, Map.of("text", "" + edits)).statusCode();
+            Map<String, String> edit = Map.of("text", "" + edits);
+            int status = admin.call(server, "PUT", path, edit, CALL_SECONDS).statusCode();
             return edits.addAndGet(status == 200 ? 1 : 0);
           });
       repeat(
           () -> {
             JsonArray health =
-                admin.get(server, "/cluster/status").getAsJsonObject().getAsJsonArray("health");
+                RestClient.body(admin.call(server, "GET", "/cluster/status", null, CALL_SECONDS))
+                    .getAsJsonObject()
+                    .getAsJsonArray("health");
             rules.sample(admin.id(server), System.nanoTime(), health, edits.get());
             return samples.incrementAndGet();
           });

@@ -69,6 +69,12 @@ class RestClient {
     return caller(server).sendJson(method, api(server, path), body, SECONDS);
   }
 
+  /** Like {@link #call}, with another time limit. */
+  HttpResponse<String> call(int server, String method, String path, Object body, long seconds)
+      throws IOException, InterruptedException {
+    return caller(server).sendJson(method, api(server, path), body, seconds);
+  }
+
   /** Like {@link #call}, but sends the body as it is, without converting it to JSON. */
   HttpResponse<String> callText(int server, String method, String path, String body)
       throws IOException, InterruptedException {
@@ -109,7 +115,7 @@ class RestClient {
     return url(server) + "/api" + path;
   }
 
-  private static JsonElement body(HttpResponse<String> response) throws IOException {
+  static JsonElement body(HttpResponse<String> response) throws IOException {
     boolean refused = response.statusCode() / 100 != 2;
     // The errors of Jetty and of load balancers are pages.
     JsonObject json =

@@ -286,11 +286,16 @@ public class SurroundingsIT {
     assertEquals("continue", dropIn("OOMPolicy"));
   }
 
-  /** The only value that the systemd drop-in gives to this directive, without optional ones. */
+  @Test
+  public void aDrainThatFailsDoesNotLeaveTheUnitFailed() throws Exception {
+    assertTrue(dropIn("ExecStop"), dropIn("ExecStop").startsWith("-"));
+  }
+
+  /** The only value that the systemd drop-in gives to this directive, without helpers of root. */
   private static String dropIn(String directive) throws IOException {
     List<String> values =
         Files.readAllLines(Balancer.conf("zeppelin.service.d/zeppelin-cluster.conf")).stream()
-            .filter(line -> line.matches(directive + "=[^-].*"))
+            .filter(line -> line.matches(directive + "=-?[^-+].*"))
             .map(line -> line.substring(directive.length() + 1))
             .collect(Collectors.toList());
     assertEquals(values.toString(), 1, values.size());
@@ -303,7 +308,7 @@ public class SurroundingsIT {
     List<String> command = new ArrayList<>(List.of("env", "ZEPPELIN_CONF_DIR=" + conf(server)));
     command.add("JAVA_HOME=" + System.getProperty("java.home"));
     command.add("JAVA_TOOL_OPTIONS=" + RealCluster.FAST_START + " -Djdk.net.hosts.file=" + hosts);
-    for (String word : dropIn("ExecStop").replace(" $AT_SHUTDOWN", "").split(" ", -1)) {
+    for (String word : dropIn("ExecStop").replaceAll("^-| \\$AT_SHUTDOWN", "").split(" ", -1)) {
       command.add(
           word.equals("/opt/zeppelin") ? home() : word.replace("/opt/zeppelin-cluster/bin", bin));
     }

@@ -36,12 +36,16 @@ public class TypingIT {
   private static final List<Typist> ALL = new ArrayList<>();
   private static Office office;
   private static RealCluster cluster;
+  private static HealthWitness health;
   private static List<Typist> singles;
   private static List<Typist> pair;
   private static List<List<Typist>> teams;
 
   /** Brings the servers back after a test. */
   private final List<Office.Event> repairs = new ArrayList<>();
+
+  /** When each server was lost. Drains and planned restarts are no faults. */
+  private final Map<Integer, Long> faults = new HashMap<>();
 
   @BeforeClass
   public static void up() throws Exception {
@@ -59,11 +63,13 @@ public class TypingIT {
     singles = ALL.subList(0, 2);
     pair = ALL.subList(2, 4);
     teams = List.of(ALL.subList(0, 1), ALL.subList(1, 2), pair);
+    health = new HealthWitness(cluster, Office.SERVERS);
   }
 
   @AfterClass
   public static void down() throws Exception {
-    try {
+    HealthWitness witness = health;
+    try (witness) {
       for (Typist typist : ALL) {
         typist.close();
       }
@@ -80,10 +86,16 @@ public class TypingIT {
       repair.happen();
     }
     cluster.awaitOnline(Office.SERVERS);
+    faults.forEach((server, begin) -> health.fault(begin, server));
     for (Typist typist : ALL) {
       typist.leaveEditor();
       typist.ask("document.querySelectorAll('#cluster-banner button').forEach(b => b.click())");
     }
+  }
+
+  private void lose(String command, int server) throws Exception {
+    faults.put(server, System.nanoTime());
+    office.machine(command, server);
   }
 
   private static void seatAll(int owner, int server) throws Exception {
@@ -148,7 +160,7 @@ public class TypingIT {
   public void ownerCrashes() throws Exception {
     seatAll(2, 1);
     repairs.add(() -> office.machine("start", 2));
-    Office.typeDuring(pair, () -> office.machine("kill", 2));
+    Office.typeDuring(pair, () -> lose("kill", 2));
     runAll();
     finish(1);
   }
@@ -181,7 +193,7 @@ public class TypingIT {
     office.undrain(3);
     seatAll(3, 3);
     repairs.add(() -> office.machine("boot", 3));
-    Office.typeDuring(pair, () -> office.machine("power-off", 3));
+    Office.typeDuring(pair, () -> lose("power-off", 3));
     // Only the first change of each page goes to the lost machine.
     singles.get(0).run();
     for (Typist typist : ALL) {
@@ -207,8 +219,8 @@ public class TypingIT {
     Typist first = ALL.get(0);
     int end = first.count("probe.beats.cut") + 20;
     try {
-      office.machine("unplug", 2);
-      office.machine("unplug", 3);
+      lose("unplug", 2);
+      lose("unplug", 3);
       runAll();
       Office.typeDuring(
           ALL,
@@ -495,7 +507,7 @@ public class TypingIT {
             size -> size == 2);
       }
       repairs.add(() -> office.machine("plug", 3));
-      office.machine("unplug", 3);
+      lose("unplug", 3);
       for (Line line : lost.keySet()) {
         if (lost.get(line)) {
           line.say("PING", new JsonObject());

@@ -70,6 +70,9 @@ public interface Cluster {
    */
   void answered(String path, int status, Throwable failure);
 
+  /** Called while a web application of Zeppelin starts, on its thread. */
+  void applicationStarts();
+
   /** Calls about interpreter processes and their events. */
   ClusterProcesses processes();
 

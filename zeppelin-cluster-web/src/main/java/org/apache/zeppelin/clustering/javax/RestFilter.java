@@ -87,6 +87,7 @@ public final class RestFilter extends AbstractContainerLifecycleListener
     if (cluster != null) {
       cluster.rest().serve(new RestDispatcher(container.getApplicationHandler(), authentication));
       cluster.audit().applicationStarts();
+      cluster.applicationStarts();
       new TokenFilter(cluster.logins(), cluster.audit()).addToShiro();
     }
   }

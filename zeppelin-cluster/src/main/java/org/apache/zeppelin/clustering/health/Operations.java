@@ -7,24 +7,26 @@ import java.nio.file.FileSystemException;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.Queue;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
+import org.apache.zeppelin.clustering.probe.PortRange;
 import org.apache.zeppelin.clustering.servers.wire.FailingOperation;
 import org.apache.zeppelin.clustering.words.Words;
 
 /**
  * Counts what fails for the users of this server. Callers leave out the mistakes of users. Failures
  * are followed for each kind of operation, and for each subject, so that successes with one note
- * hide no failures with another. Thread-safe; no method blocks.
+ * hide no failures with another. Thread-safe; only the operation in {@link #count} blocks.
  */
 public final class Operations {
 
@@ -32,33 +34,84 @@ public final class Operations {
   private static final int MAX_REPORTS = 3;
   private static final int MAX_CAUSE_LENGTH = 600;
   private static final String ANY = "";
+  private static final String PORT =
+      "Check the network, the firewall of the service port, and the certificates of both servers.";
 
   /** The operations that are counted. Their names are part of heartbeats and metrics. */
   public enum Kind {
-    /** The subject is the id of the note. */
-    SAVE(true),
-    /** The subject is the id of the note. */
-    OPEN(true),
-    /** The subject is the id of the note's owner. */
-    FORWARD(false),
-    /** Has no subject. */
-    COMMIT(false),
-    /** The subject is the name of the interpreter setting. */
-    START(false),
-    /** The subject is the name of the interpreter setting. */
-    SEND(false),
-    /** The subject is the name of the realm. */
-    LOGIN(true),
-    /** A REST call without any input of the user. The subject is its path. */
-    REQUEST(false),
-    /** Stands in for users while nobody works. The subject is the id of the called server. */
-    PROBE(false);
+    SAVE(
+        "Saving notes",
+        "note",
+        "Edits are not saved, and paragraphs may not start.",
+        "Check the storage of notes: its free space, its rights and its network."),
+    OPEN(
+        "Opening notes",
+        "note",
+        "Users cannot read or change these notes.",
+        "Check the storage of notes: its rights and its network."),
+    FORWARD(
+        "Forwarding requests",
+        "to",
+        "Users cannot work with notes that another server has open.",
+        PORT),
+    METADATA(
+        "Using the metadata",
+        "to",
+        "Edits, runs and logins wait or fail.",
+        "Check the disks of zeppelin.cluster.dir, and the network between the servers."),
+    START(
+        "Starting interpreters",
+        "interpreter",
+        "Paragraphs that need a new process fail.",
+        "Check the setting of the interpreter, and the servers that the error names."),
+    SEND(
+        "Running paragraphs",
+        "interpreter",
+        "These paragraphs wait or fail before their code begins.",
+        "Check the setting of the interpreter, its process and the network to it."),
+    LOGIN(
+        "Logging in",
+        "realm",
+        "Users cannot log in. Present logins go on.",
+        "Check the directory server or database that shiro.ini names, and the realm's account."),
+    SETTING(
+        "Changing interpreter settings",
+        "key",
+        "The server can have other settings than the cluster.",
+        "Check that Zeppelin can write its directory conf. Then save the setting again."),
+    REQUEST(
+        "Answering requests",
+        "for",
+        "Pages and programs wait, or get errors.",
+        "If requests hang, take a thread dump with jstack, and restart the server."),
 
-    /** True if the operation has no timeout, so that it may never fail. */
-    private final boolean canHang;
+    // The probes, which stand in for users while nobody works.
+    PROBE("Calling other servers", "to", "Edits and runs that need both servers fail.", PORT),
+    STORAGE(
+        "Checking the storage",
+        "at",
+        "Opening and saving notes can wait or fail.",
+        "Check its mount, its rights and its network. If it is only slow, raise"
+            + " zeppelin.cluster.disk.timeout.ms."),
+    TAKEOVER(
+        "Checking the ports for a takeover",
+        "to",
+        "Work goes on, but a drain may never end, and runs can hang after a crash of a server.",
+        PortRange.OPEN + ". If an address is wrong, set ZEPPELIN_LOCAL_IP on its server.");
 
-    Kind(boolean canHang) {
-      this.canHang = canHang;
+    public final String activity;
+
+    /** The word before the subject of a failure, such as the id of a note or of a server. */
+    public final String beforeSubject;
+
+    public final String effect;
+    public final String advice;
+
+    Kind(String activity, String beforeSubject, String effect, String advice) {
+      this.activity = activity;
+      this.beforeSubject = beforeSubject;
+      this.effect = effect;
+      this.advice = advice;
     }
 
     public String word() {
@@ -69,8 +122,8 @@ public final class Operations {
   private final LongSupplier nanoTicker;
   private final Map<Kind, Map<String, Spell>> spells = new EnumMap<>(Kind.class);
 
-  /** The attempts that can hang and have not ended, the oldest first. */
-  private final Set<Attempt> unfinished = new LinkedHashSet<>();
+  /** The attempts in {@link #count}, the oldest first. */
+  private final Queue<Attempt> unfinished = new ConcurrentLinkedQueue<>();
 
   private long since;
 
@@ -84,7 +137,7 @@ public final class Operations {
   }
 
   /** One execution of an operation. Without an outcome, it does not count. */
-  public final class Attempt implements AutoCloseable {
+  public final class Attempt {
     private final Kind kind;
     private final String subject;
     private final long begun = nanoTicker.getAsLong();
@@ -124,26 +177,52 @@ public final class Operations {
       }
     }
 
+    /**
+     * @param cause empty for a success
+     */
+    public void ended(Optional<String> cause) {
+      cause.ifPresentOrElse(this::failed, this::succeeded);
+    }
+
     private long begin() {
       return begun - since > 0 ? begun : since;
     }
-
-    /** Needed only for saves, openings and logins, which count as failing while they hang. */
-    @Override
-    public void close() {
-      synchronized (Operations.this) {
-        unfinished.remove(this);
-      }
-    }
   }
 
-  /** Call this before an operation. {@link Kind} describes the subject. */
-  public synchronized Attempt begin(Kind kind, String subject) {
-    Attempt attempt = new Attempt(kind, subject);
-    if (kind.canHang) {
-      unfinished.add(attempt);
+  /** Call this before an operation that has a timeout. */
+  public Attempt begin(Kind kind, String subject) {
+    return new Attempt(kind, subject);
+  }
+
+  /** Code whose outcome is counted. */
+  @FunctionalInterface
+  public interface Operation<T, E extends Exception> {
+    T run() throws E;
+  }
+
+  /**
+   * Runs an operation and counts its outcome. It also counts as failing while it hangs.
+   *
+   * @param fault returns the cause of a failure; empty for a mistake of the user
+   */
+  public <T, E extends Exception> T count(
+      Kind kind,
+      String subject,
+      Operation<T, E> operation,
+      Function<Throwable, Optional<Throwable>> fault)
+      throws E {
+    Attempt attempt = begin(kind, subject);
+    unfinished.add(attempt);
+    try {
+      T result = operation.run();
+      attempt.succeeded();
+      return result;
+    } catch (Throwable e) {
+      fault.apply(e).ifPresent(attempt::failed);
+      throw e;
+    } finally {
+      unfinished.remove(attempt);
     }
-    return attempt;
   }
 
   private Optional<Spell> spell(Kind kind, String key, long now) {

@@ -314,20 +314,28 @@ public final class InterpreterCluster implements AutoCloseable {
    */
   public RunningProcess find(GroupRequest request, WaitListener listener) throws IOException {
     imports.await(request.interpreterGroupId());
-    Operations.Attempt attempt =
+    Operations.Attempt start =
         servers.operations().begin(Operations.Kind.START, request.settingName());
+    Operations.Attempt send =
+        servers.operations().begin(Operations.Kind.SEND, request.settingName());
 
     try {
       RunningProcess process = finder.find(request, listener);
       // An older process does not show that others can start.
       if (process.epoch() > failedIndex) {
-        attempt.succeeded();
+        start.succeeded();
       }
       return process;
     } catch (IOException | RuntimeException e) {
-      if (!isByUser(request, e)) {
+      if (isByUser(request, e)) {
+        throw e;
+      }
+      if (e instanceof LaunchException) {
         failedIndex = metadata.local().index();
-        attempt.failed(e);
+        start.failed(e);
+      } else {
+        // The process can exist, so the next paragraph shows the repair, and no start.
+        send.failed(e);
       }
       throw e;
     }

@@ -45,9 +45,10 @@ public final class PendingConf {
     return current(Blocking.await(metadata.get(session(interpreterGroupId, sessionId))));
   }
 
-  /** True if this server knows of properties for the process of the group. Does not block. */
-  boolean isKnown(String interpreterGroupId) {
-    return metadata.local().get(Keys.conf(interpreterGroupId)).isPresent();
+  /** Like {@link #has}, as far as this server knows. Does not block. */
+  public boolean isKnown(String interpreterGroupId) {
+    String group = Keys.conf(interpreterGroupId);
+    return metadata.local().get(group).isPresent() || !metadata.local().list(group + "/").isEmpty();
   }
 
   private Optional<PropertyDiff> current(Optional<Entry> conf) {

@@ -178,15 +178,14 @@ final class ProcessStarts {
         attempt.failed(server + ": " + failures.get(failures.size() - 1).getCause());
       }
       choice.failed(request, server, firstEpoch);
-      next = choice.next(request, tried, failures, listener);
-      if (next.isPresent()) {
-        // The start may have succeeded although the answer was lost, so fence off that server.
-        Optional<RunningProcess> late = running(request);
-        if (late.isPresent()) {
-          return late.get();
-        }
-        epoch = claimAgain(request, epoch);
+      // The start may have succeeded although the answer was lost, so fence off that server.
+      Optional<RunningProcess> late = running(request);
+      if (late.isPresent()) {
+        return late.get();
       }
+      epoch = claimAgain(request, epoch);
+      // After the claim: starts that have waited for the former one do not count the new one.
+      next = choice.next(request, tried, failures, listener);
     }
     throw new LaunchException(
         "No server could start interpreter " + request.settingName() + ":", failures);

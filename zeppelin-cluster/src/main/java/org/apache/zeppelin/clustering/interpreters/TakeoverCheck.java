@@ -13,6 +13,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
@@ -33,7 +34,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Tries the connections that only a takeover uses: to the interpreter processes of other machines,
  * and to the event ports there. Without this check, a firewall would stay unnoticed until a drain
- * or a crash. Heartbeats carry the result. Life cycle: new, {@link #start started}, closed.
+ * or a crash. Health names what keeps failing. Life cycle: new, {@link #start started}, closed.
  */
 public final class TakeoverCheck implements AutoCloseable {
 
@@ -51,11 +52,6 @@ public final class TakeoverCheck implements AutoCloseable {
   private final Probe probe;
   private final ScheduledExecutorService timer = DaemonThreads.scheduler("cluster-ports");
 
-  private Set<String> failedLast = Set.of();
-
-  /** What has failed twice in a row. One failure can be a process that has just ended. */
-  private volatile List<String> blocked = List.of();
-
   /**
    * @param isHere true for a host that is this machine
    */
@@ -68,7 +64,7 @@ public final class TakeoverCheck implements AutoCloseable {
 
   /** Announces the ports of this server, and begins to check those of the others. */
   public void start(TakeoverPorts own) {
-    servers.details().add(details -> details.setPorts(own).setBlocked(blocked));
+    servers.details().add(details -> details.setPorts(own));
     servers.details().changed();
     DaemonThreads.offer(timer, this::repeat);
   }
@@ -110,28 +106,29 @@ public final class TakeoverCheck implements AutoCloseable {
             !others.containsKey(it.getServer())
                 || !it.isSetDetails()
                 || !it.getDetails().isSetPorts());
-    Set<String> failed = ConcurrentHashMap.newKeySet();
+    Set<String> open = ConcurrentHashMap.newKeySet();
     DaemonThreads.forEach(
         "cluster-ports",
         reports,
-        it ->
-            failed.addAll(
-                failures(others.get(it.getServer()), it.getDetails().getPorts(), processes)));
-    List<String> twice =
-        failed.stream().filter(failedLast::contains).sorted().collect(Collectors.toList());
-    failedLast = failed;
-    if (!twice.equals(blocked)) {
-      blocked = twice;
-      servers.details().changed();
-      if (!twice.isEmpty()) {
-        LOGGER.warn("Ports for a takeover are blocked ports={}. {}", twice, PortRange.OPEN);
-      }
-    }
-    return failed.isEmpty() && reports.size() == others.size();
+        it -> {
+          if (isOpen(others.get(it.getServer()), it.getDetails().getPorts(), processes)) {
+            open.add(it.getServer());
+          }
+        });
+    return open.size() == others.size();
   }
 
-  List<String> blocked() {
-    return blocked;
+  private boolean isOpen(ServerEntry server, TakeoverPorts ports, List<ProcessEntry> processes) {
+    Operations.Attempt attempt =
+        servers.operations().begin(Operations.Kind.TAKEOVER, server.getId());
+    List<String> blocked = failures(server, ports, processes);
+    if (blocked.isEmpty()) {
+      attempt.succeeded();
+    } else {
+      attempt.failed("The server cannot connect to " + String.join(" and ", blocked));
+      LOGGER.warn("Ports for a takeover do not answer ports={}. {}", blocked, PortRange.OPEN);
+    }
+    return blocked.isEmpty();
   }
 
   private List<String> failures(

@@ -7,11 +7,16 @@ import java.lang.reflect.Method;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
 import javax.naming.CommunicationException;
 import javax.naming.NamingException;
 import javax.naming.NoPermissionException;
 import javax.naming.ServiceUnavailableException;
+import org.apache.shiro.authc.AuthenticationException;
 import org.apache.shiro.authc.AuthenticationInfo;
 import org.apache.shiro.authc.AuthenticationToken;
 import org.apache.shiro.authc.Authenticator;
@@ -36,8 +41,16 @@ public final class WatchedRealm implements Realm, LogoutAware {
   /** The class of SQL errors for invalid data, such as a name with a forbidden character. */
   private static final String INVALID_DATA = "22";
 
+  private static final Pattern PLAIN_NAME = Pattern.compile("\\w[\\w.@-]{0,99}");
+
   private final Realm realm;
   private final Operations operations;
+
+  /** The names that the realm has accepted. Guarded by this, like the next field. */
+  private final Set<String> known = new HashSet<>();
+
+  /** Those of them that it has not found since its last success. */
+  private final Set<String> vanished = new HashSet<>();
 
   WatchedRealm(Realm realm, Operations operations) {
     this.realm = realm;
@@ -84,20 +97,57 @@ public final class WatchedRealm implements Realm, LogoutAware {
 
   @Override
   public AuthenticationInfo getAuthenticationInfo(AuthenticationToken token) {
-    try (Operations.Attempt attempt = operations.begin(Operations.Kind.LOGIN, getName())) {
-      try {
-        AuthenticationInfo info = realm.getAuthenticationInfo(token);
-        attempt.succeeded();
-        return info;
-      } catch (RuntimeException | LinkageError e) {
-        // Only the cause: the other messages can contain what the user has typed.
-        Throwables.getCausalChain(e).stream()
-            .filter(WatchedRealm::isOutage)
-            .findFirst()
-            .ifPresent(attempt::failed);
-        throw e;
-      }
+    AuthenticationInfo info =
+        operations.count(
+            Operations.Kind.LOGIN,
+            getName(),
+            () -> realm.getAuthenticationInfo(token),
+            failure -> fault(token, failure));
+    if (info != null) {
+      plainName(token).ifPresent(this::accepted);
     }
+    return info;
+  }
+
+  /** Empty for an input that a realm may not expect. */
+  private static Optional<String> plainName(AuthenticationToken token) {
+    return Optional.ofNullable(token.getPrincipal())
+        .filter(name -> name instanceof String && token.getCredentials() != null)
+        .map(Object::toString)
+        .filter(PLAIN_NAME.asMatchPredicate());
+  }
+
+  private synchronized void accepted(String name) {
+    // The realm works, so these accounts were deleted.
+    known.removeAll(vanished);
+    vanished.clear();
+    known.add(name);
+  }
+
+  /** Returns no message with a name that may be a mistyped password. */
+  private Optional<Throwable> fault(AuthenticationToken token, Throwable failure) {
+    Optional<Throwable> outage =
+        Throwables.getCausalChain(failure).stream().filter(WatchedRealm::isOutage).findFirst();
+    if (outage.isPresent() || failure instanceof AuthenticationException) {
+      return outage;
+    }
+    // The realm has not judged the password. Zeppelin's LdapRealm drops the cause.
+    return plainName(token).filter(name -> isNoMistakeOf(name, failure)).map(any -> failure);
+  }
+
+  /**
+   * An error with the name is about its account, unless several accounts that have worked get it.
+   */
+  private synchronized boolean isNoMistakeOf(String name, Throwable failure) {
+    Pattern word = Pattern.compile("(?i)(?<!\\w)" + Pattern.quote(name) + "(?!\\w)");
+    if (!word.matcher(failure.getMessage() + " " + Throwables.getRootCause(failure).getMessage())
+        .find()) {
+      return true;
+    }
+    if (known.contains(name)) {
+      vanished.add(name);
+    }
+    return vanished.contains(name) && vanished.size() > 1;
   }
 
   /** Anybody can try to log in, so no name or password may lead to one of these. */

@@ -1,3 +1,3 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Reads Zeppelin's log files for administrators. Start with {@link LogFiles}. */
+/** Reads Zeppelin's log files for administrators, and limits the lines that repeat in them. */
 package org.apache.zeppelin.clustering.logs;

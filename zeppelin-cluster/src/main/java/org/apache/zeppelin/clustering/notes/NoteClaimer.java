@@ -92,7 +92,13 @@ public final class NoteClaimer {
       Optional.ofNullable(borrowed.get(noteId)).ifPresent(Blocking::await);
       synchronized (claims.monitor(noteId)) {
         if (!borrowed.containsKey(noteId)) {
-          return counted(noteId, seen, recovery);
+          return servers
+              .operations()
+              .count(
+                  Operations.Kind.OPEN,
+                  noteId,
+                  () -> claimLocked(noteId, seen, recovery),
+                  e -> Optional.of(e).filter(any -> notes.listed(noteId)));
         }
       }
     }
@@ -109,22 +115,6 @@ public final class NoteClaimer {
     claim(noteId, Optional.empty(), recovery::add);
     recovery.forEach(Runnable::run);
     return !recovery.isEmpty();
-  }
-
-  private Optional<String> counted(String noteId, Optional<Entry> seen, Executor recovery)
-      throws IOException {
-    try (Operations.Attempt attempt = servers.operations().begin(Operations.Kind.OPEN, noteId)) {
-      try {
-        Optional<String> owner = claimLocked(noteId, seen, recovery);
-        attempt.succeeded();
-        return owner;
-      } catch (IOException | RuntimeException | Error e) {
-        if (notes.listed(noteId)) {
-          attempt.failed(e);
-        }
-        throw e;
-      }
-    }
   }
 
   /** Without {@link Metadata#update}, because an attempt can also fail with its session. */

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.servers.wire.Heartbeat;
@@ -25,7 +24,7 @@ public final class DetailsSource {
   private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(15);
 
   private final List<Consumer<ServerDetails>> parts = new CopyOnWriteArrayList<>();
-  private final List<BooleanSupplier> polled = new CopyOnWriteArrayList<>();
+
   private volatile Supplier<List<WaitingStart>> waiting = List::of;
   private List<WaitingStart> lastWaiting = List.of();
   private final AtomicBoolean changed = new AtomicBoolean();
@@ -37,14 +36,6 @@ public final class DetailsSource {
    */
   public void add(Consumer<ServerDetails> part) {
     parts.add(part);
-  }
-
-  /**
-   * @param hasChanged asked before each heartbeat; true sends the details with it
-   */
-  public void add(Consumer<ServerDetails> part, BooleanSupplier hasChanged) {
-    add(part);
-    polled.add(hasChanged);
   }
 
   /**
@@ -65,7 +56,7 @@ public final class DetailsSource {
    * @param missing true if the leader has no details
    */
   void addTo(Heartbeat heartbeat, boolean missing, long nowNanos) {
-    polled.stream().filter(BooleanSupplier::getAsBoolean).forEach(any -> changed());
+
     List<WaitingStart> starts = waiting.get();
     boolean due =
         changed.getAndSet(false) || !sent || missing || nowNanos - sentNanos >= INTERVAL_NANOS;

@@ -51,7 +51,12 @@ public final class PeerProbe implements Runnable {
     // Each server begins with its successor, so that all servers are called in each period.
     long before = others.stream().filter(id -> id.compareTo(servers.id()) < 0).count();
     due.add(others.get((int) (before + turn) % others.size()));
-    DaemonThreads.forEach("cluster-probe", List.copyOf(due), this::call);
+    try {
+      DaemonThreads.forEach("cluster-probe", List.copyOf(due), this::call);
+    } catch (OutOfMemoryError e) {
+      // The calls of users need threads too.
+      due.forEach(server -> servers.operations().begin(Operations.Kind.PROBE, server).failed(e));
+    }
   }
 
   private void call(String server) {

@@ -47,18 +47,6 @@ public final class ScheduleZone {
       return;
     }
     present = leaders;
-    if (!isOwn()) {
-      LOG.warn(
-          "Time zone differs from the leader's own={} leader={}. Schedules use the leader's."
-              + " Set the same time zone on all servers (-Duser.timezone)",
-          own.getID(),
-          id);
-    }
-  }
-
-  /** Returns whether this server's own time zone has the same rules. */
-  public boolean isOwn() {
-    return present.hasSameRules(own);
   }
 
   public TimeZone present() {

@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
+import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.LogProgress;
 import org.apache.zeppelin.clustering.metadata.Metadata;
@@ -281,14 +282,19 @@ public final class SharedSettings implements AutoCloseable {
   }
 
   private void awaitDone(String key, long version) throws IOException, InterruptedException {
-    if (!progress.await(version, waitMillis)) {
-      throw new IOException(
-          subject(key) + " was changed in the cluster, but not yet on this server");
-    }
-    Optional<String> failure = followed.getOrDefault(key, SettingState.NOTHING).failure();
-    if (failure.isPresent()) {
-      throw new IOException(
-          subject(key) + " was changed in the cluster, but not on this server: " + failure.get());
+    Operations.Attempt attempt = servers.operations().begin(Operations.Kind.SETTING, key);
+    Optional<String> failure =
+        progress.await(version, waitMillis)
+            ? followed
+                .getOrDefault(key, SettingState.NOTHING)
+                .failure()
+                .map(it -> "on this server: " + it)
+            : Optional.of("yet on this server");
+    Optional<String> sentence =
+        failure.map(it -> subject(key) + " was changed in the cluster, but not " + it);
+    attempt.ended(sentence);
+    if (sentence.isPresent()) {
+      throw new IOException(sentence.get());
     }
   }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.web;
 
+import com.google.common.base.Ascii;
+import com.google.common.base.Enums;
 import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Maps;
@@ -25,81 +27,6 @@ import org.apache.zeppelin.clustering.words.Words;
 final class FailureHealth {
 
   private FailureHealth() {}
-
-  /** The sentences for one kind of operation. */
-  private static final class Texts {
-    private final String activity;
-    private final String subject;
-    private final String effect;
-    private final String advice;
-
-    /**
-     * @param subject the words before the subject of a failure
-     */
-    Texts(String activity, String subject, String effect, String advice) {
-      this.activity = activity;
-      this.subject = subject;
-      this.effect = effect;
-      this.advice = advice;
-    }
-  }
-
-  private static final String PORT =
-      "Check the network, the firewall of the service port, and the certificates of both servers.";
-
-  private static final Map<String, Texts> TEXTS =
-      Map.of(
-          Kind.SAVE.word(),
-          new Texts(
-              "Saving notes",
-              "note",
-              "Edits are not saved, and paragraphs may not start.",
-              "Check the storage of notes: its free space, its rights and its network."),
-          Kind.OPEN.word(),
-          new Texts(
-              "Opening notes",
-              "note",
-              "Users cannot read or change these notes.",
-              "Check the storage of notes: its rights and its network."),
-          Kind.FORWARD.word(),
-          new Texts(
-              "Forwarding requests",
-              "to",
-              "Users cannot work with notes that another server has open.",
-              PORT),
-          Kind.COMMIT.word(),
-          new Texts(
-              "Writing the metadata",
-              "",
-              "Edits, runs and logins wait or fail.",
-              "Check the disks of zeppelin.cluster.dir, and the network between the servers."),
-          Kind.START.word(),
-          new Texts(
-              "Starting interpreters",
-              "interpreter",
-              "Paragraphs that need a new process fail.",
-              "Check the setting of the interpreter, and the servers that the error names."),
-          Kind.SEND.word(),
-          new Texts(
-              "Sending paragraphs to interpreters",
-              "interpreter",
-              "These paragraphs wait or fail.",
-              "Check the process and the network to it. If it hangs, restart it on the page \"Cluster\"."),
-          Kind.LOGIN.word(),
-          new Texts(
-              "Logging in",
-              "realm",
-              "Users cannot log in. Present logins go on.",
-              "Check the directory server or database that shiro.ini names."),
-          Kind.REQUEST.word(),
-          new Texts(
-              "Answering requests",
-              "path",
-              "Pages and programs get errors.",
-              "Look for that path in the log."),
-          Kind.PROBE.word(),
-          new Texts(
-              "Calling other servers", "to", "Edits and runs that need both servers fail.", PORT));
 
   /**
    * Only the steps have subjects and errors, because only administrators see the steps.
@@ -127,12 +54,10 @@ final class FailureHealth {
   private static Statement statement(
       String operation, ListMultimap<String, FailingOperation> all, Map<String, String> names) {
     // A server of a later release can count further operations.
-    Texts texts =
-        TEXTS.getOrDefault(
-            operation, new Texts("The operation " + operation, "", "Users get errors.", ""));
+    Kind kind = Enums.getIfPresent(Kind.class, Ascii.toUpperCase(operation)).or(Kind.REQUEST);
     List<String> steps = new ArrayList<>();
-    all.entries().forEach(each -> steps.add(step(each.getKey(), each.getValue(), texts, names)));
-    steps.add((texts.advice + " The logs of the servers have the whole errors.").strip());
+    all.entries().forEach(each -> steps.add(step(each.getKey(), each.getValue(), kind, names)));
+    steps.add(kind.advice + " The logs of the servers have the whole errors.");
     List<String> called =
         all.values().stream()
             .map(each -> names.get(each.getSubject()))
@@ -141,20 +66,22 @@ final class FailureHealth {
             .sorted()
             .collect(Collectors.toList());
     return Statement.of(
-        Level.ERROR,
-        texts.activity
+        kind == Kind.TAKEOVER ? Level.WARNING : Level.ERROR,
+        kind.activity
             + " fails on "
             + Words.names(List.copyOf(all.keySet()), "and")
             + (called.isEmpty() ? "." : ", for calls to " + Words.names(called, "and") + "."),
-        texts.effect,
+        kind.effect,
         steps.toArray(new String[0]));
   }
 
   private static String step(
-      String server, FailingOperation failure, Texts texts, Map<String, String> names) {
-    String subject = names.getOrDefault(failure.getSubject(), failure.getSubject());
+      String server, FailingOperation failure, Kind kind, Map<String, String> names) {
     return server
-        + (subject.isEmpty() ? "" : (", " + texts.subject).stripTrailing() + " " + subject)
+        + ", "
+        + kind.beforeSubject
+        + " "
+        + names.getOrDefault(failure.getSubject(), failure.getSubject())
         + ": "
         + Words.count(failure.getCount(), "failure")
         + " in "

@@ -95,6 +95,9 @@ public final class HealthReport {
       // Only this server's own state is known, and it can be the cause.
       health.addAll(
           FailureHealth.certificates(Map.of(names.get(servers.id()), servers.details().present())));
+      // The leader can answer its heartbeats all the same. No other statement names an outage then.
+      health.addAll(FailureHealth.of(Map.of(servers.id(), ownFailures()), members));
+      health.sort(Comparator.comparing(Statement::level));
     }
     if (!raft.foreign().isEmpty()) {
       List<String> foreign =
@@ -131,13 +134,18 @@ public final class HealthReport {
       }
     }
     // A new leader has no reports yet, and one of release 0.2.0 does not pass them on.
-    failing.put(servers.id(), servers.operations().failing());
+    failing.put(servers.id(), ownFailures());
     boolean changing = status.servers().stream().anyMatch(server -> server.drain().isPresent());
     DifferenceHealth.of(reports, changing).ifPresent(further::add);
-    further.addAll(ReachHealth.of(reports));
+
     further.addAll(FailureHealth.certificates(reports));
     further.addAll(FailureHealth.of(failing, members));
     return further;
+  }
+
+  /** Without a session, everything fails, and health names that cause. */
+  private List<FailingOperation> ownFailures() {
+    return servers.session().isPresent() ? servers.operations().failing() : List.of();
   }
 
   /** The names of the servers that were drained and stopped a moment ago, or are starting. */

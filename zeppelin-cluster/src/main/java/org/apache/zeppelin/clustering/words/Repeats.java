@@ -1,24 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.words;
 
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/**
- * Lets a log line that repeats pass once a minute. Lines with many different keys cannot fill the
- * log either. Thread-safe.
- */
+/** Lets a log line that repeats pass once a minute. Thread-safe. */
 public final class Repeats {
 
   private static final long MINUTE_NANOS = TimeUnit.MINUTES.toNanos(1);
-  private static final int MAX_KEYS = 100;
+  private static final int MAX_KEYS = 1_000;
 
   private final LongSupplier nanoTicker;
   private final int burst;
-  private final Map<String, Line> lines = new HashMap<>();
+
+  /** In the order of their last use. */
+  private final Map<String, Line> lines = new LinkedHashMap<>();
 
   private static final class Line {
     private long seen;
@@ -47,10 +46,12 @@ public final class Repeats {
    */
   public synchronized Optional<String> admit(String key) {
     long now = nanoTicker.getAsLong();
-    lines.values().removeIf(line -> now - line.seen > MINUTE_NANOS);
-    Line line =
-        lines.computeIfAbsent(
-            lines.size() < MAX_KEYS || lines.containsKey(key) ? key : "", any -> new Line());
+    Line last = lines.remove(key);
+    Line line = last == null || now - last.seen > MINUTE_NANOS ? new Line() : last;
+    lines.put(key, line);
+    if (lines.size() > MAX_KEYS) {
+      lines.remove(lines.keySet().iterator().next());
+    }
     line.seen = now;
     if (line.passes >= burst && now - line.passed < MINUTE_NANOS) {
       line.leftOut++;

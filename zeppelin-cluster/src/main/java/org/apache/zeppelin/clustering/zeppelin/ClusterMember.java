@@ -277,7 +277,8 @@ final class ClusterMember
               warming.opened(socket);
               idleNotices.opened(socket);
             },
-            names -> lateList(gateways.access.permissions().service(), names));
+            names -> lateList(gateways.access.permissions().service(), names),
+            services.servers().operations());
     this.access =
         new MemberAccess(
             services,

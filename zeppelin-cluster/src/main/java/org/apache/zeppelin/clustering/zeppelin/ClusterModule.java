@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.apache.zeppelin.clustering.health.Operations;
@@ -23,6 +24,7 @@ import org.apache.zeppelin.clustering.hooks.ClusterStorages;
 import org.apache.zeppelin.clustering.hooks.Startup;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.install.PublishedLines;
+import org.apache.zeppelin.clustering.logs.LogLimit;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.web.Timeline;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
@@ -42,6 +44,7 @@ import org.apache.zeppelin.service.ServiceCallback;
 import org.apache.zeppelin.service.ServiceContext;
 import org.apache.zeppelin.socket.NotebookServer;
 import org.apache.zeppelin.socket.NotebookSocket;
+import org.eclipse.jetty.server.handler.ContextHandler;
 import org.quartz.Scheduler;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -90,6 +93,11 @@ public final class ClusterModule implements Cluster {
    * @throws RuntimeException with a message that says what to change
    */
   public void start() {
+    try {
+      LogLimit.install();
+    } catch (LinkageError e) {
+      LOGGER.info("Lines that repeat are not limited: Zeppelin does not use Log4j 1", e);
+    }
     Monitoring.publishReadiness(services);
     boolean first = services.start(Startup::refuse);
     new ConfigurationCopy(services).keepLocal(first);
@@ -164,10 +172,7 @@ public final class ClusterModule implements Cluster {
   @Override
   public void answers(Message message) {
     gateways.audit.messages().answered(String.valueOf(message.op));
-    joined
-        .present()
-        .ifPresent(
-            member -> member.contexts().current().turn().answered(String.valueOf(message.op)));
+    joined.present().ifPresent(member -> member.messages().answers(message));
   }
 
   @Override
@@ -208,6 +213,17 @@ public final class ClusterModule implements Cluster {
     } else if (status >= 500) {
       request.failed("Status " + status);
     }
+  }
+
+  @Override
+  public void applicationStarts() {
+    Executor threads =
+        ContextHandler.getCurrentContext()
+            .getContextHandler()
+            .getServer()
+            .getConnectors()[0]
+            .getExecutor();
+    services.probeWebPort(threads);
   }
 
   @Override

@@ -15,7 +15,6 @@ import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.placement.Policies;
 import org.apache.zeppelin.clustering.jobs.JobQueues;
 import org.apache.zeppelin.clustering.notes.StorageFence;
-import org.apache.zeppelin.clustering.notes.StorageWatch;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.servers.ServerChangeException;
 import org.apache.zeppelin.clustering.storage.transfer.CredentialsFile;
@@ -153,10 +152,7 @@ final class Gateways implements AutoCloseable {
             zeppelin,
             joined,
             fence,
-            new StorageWatch(
-                settings.config().get(Settings.DISK_TIMEOUT_MS),
-                DaemonThreads.pool("cluster-storage-check", 1),
-                System::nanoTime),
+            services.servers().operations(),
             own,
             new ConfigurationCopy(services));
     this.clientSessions = clientSessions();
@@ -313,7 +309,7 @@ final class Gateways implements AutoCloseable {
   void start(NotebookRepo storage) {
     logins.start();
     storages.joined(storage);
-    storages.reportTo(services.servers().details());
+    storages.startProbe(services.config().get(Settings.DISK_TIMEOUT_MS));
     services.storage().ifPresent(disks -> disks.startBackups(credentialsFile()));
     clientSessions.start(
         services.settings().zeppelin().getInt(ConfVars.ZEPPELIN_SESSION_CHECK_INTERVAL));

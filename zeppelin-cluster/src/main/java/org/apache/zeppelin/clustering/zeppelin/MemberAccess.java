@@ -112,11 +112,11 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
     this.noteList = new NoteListSender(show, executor, System::nanoTime);
   }
 
-  /** Call this before this server opens its session. */
   SharedCredentials sharedCredentials() {
     return credentials;
   }
 
+  /** Call this before this server opens its session. */
   void start() {
     ownPermissions.shows(noteList::changed);
     permissionFollower.start();

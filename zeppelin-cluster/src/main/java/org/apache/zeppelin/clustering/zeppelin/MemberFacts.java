@@ -36,6 +36,8 @@ final class MemberFacts implements Supplier<Map<String, String>> {
     fixed.put(OwnFacts.TIME_ZONE, zone.equals(ZoneOffset.UTC) ? "UTC" : zone.getId());
     fixed.put(ZeppelinCipher.KEY, OwnFacts.ofSecret(zeppelin.getCredentialsEncryptKey()));
     fixed.putAll(services.config().sameOnAllServers());
+    ConfVars limit = ConfVars.ZEPPELIN_INTERPRETER_OUTPUT_LIMIT;
+    fixed.put(limit.getVarName(), String.valueOf(zeppelin.getInt(limit)));
     for (ConfVars flag :
         List.of(ConfVars.ZEPPELIN_NOTEBOOK_CRON_ENABLE, ConfVars.ZEPPELIN_NOTEBOOK_PUBLIC)) {
       fixed.put(flag.getVarName(), String.valueOf(zeppelin.getBoolean(flag)));

@@ -163,6 +163,11 @@ final class MemberJobs implements JobServer {
   }
 
   @Override
+  public boolean hasConf(String group) {
+    return member.get().processes().conf().isKnown(group);
+  }
+
+  @Override
   public Runnable enter(Paragraph code, String group) {
     if (!isClientSession(group)) {
       member.get().interpreters().replacement().before(code);

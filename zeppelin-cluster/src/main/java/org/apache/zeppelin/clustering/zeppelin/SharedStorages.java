@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin;
 
+import com.google.common.base.Stopwatch;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
@@ -9,16 +10,17 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.apache.commons.vfs2.FileObject;
 import org.apache.commons.vfs2.NameScope;
+import org.apache.zeppelin.clustering.health.Operations;
+import org.apache.zeppelin.clustering.health.Operations.Kind;
 import org.apache.zeppelin.clustering.hooks.ClusterStorages;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.StorageFence;
-import org.apache.zeppelin.clustering.notes.StorageWatch;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
 import org.apache.zeppelin.clustering.notes.tree.FileStore;
 import org.apache.zeppelin.clustering.notes.tree.SharedFiles;
-import org.apache.zeppelin.clustering.servers.DetailsSource;
 import org.apache.zeppelin.clustering.storage.transfer.NoteFiles;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.zeppelin.notes.GitFolder;
@@ -40,6 +42,7 @@ import org.apache.zeppelin.notebook.repo.NotebookRepoSync;
 import org.apache.zeppelin.notebook.repo.NotebookRepoWithVersionControl.Revision;
 import org.apache.zeppelin.storage.ConfigStorage;
 import org.apache.zeppelin.user.AuthenticationInfo;
+import org.eclipse.jgit.revwalk.RevCommit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,6 +55,8 @@ final class SharedStorages implements ClusterStorages {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(SharedStorages.class);
   private static final long RETRY_MILLIS = 5_000;
+  private static final long PROBE_SECONDS = 10;
+  private static final String REMOTE = "zeppelin.notebook.storage";
 
   private final ZeppelinConfiguration configuration;
   private final ZeppelinRelease zeppelin;
@@ -62,14 +67,14 @@ final class SharedStorages implements ClusterStorages {
   private final ConfigurationCopy originals;
 
   private final RepoFiles files;
-  private final StorageWatch watch;
+  private final Operations operations;
 
   SharedStorages(
       ZeppelinConfiguration configuration,
       ZeppelinRelease zeppelin,
       JoinedMember joined,
       StorageFence fence,
-      StorageWatch watch,
+      Operations operations,
       OwnNotes own,
       ConfigurationCopy originals) {
     this.configuration = configuration;
@@ -79,7 +84,7 @@ final class SharedStorages implements ClusterStorages {
     this.maxInMemory =
         configuration.getInt("ZEPPELIN_NOTE_CACHE_THRESHOLD", "zeppelin.note.cache.threshold", 50);
     this.files = new RepoFiles(fence);
-    this.watch = watch;
+    this.operations = operations;
     this.own = own;
     this.originals = originals;
   }
@@ -125,15 +130,35 @@ final class SharedStorages implements ClusterStorages {
         : shared().find(noteId).orElse(notePath);
   }
 
-  /** Reports whether a remote storage hangs. Directories are checked like disks. */
-  void reportTo(DetailsSource details) {
+  /**
+   * Times a regular read of a remote storage; directories are checked like disks. The server keeps
+   * its notes if the storage hangs: a save that returns late could replace the edits of a next
+   * owner.
+   */
+  void startProbe(long timeoutMillis) {
     if (!fenced()) {
-      details.add(it -> it.setStorageHangs(hangs()), () -> watch.tick(files::askRemote));
+      DaemonThreads.repeat(
+          DaemonThreads.scheduler("cluster-storage-check"),
+          () ->
+              operations.count(Kind.STORAGE, REMOTE, () -> askRemote(timeoutMillis), Optional::of),
+          0,
+          PROBE_SECONDS,
+          TimeUnit.SECONDS);
     }
   }
 
+  /** The client of a storage gives up after some time, which looks like a missing note. */
+  private Void askRemote(long timeoutMillis) {
+    Stopwatch time = Stopwatch.createStarted();
+    files.askRemote();
+    if (time.elapsed(TimeUnit.MILLISECONDS) >= timeoutMillis) {
+      throw new IllegalStateException("The storage has not answered in " + timeoutMillis + " ms");
+    }
+    return null;
+  }
+
   boolean hangs() {
-    return watch.hangs();
+    return operations.failing().stream().anyMatch(it -> it.getSubject().equals(REMOTE));
   }
 
   private OpenNotes openNotes() {
@@ -207,12 +232,13 @@ final class SharedStorages implements ClusterStorages {
   public Revision checkpoint(
       NotebookRepo storage, Object git, String noteId, String notePath, String message)
       throws IOException {
-    return shared()
-        .use(
-            noteId,
-            path ->
-                GitRevision.commit(
-                    git, storage.buildNoteFileName(noteId, path.orElse(notePath)), message))
+    SharedFiles.Use<Optional<RevCommit>> commit =
+        path ->
+            GitRevision.commit(
+                git, storage.buildNoteFileName(noteId, path.orElse(notePath)), message);
+    return operations
+        .count(
+            Kind.SAVE, noteId + " (a revision)", () -> shared().use(noteId, commit), Optional::of)
         .map(made -> new Revision(made.getName(), made.getShortMessage(), made.getCommitTime()))
         .orElse(Revision.EMPTY);
   }

@@ -90,6 +90,16 @@ public class CommandsTest {
   }
 
   @Test
+  public void statusFailsWhileAServerIsAwayAlsoIfThatIsPlanned() {
+    server.on(
+        "GET status",
+        "{\"health\":[{\"level\":\"info\",\"title\":\"host3 is away for a restart.\"}],"
+            + "\"servers\":[{\"id\":\"host3:6000\",\"state\":\"OFFLINE\"}]}");
+    assertEquals(ExitStatus.PROBLEM, run("status"));
+    assertTrue(out + err.toString(), out.toString().startsWith("host3 is away for a restart."));
+  }
+
+  @Test
   public void statusSucceedsIfAllIsWell() {
     server.on("GET status", status("ok"));
     assertEquals(err.toString(), ExitStatus.OK, run("status"));

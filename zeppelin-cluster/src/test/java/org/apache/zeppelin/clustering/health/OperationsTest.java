@@ -6,7 +6,9 @@ import static org.junit.Assert.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -22,13 +24,9 @@ public class OperationsTest {
 
   private void save(long at, String note, boolean succeeds) {
     seconds = at;
-    try (Operations.Attempt attempt = operations.begin(Kind.SAVE, note)) {
-      if (succeeds) {
-        attempt.succeeded();
-      } else {
-        attempt.failed("disk " + at);
-      }
-    }
+    operations
+        .begin(Kind.SAVE, note)
+        .ended(succeeds ? Optional.empty() : Optional.of("disk " + at));
   }
 
   private List<String> failingAt(long at) {
@@ -69,12 +67,16 @@ public class OperationsTest {
 
   @Test
   public void anAttemptThatHangsCountsUntilItEnds() {
-    try (Operations.Attempt hanging = operations.begin(Kind.SAVE, "a")) {
-      save(24, "b", true);
-      assertEquals(List.of(), failingAt(24));
-      assertEquals(List.of("a"), failingAt(25));
-      hanging.succeeded();
-    }
+    operations.count(
+        Kind.SAVE,
+        "a",
+        () -> {
+          save(24, "b", true);
+          assertEquals(List.of(), failingAt(24));
+          assertEquals(List.of("a"), failingAt(25));
+          return null;
+        },
+        failure -> Optional.empty());
     assertEquals(List.of(), failingAt(25));
   }
 
@@ -117,5 +119,22 @@ public class OperationsTest {
         }
       }
     }
+  }
+
+  @Test
+  public void aWebPortWithoutAFreeThreadIsReportedUntilItHasOne() {
+    List<Runnable> queue = new ArrayList<>();
+    WebProbe probe = new WebProbe(operations, () -> queue::add);
+    for (; seconds <= 15; seconds += 5) {
+      probe.run();
+    }
+    assertEquals(List.of("any path"), failingAt(seconds));
+    assertEquals(1, queue.size());
+
+    for (; seconds <= 30; seconds += 5) {
+      queue.remove(0).run();
+      probe.run();
+    }
+    assertEquals(List.of(), failingAt(seconds));
   }
 }

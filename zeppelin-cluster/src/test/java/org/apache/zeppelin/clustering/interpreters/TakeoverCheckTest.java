@@ -10,6 +10,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
@@ -30,6 +34,8 @@ public class TakeoverCheckTest {
       new HashMap<>(Map.of(7000, Outcome.ANSWERS, 7001, Outcome.ANSWERS, 7050, Outcome.ANSWERS));
   private final ServerDetails details =
       new ServerDetails().setPorts(new TakeoverPorts("b", 7001, "7002:7199"));
+  private long seconds;
+  private final Operations operations = new Operations(() -> TimeUnit.SECONDS.toNanos(seconds));
   private final TakeoverCheck check =
       new TakeoverCheck(
           mock(Metadata.class),
@@ -43,12 +49,17 @@ public class TakeoverCheckTest {
             new ClusterLoads(
                 "a:1", List.of(new ServerLoad().setServer("b:1").setDetails(details))));
     ProcessEntry process = new ProcessEntry().setManager("b:1").setState(ProcessState.RUNNING);
+    when(servers.operations()).thenReturn(operations);
     for (int round = 0; round < rounds; round++) {
+      seconds += 11;
       check.check(
           List.of(new ServerEntry().setId("b:1").setHost("b").setServicePort(7000)),
           List.of(process.setHost("b").setPort(7050)));
     }
-    return check.blocked();
+    return operations.failing().stream()
+        .flatMap(
+            it -> Stream.of(it.getCause().split("The server cannot connect to | and ", -1)).skip(1))
+        .collect(Collectors.toList());
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.anyLong;
 import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
@@ -24,6 +25,7 @@ import org.apache.zeppelin.clustering.metadata.MetadataUnavailableException;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.OpenSessionCommand;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
+import org.apache.zeppelin.clustering.rpc.wire.UnavailableException;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.junit.Before;
@@ -45,14 +47,16 @@ public class TimedOutCommitsTest {
       when(mock(Servers.class).operations()).thenReturn(new Operations(() -> 0)).getMock();
   private final LocalInterpreters local = mock(LocalInterpreters.class);
 
+  private final ServerChoice choice = mock(ServerChoice.class);
+  private final Peers peers = mock(Peers.class);
   private final ProcessStarts starts =
       new ProcessStarts(
           metadata,
           servers,
-          mock(Peers.class),
+          peers,
           null,
           new PendingConf(metadata, servers),
-          mock(ServerChoice.class),
+          choice,
           Config.DEFAULTS
               .with(Settings.START_TIMEOUT_MS, 20_000)
               .with(Settings.CALL_TIMEOUT_MS, 3_000)
@@ -138,5 +142,28 @@ public class TimedOutCommitsTest {
     log.apply(ProcessCommands.claim(REQUEST, "other", "theirs"));
     starts.deleteUnusedClaims();
     assertTrue(log.state().get(KEY).isPresent());
+  }
+
+  /**
+   * A start counts only earlier claims for the limit of its user, so each claim needs a decision.
+   */
+  @Test
+  public void eachClaimOfAStartGetsItsOwnDecisionBeforeALaunch() throws Exception {
+    List<Long> decided = new ArrayList<>();
+    List<Long> launched = new ArrayList<>();
+    when(choice.next(any(), any(), any(), any()))
+        .thenAnswer(
+            call -> {
+              decided.add(log.state().get(KEY).orElseThrow().getEpoch());
+              return Optional.of("server" + decided.size()).filter(any -> decided.size() < 4);
+            });
+    when(local.upToDate(any(), anyLong())).thenAnswer(call -> launched.add(call.getArgument(1)));
+    when(peers.entry(any())).thenThrow(new UnavailableException("is off"));
+
+    assertThrows(LaunchException.class, () -> starts.claim(REQUEST, "mine", reason -> {}));
+
+    assertEquals(3, Set.copyOf(launched).size());
+    assertEquals(launched, decided.subList(0, 3));
+    assertEquals(Optional.empty(), log.state().get(KEY));
   }
 }

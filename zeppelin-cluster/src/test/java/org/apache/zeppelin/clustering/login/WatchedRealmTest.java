@@ -4,6 +4,8 @@ package org.apache.zeppelin.clustering.login;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertThrows;
 import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.anyString;
+import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
@@ -12,15 +14,26 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import javax.naming.CommunicationException;
 import javax.naming.InvalidNameException;
+import javax.naming.NamingEnumeration;
 import javax.naming.NamingException;
+import javax.naming.directory.InvalidSearchFilterException;
+import javax.naming.directory.SearchControls;
+import javax.naming.directory.SearchResult;
+import javax.naming.ldap.LdapContext;
 import org.apache.shiro.authc.AuthenticationException;
+import org.apache.shiro.authc.AuthenticationInfo;
+import org.apache.shiro.authc.AuthenticationToken;
+import org.apache.shiro.authc.SimpleAuthenticationInfo;
 import org.apache.shiro.authc.UsernamePasswordToken;
+import org.apache.shiro.authc.credential.AllowAllCredentialsMatcher;
 import org.apache.shiro.mgt.DefaultSecurityManager;
+import org.apache.shiro.realm.Realm;
 import org.apache.shiro.realm.SimpleAccountRealm;
 import org.apache.shiro.realm.ldap.DefaultLdapRealm;
 import org.apache.shiro.realm.ldap.LdapContextFactory;
 import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.servers.wire.FailingOperation;
+import org.apache.zeppelin.realm.LdapRealm;
 import org.junit.Test;
 
 /** Has two realms, so that Shiro drops the cause of a failed login. */
@@ -61,5 +74,72 @@ public class WatchedRealmTest {
   public void wrongPasswordsAndNamesAreNotReported() throws NamingException {
     assertEquals(List.of(), causes(new javax.naming.AuthenticationException("error code 49")));
     assertEquals(List.of(), causes(new InvalidNameException("error code 34")));
+  }
+
+  /**
+   * Returns the causes that health gets after 20 s of logins at Zeppelin's realm, which searches
+   * for the user first, and drops the cause of a failure.
+   */
+  private List<String> causesOfSearch(Exception answer, String... names) throws Exception {
+    LdapContextFactory directory = mock(LdapContextFactory.class, RETURNS_DEEP_STUBS);
+    LdapContext system = mock(LdapContext.class);
+    NamingEnumeration<SearchResult> found = mock();
+    when(found.hasMore()).thenReturn(true);
+    when(found.next()).thenReturn(mock(SearchResult.class));
+    when(system.search(anyString(), anyString(), any(SearchControls.class))).thenReturn(found);
+    when(directory.getSystemLdapContext()).thenReturn(system);
+    LdapRealm ldap =
+        new LdapRealm() {
+          @Override
+          protected AuthenticationInfo queryForAuthenticationInfo(
+              AuthenticationToken token, LdapContextFactory factory) {
+            getUserDn((String) token.getPrincipal());
+            return new SimpleAuthenticationInfo(token.getPrincipal(), "", getName());
+          }
+        };
+    ldap.setContextFactory(directory);
+    ldap.setCredentialsMatcher(new AllowAllCredentialsMatcher());
+    ldap.setUserSearchBase("ou=people");
+    ldap.setUserSearchAttributeName("uid");
+    Operations operations = new Operations(() -> TimeUnit.SECONDS.toNanos(seconds));
+    Realm realm = new WatchedRealm(ldap, operations);
+    for (String name : List.of("ann", "bob")) {
+      realm.getAuthenticationInfo(new UsernamePasswordToken(name, "right"));
+    }
+    if (answer == null) {
+      when(found.hasMore()).thenReturn(false);
+    } else {
+      when(directory.getSystemLdapContext()).thenThrow(answer);
+    }
+    for (int i = 0; i < 10; i++) {
+      seconds += 2;
+      AuthenticationToken token = new UsernamePasswordToken(names[i % names.length], "right");
+      assertThrows(RuntimeException.class, () -> realm.getAuthenticationInfo(token));
+    }
+    return operations.failing().stream()
+        .map(FailingOperation::getCause)
+        .collect(Collectors.toList());
+  }
+
+  @Test
+  public void anErrorThatIsNotAboutTheUserIsReportedWhateverItsCause() throws Exception {
+    assertEquals(
+        List.of("Hit NamingException: directory:389"),
+        causesOfSearch(new CommunicationException("directory:389"), "eve"));
+    assertEquals(List.of("no pool"), causesOfSearch(new IllegalStateException("no pool"), "eve"));
+  }
+
+  @Test
+  public void aRefusedSystemAccountIsReportedWhenItHitsUsersWhoHaveLoggedInBefore()
+      throws Exception {
+    assertEquals(
+        List.of("Illegal principal name: bob"),
+        causesOfSearch(new javax.naming.AuthenticationException("error code 49"), "ann", "bob"));
+  }
+
+  @Test
+  public void mistypedNamesAndOneDeletedAccountAreNotReported() throws Exception {
+    assertEquals(List.of(), causesOfSearch(null, "anne", "bobby", "ann"));
+    assertEquals(List.of(), causesOfSearch(new InvalidSearchFilterException("Unbalanced"), "a("));
   }
 }

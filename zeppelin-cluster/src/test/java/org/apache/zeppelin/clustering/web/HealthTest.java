@@ -19,6 +19,7 @@ import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.servers.RemainingWork;
 import org.apache.zeppelin.clustering.servers.ServerView;
 import org.apache.zeppelin.clustering.servers.StopDecision;
+import org.apache.zeppelin.clustering.servers.wire.FailingOperation;
 import org.apache.zeppelin.clustering.servers.wire.NoteCopies;
 import org.apache.zeppelin.clustering.servers.wire.ServerDetails;
 import org.apache.zeppelin.clustering.web.HealthInput.Drain;
@@ -388,15 +389,27 @@ public class HealthTest {
   }
 
   @Test
-  public void onlyStepsNameWhatAnOnlineServerCannotReach() {
-    ServerDetails details = new ServerDetails().setStorageHangs(true).setBlocked(List.of("b:7001"));
-    List<Statement> all = ReachHealth.of(Map.of("host1", details));
+  public void onlyStepsHaveTheErrorsOfOperationsAlsoOfThoseOfALaterRelease() {
+    List<Statement> all =
+        FailureHealth.of(
+            Map.of(
+                "a:1",
+                List.of(
+                    new FailingOperation("takeover", "b:1", 2, 12_000, "b:7001 is blocked"),
+                    new FailingOperation("new", "thing", 3, 30_000, "broken"))),
+            Map.of("a:1", "host1", "b:1", "host2"));
     assertStatement(
         all.get(0),
+        "warning",
+        "Checking the ports for a takeover fails on host1, for calls to host2.",
+        "Work goes on, but a drain may never end, and runs can hang after a crash of a server.");
+    assertEquals(
+        "host1, to host2: 2 failures in 12 s. The last error: b:7001 is blocked",
+        all.get(0).steps.get(0));
+    assertStatement(
+        all.get(1),
         "error",
-        "The storage of notes does not answer host1.",
-        "Opening and saving notes waits or fails.");
-    assertEquals("A takeover would fail: ports between the servers are blocked.", all.get(1).title);
-    assertEquals("host1 cannot connect to b:7001.", all.get(1).steps.get(0));
+        "Answering requests fails on host1.",
+        "Pages and programs wait, or get errors.");
   }
 }

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.hooks.ClusterRest.Asker;
 import org.apache.zeppelin.clustering.metadata.Membership;
@@ -273,5 +274,29 @@ public class StatusApiTest {
 
   private static Request request(String query, Asker asker, boolean admin) {
     return new Request(List.of(), query, new byte[0], asker, admin);
+  }
+
+  /** The leader answers its heartbeats, but this server does not get the log. */
+  @Test
+  public void aServerThatOnlyWaitsForTheLeaderStillNamesWhatFailsForItsUsers() {
+    AtomicLong nanos = new AtomicLong();
+    Operations operations = new Operations(nanos::get);
+    Operations.Attempt save = operations.begin(Operations.Kind.SAVE, "n1");
+    nanos.set(Duration.ofSeconds(30).toNanos());
+    save.failed("this server has not received all committed entries");
+    ClusterStatus known = servers.status();
+    when(servers.operations()).thenReturn(operations);
+    when(servers.status())
+        .thenReturn(
+            new ClusterStatus(
+                known.servers(), log.state(), known.loads(), false, Optional.of(Duration.ZERO)));
+    assertEquals("info", first(status("ann", true), "health").get("level").getAsString());
+
+    when(servers.session()).thenReturn(Optional.of("valid"));
+
+    assertEquals(
+        "Saving notes fails on 10.0.0.1.",
+        first(status("ann", true), "health").get("title").getAsString());
+    assertEquals("error", first(status("bob", false), "health").get("level").getAsString());
   }
 }

@@ -6,7 +6,6 @@ import static org.junit.Assert.assertEquals;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.IntStream;
 import org.junit.Test;
 
 /** Tests that no kind of repetition fills the log. */
@@ -26,8 +25,10 @@ public class RepeatsTest {
   }
 
   @Test
-  public void everNewKeysAreLimitedToo() {
-    assertEquals(
-        101, IntStream.range(0, 5_000).filter(i -> repeats.admit("" + i).isPresent()).count());
+  public void otherLinesAllPassAndDoNotFreeOneThatRepeats() {
+    for (int i = 0; i < 5_000; i++) {
+      assertEquals(Optional.of(""), repeats.admit("note " + i));
+      assertEquals(i == 0, repeats.admit("refused").isPresent());
+    }
   }
 }

@@ -22,9 +22,9 @@ import java.util.stream.Stream;
 import org.apache.commons.vfs2.FileObject;
 import org.apache.commons.vfs2.VFS;
 import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.notes.StorageFence;
-import org.apache.zeppelin.clustering.notes.StorageWatch;
 import org.apache.zeppelin.clustering.storage.OwnStorage;
 import org.apache.zeppelin.clustering.threads.ThreadFlag;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
@@ -66,7 +66,7 @@ public class SharedStoragesTest {
             Releases.present(),
             new JoinedMember(),
             new StorageFence(mock(Metadata.class)),
-            mock(StorageWatch.class),
+            new Operations(() -> 0),
             mock(OwnNotes.class),
             mock(ConfigurationCopy.class));
     root = VFS.getManager().resolveFile(folder.getRoot().toURI());

@@ -21,8 +21,6 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
   private static final org.apache.thrift.protocol.TField WARM_USES_FIELD_DESC = new org.apache.thrift.protocol.TField("warmUses", org.apache.thrift.protocol.TType.I64, (short)31);
   private static final org.apache.thrift.protocol.TField MEASURED_FIELD_DESC = new org.apache.thrift.protocol.TField("measured", org.apache.thrift.protocol.TType.MAP, (short)32);
   private static final org.apache.thrift.protocol.TField PORTS_FIELD_DESC = new org.apache.thrift.protocol.TField("ports", org.apache.thrift.protocol.TType.STRUCT, (short)50);
-  private static final org.apache.thrift.protocol.TField BLOCKED_FIELD_DESC = new org.apache.thrift.protocol.TField("blocked", org.apache.thrift.protocol.TType.LIST, (short)51);
-  private static final org.apache.thrift.protocol.TField STORAGE_HANGS_FIELD_DESC = new org.apache.thrift.protocol.TField("storageHangs", org.apache.thrift.protocol.TType.BOOL, (short)52);
   private static final org.apache.thrift.protocol.TField FACTS_FIELD_DESC = new org.apache.thrift.protocol.TField("facts", org.apache.thrift.protocol.TType.MAP, (short)60);
   private static final org.apache.thrift.protocol.TField FACTS_AGE_MILLIS_FIELD_DESC = new org.apache.thrift.protocol.TField("factsAgeMillis", org.apache.thrift.protocol.TType.I64, (short)61);
   private static final org.apache.thrift.protocol.TField CERTIFICATE_MILLIS_FIELD_DESC = new org.apache.thrift.protocol.TField("certificateMillis", org.apache.thrift.protocol.TType.I64, (short)62);
@@ -39,8 +37,6 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
   private long warmUses; // optional
   private @org.apache.thrift.annotation.Nullable java.util.Map<java.lang.String,ProcessMeasurement> measured; // optional
   private @org.apache.thrift.annotation.Nullable TakeoverPorts ports; // optional
-  private @org.apache.thrift.annotation.Nullable java.util.List<java.lang.String> blocked; // optional
-  private boolean storageHangs; // optional
   private @org.apache.thrift.annotation.Nullable java.util.Map<java.lang.String,java.lang.String> facts; // optional
   private long factsAgeMillis; // optional
   private long certificateMillis; // optional
@@ -71,14 +67,6 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
      */
     MEASURED((short)32, "measured"),
     PORTS((short)50, "ports"),
-    /**
-     * What a takeover needs and this server cannot connect to: `host:port (purpose)`.
-     */
-    BLOCKED((short)51, "blocked"),
-    /**
-     * True if a remote storage of notes does not answer this server in time.
-     */
-    STORAGE_HANGS((short)52, "storageHangs"),
     /**
      * By name, what must be the same on all servers. Secrets have only a short checksum.
      */
@@ -123,10 +111,6 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
           return MEASURED;
         case 50: // PORTS
           return PORTS;
-        case 51: // BLOCKED
-          return BLOCKED;
-        case 52: // STORAGE_HANGS
-          return STORAGE_HANGS;
         case 60: // FACTS
           return FACTS;
         case 61: // FACTS_AGE_MILLIS
@@ -182,12 +166,11 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
   private static final int __DISKFREE_ISSET_ID = 1;
   private static final int __WARMSTARTS_ISSET_ID = 2;
   private static final int __WARMUSES_ISSET_ID = 3;
-  private static final int __STORAGEHANGS_ISSET_ID = 4;
-  private static final int __FACTSAGEMILLIS_ISSET_ID = 5;
-  private static final int __CERTIFICATEMILLIS_ISSET_ID = 6;
-  private static final int __RENEWALDUE_ISSET_ID = 7;
+  private static final int __FACTSAGEMILLIS_ISSET_ID = 4;
+  private static final int __CERTIFICATEMILLIS_ISSET_ID = 5;
+  private static final int __RENEWALDUE_ISSET_ID = 6;
   private byte __isset_bitfield = 0;
-  private static final _Fields[] optionals = {_Fields.DISK_CAPACITY,_Fields.DISK_FREE,_Fields.PROCESSES,_Fields.NOTES,_Fields.WARM_STARTS,_Fields.WARM_USES,_Fields.MEASURED,_Fields.PORTS,_Fields.BLOCKED,_Fields.STORAGE_HANGS,_Fields.FACTS,_Fields.FACTS_AGE_MILLIS,_Fields.CERTIFICATE_MILLIS,_Fields.RENEWAL_DUE};
+  private static final _Fields[] optionals = {_Fields.DISK_CAPACITY,_Fields.DISK_FREE,_Fields.PROCESSES,_Fields.NOTES,_Fields.WARM_STARTS,_Fields.WARM_USES,_Fields.MEASURED,_Fields.PORTS,_Fields.FACTS,_Fields.FACTS_AGE_MILLIS,_Fields.CERTIFICATE_MILLIS,_Fields.RENEWAL_DUE};
   public static final java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> metaDataMap;
   static {
     java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> tmpMap = new java.util.EnumMap<_Fields, org.apache.thrift.meta_data.FieldMetaData>(_Fields.class);
@@ -213,11 +196,6 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
             new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, ProcessMeasurement.class))));
     tmpMap.put(_Fields.PORTS, new org.apache.thrift.meta_data.FieldMetaData("ports", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
         new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, TakeoverPorts.class)));
-    tmpMap.put(_Fields.BLOCKED, new org.apache.thrift.meta_data.FieldMetaData("blocked", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
-        new org.apache.thrift.meta_data.ListMetaData(org.apache.thrift.protocol.TType.LIST, 
-            new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.STRING))));
-    tmpMap.put(_Fields.STORAGE_HANGS, new org.apache.thrift.meta_data.FieldMetaData("storageHangs", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
-        new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.BOOL)));
     tmpMap.put(_Fields.FACTS, new org.apache.thrift.meta_data.FieldMetaData("facts", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
         new org.apache.thrift.meta_data.MapMetaData(org.apache.thrift.protocol.TType.MAP, 
             new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.STRING), 
@@ -292,11 +270,6 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
     if (other.isSetPorts()) {
       this.ports = new TakeoverPorts(other.ports);
     }
-    if (other.isSetBlocked()) {
-      java.util.List<java.lang.String> __this__blocked = new java.util.ArrayList<java.lang.String>(other.blocked);
-      this.blocked = __this__blocked;
-    }
-    this.storageHangs = other.storageHangs;
     if (other.isSetFacts()) {
       java.util.Map<java.lang.String,java.lang.String> __this__facts = new java.util.HashMap<java.lang.String,java.lang.String>(other.facts);
       this.facts = __this__facts;
@@ -325,9 +298,6 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
     this.warmUses = 0;
     this.measured = null;
     this.ports = null;
-    this.blocked = null;
-    setStorageHangsIsSet(false);
-    this.storageHangs = false;
     this.facts = null;
     setFactsAgeMillisIsSet(false);
     this.factsAgeMillis = 0;
@@ -592,82 +562,6 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
     }
   }
 
-  public int getBlockedSize() {
-    return (this.blocked == null) ? 0 : this.blocked.size();
-  }
-
-  @org.apache.thrift.annotation.Nullable
-  public java.util.Iterator<java.lang.String> getBlockedIterator() {
-    return (this.blocked == null) ? null : this.blocked.iterator();
-  }
-
-  public void addToBlocked(java.lang.String elem) {
-    if (this.blocked == null) {
-      this.blocked = new java.util.ArrayList<java.lang.String>();
-    }
-    this.blocked.add(elem);
-  }
-
-  /**
-   * What a takeover needs and this server cannot connect to: `host:port (purpose)`.
-   */
-  @org.apache.thrift.annotation.Nullable
-  public java.util.List<java.lang.String> getBlocked() {
-    return this.blocked;
-  }
-
-  /**
-   * What a takeover needs and this server cannot connect to: `host:port (purpose)`.
-   */
-  public ServerDetails setBlocked(@org.apache.thrift.annotation.Nullable java.util.List<java.lang.String> blocked) {
-    this.blocked = blocked;
-    return this;
-  }
-
-  public void unsetBlocked() {
-    this.blocked = null;
-  }
-
-  /** Returns true if field blocked is set (has been assigned a value) and false otherwise */
-  public boolean isSetBlocked() {
-    return this.blocked != null;
-  }
-
-  public void setBlockedIsSet(boolean value) {
-    if (!value) {
-      this.blocked = null;
-    }
-  }
-
-  /**
-   * True if a remote storage of notes does not answer this server in time.
-   */
-  public boolean isStorageHangs() {
-    return this.storageHangs;
-  }
-
-  /**
-   * True if a remote storage of notes does not answer this server in time.
-   */
-  public ServerDetails setStorageHangs(boolean storageHangs) {
-    this.storageHangs = storageHangs;
-    setStorageHangsIsSet(true);
-    return this;
-  }
-
-  public void unsetStorageHangs() {
-    __isset_bitfield = org.apache.thrift.EncodingUtils.clearBit(__isset_bitfield, __STORAGEHANGS_ISSET_ID);
-  }
-
-  /** Returns true if field storageHangs is set (has been assigned a value) and false otherwise */
-  public boolean isSetStorageHangs() {
-    return org.apache.thrift.EncodingUtils.testBit(__isset_bitfield, __STORAGEHANGS_ISSET_ID);
-  }
-
-  public void setStorageHangsIsSet(boolean value) {
-    __isset_bitfield = org.apache.thrift.EncodingUtils.setBit(__isset_bitfield, __STORAGEHANGS_ISSET_ID, value);
-  }
-
   public int getFactsSize() {
     return (this.facts == null) ? 0 : this.facts.size();
   }
@@ -858,22 +752,6 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
       }
       break;
 
-    case BLOCKED:
-      if (value == null) {
-        unsetBlocked();
-      } else {
-        setBlocked((java.util.List<java.lang.String>)value);
-      }
-      break;
-
-    case STORAGE_HANGS:
-      if (value == null) {
-        unsetStorageHangs();
-      } else {
-        setStorageHangs((java.lang.Boolean)value);
-      }
-      break;
-
     case FACTS:
       if (value == null) {
         unsetFacts();
@@ -937,12 +815,6 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
     case PORTS:
       return getPorts();
 
-    case BLOCKED:
-      return getBlocked();
-
-    case STORAGE_HANGS:
-      return isStorageHangs();
-
     case FACTS:
       return getFacts();
 
@@ -983,10 +855,6 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
       return isSetMeasured();
     case PORTS:
       return isSetPorts();
-    case BLOCKED:
-      return isSetBlocked();
-    case STORAGE_HANGS:
-      return isSetStorageHangs();
     case FACTS:
       return isSetFacts();
     case FACTS_AGE_MILLIS:
@@ -1084,24 +952,6 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
         return false;
     }
 
-    boolean this_present_blocked = true && this.isSetBlocked();
-    boolean that_present_blocked = true && that.isSetBlocked();
-    if (this_present_blocked || that_present_blocked) {
-      if (!(this_present_blocked && that_present_blocked))
-        return false;
-      if (!this.blocked.equals(that.blocked))
-        return false;
-    }
-
-    boolean this_present_storageHangs = true && this.isSetStorageHangs();
-    boolean that_present_storageHangs = true && that.isSetStorageHangs();
-    if (this_present_storageHangs || that_present_storageHangs) {
-      if (!(this_present_storageHangs && that_present_storageHangs))
-        return false;
-      if (this.storageHangs != that.storageHangs)
-        return false;
-    }
-
     boolean this_present_facts = true && this.isSetFacts();
     boolean that_present_facts = true && that.isSetFacts();
     if (this_present_facts || that_present_facts) {
@@ -1176,14 +1026,6 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
     hashCode = hashCode * 8191 + ((isSetPorts()) ? 131071 : 524287);
     if (isSetPorts())
       hashCode = hashCode * 8191 + ports.hashCode();
-
-    hashCode = hashCode * 8191 + ((isSetBlocked()) ? 131071 : 524287);
-    if (isSetBlocked())
-      hashCode = hashCode * 8191 + blocked.hashCode();
-
-    hashCode = hashCode * 8191 + ((isSetStorageHangs()) ? 131071 : 524287);
-    if (isSetStorageHangs())
-      hashCode = hashCode * 8191 + ((storageHangs) ? 131071 : 524287);
 
     hashCode = hashCode * 8191 + ((isSetFacts()) ? 131071 : 524287);
     if (isSetFacts())
@@ -1288,26 +1130,6 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
     }
     if (isSetPorts()) {
       lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.ports, other.ports);
-      if (lastComparison != 0) {
-        return lastComparison;
-      }
-    }
-    lastComparison = java.lang.Boolean.compare(isSetBlocked(), other.isSetBlocked());
-    if (lastComparison != 0) {
-      return lastComparison;
-    }
-    if (isSetBlocked()) {
-      lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.blocked, other.blocked);
-      if (lastComparison != 0) {
-        return lastComparison;
-      }
-    }
-    lastComparison = java.lang.Boolean.compare(isSetStorageHangs(), other.isSetStorageHangs());
-    if (lastComparison != 0) {
-      return lastComparison;
-    }
-    if (isSetStorageHangs()) {
-      lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.storageHangs, other.storageHangs);
       if (lastComparison != 0) {
         return lastComparison;
       }
@@ -1437,22 +1259,6 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
       } else {
         sb.append(this.ports);
       }
-      first = false;
-    }
-    if (isSetBlocked()) {
-      if (!first) sb.append(", ");
-      sb.append("blocked:");
-      if (this.blocked == null) {
-        sb.append("null");
-      } else {
-        sb.append(this.blocked);
-      }
-      first = false;
-    }
-    if (isSetStorageHangs()) {
-      if (!first) sb.append(", ");
-      sb.append("storageHangs:");
-      sb.append(this.storageHangs);
       first = false;
     }
     if (isSetFacts()) {
@@ -1637,44 +1443,18 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
               org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
             }
             break;
-          case 51: // BLOCKED
-            if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
-              {
-                org.apache.thrift.protocol.TList _list46 = iprot.readListBegin();
-                struct.blocked = new java.util.ArrayList<java.lang.String>(_list46.size);
-                @org.apache.thrift.annotation.Nullable java.lang.String _elem47;
-                for (int _i48 = 0; _i48 < _list46.size; ++_i48)
-                {
-                  _elem47 = iprot.readString();
-                  struct.blocked.add(_elem47);
-                }
-                iprot.readListEnd();
-              }
-              struct.setBlockedIsSet(true);
-            } else { 
-              org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
-            }
-            break;
-          case 52: // STORAGE_HANGS
-            if (schemeField.type == org.apache.thrift.protocol.TType.BOOL) {
-              struct.storageHangs = iprot.readBool();
-              struct.setStorageHangsIsSet(true);
-            } else { 
-              org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
-            }
-            break;
           case 60: // FACTS
             if (schemeField.type == org.apache.thrift.protocol.TType.MAP) {
               {
-                org.apache.thrift.protocol.TMap _map49 = iprot.readMapBegin();
-                struct.facts = new java.util.HashMap<java.lang.String,java.lang.String>(2*_map49.size);
-                @org.apache.thrift.annotation.Nullable java.lang.String _key50;
-                @org.apache.thrift.annotation.Nullable java.lang.String _val51;
-                for (int _i52 = 0; _i52 < _map49.size; ++_i52)
+                org.apache.thrift.protocol.TMap _map46 = iprot.readMapBegin();
+                struct.facts = new java.util.HashMap<java.lang.String,java.lang.String>(2*_map46.size);
+                @org.apache.thrift.annotation.Nullable java.lang.String _key47;
+                @org.apache.thrift.annotation.Nullable java.lang.String _val48;
+                for (int _i49 = 0; _i49 < _map46.size; ++_i49)
                 {
-                  _key50 = iprot.readString();
-                  _val51 = iprot.readString();
-                  struct.facts.put(_key50, _val51);
+                  _key47 = iprot.readString();
+                  _val48 = iprot.readString();
+                  struct.facts.put(_key47, _val48);
                 }
                 iprot.readMapEnd();
               }
@@ -1738,10 +1518,10 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
           oprot.writeFieldBegin(PROCESSES_FIELD_DESC);
           {
             oprot.writeMapBegin(new org.apache.thrift.protocol.TMap(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRUCT, struct.processes.size()));
-            for (java.util.Map.Entry<java.lang.String, ProcessDetails> _iter53 : struct.processes.entrySet())
+            for (java.util.Map.Entry<java.lang.String, ProcessDetails> _iter50 : struct.processes.entrySet())
             {
-              oprot.writeString(_iter53.getKey());
-              _iter53.getValue().write(oprot);
+              oprot.writeString(_iter50.getKey());
+              _iter50.getValue().write(oprot);
             }
             oprot.writeMapEnd();
           }
@@ -1753,10 +1533,10 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
           oprot.writeFieldBegin(NOTES_FIELD_DESC);
           {
             oprot.writeMapBegin(new org.apache.thrift.protocol.TMap(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRUCT, struct.notes.size()));
-            for (java.util.Map.Entry<java.lang.String, NoteDetails> _iter54 : struct.notes.entrySet())
+            for (java.util.Map.Entry<java.lang.String, NoteDetails> _iter51 : struct.notes.entrySet())
             {
-              oprot.writeString(_iter54.getKey());
-              _iter54.getValue().write(oprot);
+              oprot.writeString(_iter51.getKey());
+              _iter51.getValue().write(oprot);
             }
             oprot.writeMapEnd();
           }
@@ -1778,10 +1558,10 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
           oprot.writeFieldBegin(MEASURED_FIELD_DESC);
           {
             oprot.writeMapBegin(new org.apache.thrift.protocol.TMap(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRUCT, struct.measured.size()));
-            for (java.util.Map.Entry<java.lang.String, ProcessMeasurement> _iter55 : struct.measured.entrySet())
+            for (java.util.Map.Entry<java.lang.String, ProcessMeasurement> _iter52 : struct.measured.entrySet())
             {
-              oprot.writeString(_iter55.getKey());
-              _iter55.getValue().write(oprot);
+              oprot.writeString(_iter52.getKey());
+              _iter52.getValue().write(oprot);
             }
             oprot.writeMapEnd();
           }
@@ -1795,34 +1575,15 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
           oprot.writeFieldEnd();
         }
       }
-      if (struct.blocked != null) {
-        if (struct.isSetBlocked()) {
-          oprot.writeFieldBegin(BLOCKED_FIELD_DESC);
-          {
-            oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRING, struct.blocked.size()));
-            for (java.lang.String _iter56 : struct.blocked)
-            {
-              oprot.writeString(_iter56);
-            }
-            oprot.writeListEnd();
-          }
-          oprot.writeFieldEnd();
-        }
-      }
-      if (struct.isSetStorageHangs()) {
-        oprot.writeFieldBegin(STORAGE_HANGS_FIELD_DESC);
-        oprot.writeBool(struct.storageHangs);
-        oprot.writeFieldEnd();
-      }
       if (struct.facts != null) {
         if (struct.isSetFacts()) {
           oprot.writeFieldBegin(FACTS_FIELD_DESC);
           {
             oprot.writeMapBegin(new org.apache.thrift.protocol.TMap(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRING, struct.facts.size()));
-            for (java.util.Map.Entry<java.lang.String, java.lang.String> _iter57 : struct.facts.entrySet())
+            for (java.util.Map.Entry<java.lang.String, java.lang.String> _iter53 : struct.facts.entrySet())
             {
-              oprot.writeString(_iter57.getKey());
-              oprot.writeString(_iter57.getValue());
+              oprot.writeString(_iter53.getKey());
+              oprot.writeString(_iter53.getValue());
             }
             oprot.writeMapEnd();
           }
@@ -1887,25 +1648,19 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
       if (struct.isSetPorts()) {
         optionals.set(7);
       }
-      if (struct.isSetBlocked()) {
+      if (struct.isSetFacts()) {
         optionals.set(8);
       }
-      if (struct.isSetStorageHangs()) {
+      if (struct.isSetFactsAgeMillis()) {
         optionals.set(9);
       }
-      if (struct.isSetFacts()) {
+      if (struct.isSetCertificateMillis()) {
         optionals.set(10);
       }
-      if (struct.isSetFactsAgeMillis()) {
+      if (struct.isSetRenewalDue()) {
         optionals.set(11);
       }
-      if (struct.isSetCertificateMillis()) {
-        optionals.set(12);
-      }
-      if (struct.isSetRenewalDue()) {
-        optionals.set(13);
-      }
-      oprot.writeBitSet(optionals, 14);
+      oprot.writeBitSet(optionals, 12);
       if (struct.isSetDiskCapacity()) {
         oprot.writeI64(struct.diskCapacity);
       }
@@ -1915,20 +1670,20 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
       if (struct.isSetProcesses()) {
         {
           oprot.writeI32(struct.processes.size());
-          for (java.util.Map.Entry<java.lang.String, ProcessDetails> _iter58 : struct.processes.entrySet())
+          for (java.util.Map.Entry<java.lang.String, ProcessDetails> _iter54 : struct.processes.entrySet())
           {
-            oprot.writeString(_iter58.getKey());
-            _iter58.getValue().write(oprot);
+            oprot.writeString(_iter54.getKey());
+            _iter54.getValue().write(oprot);
           }
         }
       }
       if (struct.isSetNotes()) {
         {
           oprot.writeI32(struct.notes.size());
-          for (java.util.Map.Entry<java.lang.String, NoteDetails> _iter59 : struct.notes.entrySet())
+          for (java.util.Map.Entry<java.lang.String, NoteDetails> _iter55 : struct.notes.entrySet())
           {
-            oprot.writeString(_iter59.getKey());
-            _iter59.getValue().write(oprot);
+            oprot.writeString(_iter55.getKey());
+            _iter55.getValue().write(oprot);
           }
         }
       }
@@ -1941,35 +1696,23 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
       if (struct.isSetMeasured()) {
         {
           oprot.writeI32(struct.measured.size());
-          for (java.util.Map.Entry<java.lang.String, ProcessMeasurement> _iter60 : struct.measured.entrySet())
+          for (java.util.Map.Entry<java.lang.String, ProcessMeasurement> _iter56 : struct.measured.entrySet())
           {
-            oprot.writeString(_iter60.getKey());
-            _iter60.getValue().write(oprot);
+            oprot.writeString(_iter56.getKey());
+            _iter56.getValue().write(oprot);
           }
         }
       }
       if (struct.isSetPorts()) {
         struct.ports.write(oprot);
       }
-      if (struct.isSetBlocked()) {
-        {
-          oprot.writeI32(struct.blocked.size());
-          for (java.lang.String _iter61 : struct.blocked)
-          {
-            oprot.writeString(_iter61);
-          }
-        }
-      }
-      if (struct.isSetStorageHangs()) {
-        oprot.writeBool(struct.storageHangs);
-      }
       if (struct.isSetFacts()) {
         {
           oprot.writeI32(struct.facts.size());
-          for (java.util.Map.Entry<java.lang.String, java.lang.String> _iter62 : struct.facts.entrySet())
+          for (java.util.Map.Entry<java.lang.String, java.lang.String> _iter57 : struct.facts.entrySet())
           {
-            oprot.writeString(_iter62.getKey());
-            oprot.writeString(_iter62.getValue());
+            oprot.writeString(_iter57.getKey());
+            oprot.writeString(_iter57.getValue());
           }
         }
       }
@@ -1987,7 +1730,7 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
     @Override
     public void read(org.apache.thrift.protocol.TProtocol prot, ServerDetails struct) throws org.apache.thrift.TException {
       org.apache.thrift.protocol.TTupleProtocol iprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
-      java.util.BitSet incoming = iprot.readBitSet(14);
+      java.util.BitSet incoming = iprot.readBitSet(12);
       if (incoming.get(0)) {
         struct.diskCapacity = iprot.readI64();
         struct.setDiskCapacityIsSet(true);
@@ -1998,32 +1741,32 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
       }
       if (incoming.get(2)) {
         {
-          org.apache.thrift.protocol.TMap _map63 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRUCT); 
-          struct.processes = new java.util.HashMap<java.lang.String,ProcessDetails>(2*_map63.size);
-          @org.apache.thrift.annotation.Nullable java.lang.String _key64;
-          @org.apache.thrift.annotation.Nullable ProcessDetails _val65;
-          for (int _i66 = 0; _i66 < _map63.size; ++_i66)
+          org.apache.thrift.protocol.TMap _map58 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRUCT); 
+          struct.processes = new java.util.HashMap<java.lang.String,ProcessDetails>(2*_map58.size);
+          @org.apache.thrift.annotation.Nullable java.lang.String _key59;
+          @org.apache.thrift.annotation.Nullable ProcessDetails _val60;
+          for (int _i61 = 0; _i61 < _map58.size; ++_i61)
           {
-            _key64 = iprot.readString();
-            _val65 = new ProcessDetails();
-            _val65.read(iprot);
-            struct.processes.put(_key64, _val65);
+            _key59 = iprot.readString();
+            _val60 = new ProcessDetails();
+            _val60.read(iprot);
+            struct.processes.put(_key59, _val60);
           }
         }
         struct.setProcessesIsSet(true);
       }
       if (incoming.get(3)) {
         {
-          org.apache.thrift.protocol.TMap _map67 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRUCT); 
-          struct.notes = new java.util.HashMap<java.lang.String,NoteDetails>(2*_map67.size);
-          @org.apache.thrift.annotation.Nullable java.lang.String _key68;
-          @org.apache.thrift.annotation.Nullable NoteDetails _val69;
-          for (int _i70 = 0; _i70 < _map67.size; ++_i70)
+          org.apache.thrift.protocol.TMap _map62 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRUCT); 
+          struct.notes = new java.util.HashMap<java.lang.String,NoteDetails>(2*_map62.size);
+          @org.apache.thrift.annotation.Nullable java.lang.String _key63;
+          @org.apache.thrift.annotation.Nullable NoteDetails _val64;
+          for (int _i65 = 0; _i65 < _map62.size; ++_i65)
           {
-            _key68 = iprot.readString();
-            _val69 = new NoteDetails();
-            _val69.read(iprot);
-            struct.notes.put(_key68, _val69);
+            _key63 = iprot.readString();
+            _val64 = new NoteDetails();
+            _val64.read(iprot);
+            struct.notes.put(_key63, _val64);
           }
         }
         struct.setNotesIsSet(true);
@@ -2038,16 +1781,16 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
       }
       if (incoming.get(6)) {
         {
-          org.apache.thrift.protocol.TMap _map71 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRUCT); 
-          struct.measured = new java.util.HashMap<java.lang.String,ProcessMeasurement>(2*_map71.size);
-          @org.apache.thrift.annotation.Nullable java.lang.String _key72;
-          @org.apache.thrift.annotation.Nullable ProcessMeasurement _val73;
-          for (int _i74 = 0; _i74 < _map71.size; ++_i74)
+          org.apache.thrift.protocol.TMap _map66 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRUCT); 
+          struct.measured = new java.util.HashMap<java.lang.String,ProcessMeasurement>(2*_map66.size);
+          @org.apache.thrift.annotation.Nullable java.lang.String _key67;
+          @org.apache.thrift.annotation.Nullable ProcessMeasurement _val68;
+          for (int _i69 = 0; _i69 < _map66.size; ++_i69)
           {
-            _key72 = iprot.readString();
-            _val73 = new ProcessMeasurement();
-            _val73.read(iprot);
-            struct.measured.put(_key72, _val73);
+            _key67 = iprot.readString();
+            _val68 = new ProcessMeasurement();
+            _val68.read(iprot);
+            struct.measured.put(_key67, _val68);
           }
         }
         struct.setMeasuredIsSet(true);
@@ -2059,45 +1802,28 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
       }
       if (incoming.get(8)) {
         {
-          org.apache.thrift.protocol.TList _list75 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRING);
-          struct.blocked = new java.util.ArrayList<java.lang.String>(_list75.size);
-          @org.apache.thrift.annotation.Nullable java.lang.String _elem76;
-          for (int _i77 = 0; _i77 < _list75.size; ++_i77)
+          org.apache.thrift.protocol.TMap _map70 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRING); 
+          struct.facts = new java.util.HashMap<java.lang.String,java.lang.String>(2*_map70.size);
+          @org.apache.thrift.annotation.Nullable java.lang.String _key71;
+          @org.apache.thrift.annotation.Nullable java.lang.String _val72;
+          for (int _i73 = 0; _i73 < _map70.size; ++_i73)
           {
-            _elem76 = iprot.readString();
-            struct.blocked.add(_elem76);
-          }
-        }
-        struct.setBlockedIsSet(true);
-      }
-      if (incoming.get(9)) {
-        struct.storageHangs = iprot.readBool();
-        struct.setStorageHangsIsSet(true);
-      }
-      if (incoming.get(10)) {
-        {
-          org.apache.thrift.protocol.TMap _map78 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRING); 
-          struct.facts = new java.util.HashMap<java.lang.String,java.lang.String>(2*_map78.size);
-          @org.apache.thrift.annotation.Nullable java.lang.String _key79;
-          @org.apache.thrift.annotation.Nullable java.lang.String _val80;
-          for (int _i81 = 0; _i81 < _map78.size; ++_i81)
-          {
-            _key79 = iprot.readString();
-            _val80 = iprot.readString();
-            struct.facts.put(_key79, _val80);
+            _key71 = iprot.readString();
+            _val72 = iprot.readString();
+            struct.facts.put(_key71, _val72);
           }
         }
         struct.setFactsIsSet(true);
       }
-      if (incoming.get(11)) {
+      if (incoming.get(9)) {
         struct.factsAgeMillis = iprot.readI64();
         struct.setFactsAgeMillisIsSet(true);
       }
-      if (incoming.get(12)) {
+      if (incoming.get(10)) {
         struct.certificateMillis = iprot.readI64();
         struct.setCertificateMillisIsSet(true);
       }
-      if (incoming.get(13)) {
+      if (incoming.get(11)) {
         struct.renewalDue = iprot.readBool();
         struct.setRenewalDueIsSet(true);
       }

@@ -5,16 +5,20 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.files.DurableFiles;
 import org.apache.zeppelin.clustering.files.PrivateFiles;
+import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.metadata.DiskState;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
@@ -36,6 +40,11 @@ final class DiskWatch {
   private final Supplier<Membership> members;
   private final Supplier<List<String>> missing;
   private final Runnable withdrawn;
+  private final Supplier<Operations> operations;
+
+  /** The files that were written once. Before that, their directory need not exist. */
+  private final Set<Path> written = ConcurrentHashMap.newKeySet();
+
   private final ScheduledExecutorService timer = DaemonThreads.scheduler("metadata-disk-timer");
   private final ExecutorService threads = DaemonThreads.pool("metadata-disk");
 
@@ -46,7 +55,9 @@ final class DiskWatch {
       DiskDecision decision,
       Supplier<Membership> members,
       Supplier<List<String>> missing,
-      Runnable withdrawn) {
+      Runnable withdrawn,
+      Supplier<Operations> operations) {
+    this.operations = operations;
     this.decision = decision;
     this.members = members;
     this.missing = missing;
@@ -78,6 +89,8 @@ final class DiskWatch {
   private void check(String content, Path file, boolean shared, DurableFiles files) {
     Path directory = file.getParent();
     decision.writeBegins(content, directory.toString());
+    Operations.Attempt attempt =
+        operations.get().begin(Operations.Kind.STORAGE, directory.toString());
     // In place, so that the write needs no free space.
     try (FileChannel channel =
         shared || Files.exists(file)
@@ -85,9 +98,13 @@ final class DiskWatch {
             : PrivateFiles.create(file)) {
       channel.write(ByteBuffer.allocate(1));
       files.flush(channel);
+      written.add(file);
+      attempt.succeeded();
     } catch (IOException e) {
-      // An error is an answer. The log and the storage report their own errors.
-      LOG.debug("Disk not checked directory={}", directory, e);
+      // An error is an answer, so this server keeps its work.
+      if (!(e instanceof NoSuchFileException) || written.contains(file)) {
+        attempt.failed(e);
+      }
     } finally {
       decision.writeEnds(content);
       DaemonThreads.offer(

@@ -173,7 +173,8 @@ public final class MetadataServer implements AutoCloseable {
             disks,
             membership::members,
             reachability::missing,
-            () -> disks.working(membership.members()).stream().findFirst().ifPresent(node::resign));
+            () -> disks.working(membership.members()).stream().findFirst().ifPresent(node::resign),
+            metadata::operations);
   }
 
   /**
@@ -218,11 +219,7 @@ public final class MetadataServer implements AutoCloseable {
    * @throws MetadataException if the server cannot start; the message says why and what to do
    */
   public void start(LeaderDuties duties) {
-    try {
-      RatisLog.limit("org.apache.ratis", System::nanoTime);
-    } catch (LinkageError e) {
-      LOG.info("Lines of Ratis that repeat are not limited: Zeppelin does not use Log4j 1", e);
-    }
+
     start(duties, LOG::warn);
   }
 

@@ -32,6 +32,8 @@ import org.apache.zeppelin.clustering.metrics.OperationMetrics;
  */
 public final class RaftMetadata implements Metadata {
 
+  private static final String READ = "read";
+
   private final String serverId;
   private final Supplier<MetadataStatus> status;
   private final Unavailability unavailability;
@@ -74,12 +76,12 @@ public final class RaftMetadata implements Metadata {
 
   @Override
   public CompletableFuture<Optional<Entry>> get(String key) {
-    return plain(reads.current().thenApply(state -> state.get(key)));
+    return counted(READ, reads.current().thenApply(state -> state.get(key)));
   }
 
   @Override
   public CompletableFuture<List<Entry>> list(String prefix) {
-    return plain(reads.current().thenApply(state -> state.list(prefix)));
+    return counted(READ, reads.current().thenApply(state -> state.list(prefix)));
   }
 
   @Override
@@ -97,25 +99,42 @@ public final class RaftMetadata implements Metadata {
 
   private CompletableFuture<Result> measured(Supplier<CompletableFuture<Result>> commit) {
     long begin = commits.begin();
-    Operations.Attempt attempt = operations.begin(Operations.Kind.COMMIT, "");
-    CompletableFuture<Result> result = plain(commit.get());
+    CompletableFuture<Result> result = counted("write", commit.get());
     result.whenComplete(
         (committed, failure) -> {
           if (failure == null) {
             commits.succeeded(begin);
-            attempt.succeeded();
           } else {
             commits.failed();
           }
-          // Other failures are refusals of one request.
-          if (failure instanceof MetadataUnavailableException) {
+        });
+    return result;
+  }
+
+  /** Like {@link #plain}, and reports the outcome to health. */
+  private <T> CompletableFuture<T> counted(String access, CompletableFuture<T> stage) {
+    Operations.Attempt attempt = operations.begin(Operations.Kind.METADATA, access);
+    CompletableFuture<T> result = plain(stage);
+    result.whenComplete(
+        (value, failure) -> {
+          if (failure == null) {
+            attempt.succeeded();
+          } else if (failure instanceof MetadataUnavailableException) {
+            // Other failures are refusals of one request.
             attempt.failed(failure);
           }
         });
     return result;
   }
 
-  /** Reports the outcomes of further commits to the health of this server. */
+  Operations operations() {
+    return operations;
+  }
+
+  /**
+   * Reports the outcomes of further reads, commits and checks of the disks to the health of this
+   * server.
+   */
   public void reportTo(Operations health) {
     operations = health;
   }
@@ -139,7 +158,8 @@ public final class RaftMetadata implements Metadata {
 
   @Override
   public CompletableFuture<LeaderReply> askLeaderAndRead(String topic, byte[] payload) {
-    return plain(
+    return counted(
+        READ,
         reads.inTime(
             answer(reads.following(query(topic, payload)))
                 .thenCompose(

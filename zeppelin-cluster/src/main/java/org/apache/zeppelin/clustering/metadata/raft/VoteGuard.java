@@ -12,7 +12,6 @@ import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
 import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
-import org.apache.zeppelin.clustering.words.Repeats;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,7 +36,6 @@ final class VoteGuard implements ServerInterceptor {
 
   private static final Logger LOG = LoggerFactory.getLogger(VoteGuard.class);
 
-  private final Repeats repeats = new Repeats(System::nanoTime);
   private static final String REQUEST_VOTE = "requestVote";
 
   private final BooleanSupplier logIsEmpty;
@@ -94,13 +92,9 @@ final class VoteGuard implements ServerInterceptor {
     if (mayVote(request)) {
       return Optional.empty();
     }
-    String candidate = request.getServerRequest().getRequestorId().toStringUtf8();
-    repeats
-        .admit(candidate)
-        .ifPresent(
-            more ->
-                LOG.info(
-                    "Vote refused, this server has no log yet candidate={}{}", candidate, more));
+    LOG.info(
+        "Vote refused, this server has no log yet candidate={}",
+        request.getServerRequest().getRequestorId().toStringUtf8());
     return Optional.of("This server has no log yet");
   }
 

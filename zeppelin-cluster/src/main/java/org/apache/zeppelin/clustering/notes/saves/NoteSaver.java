@@ -23,7 +23,6 @@ import org.apache.zeppelin.clustering.notes.LocalNotes;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.notes.OwnerAction;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
-import org.apache.zeppelin.clustering.words.Repeats;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,7 +41,7 @@ public final class NoteSaver implements AutoCloseable {
   private final LocalNotes notes;
   private final ExecutorService executor;
   private final Operations operations;
-  private final Repeats repeats = new Repeats(System::nanoTime);
+
   private final ScheduledExecutorService timer = DaemonThreads.scheduler("cluster-save-ticks");
 
   /** Those that are not at rest. Guarded by this, like the states themselves. */
@@ -118,7 +117,12 @@ public final class NoteSaver implements AutoCloseable {
       throw new IOException(reason(e.getCause()), e.getCause());
     }
     try {
-      counted(noteId, write);
+      // If the note is not open, a user has removed it, or another server has it.
+      operations.count(
+          Operations.Kind.SAVE,
+          noteId,
+          () -> write(write),
+          e -> Optional.of(e).filter(any -> isOpen(noteId)));
     } catch (Throwable failure) {
       on(noteId, (state, effects) -> state.failed(failure, effects));
       throw failure;
@@ -126,26 +130,11 @@ public final class NoteSaver implements AutoCloseable {
     on(noteId, SaveState::committed);
   }
 
-  private void counted(String noteId, OwnerAction write) throws IOException {
-    try (Operations.Attempt attempt = operations.begin(Operations.Kind.SAVE, noteId)) {
-      try {
-        write(write);
-        attempt.succeeded();
-      } catch (IOException | RuntimeException | Error e) {
-        // Otherwise a user has removed the note, or another server has it.
-        if (isOpen(noteId)) {
-          attempt.failed(e);
-        }
-        throw e;
-      }
-    }
-  }
-
-  private static void write(OwnerAction write) throws IOException {
+  private static Void write(OwnerAction write) throws IOException {
     for (int attempt = 1; ; attempt++) {
       try {
         write.run();
-        return;
+        return null;
       } catch (ConcurrentModificationException e) {
         // Zeppelin changes the maps of a note without a lock.
         if (attempt == ATTEMPTS) {
@@ -197,20 +186,10 @@ public final class NoteSaver implements AutoCloseable {
       flush(noteId);
       return Optional.empty();
     } catch (IOException e) {
-      repeats
-          .admit(noteId)
-          .ifPresent(
-              more ->
-                  LOGGER.warn(
-                      "Changes not saved, retrying note={} reason={}{}",
-                      noteId,
-                      e.getMessage(),
-                      more));
+      LOGGER.warn("Changes not saved, retrying note={} reason={}", noteId, e.getMessage());
       return Optional.of(e);
     } catch (RuntimeException | Error e) {
-      repeats
-          .admit(noteId)
-          .ifPresent(more -> LOGGER.warn("Changes not saved, retrying note={}{}", noteId, more, e));
+      LOGGER.warn("Changes not saved, retrying note={}", noteId, e);
       return Optional.of(e);
     }
   }

@@ -10,6 +10,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.audit.AuditLine.Outcome;
 import org.apache.zeppelin.clustering.audit.MessageAudit;
+import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.forwarding.BrowserCall;
 import org.apache.zeppelin.clustering.notes.forwarding.UserRequests;
@@ -21,7 +22,6 @@ import org.apache.zeppelin.clustering.notes.saves.RequestContext.AfterSave;
 import org.apache.zeppelin.clustering.notes.saves.RequestContexts;
 import org.apache.zeppelin.clustering.notes.saves.Requester;
 import org.apache.zeppelin.clustering.web.JsonDepth;
-import org.apache.zeppelin.clustering.words.Repeats;
 import org.apache.zeppelin.clustering.zeppelin.access.NotPermittedException;
 import org.apache.zeppelin.clustering.zeppelin.pages.PageLinks;
 import org.apache.zeppelin.common.Message;
@@ -43,7 +43,10 @@ public final class MessageRouter {
   private static final Map<String, AfterSave> AFTER_SAVE =
       Map.of("COMMIT_PARAGRAPH", AfterSave.NOTHING, "RUN_PARAGRAPH", AfterSave.RUNS);
 
-  private final Repeats repeats = new Repeats(System::nanoTime);
+  /** Pages send these without any input, so no failure can be the mistake of a user. */
+  private static final Set<String> LISTS = Set.of("LIST_NOTES", "GET_INTERPRETER_SETTINGS");
+
+  private final Operations operations;
   private final ZeppelinConfiguration configuration;
   private final Function<MessageHead, Optional<TicketContainer.Entry>> tickets;
   private final Browsers browsers;
@@ -59,6 +62,9 @@ public final class MessageRouter {
 
   /** The message with which a browser of this server changes the tree on the calling thread. */
   private final ThreadLocal<Incoming> changing = new ThreadLocal<>();
+
+  /** The one of {@link #LISTS} that Zeppelin handles on the calling thread, until it fails. */
+  private final ThreadLocal<String> listing = new ThreadLocal<>();
 
   /**
    * @param tickets checks the ticket of a message; returns its sender with a ticket that Zeppelin
@@ -77,7 +83,9 @@ public final class MessageRouter {
       PageLinks links,
       MessageAudit audit,
       Consumer<NotebookSocket> opened,
-      Function<Set<String>, Optional<String>> lateList) {
+      Function<Set<String>, Optional<String>> lateList,
+      Operations operations) {
+    this.operations = operations;
     this.lateList = lateList;
     this.configuration = configuration;
     this.tickets = tickets;
@@ -193,6 +201,9 @@ public final class MessageRouter {
     Routing routing = operation.routing();
     if (routing == Routing.NONE) {
       contexts.current().mayAddNote();
+      if (LISTS.contains(operation.name())) {
+        listing.set(operation.name());
+      }
       return Optional.of(message.forZeppelin());
     }
     if (routing == Routing.FOLDER) {
@@ -299,34 +310,39 @@ public final class MessageRouter {
     String sentence = reason.getMessage() == null ? reason.toString() : reason.getMessage();
     PageTurn turn = contexts.current().turn();
     if (reason instanceof NotPermittedException) {
-      repeats
-          .admit(sentence)
-          .ifPresent(
-              more ->
-                  LOGGER.info("Message refused browser={} reason={}{}", socket, sentence, more));
+      LOGGER.info("Message refused browser={} reason={}", socket, sentence);
       ZeppelinBrowser.send(socket, BrowserMessage.denied(sentence));
       turn.refused(sentence);
     } else if (reason instanceof RefusalException) {
       ZeppelinBrowser.send(socket, BrowserMessage.error(sentence));
       turn.refused("");
     } else if (turn.failed(sentence)) {
-      repeats
-          .admit(sentence)
-          .ifPresent(
-              more ->
-                  LOGGER.info(
-                      "Message not handled, the page keeps it browser={} reason={}{}",
-                      socket,
-                      sentence,
-                      more));
+      LOGGER.info("Message not handled, the page keeps it browser={} reason={}", socket, sentence);
     } else {
       LOGGER.warn("Message not handled browser={}", socket, reason);
       ZeppelinBrowser.send(socket, BrowserMessage.error(sentence));
     }
   }
 
+  /** Called when Zeppelin is about to send a message to a single browser. */
+  public void answers(Message message) {
+    contexts.current().turn().answered(String.valueOf(message.op));
+    if (message.op == Message.OP.ERROR_INFO) {
+      countListing(Optional.of(String.valueOf(message.get("info"))));
+    }
+  }
+
+  private void countListing(Optional<String> error) {
+    String list = listing.get();
+    listing.remove();
+    if (list != null) {
+      operations.begin(Operations.Kind.REQUEST, list).ended(error);
+    }
+  }
+
   /** Called when Zeppelin has handled the message that {@link #received} returned. */
   public void handled(NotebookSocket socket, String text) {
+    countListing(Optional.empty());
     try {
       complete(socket, text);
       contexts.current().turn().done();

@@ -68,6 +68,9 @@ public interface JobServer {
   /** Counts for the health of this server whether a job has reached its process. */
   Operations.Attempt countSend(String settingName);
 
+  /** True if a user has set properties for the group with {@code %conf}. Does not block. */
+  boolean hasConf(String group);
+
   /**
    * Blocks while the group's process is about to be stopped as idle, or is replaced for the code.
    *

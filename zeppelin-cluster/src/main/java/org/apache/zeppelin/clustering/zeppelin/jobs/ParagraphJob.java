@@ -29,6 +29,7 @@ import org.apache.zeppelin.interpreter.Interpreter;
 import org.apache.zeppelin.interpreter.InterpreterException;
 import org.apache.zeppelin.interpreter.InterpreterNotFoundException;
 import org.apache.zeppelin.interpreter.InterpreterResult;
+import org.apache.zeppelin.interpreter.LazyOpenInterpreter;
 import org.apache.zeppelin.interpreter.ManagedInterpreterGroup;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreter;
 import org.apache.zeppelin.notebook.Note;
@@ -264,9 +265,14 @@ public final class ParagraphJob extends JobRunner {
         ((ManagedInterpreterGroup) started.getInterpreter().getInterpreterGroup())
             .getInterpreterSetting()
             .getName();
-    if (life().wasSent()) {
+    // The process opens an interpreter for its first job, and returns a stack trace if that fails.
+    boolean unopened =
+        answer == Answer.ERROR
+            && result.toString().contains("at " + LazyOpenInterpreter.class.getName() + ".open(");
+    if (life().wasSent() && !unopened) {
       server.countSend(setting).succeeded();
     } else if (answer == Answer.ERROR
+        && !server.hasConf(record().group())
         && !life().isCancelled()
         && life().obstacle().isEmpty()
         // Zeppelin reads the forms of the code after it has the process, and returns a stack trace.

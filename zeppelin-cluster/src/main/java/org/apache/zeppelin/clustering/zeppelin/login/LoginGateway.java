@@ -34,7 +34,6 @@ import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.servers.ElapsedTime;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
-import org.apache.zeppelin.clustering.words.Repeats;
 import org.apache.zeppelin.clustering.zeppelin.browsers.MessageHead;
 import org.apache.zeppelin.clustering.zeppelin.release.TicketEntries;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
@@ -71,7 +70,6 @@ public final class LoginGateway implements ClusterLogins, AutoCloseable {
   private final Metadata metadata;
   private final LoginSockets sockets;
   private final Operations operations;
-  private final Repeats repeats = new Repeats(System::nanoTime);
 
   /** Result of the ticket check for the message that the thread handles. */
   private static final class Checked {
@@ -139,11 +137,7 @@ public final class LoginGateway implements ClusterLogins, AutoCloseable {
         logins.sweep();
       }
     } catch (RuntimeException e) {
-      repeats
-          .admit("sweep")
-          .ifPresent(
-              more ->
-                  LOGGER.info("Expired logins not removed, will retry: {}{}", e.toString(), more));
+      LOGGER.info("Expired logins not removed, will retry: {}", e.toString());
     }
   }
 

@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -19,6 +20,7 @@ import org.apache.zeppelin.clustering.config.Fixed;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.content.ImportOrder;
 import org.apache.zeppelin.clustering.files.DurableFiles;
+import org.apache.zeppelin.clustering.health.WebProbe;
 import org.apache.zeppelin.clustering.hooks.StartRefusedException;
 import org.apache.zeppelin.clustering.install.InstallReport;
 import org.apache.zeppelin.clustering.install.OriginalFiles;
@@ -105,6 +107,10 @@ public final class ClusterServices {
 
   private final ScheduledExecutorService drainTimer = DaemonThreads.scheduler("cluster-drain-file");
   private final ScheduledExecutorService probeTimer = DaemonThreads.scheduler("cluster-probe");
+
+  /** Runs the requests of users; until Jetty starts, nothing can wait for it. */
+  private volatile Executor webThreads = Runnable::run;
+
   private volatile boolean joined;
   private volatile boolean storageFenced;
 
@@ -341,8 +347,19 @@ public final class ClusterServices {
   public void openSession() {
     directoryChecked.thenRun(servers::start);
     PeerProbe probe = new PeerProbe(servers, new Peers(metadata, clients), clients);
-    DaemonThreads.repeat(
-        probeTimer, probe, PeerProbe.PERIOD_MILLIS, PeerProbe.PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+    for (Runnable each : List.of(probe, new WebProbe(servers.operations(), () -> webThreads))) {
+      DaemonThreads.repeat(
+          probeTimer,
+          each,
+          PeerProbe.PERIOD_MILLIS,
+          PeerProbe.PERIOD_MILLIS,
+          TimeUnit.MILLISECONDS);
+    }
+  }
+
+  /** Lets health check that the web port has a thread for the next request. */
+  public void probeWebPort(Executor threads) {
+    webThreads = threads;
   }
 
   /**

@@ -20,6 +20,7 @@ import static org.mockito.Mockito.verifyNoInteractions;
 import static org.mockito.Mockito.verifyNoMoreInteractions;
 import static org.mockito.Mockito.when;
 
+import com.google.common.base.Throwables;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
@@ -53,6 +54,7 @@ import org.apache.zeppelin.interpreter.InterpreterFactory;
 import org.apache.zeppelin.interpreter.InterpreterGroup;
 import org.apache.zeppelin.interpreter.InterpreterResult;
 import org.apache.zeppelin.interpreter.InterpreterSetting;
+import org.apache.zeppelin.interpreter.LazyOpenInterpreter;
 import org.apache.zeppelin.interpreter.ManagedInterpreterGroup;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreter;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreterProcess;
@@ -181,6 +183,34 @@ public class JobsTest {
 
     verify(send).failed(InterpreterException.class.getName() + ": No connection");
     verify(send).succeeded();
+    verifyNoMoreInteractions(send);
+  }
+
+  @Test
+  public void anInterpreterThatDoesNotOpenCountsUnlessItsUserHasConfiguredIt() throws Exception {
+    Operations.Attempt send = mock(Operations.Attempt.class);
+    when(server.countSend(any())).thenReturn(send);
+    doReturn(Optional.of(mock(RunningProcess.class))).when(current).process();
+    Interpreter broken = mock(Interpreter.class);
+    doThrow(new InterpreterException("No python")).when(broken).open();
+    Exception failure =
+        assertThrows(InterpreterException.class, new LazyOpenInterpreter(broken)::open);
+    doAnswer(
+            call -> {
+              jobs.current().orElseThrow().send();
+              return new InterpreterResult(
+                  InterpreterResult.Code.ERROR, Throwables.getStackTraceAsString(failure));
+            })
+        .when(interpreter)
+        .interpret(any(), any());
+
+    start("ann", "p", "first", null);
+    runAll();
+    when(server.hasConf(any())).thenReturn(true);
+    start("ann", "p", "second", null);
+    runAll();
+
+    verify(send).failed(failure.toString());
     verifyNoMoreInteractions(send);
   }
 
