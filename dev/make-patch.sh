@@ -55,6 +55,7 @@ profile() {
   printf '    </profile>\n'
 }
 
+# Zeppelin 0.10.0 skips this plugin in its distribution.
 unpack_archive() {
   cat <<XML
       <properties>
@@ -75,6 +76,7 @@ unpack_archive() {
                   <artifact>org.apache.zeppelin.clustering:zeppelin-cluster-distribution:$version:tar.gz:bin</artifact>
                   <outputDirectory>\${project.build.directory}</outputDirectory>
                   <overWriteReleases>true</overWriteReleases>
+                  <skip>false</skip>
                 </configuration>
               </execution>
             </executions>

@@ -46,12 +46,10 @@ public class PatchesTest {
 
   @Test
   public void supportedReleasesHaveAPatch() throws Exception {
-    Set<String> names =
-        patches().stream().map(p -> p.getFileName().toString()).collect(Collectors.toSet());
-    assertTrue(
-        names.toString(),
-        names.containsAll(
-            Set.of("zeppelin-0.10.0.patch", "zeppelin-0.11.2.patch", "zeppelin-0.12.1.patch")));
+    for (String version :
+        "0.10.0 0.10.1-SNAPSHOT 0.10.1 0.10.2-SNAPSHOT 0.11.0 0.11.1 0.11.2 0.12.0 0.12.1".split(" ")) {
+      assertTrue(version, Files.exists(ROOT.resolve("patches/zeppelin-" + version + ".patch")));
+    }
   }
 
   @Test
@@ -78,6 +76,9 @@ public class PatchesTest {
       String text = Files.readString(patch).replaceAll("(?m)^\\+", "");
       assertEquals(patch.toString(), ours, versions(text, "zeppelin-cluster-hooks"));
       assertEquals(patch.toString(), ours, versions(text, "zeppelin-cluster"));
+      String archive = "zeppelin-cluster-distribution:" + ours.iterator().next() + ":tar.gz";
+      // The pom of 0.10.0 would skip the plugin that unpacks it.
+      assertTrue(patch.toString(), text.contains(archive) && text.contains("<skip>false</skip>"));
       assertEquals(patch.toString(), byteBuddy, versions(text, "byte-buddy"));
     }
   }
