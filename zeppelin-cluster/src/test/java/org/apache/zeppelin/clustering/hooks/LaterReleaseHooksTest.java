@@ -1,6 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.hooks;
 
+import static org.mockito.Mockito.when;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.function.Predicate;
+import java.lang.reflect.Method;
 import static org.junit.Assert.assertEquals;
 import static org.mockito.Mockito.mock;
 
@@ -19,6 +24,7 @@ public class LaterReleaseHooksTest {
 
   private static final String RECLAIMER =
       "org.apache.zeppelin.interpreter.lifecycle.IdleInterpreterReclaimer";
+  private static final String INDEX = "org.apache.zeppelin.search.LuceneSearch";
   private static final String NOTES = "org.apache.zeppelin.notebook.NoteManager";
 
   private static Object woven(String type, byte[] file) throws ReflectiveOperationException {
@@ -77,6 +83,35 @@ public class LaterReleaseHooksTest {
       present.close();
     }
     assertEquals("no cluster", List.of("note"), listed(notes));
+  }
+
+  /** Zeppelin has filtered only its own hits, and does not check the result afterwards. */
+  @Test
+  public void hitsOfOtherServersPassTheCheckOfPermissions() throws Exception {
+    byte[] file =
+        new ByteBuddy()
+            .subclass(Object.class)
+            .name(INDEX)
+            .defineMethod("query", List.class, Modifier.PUBLIC)
+            .withParameters(String.class, Predicate.class)
+            .intercept(MethodCall.invoke(List.class.getMethod("of")))
+            .make()
+            .getBytes();
+    Object index = woven(INDEX, file);
+    List<Map<String, String>> hits =
+        Stream.of("open", "open/paragraph/p", "private", "private/paragraph/p")
+            .map(id -> Map.of("id", id))
+            .collect(Collectors.toList());
+    Cluster cluster = mock(Cluster.class);
+    when(cluster.found("walrus", List.of())).thenReturn(hits);
+    Predicate<String> readable = "open"::equals;
+    PresentCluster present = new PresentCluster(cluster);
+    try {
+      Method query = index.getClass().getMethod("query", String.class, Predicate.class);
+      assertEquals(hits.subList(0, 2), query.invoke(index, "walrus", readable));
+    } finally {
+      present.close();
+    }
   }
 
   private static Object listed(Object notes) throws ReflectiveOperationException {
