@@ -411,6 +411,12 @@ put() {
   mv -f -- "$1$new" "$1"
 }
 
+# put_link NAME FILE: replaces the file by a link to another one in lib, or else by a copy.
+put_link() {
+  ln -s -- "$1" "$2$new" 2>/dev/null || cp -p -- "$lib/$1" "$2$new"
+  put "$2"
+}
+
 # drop FILE: deletes the file.
 drop() {
   keep "$1" "$1$old"
@@ -486,7 +492,8 @@ prepare_env() {
 }
 
 install_module() {
-  local name=zeppelin-cluster-$version.jar previous=''
+  local name=zeppelin-cluster-$version.jar previous='' kept=() small
+  small=$(dirname -- "$jar")/${process_jar##*/}
   trap finish EXIT
   trap 'exit 130' INT TERM HUP
   sweep
@@ -513,8 +520,14 @@ install_module() {
     put "$options"
   fi
   put "$lib/$name"
-  ln -s -- "$name" "$current$new" 2>/dev/null || cp -p -- "$lib/$name" "$current$new"
-  put "$current"
+  if [[ -f $small ]]; then
+    cp -- "$small" "$process_jar$new"
+    chmod 644 "$process_jar$new"
+    put "$process_jar"
+  else
+    # The module has the same classes.
+    put_link "$name" "$process_jar"
+  fi
   put "$ours"
   # From here on, Zeppelin uses the module.
   if ! { [[ -f $env ]] && grep -qxF -- "$line" "$env"; }; then
@@ -522,9 +535,16 @@ install_module() {
     put "$env"
   fi
   for previous in ${jars[@]+"${jars[@]}"}; do
-    [[ $previous == "$name" || ! -e $lib/$previous ]] || drop "$lib/$previous"
+    [[ $previous != "$name" && -e $lib/$previous ]] || continue
+    # Servers of 0.2.0 let processes load this name. It stays until the next release is installed.
+    if [[ $previous == zeppelin-cluster-0.2.0.jar && " $previous $name " == *" ${jars[0]} "* ]]; then
+      put_link "${process_jar##*/}" "$lib/$previous"
+      kept=("$previous")
+    else
+      drop "$lib/$previous"
+    fi
   done
-  write_marker "$name" >"$marker$new"
+  write_marker "$name" ${kept[@]+"${kept[@]}"} >"$marker$new"
   chmod 644 "$marker$new"
   mv -f -- "$marker$new" "$marker"
   done=true
@@ -585,10 +605,6 @@ main() {
   ! $verify || ask_module
   install_module
   say "zeppelin-cluster $version is installed in $home: restart Zeppelin to use it"
-  # Servers up to 0.2.0 do not know the link to the current jar.
-  [[ ${jars[0]:-} != zeppelin-cluster-0.[0-2].* || ${jars[0]} == "zeppelin-cluster-$version.jar" ]] ||
-    say "Restart this server before you install on the next one. Until then, interpreter processes" \
-      "of this machine lose their shared values (z.put) if another server takes them over"
   [[ ! -f $conf/interpreter.json ]] ||
     say "If this server brings notes into a new cluster, their work is held on this machine, because" \
       "it may need its files and packages: see 'zeppelin-cluster homes --help'"

@@ -4,7 +4,7 @@
 # Functions of install.sh and uninstall.sh, and the files that they write:
 #
 #   lib/zeppelin-cluster-VERSION.jar           the module
-#   lib/zeppelin-cluster.current               link to it, for running interpreter processes
+#   lib/zeppelin-cluster.process               the small jar that interpreter processes load
 #   lib/zeppelin-cluster.installed             list of the installed jars, and the conf folder
 #   conf/zeppelin-cluster-env.sh               -javaagent and settings
 #   conf/zeppelin-cluster.options              secret settings, which no command line may show
@@ -37,7 +37,7 @@ open_home() {
   lib=$home/lib
   marker=$lib/zeppelin-cluster.installed
   # shellcheck disable=SC2034 # used by the scripts
-  current=$lib/zeppelin-cluster.current
+  process_jar=$lib/zeppelin-cluster.process
   jars=() recorded_conf=''
   [[ ! -f $marker ]] || read_marker
   if [[ -n ${2:-} ]]; then

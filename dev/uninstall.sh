@@ -147,7 +147,7 @@ main() {
   # In reverse order, so that Zeppelin never refers to a missing file. The marker is deleted last,
   # so that an interrupted run can be repeated.
   restore_env
-  rm -f -- "$ours" "$options" "$current"
+  rm -f -- "$ours" "$options" "$process_jar"
   for name in ${jars[@]+"${jars[@]}"}; do
     rm -f -- "$lib/$name"
   done

@@ -17,6 +17,15 @@
       <directoryMode>0755</directoryMode>
     </dependencySet>
   </dependencySets>
+  <files>
+    <file>
+      <!-- For interpreter processes. The ending .jar would put it on the class path of servers. -->
+      <source>../zeppelin-cluster/target/process/zeppelin-cluster-${project.version}-process.jar</source>
+      <outputDirectory>lib</outputDirectory>
+      <destName>zeppelin-cluster.process</destName>
+      <fileMode>0644</fileMode>
+    </file>
+  </files>
   <fileSets>
     <fileSet>
       <directory>../dev</directory>

@@ -278,6 +278,17 @@
               <outputDirectory>${project.build.directory}/tests</outputDirectory>
             </configuration>
           </execution>
+          <execution>
+            <id>jar-for-processes</id>
+            <goals>
+              <goal>jar</goal>
+            </goals>
+            <configuration>
+              <classesDirectory>${project.build.directory}/java8</classesDirectory>
+              <classifier>process</classifier>
+              <outputDirectory>${project.build.directory}/process</outputDirectory>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>

@@ -91,6 +91,8 @@ boot_machine() {
 # The jar in the archive is replaced, because of --module and of builds that leave out the archive.
 install_on_machine() {
   local jar=$dir/module/$1/zeppelin-cluster.jar said
+  # Processes then load the jar of --module too.
+  [[ ! -f $jar ]] || machine run-as-root "$1" rm -f "$machine_archive/lib/zeppelin-cluster.process"
   [[ -f $jar ]] || jar=$dir/module/zeppelin-cluster.jar
   said=$(machine run-as-root "$1" bash -ec "cat >$machine_archive/lib/zeppelin-cluster-*.jar
     $machine_archive/bin/install.sh --no-verify --conf $machine_disk/conf $machine_home" \

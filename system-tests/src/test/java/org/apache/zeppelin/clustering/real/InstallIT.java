@@ -139,17 +139,37 @@ public class InstallIT extends InstallScripts {
   @Test
   public void anotherVersionReplacesTheInstalledOne() throws Exception {
     Map<String, String> before = digest(home);
-    install(module("0.2.0"), "--set", "zeppelin.cluster.addr=a:1");
-    assertFalse(install(module("0.2.0")).contains("z.put"));
-    assertTrue(install(module("1.0")).contains("z.put"));
+    install(module("1.0"), "--set", "zeppelin.cluster.addr=a:1");
     for (String version : List.of("1.1-SNAPSHOT", "0.9")) {
-      assertFalse(install(module(version)).contains("z.put"));
+      install(module(version));
       assertEquals(
+          "without a jar for processes beside the module",
           home.resolve("lib/zeppelin-cluster-" + version + ".jar"),
-          home.resolve("lib/zeppelin-cluster.current").toRealPath());
+          home.resolve("lib/zeppelin-cluster.process").toRealPath());
       assertEquals(List.of("zeppelin-cluster-" + version + ".jar"), modules());
       assertTrue(start(home).get("server").contains("-" + version + ".jar"));
       assertEquals("a:1", start(home).get("cluster"));
+    }
+    uninstall();
+    assertEquals(before, digest(home));
+  }
+
+  @Test
+  public void processesFindTheirJarUnderEachNameThatServersKnow() throws Exception {
+    Map<String, String> before = digest(home);
+    Path former = home.resolve("lib/zeppelin-cluster-0.2.0.jar");
+    install(module("0.2.0"));
+    // An upgrade, a change of settings, a downgrade, and two upgrades.
+    for (String version : List.of("0.3.0", "0.3.0", "0.2.0", "0.3.0", "0.4.0")) {
+      Files.writeString(top.resolve("jars/zeppelin-cluster.process"), version);
+      install(module(version));
+      assertEquals(version, Files.readString(home.resolve("lib/zeppelin-cluster.process")));
+      if (version.equals("0.3.0")) {
+        assertEquals(version, Files.readString(former));
+      } else {
+        assertEquals(List.of("zeppelin-cluster-" + version + ".jar"), modules());
+        assertFalse(Files.isSymbolicLink(former));
+      }
     }
     uninstall();
     assertEquals(before, digest(home));

@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.real;
 
+import org.junit.rules.TemporaryFolder;
+import org.junit.Rule;
+import java.nio.file.Path;
+import java.io.IOException;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertNotNull;
@@ -31,6 +35,9 @@ import org.junit.Test;
 public class SelfContainedJarIT {
 
   private static final File JAR = new File(System.getProperty("cluster.jar"));
+  private static final Pattern OWN_CLASS = Pattern.compile("org/apache/zeppelin/clustering/[\\w/$]+");
+
+  @Rule public final TemporaryFolder folder = new TemporaryFolder();
 
   private static List<String> entries() throws Exception {
     try (JarFile jar = new JarFile(JAR)) {
@@ -54,37 +61,51 @@ public class SelfContainedJarIT {
     assertEquals(Set.of(), foreign);
   }
 
-  /** Follows all references from the Helium applications, which interpreter processes load. */
+  /** Needs the archive. It must have each Helium application, with all classes that this names. */
   @Test
-  public void classesForProcessesRunOnJava8() throws Exception {
-    Deque<String> open = new ArrayDeque<>();
+  public void theJarForProcessesIsSmallCompleteAndForJava8() throws Exception {
+    Path dev = Path.of(System.getProperty("cluster.script")).getParent();
+    String name = JAR.getName().replace(".jar", "");
+    String archive = dev.resolveSibling("distribution/target/" + name + "-bin.tar.gz").toString();
+    File small = folder.newFile();
+    ProcessBuilder tar =
+        new ProcessBuilder("tar", "-xzOf", archive, name + "/lib/zeppelin-cluster.process");
+    assertEquals("the archive has the jar", 0, tar.redirectOutput(small).start().waitFor());
+    assertTrue(small.length() + " bytes", small.length() < 200_000);
+
+    Map<String, String> classes = ownClasses(small);
+    Set<String> missing = new TreeSet<>();
+    ownClasses(JAR)
+        .forEach(
+            (type, file) -> {
+              if (file.contains("org/apache/zeppelin/helium/ApplicationContext")) {
+                missing.add(type);
+              }
+            });
+    assertFalse(missing.isEmpty());
+    classes.forEach(
+        (type, file) -> {
+          assertEquals("major version of " + type, 52, file.charAt(7));
+          OWN_CLASS.matcher(file).results().forEach(reference -> missing.add(reference.group()));
+        });
+    missing.removeAll(classes.keySet());
+    // The JVM does not load an annotation.
+    assertEquals(Set.of("org/apache/zeppelin/clustering/hooks/TouchesZeppelin"), missing);
+  }
+
+  /** Returns the bytes of each class as text, by its internal name. */
+  private static Map<String, String> ownClasses(File file) throws IOException {
     Map<String, String> classes = new HashMap<>();
-    try (JarFile jar = new JarFile(JAR)) {
-      for (String entry : entries()) {
-        if (entry.matches("org/apache/zeppelin/clustering/(?!shaded/).*\\.class")) {
-          byte[] file = jar.getInputStream(jar.getEntry(entry)).readAllBytes();
-          String name = entry.replace(".class", "");
-          classes.put(name, new String(file, StandardCharsets.ISO_8859_1));
-          if (classes.get(name).contains("org/apache/zeppelin/helium/ApplicationContext")) {
-            open.add(name);
-          }
+    try (JarFile jar = new JarFile(file)) {
+      for (JarEntry entry : Collections.list(jar.entries())) {
+        if (entry.getName().matches("org/apache/zeppelin/clustering/(?!shaded/).*\\.class")) {
+          classes.put(
+              entry.getName().replace(".class", ""),
+              new String(jar.getInputStream(entry).readAllBytes(), StandardCharsets.ISO_8859_1));
         }
       }
     }
-    assertFalse(open.isEmpty());
-    // The JVM does not load an annotation.
-    classes.remove("org/apache/zeppelin/clustering/hooks/TouchesZeppelin");
-    while (!open.isEmpty()) {
-      String name = open.remove();
-      String file = classes.remove(name);
-      if (file != null) {
-        assertEquals("major version of " + name, 52, file.charAt(7));
-        Pattern.compile("org/apache/zeppelin/clustering/[\\w/$]+")
-            .matcher(file)
-            .results()
-            .forEach(reference -> open.add(reference.group()));
-      }
-    }
+    return classes;
   }
 
   @Test

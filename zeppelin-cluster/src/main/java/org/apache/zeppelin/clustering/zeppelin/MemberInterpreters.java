@@ -116,7 +116,7 @@ final class MemberInterpreters implements AutoCloseable {
             manager,
             groups,
             new FormerProcesses(
-                () -> releases(services.metadata().local()),
+                
                 configured.config().get(Settings.INTERPRETER_CLOSE_TIMEOUT_MS)),
             versions,
             launches,
@@ -274,14 +274,6 @@ final class MemberInterpreters implements AutoCloseable {
             server -> server.getState() == ServerState.ONLINE && !server.getId().equals(self));
   }
 
-  /** The format still names the former release when its last server has crashed. */
-  static Set<String> releases(MetadataView view) {
-    return Stream.concat(
-            Stream.of(view.format().release()),
-            view.list(Servers.KEY_PREFIX).stream()
-                .map(entry -> entry.getValue().getServer().getRelease()))
-        .collect(Collectors.toSet());
-  }
 
   InterpreterCluster cluster() {
     return cluster;

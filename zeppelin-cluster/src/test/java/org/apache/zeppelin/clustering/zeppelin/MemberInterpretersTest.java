@@ -39,13 +39,4 @@ public class MemberInterpretersTest {
     assertTrue(hasSuccessorAfter("c:1", ServerState.ONLINE));
   }
 
-  @Test
-  public void theJarOfTheFormerReleaseIsTriedAfterItsLastServerHasCrashed() {
-    ServerEntry server = new ServerEntry().setId("a:1").setRelease("0.2.0");
-    servers.add(new Entry(Keys.server("a:1"), EntryValue.server(server), 1, 1, 0));
-    MetadataView view = mock(MetadataView.class);
-    when(view.list(Keys.SERVER_PREFIX)).thenReturn(servers);
-    when(view.format()).thenReturn(new Format(7, "0.1.0"));
-    assertEquals(Set.of("0.1.0", "0.2.0"), MemberInterpreters.releases(view));
-  }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.interpreters;
 
+import java.util.List;
 import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -56,15 +57,13 @@ public final class FormerProcesses {
   /** Id and name under which a process loads a class of this module as a Helium application. */
   private static final String APPLICATION = "zeppelin-cluster";
 
-  private final Supplier<Set<String>> releases;
+  private final List<String> jars = ProcessJars.present();
   private final long closeMillis;
 
   /**
-   * @param releases versions of this module that may be installed on machines of the cluster
    * @param closeMillis how long the interpreters of a process may take to close
    */
-  public FormerProcesses(Supplier<Set<String>> releases, long closeMillis) {
-    this.releases = releases;
+  public FormerProcesses(long closeMillis) {
     this.closeMillis = closeMillis;
   }
 
@@ -274,7 +273,7 @@ public final class FormerProcesses {
   }
 
   /**
-   * Loads a Helium application in the process, from this module's jar on the process's machine.
+   * Loads a Helium application in the process, from the first of {@link ProcessJars} that it has.
    *
    * @param unloaded gets the message with which the application was unloaded
    * @return the reason for each jar that was tried; empty after a success
@@ -287,7 +286,7 @@ public final class FormerProcesses {
       String paragraphId,
       Consumer<String> unloaded) {
     Map<String, String> failures = new LinkedHashMap<>();
-    for (String module : modules()) {
+    for (String module : jars) {
       try {
         RemoteApplicationResult result =
             client.loadApplication(id, application(module, type), noteId, paragraphId);
@@ -311,28 +310,6 @@ public final class FormerProcesses {
     application.addProperty("artifact", module);
     application.addProperty("className", type.getName());
     return application.toString();
-  }
-
-  /** Possible paths of the jar on another machine. During an upgrade the file names differ. */
-  private Set<String> modules() {
-    try {
-      Path own =
-          Path.of(
-              ReconnectedProcess.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-      Set<String> modules = new LinkedHashSet<>();
-      modules.add(own.toString());
-      releases
-          .get()
-          .forEach(
-              release ->
-                  modules.add(
-                      own.resolveSibling("zeppelin-cluster-" + release + ".jar").toString()));
-      // install.sh points this link to the next jar, whose name no server knows before it starts.
-      modules.add(own.resolveSibling("zeppelin-cluster.current").toString());
-      return modules;
-    } catch (URISyntaxException e) {
-      throw new IllegalStateException("The path of the module's jar is not valid", e);
-    }
   }
 
   /**

@@ -85,7 +85,7 @@ public class FormerProcessesTest {
   private static final String GROUP = "sample-shared_process";
   private static final String HOST = "127.0.0.1";
 
-  private final FormerProcesses former = new FormerProcesses(Set::of, 30_000);
+  private final FormerProcesses former = new FormerProcesses(30_000);
   private final List<Process> started = new ArrayList<>();
   private final RemoteInterpreterEventService.Iface service =
       mock(RemoteInterpreterEventService.Iface.class);

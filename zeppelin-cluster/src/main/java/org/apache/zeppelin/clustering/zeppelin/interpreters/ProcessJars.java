@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.zeppelin.interpreters;
+
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The paths at which an interpreter process may find the module's classes on its machine. */
+final class ProcessJars {
+
+  /** The small jar. Its name is the same in all releases, so that an upgrade only replaces it. */
+  private static final String SMALL = "zeppelin-cluster.process";
+
+  /** A distribution that is built with -Pcluster has the module's archive there. */
+  private static final String ARCHIVE = "../zeppelin-cluster/lib/";
+
+  /** For machines that are not upgraded yet. */
+  private static final String FORMER = "zeppelin-cluster-0.2.0.jar";
+
+  private ProcessJars() {}
+
+  static List<String> present() {
+    String module = ProcessJars.class.getProtectionDomain().getCodeSource().getLocation().toString();
+    return beside(Path.of(URI.create(module)));
+  }
+
+  /** Returns the paths, best first. The module itself has the classes too. */
+  static List<String> beside(Path module) {
+    return Stream.concat(
+            Stream.of(SMALL, ARCHIVE + SMALL).map(module::resolveSibling).filter(Files::exists),
+            Stream.of(module, module.resolveSibling(FORMER)))
+        .map(path -> path.normalize().toString())
+        .distinct()
+        .collect(Collectors.toList());
+  }
+}
