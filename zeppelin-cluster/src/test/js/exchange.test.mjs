@@ -30,6 +30,19 @@ scenario('the script shows a lasting notice, and leaves others to Zeppelin', (wo
   assert.deepEqual([tab.told, tab.shown], [['new process'], ['NOTICE']]);
 });
 
+scenario('in an interface with unknown editors, Zeppelin sends and shows the texts itself', (world, tab, colleague) => {
+  tab.exchange.page.editor = () => undefined;
+  colleague.type('n2', 'theirs');
+  colleague.blur();
+  tab.type('n1', 'mine');
+  tab.blur();
+  world.settle();
+  world.owner.crash();
+  world.settle();
+  const texts = ['mine', 'theirs'];
+  assert.deepEqual([world.texts(), tab.editors.map(({text}) => text), tab.told], [texts, texts, []]);
+});
+
 scenario('an idle page sends nothing', (world, tab) => {
   const {number} = tab.exchange;
   world.pass(500);

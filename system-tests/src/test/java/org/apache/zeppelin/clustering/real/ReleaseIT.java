@@ -111,20 +111,23 @@ public class ReleaseIT {
             "run",
             "1",
             String.format(
-                "export ZEPPELIN_CONF_DIR=/var/lib/zeppelin/conf; %1$s verify -q /opt/zeppelin &&"
-                    + " %1$s doctor /opt/zeppelin",
-                command));
+                "export ZEPPELIN_CONF_DIR=/var/lib/zeppelin/conf JAVA_TOOL_OPTIONS='%2$s';"
+                    + " %1$s verify -q /opt/zeppelin && %1$s doctor /opt/zeppelin",
+                command, RealCluster.FAST_START));
     assertTrue(said, said.contains("has all members") && said.contains("No problem found"));
     String arguments = Files.readString(Path.of("/proc/" + cluster.pid(1) + "/cmdline"));
     assertEquals(arguments, !builtIn, arguments.contains("-javaagent"));
+    for (String file : List.of("conf/shiro-cluster.ini", "zeppelin-cluster/bin/make-certs.sh")) {
+      assertEquals(file, builtIn, Files.exists(Path.of(release, file)));
+    }
   }
 
   @Test
   public void notesAreUsedThroughAnyServer() throws Exception {
     String note = ann.note(1, "plans/first draft");
-    String paragraph = ann.paragraph(2, note, "%md pelican");
+    String paragraph = ann.paragraph(2, note, "%python # pelican");
     try (Browser browser = Browser.open(ann, 3, note)) {
-      browser.run(paragraph, "%md **pelican**");
+      browser.run(paragraph, "%python print('x' * 5) # pelican");
       browser.awaitStatus(paragraph, "FINISHED");
       browser.say("CHECKPOINT_NOTE", data("noteId", note, "commitMessage", "first"));
       JsonObject history =
@@ -138,7 +141,7 @@ public class ReleaseIT {
     ann.put(2, "/notebook/" + note + "/rename", Map.of("name", "/done/report"));
     for (int server = 1; server <= SERVERS; server++) {
       int asked = server;
-      assertTrue(ann.paragraphOf(asked, note, paragraph).toString().contains("<strong>pelican"));
+      assertTrue(ann.paragraphOf(asked, note, paragraph).toString().contains("xxxxx"));
       awaitText(() -> ann.get(asked, "/notebook"), "/done/report");
       awaitText(() -> ann.get(asked, "/notebook/search?q=pelican"), note);
     }
@@ -185,7 +188,7 @@ public class ReleaseIT {
   public void schedulesRun() throws Exception {
     Path ran = dir.resolve("shared/ran");
     String note = ann.note(1, "scheduled", "%python open('" + ran + "', 'w').close()");
-    Map<String, Object> schedule = Map.of("cron", "0/5 * * * * ?", "releaseResource", false);
+    Map<String, Object> schedule = Map.of("cron", "0/2 * * * * ?", "releaseResource", false);
     ann.post(2, "/notebook/cron/" + note, schedule);
     ann.await("a scheduled run", () -> Files.exists(ran), exists -> exists);
     ann.delete(3, "/notebook/cron/" + note);
@@ -198,6 +201,10 @@ public class ReleaseIT {
             + "import os\nprint(os.readlink('/proc/%d/exe' % os.getppid()))";
     String program = ann.run(1, java).success();
     assertTrue(program, Path.of(program).startsWith(Path.of(PROCESS_JAVA).toRealPath()));
+    String list = "%python print(os.popen('ls -l /proc/%d/fd' % os.getppid()).read())";
+    String open = ann.run(1, list).success();
+    assertTrue(open, open.contains("/lib/zeppelin-cluster.process"));
+    assertFalse(open, open.matches("(?s).*/zeppelin-cluster-[^/\\s]*\\.jar.*"));
     int manager = ann.numberOf(1, ann.process(1, "python").get("server").getAsString());
     int other = manager % SERVERS + 1;
     assertEquals("42", ann.run(other, "%python print(x + 1)").success());
@@ -233,11 +240,11 @@ public class ReleaseIT {
     return Files.exists(Path.of(release, "bin/zeppelin-cluster"));
   }
 
-  /** This deletes the jar under the name that the running servers know. */
+  /** This replaces the jars under the running server and its process. */
   private static void installNextVersion(int server) throws IOException, InterruptedException {
     String install =
-        "cd /opt/zeppelin-cluster; cp lib/*.jar /tmp/zeppelin-cluster-99.jar; bin/install.sh"
-            + " --no-verify --jar /tmp/zeppelin-cluster-99.jar /opt/zeppelin";
+        "cd /opt/zeppelin-cluster; cp lib/*.jar /tmp/zeppelin-cluster-99.jar;"
+            + " cp lib/*.process /tmp; bin/install.sh --no-verify --jar /tmp/zeppelin-cluster-99.jar /opt/zeppelin";
     String machine = dir + "/machines/" + server;
     cluster.execute(
         List.of(RealCluster.machineScript(), "run-as-root", machine, "bash", "-ec", install));

@@ -1,21 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.real;
 
-import org.junit.rules.TemporaryFolder;
-import org.junit.Rule;
-import java.nio.file.Path;
-import java.io.IOException;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertNotNull;
 import static org.junit.Assert.assertTrue;
 
 import java.io.File;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayDeque;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +22,9 @@ import java.util.jar.JarFile;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
+import org.junit.Rule;
 import org.junit.Test;
+import org.junit.rules.TemporaryFolder;
 
 /**
  * Tests that the jar has all it needs, and nothing that affects other classes in Zeppelin's lib
@@ -35,7 +33,8 @@ import org.junit.Test;
 public class SelfContainedJarIT {
 
   private static final File JAR = new File(System.getProperty("cluster.jar"));
-  private static final Pattern OWN_CLASS = Pattern.compile("org/apache/zeppelin/clustering/[\\w/$]+");
+  private static final Pattern OWN_CLASS =
+      Pattern.compile("org/apache/zeppelin/clustering/[\\w/$]+");
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
 

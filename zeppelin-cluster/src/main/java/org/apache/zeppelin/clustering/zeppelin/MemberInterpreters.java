@@ -2,10 +2,7 @@
 package org.apache.zeppelin.clustering.zeppelin;
 
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.idle.Evictions;
@@ -115,9 +112,7 @@ final class MemberInterpreters implements AutoCloseable {
             services.servers().id(),
             manager,
             groups,
-            new FormerProcesses(
-                
-                configured.config().get(Settings.INTERPRETER_CLOSE_TIMEOUT_MS)),
+            new FormerProcesses(configured.config().get(Settings.INTERPRETER_CLOSE_TIMEOUT_MS)),
             versions,
             launches,
             links,
@@ -273,7 +268,6 @@ final class MemberInterpreters implements AutoCloseable {
         .anyMatch(
             server -> server.getState() == ServerState.ONLINE && !server.getId().equals(self));
   }
-
 
   InterpreterCluster cluster() {
     return cluster;

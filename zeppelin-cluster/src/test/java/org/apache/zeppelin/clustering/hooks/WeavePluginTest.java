@@ -17,7 +17,10 @@ public class WeavePluginTest {
 
   private static byte[] build(ClassFileLocator files) {
     TypeDescription type = TypePool.Default.WithLazyResolution.of(files).describe(TYPE).resolve();
-    return new WeavePlugin().apply(new ByteBuddy().decorate(type, files), type, files).make().getBytes();
+    return new WeavePlugin()
+        .apply(new ByteBuddy().decorate(type, files), type, files)
+        .make()
+        .getBytes();
   }
 
   @Test

@@ -47,7 +47,8 @@ public class PatchesTest {
   @Test
   public void supportedReleasesHaveAPatch() throws Exception {
     for (String version :
-        "0.10.0 0.10.1-SNAPSHOT 0.10.1 0.10.2-SNAPSHOT 0.11.0 0.11.1 0.11.2 0.12.0 0.12.1".split(" ")) {
+        "0.10.0 0.10.1-SNAPSHOT 0.10.1 0.10.2-SNAPSHOT 0.11.0 0.11.1 0.11.2 0.12.0 0.12.1"
+            .split(" ")) {
       assertTrue(version, Files.exists(ROOT.resolve("patches/zeppelin-" + version + ".patch")));
     }
   }

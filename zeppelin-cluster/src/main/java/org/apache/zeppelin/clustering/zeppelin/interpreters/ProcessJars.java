@@ -23,7 +23,8 @@ final class ProcessJars {
   private ProcessJars() {}
 
   static List<String> present() {
-    String module = ProcessJars.class.getProtectionDomain().getCodeSource().getLocation().toString();
+    String module =
+        ProcessJars.class.getProtectionDomain().getCodeSource().getLocation().toString();
     return beside(Path.of(URI.create(module)));
   }
 

@@ -24,7 +24,8 @@ public class ProcessJarsTest {
 
     for (Path folder : List.of(lib, home.newFolder("zeppelin-cluster", "lib").toPath())) {
       Path small = Files.createFile(folder.resolve("zeppelin-cluster.process"));
-      assertEquals(List.of(small.toString(), module.toString(), former), ProcessJars.beside(module));
+      assertEquals(
+          List.of(small.toString(), module.toString(), former), ProcessJars.beside(module));
       Files.delete(small);
     }
   }
