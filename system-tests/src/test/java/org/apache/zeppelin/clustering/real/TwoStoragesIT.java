@@ -21,7 +21,7 @@ import org.junit.rules.TemporaryFolder;
 /** Tests servers with two storages for notes, which Zeppelin synchronizes. */
 public class TwoStoragesIT {
 
-  private static final int SERVERS = 2;
+  private static final int SERVERS = 3;
   private static final String GIT = "org.apache.zeppelin.notebook.repo.GitNotebookRepo";
 
   @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
