@@ -2,7 +2,8 @@
 package org.apache.zeppelin.clustering;
 
 /**
- * A test that takes more than five seconds, or a class whose tests together take several times as
- * long. Only {@code mvn verify -Pfull} runs it.
+ * A test that takes several seconds, or a class that starts a Raft cluster for each test. It runs
+ * in its group of {@code .ci/groups}, and with {@code mvn verify -Pfull}. Never for planted
+ * defects.
  */
 public interface Slow {}

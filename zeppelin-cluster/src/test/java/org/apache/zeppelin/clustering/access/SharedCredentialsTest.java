@@ -33,6 +33,7 @@ import org.junit.experimental.categories.Category;
 import org.junit.rules.TemporaryFolder;
 
 /** Three servers with real Raft that share the credentials of users. */
+@Category(Slow.class)
 public class SharedCredentialsTest {
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
@@ -107,7 +108,6 @@ public class SharedCredentialsTest {
             });
   }
 
-  @Category(Slow.class)
   @Test
   public void aChangeIsEffectiveOnAllServersAtOnce() throws Exception {
     TestNodes.start(nodes);
@@ -120,7 +120,6 @@ public class SharedCredentialsTest {
     assertEquals(Map.of(), shared.get(1).of("bob"));
   }
 
-  @Category(Slow.class)
   @Test
   public void aCommitTakesThePlaceOfARead() throws Exception {
     TestNodes.start(nodes);
@@ -171,7 +170,6 @@ public class SharedCredentialsTest {
     assertEquals(wanted, shared.get(0).of("ann"));
   }
 
-  @Category(Slow.class)
   @Test
   public void readsAndChangesFailWithoutAMajority() throws Exception {
     TestNodes.start(nodes);
@@ -182,7 +180,6 @@ public class SharedCredentialsTest {
     assertThrows(IOException.class, () -> put(0, "ann", "db", "w"));
   }
 
-  @Category(Slow.class)
   @Test
   public void removedCredentialsDoNotReturnFromAnOldFile() throws Exception {
     List<Mirror> mirrors =

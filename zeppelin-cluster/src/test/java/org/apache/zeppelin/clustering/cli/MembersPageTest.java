@@ -30,6 +30,7 @@ import org.junit.rules.TemporaryFolder;
  * Runs the commands {@code verify} and {@code members} on directories that look like a release or a
  * built source tree. They contain links to the jars of the class path.
  */
+@Category(Slow.class)
 public class MembersPageTest {
 
   private static final String VERSION = "0.10.0";
@@ -124,12 +125,7 @@ public class MembersPageTest {
     TreeMap<String, String> called = column(page.substring(calls));
     assertTrue(called.toString(), called.size() > 100);
     assertEquals("yes", called.get("`notebook.Note` `getId()`"));
-  }
-
-  @Test
-  public void membersFindsNoMissingMember() throws Exception {
-    assertEquals(err.toString(), 0, run("members", home().toString()));
-    assertEquals(Set.of("yes"), Set.copyOf(column(out.toString()).values()));
+    assertEquals(Set.of("yes"), Set.copyOf(column(page).values()));
   }
 
   @Test
@@ -143,12 +139,6 @@ public class MembersPageTest {
     return out.toString().lines().reduce("", (previous, line) -> line);
   }
 
-  @Test
-  public void quietVerifyPrintsNoTableIfAllMembersExist() throws Exception {
-    assertEquals(err.toString(), 0, run("verify", "-q", home().toString()));
-    assertTrue(out.toString(), out.toString().trim().matches(ALL));
-  }
-
   /** Since 0.13, its classes are in the jar of the server. */
   @Test
   public void versionIsFoundWithoutTheJarOfTheEngine() throws Exception {
@@ -158,10 +148,11 @@ public class MembersPageTest {
   }
 
   @Test
-  public void verifyIgnoresTheFilesThatMacOsAddsToAnArchive() throws Exception {
+  public void quietVerifyPrintsNoTableAndIgnoresTheFilesThatMacOsAdds() throws Exception {
     Path home = home();
     Files.writeString(home.resolve("lib/._zeppelin-server-" + VERSION + ".jar"), "Mac OS X");
-    assertEquals(0, run("verify", "-q", home.toString()));
+    assertEquals(err.toString(), 0, run("verify", "-q", home.toString()));
+    assertTrue(out.toString(), out.toString().trim().matches(ALL));
   }
 
   @Test
@@ -201,7 +192,6 @@ public class MembersPageTest {
     return said;
   }
 
-  @Category(Slow.class)
   @Test
   public void verifyExitsWithOneIfAMemberIsMissing() throws Exception {
     Path home = home();

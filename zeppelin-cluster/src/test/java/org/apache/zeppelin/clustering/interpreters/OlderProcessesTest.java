@@ -7,14 +7,17 @@ import static org.junit.Assert.assertTrue;
 
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
 import org.apache.zeppelin.clustering.metadata.wire.SettingEntry;
 import org.junit.Test;
+import org.junit.experimental.categories.Category;
 
 /** Tests what happens to interpreter processes when their setting changes. */
+@Category(Slow.class)
 public class OlderProcessesTest extends ProcessServers {
 
   /** Commits a setting and returns its version. */

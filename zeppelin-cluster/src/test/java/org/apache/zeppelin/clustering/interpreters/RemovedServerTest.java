@@ -17,6 +17,7 @@ import org.junit.Test;
 import org.junit.experimental.categories.Category;
 
 /** Tests when a server can be removed from the cluster, and that its session then ends. */
+@Category(Slow.class)
 public class RemovedServerTest extends ProcessServers {
 
   /** Servers whose disks have the only copy of a note. */
@@ -35,7 +36,6 @@ public class RemovedServerTest extends ProcessServers {
     return assertThrows(ServerChangeException.class, change::run).getMessage();
   }
 
-  @Category(Slow.class)
   @Test
   public void serverCanBeRemovedOnlyAfterItWasDrained() throws Exception {
     TestNode first = nodes.get(0);

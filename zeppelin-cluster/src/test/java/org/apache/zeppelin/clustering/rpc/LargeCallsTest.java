@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Fixed;
 import org.apache.zeppelin.clustering.config.Settings;
@@ -31,6 +32,7 @@ import org.apache.zeppelin.clustering.rpc.wire.RefusedException;
 import org.junit.After;
 import org.junit.Before;
 import org.junit.Test;
+import org.junit.experimental.categories.Category;
 
 /** Calls whose request and answer have many fragments. */
 public class LargeCallsTest {
@@ -209,6 +211,7 @@ public class LargeCallsTest {
   }
 
   /** A caller that never reads its answer occupies a thread for a limited time only. */
+  @Category(Slow.class)
   @Test
   public void theThreadOfACallerThatReadsNoAnswerIsReleased() throws Exception {
     try (Socket socket = new Socket(InetAddress.getByName(LOOPBACK), server.port())) {

@@ -40,6 +40,7 @@ import org.junit.experimental.categories.Category;
 import org.junit.rules.TemporaryFolder;
 
 /** Invalid input at the service port must close its connection, and have no other effect. */
+@Category(Slow.class)
 public class ServicePortFuzzTest {
 
   private static final String HOST = "127.0.0.1";
@@ -177,7 +178,6 @@ public class ServicePortFuzzTest {
     }
   }
 
-  @Category(Slow.class)
   @Test
   public void inputFromAStrangerReachesNoHandler() throws Exception {
     TestAuthority authority = new TestAuthority(folder.getRoot().toPath());

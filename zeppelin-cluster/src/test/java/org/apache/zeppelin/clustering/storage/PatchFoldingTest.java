@@ -16,6 +16,7 @@ import java.util.List;
 import org.apache.log4j.Logger;
 import org.apache.log4j.SimpleLayout;
 import org.apache.log4j.WriterAppender;
+import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.metadata.AppliedLog;
 import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.Format;
@@ -29,6 +30,7 @@ import org.junit.After;
 import org.junit.Before;
 import org.junit.Rule;
 import org.junit.Test;
+import org.junit.experimental.categories.Category;
 import org.junit.rules.TemporaryFolder;
 
 /** Server a saves and folds notes. It is the only replica, and has no session at first. */
@@ -98,6 +100,7 @@ public class PatchFoldingTest {
     assertEquals("patched", new String(texts.read(NOTE), UTF_8));
   }
 
+  @Category(Slow.class)
   @Test
   public void aLargeNoteGetsNoPatch() throws IOException {
     upgradeAndPatch();

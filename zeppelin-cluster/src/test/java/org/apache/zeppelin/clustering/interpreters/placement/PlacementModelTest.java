@@ -11,13 +11,16 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Fixed;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.wire.ServerState;
 import org.junit.Test;
+import org.junit.experimental.categories.Category;
 
 /** Compares the placement with a simple model, for random servers and settings. */
+@Category(Slow.class)
 public class PlacementModelTest {
 
   private static final int RUNS = 50_000;

@@ -18,6 +18,7 @@ import org.junit.experimental.categories.Category;
 import org.junit.rules.TemporaryFolder;
 
 /** Checks that servers without metadata form a cluster only if none of its members has one. */
+@Category(Slow.class)
 public class ClusterFormationTest {
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
@@ -67,7 +68,6 @@ public class ClusterFormationTest {
     }
   }
 
-  @Category(Slow.class)
   @Test
   public void twoNewServersWaitForTheClusterOfOneThatTheyAreToJoin() throws Exception {
     try (TestCluster cluster = new TestCluster(folder.getRoot().toPath(), 1).startAll()) {
@@ -91,7 +91,6 @@ public class ClusterFormationTest {
     }
   }
 
-  @Category(Slow.class)
   @Test
   public void aNewClusterFormsWhenItsLastServerStarts() throws Exception {
     try (TestCluster cluster = new TestCluster(folder.getRoot().toPath(), 3)) {

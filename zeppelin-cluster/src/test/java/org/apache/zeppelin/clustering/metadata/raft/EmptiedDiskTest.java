@@ -24,6 +24,7 @@ import org.junit.rules.TemporaryFolder;
  * two of three servers have acknowledged is then on only one disk. The third server, which lacks
  * the entry, must not be elected with the vote of the emptied one.
  */
+@Category(Slow.class)
 public class EmptiedDiskTest {
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
@@ -88,7 +89,6 @@ public class EmptiedDiskTest {
     }
   }
 
-  @Category(Slow.class)
   @Test
   public void anEmptiedServerDoesNotVoteIfOnlyAFollowerAnswers() throws Exception {
     assertNothingIsLost(
@@ -98,7 +98,6 @@ public class EmptiedDiskTest {
         });
   }
 
-  @Category(Slow.class)
   @Test
   public void anEmptiedServerDoesNotVoteIfNoServerAnswers() throws Exception {
     assertNothingIsLost(

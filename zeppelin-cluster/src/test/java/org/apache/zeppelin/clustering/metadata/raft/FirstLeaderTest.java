@@ -11,10 +11,12 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.junit.Rule;
 import org.junit.Test;
+import org.junit.experimental.categories.Category;
 import org.junit.rules.TemporaryFolder;
 
 /**
@@ -22,6 +24,7 @@ import org.junit.rules.TemporaryFolder;
  * server had received an entry. This happens on a busy machine or in a crash. One server then has a
  * log and the others have none, although no disk was emptied.
  */
+@Category(Slow.class)
 public class FirstLeaderTest {
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();

@@ -24,6 +24,7 @@ import org.junit.rules.TemporaryFolder;
  * does not write the log again until a restart. If the server stayed, it would request another
  * leader again and again, because none could send it entries.
  */
+@Category(Slow.class)
 public class FullDiskTest {
 
   private static final int ENTRIES = 500;
@@ -90,7 +91,6 @@ public class FullDiskTest {
     assertLeaves(false);
   }
 
-  @Category(Slow.class)
   @Test
   public void aLeaderThatCannotWriteItsLogLeaves() throws Exception {
     assertLeaves(true);

@@ -24,6 +24,7 @@ import org.junit.experimental.categories.Category;
 import org.junit.rules.TemporaryFolder;
 
 /** Tests changes of the members while the cluster runs. */
+@Category(Slow.class)
 public class MembersTest {
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
@@ -67,7 +68,6 @@ public class MembersTest {
     return servers.stream().filter(s -> !s.equals(one)).collect(Collectors.toList());
   }
 
-  @Category(Slow.class)
   @Test
   public void nineServersAreSevenVotersAndTwoListeners() throws Exception {
     try (TestCluster cluster = new TestCluster(folder.getRoot().toPath(), 9)) {
@@ -184,7 +184,6 @@ public class MembersTest {
     return Command.openSession(new OpenSessionCommand("session of " + server, server, 5_000));
   }
 
-  @Category(Slow.class)
   @Test
   public void aServerThatDoesNotAnswerIsNotAdded() throws Exception {
     try (TestCluster cluster = new TestCluster(folder.getRoot().toPath(), 1)) {
@@ -238,7 +237,6 @@ public class MembersTest {
     }
   }
 
-  @Category(Slow.class)
   @Test
   public void aRemovedServerReportsItsRemovalAndDoesNotDisturbTheOthers() throws Exception {
     try (TestCluster cluster = new TestCluster(folder.getRoot().toPath(), 4)) {
@@ -274,7 +272,6 @@ public class MembersTest {
     }
   }
 
-  @Category(Slow.class)
   @Test
   public void anEmptiedServerVotesAgainAfterItHasReceivedTheLog() throws Exception {
     try (TestCluster cluster = new TestCluster(folder.getRoot().toPath(), 3)) {

@@ -14,10 +14,13 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.metadata.Await;
 import org.junit.Test;
+import org.junit.experimental.categories.Category;
 
 /** Tests that other users of the machine cannot read the metadata. */
+@Category(Slow.class)
 public class PrivateFilesTest extends StorageServers {
 
   @Test

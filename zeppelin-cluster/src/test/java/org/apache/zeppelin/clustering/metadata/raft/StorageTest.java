@@ -27,6 +27,7 @@ import org.junit.Test;
 import org.junit.experimental.categories.Category;
 
 /** Tests restarts, snapshots, and the checks of the storage directory. */
+@Category(Slow.class)
 public class StorageTest extends StorageServers {
 
   /** A log segment has 4 MB. */
@@ -46,7 +47,6 @@ public class StorageTest extends StorageServers {
     }
   }
 
-  @Category(Slow.class)
   @Test
   public void aRestartRestoresAllEntriesFromSnapshotAndLog() throws Exception {
     try (TestCluster cluster = cluster(1, THRESHOLD)) {
@@ -70,7 +70,6 @@ public class StorageTest extends StorageServers {
     }
   }
 
-  @Category(Slow.class)
   @Test
   public void aFollowerThatWasAwayGetsASnapshotAndItsListenersTheChanges() throws Exception {
     try (TestCluster cluster = cluster(3, THRESHOLD).startAll()) {

@@ -16,7 +16,9 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import org.apache.zeppelin.clustering.Slow;
 import org.junit.Test;
+import org.junit.experimental.categories.Category;
 
 public class TermRoundTest {
 
@@ -100,6 +102,7 @@ public class TermRoundTest {
    * Voters elect leaders of later terms and answer the round in random order. A round must not be
    * confirmed if another leader was elected before it began.
    */
+  @Category(Slow.class)
   @Test
   public void aConfirmedLeaderWasTheNewestWhenTheRoundBegan() {
     Random random = new Random(1);

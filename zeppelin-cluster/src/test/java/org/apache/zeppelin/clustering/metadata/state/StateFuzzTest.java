@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.zip.CRC32C;
+import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.fuzz.Heap;
 import org.apache.zeppelin.clustering.fuzz.Inputs;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
@@ -36,6 +37,7 @@ import org.apache.zeppelin.clustering.servers.wire.HeartbeatReply;
 import org.apache.zeppelin.clustering.shaded.thrift.TBase;
 import org.junit.Rule;
 import org.junit.Test;
+import org.junit.experimental.categories.Category;
 import org.junit.rules.TemporaryFolder;
 
 /** Tests damaged bytes in log entries, snapshots, queries and heartbeats. */
@@ -110,6 +112,7 @@ public class StateFuzzTest {
     heap.assertGrewByAtMost(KEPT_MEGABYTES);
   }
 
+  @Category(Slow.class)
   @Test
   public void aSnapshotIsRefusedOrHasTheWrittenState() throws Exception {
     snapshots(false);
@@ -118,6 +121,7 @@ public class StateFuzzTest {
   /**
    * An attacker can also correct the checksum. Reading such a snapshot must at least do no harm.
    */
+  @Category(Slow.class)
   @Test
   public void aDamagedSnapshotWithACorrectChecksumIsReadOrRefused() throws Exception {
     snapshots(true);

@@ -5,9 +5,12 @@ import static org.junit.Assert.assertEquals;
 
 import java.util.List;
 import java.util.Set;
+import org.apache.zeppelin.clustering.Slow;
 import org.junit.Test;
+import org.junit.experimental.categories.Category;
 
 /** Runs continue after the loss of their note's owner. */
+@Category(Slow.class)
 public class AbandonedRunsTest extends NoteServers {
 
   @Test

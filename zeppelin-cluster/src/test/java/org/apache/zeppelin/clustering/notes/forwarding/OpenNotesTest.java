@@ -18,6 +18,7 @@ import org.junit.Test;
 import org.junit.experimental.categories.Category;
 
 /** One server owns a note that users of three servers share. */
+@Category(Slow.class)
 public class OpenNotesTest extends NoteServers {
 
   @Test
@@ -71,7 +72,6 @@ public class OpenNotesTest extends NoteServers {
     assertEquals(List.of("copied", "edit"), storage.get(NOTE));
   }
 
-  @Category(Slow.class)
   @Test
   public void theNextOwnerHasAllAcknowledgedEdits() throws Exception {
     openAll();
@@ -144,7 +144,6 @@ public class OpenNotesTest extends NoteServers {
     assertEquals(List.of(), servers.get(0).notes.owners().owned());
   }
 
-  @Category(Slow.class)
   @Test
   public void editsWithoutAMajorityFailAndNameAMissingServer() throws Exception {
     openAll();

@@ -10,11 +10,14 @@ import static org.mockito.Mockito.when;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.servers.Drain;
 import org.junit.Before;
 import org.junit.Test;
+import org.junit.experimental.categories.Category;
 
 /** The first server owns the note, and a page on the second one edits it. */
+@Category(Slow.class)
 public class PageMovesTest extends NoteServers {
   private final MoveHost host = mock(MoveHost.class);
   private final List<String> edits = new ArrayList<>();

@@ -15,10 +15,13 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
+import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.rpc.wire.RestCall;
 import org.junit.Test;
+import org.junit.experimental.categories.Category;
 
 /** The owner of a note answers the REST calls of all servers. */
+@Category(Slow.class)
 public class RestForwarderTest extends NoteServers {
 
   @Test

@@ -28,6 +28,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.apache.commons.vfs2.NameScope;
 import org.apache.commons.vfs2.VFS;
+import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.CredentialEntry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
@@ -46,6 +47,7 @@ import org.eclipse.jgit.treewalk.TreeWalk;
 import org.junit.Before;
 import org.junit.Rule;
 import org.junit.Test;
+import org.junit.experimental.categories.Category;
 import org.junit.rules.TemporaryFolder;
 
 /** From the segments on a disk to a backup, and from there to the files of a server. */
@@ -298,6 +300,7 @@ public class BackupRestoreTest {
     assertTrue(Files.notExists(home.resolve("conf").resolve(RestoredMetadata.FILE)));
   }
 
+  @Category(Slow.class)
   @Test
   public void generatedNotesComeBackTheSame() throws Exception {
     Random random = new Random(31);

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import org.apache.zeppelin.clustering.Slow;
 import org.eclipse.jgit.api.Git;
 import org.eclipse.jgit.lib.NullProgressMonitor;
 import org.eclipse.jgit.transport.RemoteRefUpdate;
@@ -20,9 +21,11 @@ import org.eclipse.jgit.transport.TransportGitSsh;
 import org.eclipse.jgit.transport.URIish;
 import org.junit.Rule;
 import org.junit.Test;
+import org.junit.experimental.categories.Category;
 import org.junit.rules.TemporaryFolder;
 
 /** Pushes through a script in the place of ssh. */
+@Category(Slow.class)
 public class OpenSshTest {
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();

@@ -15,8 +15,10 @@ import net.bytebuddy.description.modifier.Visibility;
 import net.bytebuddy.description.type.TypeDescription;
 import net.bytebuddy.dynamic.ClassFileLocator;
 import net.bytebuddy.pool.TypePool;
+import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.hooks.StartRefusedException;
 import org.junit.Test;
+import org.junit.experimental.categories.Category;
 
 /**
  * Tests the check of a Zeppelin installation. The classes on the class path serve as the
@@ -82,6 +84,7 @@ public class VerificationTest {
     assertEquals(List.of(), unexplained);
   }
 
+  @Category(Slow.class)
   @Test
   public void missingMethodThatIsCalledIsReported() {
     List<ZeppelinUse> missing =
@@ -90,6 +93,7 @@ public class VerificationTest {
     assertNames(missing, SETTINGS + ".getByName(String)", ZeppelinUse.How.CALL);
   }
 
+  @Category(Slow.class)
   @Test
   public void missingMethodWithAHookIsReported() {
     List<ZeppelinUse> missing =
@@ -102,6 +106,7 @@ public class VerificationTest {
         ZeppelinUse.How.HOOK);
   }
 
+  @Category(Slow.class)
   @Test
   public void missingFieldThatAdviceReadsIsReported() {
     List<ZeppelinUse> missing =
@@ -113,6 +118,7 @@ public class VerificationTest {
             .anyMatch(form -> form.problem().contains("remoteInterpreterProcess")));
   }
 
+  @Category(Slow.class)
   @Test
   public void missingPrivateMethodThatIsCalledByNameIsReported() {
     List<ZeppelinUse> missing =
@@ -120,6 +126,7 @@ public class VerificationTest {
     assertNames(missing, NOTES + ".addOrUpdateNoteNode(Note)", ZeppelinUse.How.CALL);
   }
 
+  @Category(Slow.class)
   @Test
   public void memberOfOnlySomeReleasesMayBeMissing() {
     ClassFileLocator files =
@@ -134,6 +141,7 @@ public class VerificationTest {
   }
 
   /** As in 0.10.1, or in a vendor's 0.10.0 with this one change. */
+  @Category(Slow.class)
   @Test
   public void theClassesDecideWhichFormIsNeeded() {
     String process = "org.apache.zeppelin.interpreter.remote.RemoteInterpreterProcess";
@@ -143,6 +151,7 @@ public class VerificationTest {
     assertEquals(List.of(), missing(with(neither, process, "close")));
   }
 
+  @Category(Slow.class)
   @Test
   public void aFormThatIsChosenMustBeComplete() {
     ClassFileLocator files =
@@ -153,6 +162,7 @@ public class VerificationTest {
         ZeppelinUse.How.CALL);
   }
 
+  @Category(Slow.class)
   @Test
   public void missingMembersOfLibrariesAreReported() {
     Map.of(

@@ -18,11 +18,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.interpreters.PropertyDiffs;
 import org.apache.zeppelin.clustering.probe.Probe;
 import org.apache.zeppelin.interpreter.remote.ExecRemoteInterpreterProcess;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreterRunningProcess;
 import org.junit.Test;
+import org.junit.experimental.categories.Category;
 import org.mockito.InOrder;
 
 public class ZeppelinProcessTest {
@@ -55,6 +57,7 @@ public class ZeppelinProcessTest {
     assertEquals(Probe.Outcome.SILENT, process.probe());
   }
 
+  @Category(Slow.class)
   @Test(timeout = 60_000)
   public void theStopOfAProcessOnASilentNodeReturns() {
     ExecRemoteInterpreterProcess distant = mock(ExecRemoteInterpreterProcess.class);
@@ -136,6 +139,7 @@ public class ZeppelinProcessTest {
   }
 
   /** For example, a JVM that only collects garbage. Zeppelin's request to stop has no timeout. */
+  @Category(Slow.class)
   @Test
   public void processThatDoesNotAnswerIsKilled() {
     RemoteInterpreterRunningProcess hung = mock(RemoteInterpreterRunningProcess.class);

@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.install.InstallReport;
 import org.apache.zeppelin.clustering.install.OriginalFiles;
 import org.apache.zeppelin.clustering.interpreters.HomeEntries;
@@ -58,6 +59,7 @@ import org.eclipse.jgit.lib.ObjectId;
 import org.junit.Before;
 import org.junit.Rule;
 import org.junit.Test;
+import org.junit.experimental.categories.Category;
 import org.junit.rules.TemporaryFolder;
 
 public class NoteImportTest {
@@ -572,6 +574,7 @@ public class NoteImportTest {
   }
 
   /** With many notes, each new attempt needs minutes before it copies the first one. */
+  @Category(Slow.class)
   @Test
   public void theImportContinuesWhenSomeNotesCouldNotBeClaimed() throws IOException {
     for (int i = 0; i < 1_100; i++) {
@@ -587,6 +590,7 @@ public class NoteImportTest {
   }
 
   /** zeppelin.cluster.message.max.bytes can be as low as 64 KiB. */
+  @Category(Slow.class)
   @Test
   public void theImportEndsIfARequestCannotClaimAThousandNotes() throws IOException {
     for (int i = 0; i < 1_100; i++) {
