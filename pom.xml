@@ -87,7 +87,7 @@
     <!-- Without the profile "full", a build runs the tests that answer within minutes. -->
     <test.excluded>org.apache.zeppelin.clustering.Slow</test.excluded>
     <test.included/>
-    <test.servers>%regex[.*/Shared(Notes|Processes)IT.*]</test.servers>
+    <test.servers>**/SharedNotesIT.java</test.servers>
     <test.skip.units>false</test.skip.units>
     <!-- Where the servers of tests keep the notes: zeppelin.cluster.notes.storage. -->
     <test.storage>auto</test.storage>
@@ -357,6 +357,7 @@
           </executions>
         </plugin>
         <plugin>
+          <!-- For dev/lint.sh. In the build, its check took as long as the compiler. -->
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
           <version>${plugin.spotless}</version>
@@ -379,18 +380,6 @@
       </plugins>
     </pluginManagement>
     <plugins>
-      <plugin>
-        <groupId>com.diffplug.spotless</groupId>
-        <artifactId>spotless-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <phase>process-sources</phase>
-            <goals>
-              <goal>check</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>

@@ -22,6 +22,7 @@ current directory. A file that git recognises as moved from that commit is not c
   ESLint        JavaScript files, tests included; dev/lint/eslint.config.mjs has the rules
   tsc           JavaScript files in src/main, strictly, with the types of their JSDoc
 
+Spotless checks the layout of all Java files; 'mvn spotless:apply' corrects it.
 Files that .gitattributes marks as generated are left out. Ends with status 1 if a check fails.
 USAGE
 }
@@ -122,6 +123,11 @@ type_check() {
     --module es2022 --moduleResolution bundler "$@"
 }
 
+# The layout is checked only in this repository, which has the poms.
+spotless() {
+  [[ ! . -ef $root ]] || mvn -q -B spotless:check || fail "Spotless FAILED: run 'mvn spotless:apply'"
+}
+
 # check NAME FUNCTION FILE...
 failed=false
 check() {
@@ -157,9 +163,18 @@ while IFS= read -r -d '' file; do
   fi
 done < <(new_files)
 
+# Each check uses one core, so the two longest run beside the others.
+{
+  check 'Error Prone' error_prone "${main[@]}"
+  [[ $failed == false ]]
+} &
+compiler=$!
+spotless &
+layout=$!
 check Checkstyle checkstyle "${java[@]}"
-check 'Error Prone' error_prone "${main[@]}"
 check shellcheck shell_check "${scripts[@]}"
 check ESLint es_lint "${js[@]}"
 check tsc type_check "${main_js[@]}"
+wait "$compiler" || failed=true
+wait "$layout" || failed=true
 ! $failed

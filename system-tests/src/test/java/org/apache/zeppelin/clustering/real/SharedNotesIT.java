@@ -6,9 +6,12 @@ import org.junit.runner.RunWith;
 import org.junit.runners.Suite;
 import org.junit.runners.Suite.SuiteClasses;
 
-/** Runs the test classes about notes that share three servers. Their names end in {@code Cases}. */
+/**
+ * The suite of {@code mvn verify}: notes that three servers share, and the process of their runs.
+ */
 @RunWith(Suite.class)
 @SuiteClasses({
+  ThreeServersCases.class,
   NoteListCases.class,
   OpenNoteCases.class,
   StreamingCases.class,

@@ -12,7 +12,6 @@ import org.junit.runners.Suite.SuiteClasses;
   AdministrationCases.class,
   ConfCases.class,
   StartingProcessCases.class,
-  ThreeServersCases.class,
 })
 public class SharedProcessesIT {
 
