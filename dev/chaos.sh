@@ -61,7 +61,6 @@ USAGE
 source "$(dirname -- "${BASH_SOURCE[0]}")/common.sh"
 
 classes=$root/system-tests/target/test-classes
-modules=$root/zeppelin-cluster/target/classes
 main=org.apache.zeppelin.clustering.chaos.Main
 java=java
 [[ -z ${JAVA_HOME:-} ]] || java=$JAVA_HOME/bin/java
@@ -70,19 +69,20 @@ before=()
 
 # Replaces this shell by the Java program.
 exec_java() {
+  find_module
   # A copy, because a build would replace the classes that the program uses.
   if [[ -n ${dir:-} ]]; then
     cp -rH -- "$classes" "$dir/classes"
-    cp -rH -- "$modules" "$dir/modules"
+    cp -- "$module" "$dir/module.jar"
     classes=$dir/classes
-    modules=$dir/modules
+    module=$dir/module.jar
   fi
-  # Zeppelin's libraries contain the JSON parser that the program needs. The classes of the module
-  # contain the required right of each operation.
+  # Zeppelin's libraries contain the JSON parser that the program needs. The jar of the module
+  # contains the required right of each operation.
   exec ${before[@]+"${before[@]}"} "$java" -Xmx3g -XX:TieredStopAtLevel=1 -XX:+UseSerialGC \
     "-Dcluster.script=$root/dev/cluster.sh" "-Dcluster.zeppelin=${zeppelin:-}" \
     "-Dchaos.dir=${dir:-}" "-Dchaos.proxies=$proxies" \
-    -cp "$classes:$modules:$root/dev/home/target/zeppelin/lib/*" "$main" "$@"
+    -cp "$classes:$module:$root/dev/home/target/zeppelin/lib/*" "$main" "$@"
 }
 
 # Runs inside the namespaces, as process 1. It must keep running to collect orphaned processes. When
