@@ -40,6 +40,7 @@ set_options=()
 # Settings of Zeppelin from --set-from.
 hidden_options=()
 unset_keys=()
+key_form='^zeppelin(\.[A-Za-z0-9_-]+)+$'
 # A conf folder with the resulting settings, for the check.
 trial=''
 
@@ -70,7 +71,7 @@ find_version() {
     fail "the version of $jar is unknown: rename it to zeppelin-cluster-VERSION.jar"
 }
 
-# Runs the "verify" command of the module. Skipped without Java, or if the jar has no such command.
+# Runs the "verify" command of the module. Skipped without Java.
 ask_module() {
   local java=java java_home said
   # Zeppelin reads this file at each start, and it can select another Java.
@@ -81,11 +82,12 @@ ask_module() {
     printf '%s' "${JAVA_HOME:-}"
   )
   [[ -z $java_home ]] || java=$java_home/bin/java
-  command -v "$java" >/dev/null || return 0
+  if ! command -v "$java" >/dev/null; then
+    say "$java was not found, so neither Zeppelin nor the settings are checked"
+    return
+  fi
   require_java "$java" "set JAVA_HOME in $conf/zeppelin-env.sh"
-  # The message below is compared in English.
-  if ! said=$("$java" -Duser.language=en -jar "$jar" verify "$home" 2>&1 </dev/null); then
-    [[ $said != *'no main manifest attribute'* ]] || return 0
+  if ! said=$("$java" -jar "$jar" verify "$home" 2>&1 </dev/null); then
     say "$said"
     fail "the module does not support $home: see above. It was not installed (--no-verify skips" \
       "this check)"
@@ -95,10 +97,10 @@ ask_module() {
 
 # try_settings JAVA: lets the module read the resulting settings, from a temporary conf folder.
 try_settings() {
-  local file said status=0 keys
+  local file said status=0 keys data=''
   trial=$(mktemp -d)
   trap 'rm -rf -- "$trial"' EXIT
-  write_ours >"$trial/${ours##*/}"
+  { [[ ! -f $ours ]] || cat -- "$ours"; } >"$trial/${ours##*/}"
   hidden_settings >"$trial/${options##*/}"
   {
     printf 'ZEPPELIN_CONF_DIR=%s\n' "$(quote "$conf")"
@@ -116,6 +118,9 @@ try_settings() {
     [[ -e $trial/${file##*/} ]] || ln -s -- "$file" "$trial/"
   done
   read -r -a keys <<<"$(changed_keys)"
+  ! is_among zeppelin.cluster.dir ${keys[@]+"${keys[@]}"} ${unset_keys[@]+"${unset_keys[@]}"} ||
+    data=$(data_folder "$1")
+  write_ours >"$trial/${ours##*/}"
   said=$(ZEPPELIN_CONF_DIR=$trial "$1" -jar "$jar" settings "$home" \
     --check ${keys[@]+"${keys[@]}"} 2>&1 </dev/null) || status=$?
   [[ -z $said ]] || say "${said//"$trial"/"$conf"}"
@@ -123,18 +128,18 @@ try_settings() {
   ((status == 0)) || [[ -f $ours && ${#keys[@]} == 0 && ${#unset_keys[@]} == 0 ]] ||
     fail "the settings are refused, and nothing was changed: correct them with --set or --unset" \
       "(--no-verify skips this check)"
-  file=$(data_folder)
-  [[ ! -f $file/member || -f $(ours=$trial/${ours##*/} data_folder)/member ]] ||
-    fail "the server would start without its data in $file, so nothing was changed: stop the" \
+  [[ -z $data || ! -f $data/member || -f $(data_folder "$1")/member ]] ||
+    fail "the server would start without its data in $data, so nothing was changed: stop the" \
       "server, and move this folder to the new zeppelin.cluster.dir first"
   rm -rf -- "$trial"
 }
 
+# data_folder JAVA: prints zeppelin.cluster.dir with the settings of the temporary conf folder.
 data_folder() {
   local data
-  data=$(value_of zeppelin.cluster.dir 2>/dev/null)
-  [[ $data == /* ]] || data=$home/${data:-cluster}
-  printf '%s' "$data"
+  data=$(ZEPPELIN_CONF_DIR=$trial "$1" -jar "$jar" settings "$home" 2>/dev/null </dev/null |
+    sed -n 's/^zeppelin\.cluster\.dir=\(.*\)  # .*/\1/p') || true
+  printf '%s' "${data:-$home/cluster}"
 }
 
 # ---- Settings. Each line ends with the key in a comment, so that a later run can replace it.
@@ -165,7 +170,7 @@ trim() {
 key_of() {
   local key lower
   key=$(trim "$1")
-  lower=$(printf '%s' "$key" | LC_ALL=C tr 'A-Z_' 'a-z.')
+  lower=$(printf '%s' "$key" | LC_ALL=C tr 'A-Z_-' 'a-z..')
   [[ $lower != zeppelin.cluster.* ]] || key=$lower
   printf '%s' "$key"
 }
@@ -196,7 +201,7 @@ saved_text() {
 
 # read_settings FILE. Its messages never contain a line of the file, because lines can be secret.
 read_settings() {
-  local content text option key number=0 file=$1 where
+  local content text option key number=0 file=$1 where LC_ALL=C
   [[ $file != - ]] || file=/dev/stdin
   [[ -r $file && ! -d $file ]] || fail "--set-from $1: the file cannot be read: use another file, or -"
   content=$(saved_text "$file") || fail "--set-from $1: unknown encoding: save the file as UTF-8"
@@ -204,10 +209,10 @@ read_settings() {
   while IFS= read -r text; do
     where="--set-from $1, line $((++number))"
     [[ ! $text =~ ^[[:space:]]*([#\;!]|$) ]] || continue
-    parse_option "$text"
+    parse_option "${text#export }"
     key=${option%%=*}
     [[ $option == *=* ]] || fail "$where: there is no '=': each line should be KEY=VALUE"
-    [[ $key =~ ^zeppelin(\.[A-Za-z0-9_]+)+$ ]] ||
+    [[ $key =~ $key_form ]] ||
       fail "$where: the text before '=' is no setting of Zeppelin: each line should be KEY=VALUE"
     [[ $option != *[[:cntrl:]]* ]] || fail "$where: the value of $key contains a control character"
     case $key in
@@ -219,6 +224,10 @@ read_settings() {
           '') say "$where: the value of $key is empty" ;;
           [\ \"\']* | *' ' | *' #'*)
             say "$where: the quotes, spaces or comment around the value of $key are part of it"
+            ;;
+          *[!\ -~]*)
+            say "$where: the value of $key has characters outside of ASCII: check it for" \
+              "typographic quotes and no-break spaces"
             ;;
         esac
         ;;
@@ -259,7 +268,7 @@ is_among() {
 hidden_settings() {
   local text key option
   if [[ -f $options ]]; then
-    while IFS= read -r text; do
+    while IFS= read -r text || [[ -n $text ]]; do
       key=${text#'"-D'} key=${key%%=*}
       is_among "$key" ${set_options[@]+"${set_options[@]}"} \
         ${hidden_options[@]+"${hidden_options[@]}"} ${unset_keys[@]+"${unset_keys[@]}"} ||
@@ -277,36 +286,30 @@ hidden_setting() {
   printf '"-D%s=%s"\n' "${1%%=*}" "$value"
 }
 
-# Zeppelin permits an empty value, and missing bounds.
-is_port_range() {
-  [[ ${1:-:} =~ ^([0-9]{0,5}):([0-9]{0,5})$ ]] || return 1
-  local first=$((10#${BASH_REMATCH[1]:-1024})) last=$((10#${BASH_REMATCH[2]:-65535}))
-  ((first <= last && last <= 65535))
-}
-
 check_settings() {
   local option key value
   for option in ${set_options[@]+"${set_options[@]}"}; do
     key=${option%%=*} value=${option#*=}
     case $(printf '%s' "$key" | LC_ALL=C tr 'A-Z' 'a-z') in
       zeppelin.cluster.*) ;;
-      *password* | *secret* | *encryptkey* | *accesskey*)
+      *password* | *secret* | *encryptkey* | *accesskey* | *-token)
         fail "--set $key: all users of this machine could read this value on the command line:" \
           "give it with --set-from"
         ;;
     esac
     [[ $option == ?*=* ]] || fail "--set $option: it should be KEY=VALUE"
-    [[ $key =~ ^zeppelin(\.[A-Za-z0-9_]+)+$ ]] ||
+    [[ $key =~ $key_form ]] ||
       fail "--set $option: '$key' is no setting of Zeppelin: its name must start with zeppelin."
     [[ $value != *[[:cntrl:]]* ]] || fail "--set $key: the value must be one line of text"
-    [[ $key != *.rpc.portRange ]] || is_port_range "$value" ||
-      fail "--set $option: a range of ports should be FIRST:LAST, such as 7002:7199"
     # Zeppelin's scripts split the JVM options at each space.
     [[ $key == zeppelin.cluster.* || $value =~ ^[A-Za-z0-9_./:,@%+=-]*$ ]] ||
       fail "--set $option: this value is possible only in $conf/zeppelin-site.xml: set it there"
   done
+  printf '%s\n' ${set_options[@]+"${set_options[@]}"} ${hidden_options[@]+"${hidden_options[@]}"} |
+    LC_ALL=C sort -u | cut -d = -f 1 | uniq -d |
+    sed 's/$/ is given with several values, and only one counts/' >&2
   for key in ${unset_keys[@]+"${unset_keys[@]}"}; do
-    [[ $key =~ ^zeppelin(\.[A-Za-z0-9_]+)+$ ]] ||
+    [[ $key =~ $key_form ]] ||
       fail "--unset needs only the name of a setting, which starts with zeppelin."
     ! is_among "$key" ${set_options[@]+"${set_options[@]}"} \
       ${hidden_options[@]+"${hidden_options[@]}"} || fail "$key is both set and unset: choose one"
@@ -321,6 +324,7 @@ settings() {
   local text option inside=false lines=() key i
   if [[ -f $ours ]]; then
     while IFS= read -r text || [[ -n $text ]]; do
+      text=${text%$'\r'}
       case $text in
         '  # Settings'*) inside=true ;;
         fi) inside=false ;;
@@ -558,6 +562,7 @@ main() {
     exit 2
   fi
   while (($#)); do
+    [[ ! $1 =~ ^--(jar|set|set-from|unset|conf)= ]] || set -- "${1%%=*}" "${1#*=}" "${@:2}"
     case $1 in
       --jar | --set | --set-from | --unset | --conf) [[ -n ${2:-} ]] || fail "$1 needs a value" ;;
     esac
@@ -612,14 +617,10 @@ main() {
   [[ $home != *[[:space:]]* ]] ||
     say "Zeppelin's own scripts fail in a path with a space: start Zeppelin through a link" \
       "without one, such as: ln -s $(quote "$home") /opt/zeppelin"
-  grep -q "' # zeppelin\.cluster\.addr\$" "$ours" || ! settings_missing ||
-    say "zeppelin.cluster.addr is not set, so Zeppelin runs without a cluster:" \
-      "set it with --set or in zeppelin-site.xml"
   [[ $conf == "$home"/* || -e $home/cluster || -z $(find "$home" -prune -user 0) ]] ||
     [[ -n $(value_of zeppelin.cluster.dir) ]] ||
     say "$home belongs to root, so no other user can keep the cluster's data there: name a" \
       "folder of Zeppelin's user, as with --set zeppelin.cluster.dir=/var/lib/zeppelin/cluster"
-  check_hosts
 }
 
 # value_of KEY: prints a setting of the module from this script, or else from zeppelin-site.xml.
@@ -627,40 +628,6 @@ value_of() {
   sed -n "s/^  export [A-Z_]*='\(.*\)' # $1\$/\1/p" "$ours" | grep . ||
     { tr -d '[:space:]' <"$conf/zeppelin-site.xml"; } 2>/dev/null |
     sed -n "s|.*<name>$1</name><value>\([^<]*\)<.*|\1|p" || true
-}
-
-# Warns if /etc/hosts gives a server a loopback address, and it will not listen on all addresses.
-check_hosts() {
-  local key host hosts text found='' several=false remedy='set'
-  case $(value_of zeppelin.cluster.bind) in
-    0.0.0.0 | :: | '[::]') return 0 ;;
-    '')
-      for key in secret.file tls.certificate tls.keystore; do
-        [[ -z $(value_of "zeppelin.cluster.$key") ]] || return 0
-      done
-      remedy='set zeppelin.cluster.secret.file, or, if all networks of this machine are trusted, set'
-      ;;
-  esac
-  IFS=', ' read -r -a hosts <<<"$(value_of zeppelin.cluster.addr)"
-  for host in ${hosts[@]+"${hosts[@]}"}; do
-    host=${host%:*}
-    [[ $host != localhost && $host != 127.* ]] || continue
-    if text=$(grep -siE -m 1 "^[[:space:]]*127\.[^#]*[[:space:]]${host//./\\.}([[:space:]#]|\$)" \
-      /etc/hosts); then
-      found=$text
-    else
-      several=true
-    fi
-  done
-  [[ -z $found ]] || ! $several ||
-    say "No cluster can form, because the line '$found' in /etc/hosts gives this server a loopback" \
-      "address: remove the name from this line, or $remedy zeppelin.cluster.bind=0.0.0.0"
-}
-
-# True if neither zeppelin-site.xml nor zeppelin-env.sh sets zeppelin.cluster.addr.
-settings_missing() {
-  ! grep -qs 'zeppelin\.cluster\.addr' "$conf/zeppelin-site.xml" &&
-    ! grep -qs 'ZEPPELIN_CLUSTER_ADDR' "$env"
 }
 
 main "$@"

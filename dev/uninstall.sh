@@ -105,6 +105,7 @@ main() {
     exit 2
   fi
   while (($#)); do
+    [[ ! $1 =~ ^--(conf|export)= ]] || set -- "${1%%=*}" "${1#*=}" "${@:2}"
     case $1 in
       -h | --help)
         usage

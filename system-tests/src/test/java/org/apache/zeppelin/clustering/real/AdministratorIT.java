@@ -188,7 +188,10 @@ public class AdministratorIT extends InstallScripts {
   public void aMistakeChangesNoFile() throws Exception {
     String addr = "zeppelin.cluster.addr=" + self;
     Files.writeString(env(), "export ZEPPELIN_ADDR=127.0.0.1\n");
-    Path key = Files.writeString(top.resolve("key"), "zeppelin.credentials.encryptKey=short");
+    Path key =
+        Files.writeString(
+            top.resolve("key"),
+            "zeppelin.credentials.encryptKey=short\nzeppelin.server.rpc.portRange=1-2\nzeppelin.ssl=ture");
     refused(
         checked(
             addr,
@@ -202,6 +205,8 @@ public class AdministratorIT extends InstallScripts {
             "--unset zeppelin.cluster.lables",
             "--set-from " + key),
         "16, 24 or 32",
+        "FIRST:LAST",
+        "true or false",
         "timeout.ms=2 fortnights: invalid value; use milliseconds",
         "set in install.sh --set",
         "nearest setting is zeppelin.cluster.idle.timeout.ms",
@@ -213,6 +218,7 @@ public class AdministratorIT extends InstallScripts {
         "nearest setting is zeppelin.cluster.labels");
     refused(
         checked(addr, "zeppelin.cluster.secret.file=" + top.resolve("none")), "there is no file");
+    refused(checked("zeppelin.cluster.addr=localhost:" + ports.get(2)), "three different ports");
   }
 
   @Test
@@ -232,6 +238,15 @@ public class AdministratorIT extends InstallScripts {
     Files.writeString(
         home.resolve("conf/zeppelin-site.xml"),
         "<configuration><property><name>zeppelin.cluster.lables</name><value>gpu</value></property></configuration>");
+    // Release 0.2.0 has saved this property.
+    Files.writeString(
+        home.resolve("conf/interpreter.json"),
+        "{'interpreterSettings':{'old':{'id':'old','name':'old','group':'"
+            + group()
+            + "','interpreterGroup':[],"
+            + "'dependencies':[],'option':{'remote':true},'properties':{'"
+            + MEMORY
+            + "':{'value':'lots','type':'string'}}}}}");
     assertEquals("", startServer());
     assertSays(call("GET", "cluster/servers", "").body(), "\"id\":\"" + self);
     assertSays(
@@ -240,12 +255,15 @@ public class AdministratorIT extends InstallScripts {
     assertEquals(
         400, call("GET", "cluster/processes/" + "x".repeat(2_000) + "/log", "").statusCode());
 
-    HttpRequest.Builder login = HttpRequest.newBuilder(URI.create(url + "/api/login"));
+    HttpRequest.Builder login =
+        HttpRequest.newBuilder(URI.create(url + "/api/login"))
+            // What HttpURLConnection sends.
+            .header("Accept", "text/html, image/gif, image/jpeg, */*; q=.2");
     assertEquals(
         405, http.send(login.build(), HttpResponse.BodyHandlers.discarding()).statusCode());
     HttpResponse<Void> page =
         http.send(
-            login.header("Accept", "text/html,application/xhtml+xml,*/*;q=0.8").build(),
+            login.setHeader("Accept", "text/html,application/xhtml+xml,*/*;q=0.8").build(),
             HttpResponse.BodyHandlers.discarding());
     assertEquals(302, page.statusCode());
     assertEquals("/", URI.create(page.headers().firstValue("Location").orElseThrow()).getPath());
@@ -262,10 +280,12 @@ public class AdministratorIT extends InstallScripts {
     Await.until(
         "health names the misspelled key",
         () -> call("GET", "cluster/status", "").body().contains("lables is unknown"));
+    assertSays(call("GET", "cluster/status", "").body(), "Interpreter old: " + MEMORY);
     stopServer();
 
     Files.delete(home.resolve("conf/zeppelin-site.xml"));
     refused(checked("zeppelin.cluster.name=other"), "belongs to cluster=zeppelin");
+    refused(checked("zeppelin.cluster.dir=other"), "without its data in " + home + "/cluster");
     succeed(checked("--unset zeppelin.cluster.idle.timeout.ms"));
     said = succeed(tool("settings", home));
     assertSays(
@@ -302,11 +322,14 @@ public class AdministratorIT extends InstallScripts {
     assertSays(call("GET", "notebook", "").body(), "kept");
   }
 
+  private String group() {
+    return Files.exists(home.resolve("interpreter/md")) ? "md" : "sample";
+  }
+
   private void savesOnlyPropertiesWithAnEffect() throws Exception {
-    String group = Files.exists(home.resolve("interpreter/md")) ? "md" : "sample";
     String setting =
         "{'name':'small','group':'"
-            + group
+            + group()
             + "','dependencies':[],'option':{'remote':true},'properties':{'KEY':{'name':'KEY','value':'VALUE'}}}";
     Await.until(
         "the server is online", () -> call("GET", "cluster/servers", "").body().contains("ONLINE"));

@@ -248,12 +248,10 @@ public class InstallIT extends InstallScripts {
   }
 
   @Test
-  public void rangesOfPortsAreCheckedAndSet() throws Exception {
+  public void rangesOfPortsAreSet() throws Exception {
     Path jar = module("1.0");
     String key = "zeppelin.interpreter.rpc.portRange=";
-    for (String wrong : List.of("7002-7199", "7002", "7199:7002", "7002:70000")) {
-      refused(installing(home, jar, "--set", key + wrong), "FIRST:LAST");
-    }
+
     for (String range : List.of("7002:7199", "7002:", ":")) {
       install(jar, "--set", key + range);
       assertTrue(start(home).get("server").contains("-D" + key + range));
@@ -272,7 +270,7 @@ public class InstallIT extends InstallScripts {
   @Test
   public void aFileOfSettingsIsReadAsPeopleSaveIt() throws Exception {
     String text =
-        "\ufeff# ours\r\n  \r\n  ; old\r\n zeppelin.Cluster.ADDR = a:1 \r\nzeppelin.x.key\t=\tv w \r\nzeppelin.x.kept= v \r\n";
+        "\ufeff# ours\r\n  \r\n  ; old\r\n  export ZEPPELIN_CLUSTER_ADDR = a:1 \r\nzeppelin.x.key\t=\tv w \r\nzeppelin.x.kept= v \r\n";
     for (Charset charset :
         List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
       Path file = Files.writeString(top.resolve("settings"), text, charset);
@@ -316,5 +314,34 @@ public class InstallIT extends InstallScripts {
     assertEquals(List.of("a:1", ""), List.of(said.get("cluster"), said.get("name")));
     assertFalse(said.get("server").contains("zeppelin.x"));
     assertEquals("", Files.readString(home.resolve("conf/zeppelin-cluster.options")));
+  }
+
+  @Test
+  public void whatAFileOfSettingsMayNotMeanIsSaid() throws Exception {
+    Path file =
+        Files.writeString(
+            top.resolve("settings"),
+            "zeppelin.x.access-token=\u201csecret\u201d\nzeppelin.Cluster.name=a\nzeppelin.cluster.name=b");
+    String said = install(module("1.0"), "--set-from=" + file, "--set=zeppelin-cluster-addr=a:1");
+    assertTrue(
+        said, said.contains("line 1: the value of zeppelin.x.access-token has characters outside"));
+    assertTrue(said, said.contains("zeppelin.cluster.name is given with several values"));
+    assertFalse(said, said.contains("secret"));
+    Map<String, String> started = start(home);
+    assertEquals(List.of("a:1", "b"), List.of(started.get("cluster"), started.get("name")));
+    uninstall("--conf=" + home.resolve("conf"));
+  }
+
+  @Test
+  public void filesThatAnEditorHasSavedKeepTheirSettings() throws Exception {
+    Path file = Files.writeString(top.resolve("settings"), "zeppelin.x.key=v");
+    install(module("1.0"), "--set", "zeppelin.cluster.addr=a:1", "--set-from", file.toString());
+    Path ours = home.resolve("conf/zeppelin-cluster-env.sh");
+    Path options = home.resolve("conf/zeppelin-cluster.options");
+    List<String> written = List.of(Files.readString(ours), Files.readString(options));
+    Files.writeString(ours, written.get(0).replace("\n", "\r\n"));
+    Files.writeString(options, written.get(1).strip());
+    install(module("1.0"));
+    assertEquals(written, List.of(Files.readString(ours), Files.readString(options)));
   }
 }

@@ -95,9 +95,11 @@ public class OrdinaryMachinesIT {
             + " && ln -s /opt/zeppelin/lib/* other/lib && rm other/lib/zeppelin-cluster*");
     String install = TOOLS + "install.sh --no-verify other --set zeppelin.cluster.";
     on(1, install + "insecure=true");
-    assertContains(LINE, on(1, install + "addr=machine1:6000,machine2:6000"));
+    String checked = install.replace(" --no-verify", "");
+    assertContains(LINE, on(1, checked + "addr=machine1:6000,machine2:6000"));
+    on(1, install + "addr=machine1:6000,machine2:6000");
     assertContains(LINE, on(1, "ZEPPELIN_HOME=$PWD/other timeout 60 other/bin/zeppelin.sh"));
-    String said = on(1, install + "secret.file=" + dir.resolve("shared/secret"));
+    String said = on(1, checked + "secret.file=" + dir.resolve("shared/secret"));
     assertTrue(said, said.contains("is installed") && !said.contains("/etc/hosts"));
   }
 

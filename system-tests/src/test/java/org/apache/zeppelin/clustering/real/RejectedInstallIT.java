@@ -1,19 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.real;
 
-import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 import static org.junit.Assume.assumeTrue;
 
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
 import org.junit.Test;
 
 /** Tests which installations the scripts refuse, and that they change nothing then. */
@@ -88,25 +83,6 @@ public class RejectedInstallIT extends InstallScripts {
     refused(command, "needs Java 11 or newer", "is Java 8", conf + "/zeppelin-env.sh");
     script(java, "#!/bin/sh", "echo 'openjdk version \"11.0.1\" 2018-10-16' >&2");
     succeed(command);
-  }
-
-  /**
-   * Uses the real Java. The manifest of the jar names no main class, so its command {@code verify}
-   * cannot run.
-   */
-  @Test
-  public void aModuleWithoutTheVerifyCommandIsInstalledUnchecked() throws Exception {
-    environment.put("JAVA_HOME", System.getProperty("java.home"));
-    environment.put("LC_ALL", "C");
-    Path jar = top.resolve("zeppelin-cluster-1.0.jar");
-    try (OutputStream out = Files.newOutputStream(jar);
-        ZipOutputStream zip = new ZipOutputStream(out)) {
-      zip.putNextEntry(new ZipEntry("META-INF/MANIFEST.MF"));
-      zip.write("Manifest-Version: 1.0\n".getBytes(StandardCharsets.UTF_8));
-      zip.putNextEntry(new ZipEntry("org/apache/zeppelin/clustering/hooks/Agent.class"));
-    }
-    succeed(command(DEV.resolve("install.sh"), "--jar", jar, home));
-    assertEquals(List.of("zeppelin-cluster-1.0.jar"), modules());
   }
 
   @Test

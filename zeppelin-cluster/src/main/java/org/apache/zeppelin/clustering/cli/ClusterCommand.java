@@ -9,7 +9,8 @@ import org.apache.zeppelin.clustering.cli.client.Answer;
 import org.apache.zeppelin.clustering.cli.client.ClusterClient;
 import org.apache.zeppelin.clustering.cli.client.CommandException;
 import org.apache.zeppelin.clustering.cli.client.ExitStatus;
-import org.apache.zeppelin.clustering.cli.client.Json;
+import org.apache.zeppelin.clustering.config.ServerIds;
+import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.words.Words;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -90,11 +91,7 @@ abstract class ClusterCommand implements Callable<Integer> {
    */
   static String serverId(ClusterClient client, String name)
       throws CommandException, InterruptedException {
-    List<String> ids =
-        client.servers().stream()
-            .filter(server -> isNamed(server, name))
-            .map(server -> server.get("id").text())
-            .collect(Collectors.toList());
+    List<String> ids = serversNamed(client, name);
     if (ids.size() == 1) {
       return ids.get(0);
     }
@@ -105,9 +102,12 @@ abstract class ClusterCommand implements Callable<Integer> {
             : "Several servers have this host: use one of " + String.join(", ", ids));
   }
 
-  private static boolean isNamed(Json server, String name) {
-    String id = server.get("id").text();
-    return id.equalsIgnoreCase(name)
-        || id.substring(0, Math.max(0, id.lastIndexOf(':'))).equalsIgnoreCase(name);
+  /** The ids of the servers that have this id or this host. */
+  static List<String> serversNamed(ClusterClient client, String name)
+      throws CommandException, InterruptedException {
+    return client.servers().stream()
+        .map(server -> server.get("id").text())
+        .filter(id -> ServerIds.same(id, name) || ServerIds.same(Membership.host(id), name))
+        .collect(Collectors.toList());
   }
 }

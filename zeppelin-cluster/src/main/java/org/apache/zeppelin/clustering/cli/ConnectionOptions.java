@@ -66,14 +66,20 @@ final class ConnectionOptions {
   }
 
   ClusterClient client() throws CommandException {
-    return new ClusterClient(urls(), http(), login == null ? Login.none() : Login.read(login));
+    return new ClusterClient(
+        urls(),
+        http(),
+        login == null || login.toString().isEmpty() ? Login.none() : Login.read(login));
   }
 
   /** The URLs without a slash at the end. */
   List<URI> urls() throws CommandException {
     List<URI> urls = new ArrayList<>();
     for (String server : servers) {
-      urls.add(url(server.strip()));
+      // A list can end with a comma.
+      if (urls.isEmpty() || !server.isBlank()) {
+        urls.add(url(server.strip()));
+      }
     }
     return urls;
   }
@@ -94,7 +100,9 @@ final class ConnectionOptions {
 
   private static URI url(String text) throws CommandException {
     try {
-      URI url = URI.create(text.replaceAll("/+$", ""));
+      // People copy the address of a page from their browser.
+      URI url =
+          URI.create(text.replaceFirst("[?#].*|/api/cluster(/.*)?$", "").replaceAll("/+$", ""));
       String scheme = String.valueOf(url.getScheme()).toLowerCase(Locale.ROOT);
       if (url.getHost() != null && (scheme.equals("http") || scheme.equals("https"))) {
         return url;

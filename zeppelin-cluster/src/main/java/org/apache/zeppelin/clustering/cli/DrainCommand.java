@@ -60,6 +60,7 @@ final class DrainCommand extends ClusterCommand {
   @Option(
       names = "--timeout",
       paramLabel = "SECONDS",
+      converter = Arguments.Seconds.class,
       defaultValue = "900",
       description = "maximum time for --wait (default: ${DEFAULT-VALUE})")
   private long timeoutSeconds;

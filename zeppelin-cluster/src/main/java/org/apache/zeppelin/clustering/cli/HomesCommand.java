@@ -56,8 +56,8 @@ final class HomesCommand extends ClusterCommand {
       // The name of a user can contain the sign, too.
       int sign = action.set.lastIndexOf('=');
       Json home =
-          Json.object("name", action.set.substring(0, sign))
-              .with("machine", action.set.substring(sign + 1));
+          Json.object("name", action.set.substring(0, sign).strip())
+              .with("machine", action.set.substring(sign + 1).strip());
       say(client.post("homes", home), "The home is changed.");
     } else if (action.release != null) {
       say(

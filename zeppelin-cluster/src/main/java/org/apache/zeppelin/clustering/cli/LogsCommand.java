@@ -17,7 +17,7 @@ final class LogsCommand extends ClusterCommand {
 
   @Parameters(
       paramLabel = "SERVER|PROCESS",
-      description = "host:port of a server, or name in the first column of 'processes'")
+      description = "host or host:port of a server, or name in the first column of 'processes'")
   private String subject;
 
   @Option(
@@ -27,10 +27,12 @@ final class LogsCommand extends ClusterCommand {
 
   @Override
   int run(ClusterClient client) throws CommandException, InterruptedException {
+    // The log of a server must be readable also if the list of servers is not.
+    boolean isId = Membership.isServer(subject);
     String log =
-        (Membership.isServer(subject) ? "servers/" : "processes/")
-            + ClusterClient.encode(subject)
-            + "/log";
+        isId || !serversNamed(client, subject).isEmpty()
+            ? "servers/" + ClusterClient.encode(isId ? subject : serverId(client, subject)) + "/log"
+            : "processes/" + ClusterClient.encode(subject) + "/log";
     Json part = client.get(log).body();
     print(part);
     while (follow || part.get("next").number() < part.get("end").number()) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.cli;
 
+import java.nio.file.Path;
 import org.apache.zeppelin.clustering.cli.client.CommandException;
 import org.apache.zeppelin.clustering.cli.client.ExitStatus;
 import org.apache.zeppelin.clustering.words.Words;
@@ -88,6 +89,7 @@ public final class Main {
   static CommandLine commandLine(Ticker ticker) {
     CommandLine command = new CommandLine(new Main(ticker));
     command.setCaseInsensitiveEnumValuesAllowed(true);
+    command.registerConverter(Path.class, Arguments::path);
     command.setExecutionExceptionHandler(
         (e, line, parsed) -> {
           String message = e.getMessage() == null ? e.toString() : e.getMessage();

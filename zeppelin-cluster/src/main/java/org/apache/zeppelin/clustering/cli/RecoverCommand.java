@@ -5,9 +5,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.Callable;
 import org.apache.zeppelin.clustering.cli.client.CommandException;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.zeppelin.backup.StoppedServer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -60,7 +60,7 @@ final class RecoverCommand implements Callable<Integer> {
                 StoppedServer.RECOVER,
                 from.toString(),
                 String.valueOf(force)));
-    members.forEach(member -> command.add(member.strip().toLowerCase(Locale.ROOT)));
+    command.addAll(Settings.ADDR.parse(String.join(",", members), from));
     return new ZeppelinJvm(home == null ? from.getParent() : home)
         .run(command, "", spec.commandLine().getOut());
   }

@@ -36,6 +36,7 @@ final class RollingRestartCommand extends ClusterCommand {
   @Option(
       names = "--timeout",
       paramLabel = "SECONDS",
+      converter = Arguments.Seconds.class,
       defaultValue = "900",
       description =
           "maximum time for the drain of a server, and for its start (default: ${DEFAULT-VALUE})")

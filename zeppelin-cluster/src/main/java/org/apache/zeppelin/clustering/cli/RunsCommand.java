@@ -42,7 +42,7 @@ final class RunsCommand extends ClusterCommand {
       index = "0",
       arity = "0..1",
       paramLabel = "NOTE",
-      description = "id of a note, or its path with a slash at the start")
+      description = "id or path of a note")
   private String note;
 
   @Parameters(
@@ -75,6 +75,7 @@ final class RunsCommand extends ClusterCommand {
   @Option(
       names = "--timeout",
       paramLabel = "SECONDS",
+      converter = Arguments.Seconds.class,
       defaultValue = "86400",
       description = "maximum time for --wait (default: ${DEFAULT-VALUE})")
   private long timeoutSeconds;
@@ -110,14 +111,13 @@ final class RunsCommand extends ClusterCommand {
     }
   }
 
-  /** Servers of earlier releases accept only an empty object. */
   private Json startRequest() {
     Json values = Json.empty();
     for (String parameter : parameters) {
-      String[] parts = parameter.split("=", 2);
+      String[] parts = parameter.split(" = |=", 2);
       values = values.with(parts[0], parts[1]);
     }
-    return parameters.isEmpty() ? values : Json.empty().with("params", values);
+    return Json.empty().with("params", values);
   }
 
   @Override
@@ -151,11 +151,12 @@ final class RunsCommand extends ClusterCommand {
   }
 
   private String noteId(ClusterClient client) throws CommandException, InterruptedException {
-    if (!note.startsWith("/")) {
+    if (!note.contains("/")) {
       return note;
     }
+    String path = ("/" + note).replaceAll("/+", "/").replaceFirst("/$", "");
     return client
-        .get("runs?path=" + ClusterClient.encode(note))
+        .get("runs?path=" + ClusterClient.encode(path))
         .body()
         .get("notes")
         .items()

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.apache.zeppelin.clustering.cli.client.CommandException;
-import org.apache.zeppelin.clustering.zeppelin.doctor.SettingsCheck;
+import org.apache.zeppelin.clustering.zeppelin.doctor.Doctor;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -45,9 +45,11 @@ final class SettingsCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws CommandException, IOException, InterruptedException {
-    List<String> command = new ArrayList<>(List.of(SettingsCheck.class.getName()));
+    List<String> command =
+        new ArrayList<>(
+            List.of(Doctor.class.getName(), changed == null ? Doctor.SETTINGS : Doctor.TRIAL));
     if (changed != null) {
-      command.add(SettingsCheck.CHECK);
+
       command.addAll(changed);
     }
     return new ZeppelinJvm(home).run(command, "", spec.commandLine().getOut());

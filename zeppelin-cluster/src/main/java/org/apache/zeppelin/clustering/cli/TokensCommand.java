@@ -23,8 +23,9 @@ final class TokensCommand extends ClusterCommand {
   @Option(
       names = "--days",
       paramLabel = "DAYS",
+      converter = Arguments.Days.class,
       description = "lifetime of the new token (default: 30, or the limit of the server)")
-  private Integer days;
+  private Long days;
 
   @Option(names = "--revoke", paramLabel = "ID", description = "revoke the token with this id")
   private String id;

@@ -74,7 +74,7 @@ final class ZeppelinJvm {
       command.addAll(main);
       ProcessBuilder builder = new ProcessBuilder(command);
       builder.environment().put("ZEPPELIN_HOME", home.toAbsolutePath().toString());
-      builder.environment().putIfAbsent("ZEPPELIN_CONF_DIR", home.toAbsolutePath() + "/conf");
+      builder.environment().putIfAbsent("ZEPPELIN_CONF_DIR", conf().toString());
       Process process = builder.redirectError(ProcessBuilder.Redirect.INHERIT).start();
       try (OutputStream in = process.getOutputStream()) {
         in.write(input.getBytes(StandardCharsets.US_ASCII));
@@ -86,5 +86,19 @@ final class ZeppelinJvm {
       Files.deleteIfExists(script);
       Files.delete(directory);
     }
+  }
+
+  /** {@code install.sh --conf} records another folder than Zeppelin's own. */
+  private Path conf() throws IOException {
+    Path own = home.toAbsolutePath().resolve("conf");
+    Path marker = home.resolve("lib/zeppelin-cluster.installed");
+    if (Files.exists(own.resolve("zeppelin-cluster-env.sh")) || !Files.isReadable(marker)) {
+      return own;
+    }
+    return Files.readAllLines(marker).stream()
+        .filter(line -> line.startsWith("conf="))
+        .map(line -> own.resolveSibling(line.substring("conf=".length())))
+        .findFirst()
+        .orElse(own);
   }
 }

@@ -9,11 +9,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads numbers with units, such as {@code 1h 30min} or {@code 1.5 GB}. Immutable. */
-final class Quantity {
+public final class Quantity {
 
   static final Quantity COUNT = new Quantity(Map.of());
   static final Quantity PERCENT = new Quantity(Map.of("%", 1L));
-  static final Quantity TIME =
+  public static final Quantity TIME =
       new Quantity(
           Map.of(
               "ms msec millis millisecond milliseconds", 1L,
@@ -56,7 +56,7 @@ final class Quantity {
    * @throws IllegalArgumentException if the text is not such a quantity
    * @throws ArithmeticException if the result is not a whole number, or too large
    */
-  long parse(String text, long unit) {
+  public long parse(String text, long unit) {
     if (BARE.matcher(text).matches()) {
       return Long.parseLong(text.replaceAll("[_ ]", ""));
     }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.config;
 
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -14,6 +16,8 @@ public final class ServerIds {
   private static final Pattern SERVER =
       Pattern.compile("(\\[[0-9A-Fa-f:.]+]|[A-Za-z0-9.-]+):[0-9]{1,5}");
 
+  private static final Pattern IPV6 = Pattern.compile("^\\[[0-9a-f:.]+]");
+
   private static final int LAST_PORT = 65_535;
 
   private ServerIds() {}
@@ -23,32 +27,59 @@ public final class ServerIds {
   }
 
   /**
-   * Host names have no case, but ids are compared exactly. New ids are in lower case. A cluster
-   * that release 0.2.0 has formed can have ids with capitals, and keeps them.
+   * The one spelling of an id or a host: in lower case, without a final dot, leading zeros, quotes
+   * or a comma after it, and with an IPv6 address in its short form.
+   */
+  private static String plain(String name) {
+    String text = Type.bare(name).toLowerCase(Locale.ROOT).replaceFirst(",$", "");
+    return IPV6.matcher(text.replaceFirst("\\.(?=$|:\\d+$)", "").replaceFirst(":0+(?=\\d+$)", ":"))
+        .replaceFirst(address -> shortened(address.group()));
+  }
+
+  private static String shortened(String bracketed) {
+    try {
+      String full = InetAddress.getByName(bracketed).getHostAddress();
+      return full.contains(":")
+          ? "[" + full.replaceFirst("(^|:)0(:0)+(:|$)", "::") + "]"
+          : bracketed;
+    } catch (UnknownHostException e) {
+      return bracketed;
+    }
+  }
+
+  /** True for two spellings of one id, or of one host. */
+  public static boolean same(String one, String other) {
+    return plain(one).equals(plain(other));
+  }
+
+  /**
+   * Host names have no case, but ids are compared exactly. New ids are {@link #plain}. A cluster
+   * that release 0.2.0 has formed can have other spellings, and keeps them.
    *
    * @param known the present ids, or their hosts
    */
   public static String spelled(String name, Collection<String> known) {
     return known.contains(name)
         ? name
-        : known.stream()
-            .filter(name::equalsIgnoreCase)
-            .findFirst()
-            .orElse(name.toLowerCase(Locale.ROOT));
+        : known.stream().filter(id -> same(id, name)).findFirst().orElse(plain(name));
   }
 
-  /** Reads a list with commas, semicolons or spaces between its entries. */
-  static List<String> list(String text) {
+  /**
+   * Reads a list with commas, semicolons or spaces between its entries.
+   *
+   * @throws IllegalArgumentException if it is invalid
+   */
+  public static List<String> list(String text) {
     List<String> servers = new ArrayList<>();
-    for (String entry : text.split("[,; ]", -1)) {
-      if (servers.contains(entry.toLowerCase(Locale.ROOT))) {
+    for (String entry : Type.bare(text).split("[,; ]", -1)) {
+      if (servers.contains(plain(entry))) {
         throw new Type.Refusal("'" + entry + "' is listed twice", "list each server once");
       }
       if (!entry.isEmpty()) {
-        servers.add(checked(entry));
+        servers.add(checked(Type.bare(entry)));
       }
     }
-    Types.require(text.isEmpty() || !servers.isEmpty());
+    Types.require(Type.bare(text).isEmpty() || !servers.isEmpty());
     return List.copyOf(servers);
   }
 
@@ -71,6 +102,6 @@ public final class ServerIds {
           "use a name of letters, digits, hyphens and dots, an IPv4 address, or an IPv6 address in"
               + " brackets");
     }
-    return entry.toLowerCase(Locale.ROOT);
+    return plain(entry);
   }
 }

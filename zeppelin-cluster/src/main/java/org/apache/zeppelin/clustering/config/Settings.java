@@ -921,4 +921,19 @@ public final class Settings {
   public static List<Setting<?>> ofServers() {
     return all().filter(Setting::isOfServers).collect(Collectors.toList());
   }
+
+  static Optional<Setting<?>> named(String key) {
+    return all().filter(row -> row.key().equals(key)).findFirst();
+  }
+
+  /** A value in its one spelling, and the default for an empty text. Other text stays as it is. */
+  public static String meaning(String key, String text) {
+    try {
+      return named(key)
+          .map(row -> Setting.show(row.parse(text.isBlank() ? row.defaultText : text, Path.of(""))))
+          .orElse(text);
+    } catch (InvalidSettingException e) {
+      return text;
+    }
+  }
 }

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.DoublePredicate;
@@ -20,7 +19,8 @@ final class Types {
   private static final String TIME = "milliseconds, or a time such as 30s, 5min, 2h or 1d";
   private static final String SIZE = "bytes, or a size such as 64KB, 300MB or 2GB";
   private static final long DAY_MILLIS = 86_400_000;
-  private static final int LAST_PORT = 65_535;
+  static final int LAST_PORT = 65_535;
+  static final String HOST_FORM = "[\\w.-]*|\\[?(\\p{XDigit}*:){2}[\\w:.%-]*]?";
 
   /** A password or token can only be before an @, or in a query. SSH needs the name of a user. */
   private static final Pattern WITHOUT_SECRET =
@@ -56,48 +56,33 @@ final class Types {
       decimal("a fraction above 0 and up to 1, such as 0.9 or 90%", n -> n > 0 && n <= 1);
 
   /** Code and other text in which every character can be meant. */
-  static final Type<String> VERBATIM =
-      new Type<>("any text", (text, base) -> text, text -> Optional.empty());
+  static final Type<String> VERBATIM = new Type<>("any text", (text, base) -> text, List.of());
 
-  static final Type<String> TEXT = new Type<>("text", (text, base) -> text, Types::strayCharacters);
+  static final Type<String> TEXT = Type.literal("text", (text, base) -> text);
 
   static final Type<String> NAME =
-      new Type<>(
-          "one name",
-          (text, base) -> text,
-          text ->
-              doubt(text, "^$", "the name is empty")
-                  .or(() -> doubt(text, "^[^=]*[,;]", "this is one name, not a list"))
-                  .or(() -> strayCharacters(text)));
+      Type.literal("one name", (text, base) -> text, Doubt.EMPTY, Doubt.SEVERAL_NAMES);
 
   static final Type<Set<String>> LABELS =
-      new Type<>(
+      Type.literal(
           "labels, separated by commas",
           (text, base) -> words(text, ","),
-          text ->
-              doubt(text, ";|[^,\\s]\\s+[^,\\s]|^\\[", "only a comma separates labels")
-                  .or(() -> strayCharacters(text)));
+          Doubt.OTHER_SEPARATOR,
+          Doubt.DASH);
 
   static final Type<Path> PATH =
-      new Type<>(
+      Type.literal(
           "a plain path, absolute or relative",
           (text, base) -> base.resolve(text),
-          text ->
-              doubt(text, "^$", "the path is empty")
-                  .or(() -> doubt(text, "^~|(^|/)\\$|^%\\w+%", "~ and variables are not replaced"))
-                  .or(
-                      () ->
-                          doubt(
-                              text,
-                              "^[\\w+.@-]+:[/\\\\]|^\\\\",
-                              "this is not a path of this machine"))
-                  .or(() -> doubt(text, "(?i)^(none|null|false|off)$", "this is a file name"))
-                  .or(() -> strayCharacters(text)));
+          Doubt.EMPTY,
+          Doubt.VARIABLE,
+          Doubt.FOREIGN_PATH,
+          Doubt.SWITCH,
+          Doubt.SEVERAL_PATHS);
 
   /** The path of a file that has a secret URL. */
   static final Type<Path> URL_FILE =
-      new Type<>(
-          PATH.forms,
+      PATH.parsedBy(
           (text, base) -> {
             if (text.contains("://")) {
               throw new Type.Refusal(
@@ -105,24 +90,26 @@ final class Types {
                   "write the URL into a file, and set the path of that file");
             }
             return PATH.parse(text, base);
-          },
-          PATH::doubt);
+          });
 
   static final Type<String> GIT_URL =
-      new Type<>(
+      Type.literal(
           "the URL of a Git repository, without a login",
           (text, base) -> {
-            if (!WITHOUT_SECRET.matcher(text).matches()) {
+            int scheme = Math.max(0, text.indexOf("://"));
+            String url =
+                text.substring(0, scheme).toLowerCase(Locale.ROOT) + text.substring(scheme);
+            if (!WITHOUT_SECRET.matcher(url).matches()) {
               throw new Type.Refusal(
                   "Zeppelin shows its settings to users, so the URL must not have a login or a"
                       + " query",
                   "use zeppelin.cluster.mirror.password.file");
             }
-            return text;
+            return url;
           },
-          text ->
-              doubt(text, "^[~$]", "~ and variables are not replaced")
-                  .or(() -> strayCharacters(text)));
+          Doubt.VARIABLE,
+          Doubt.SWITCH,
+          Doubt.NO_REMOTE);
 
   static final Type<List<String>> SERVERS = Type.exact("host:port,host:port,...", ServerIds::list);
   static final Type<String> SERVER =
@@ -131,7 +118,7 @@ final class Types {
       Type.exact(
           "a host name or an IP address, without a port",
           text -> {
-            require(text.matches("[\\w.-]*|\\[?(\\p{XDigit}*:){2}[\\w:.%-]*]?"));
+            require(text.matches(HOST_FORM));
             return text;
           });
 
@@ -194,7 +181,7 @@ final class Types {
   }
 
   private static Type<Integer> whole(Type<Long> type) {
-    return new Type<>(type.forms, (text, base) -> type.parse(text, base).intValue(), type::doubt);
+    return type.parsedBy((text, base) -> type.parse(text, base).intValue());
   }
 
   private static Type<Double> decimal(String forms, DoublePredicate range) {
@@ -216,22 +203,6 @@ final class Types {
             .map(String::trim)
             .filter(word -> !word.isEmpty())
             .collect(Collectors.<String, Set<String>>toCollection(TreeSet::new)));
-  }
-
-  /** Finds what editors, shells and web pages add to a value. */
-  private static Optional<String> strayCharacters(String text) {
-    return doubt(text, "^[\"'`\\p{Pi}\\p{Pf}]", "the quotes are part of the value")
-        .or(() -> doubt(text, "\\s#", "the comment is part of the value"))
-        .or(
-            () ->
-                doubt(
-                    text,
-                    "[\\p{Z}\\p{Cf}\\x{FFFD}&&[^ ]]",
-                    "the value has an invisible character"));
-  }
-
-  private static Optional<String> doubt(String text, String pattern, String problem) {
-    return Optional.of(problem).filter(any -> Pattern.compile(pattern).matcher(text).find());
   }
 
   static void require(boolean valid) {

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -20,6 +21,8 @@ public final class UnknownSettings {
 
   /** A name that differs from a key in at most this many letters was meant to be that key. */
   private static final int SLIPS = 2;
+
+  private static final Pattern SEPARATORS = Pattern.compile("[^a-z0-9]");
 
   /** Settings of former releases and of Zeppelin's old cluster mode, with their successors. */
   private static final Map<String, String> SUCCESSORS =
@@ -37,12 +40,19 @@ public final class UnknownSettings {
   /**
    * Returns sentences without the final full stop, in the order of the given names.
    *
-   * @param given names of properties and environment variables, also those of other programs
+   * @param keys also those of other programs
    */
-  public static List<String> warnings(Collection<String> given) {
-    return given.stream()
+  public static List<String> warnings(Collection<String> keys) {
+    return keys.stream()
+        .flatMap(key -> warning(key, UnaryOperator.identity(), false).stream())
+        .collect(Collectors.toList());
+  }
+
+  /** Like {@link #warnings}, for the names of environment variables. */
+  public static List<String> ofVariables(Collection<String> names) {
+    return names.stream()
         .filter(name -> !OTHER_VARIABLES.contains(name))
-        .flatMap(name -> warning(name, false).stream())
+        .flatMap(name -> warning(name, Setting::variable, false).stream())
         .collect(Collectors.toList());
   }
 
@@ -54,11 +64,11 @@ public final class UnknownSettings {
   /**
    * Says why a name that looks like one of the module's has no effect.
    *
+   * @param spelling gives a key the form that it needs in the place of the name
    * @param ofInterpreter true for a property of an interpreter, false for a setting of a server
    */
-  static Optional<String> warning(String name, boolean ofInterpreter) {
-    UnaryOperator<String> spelling =
-        name.contains(".") ? UnaryOperator.identity() : Setting::variable;
+  static Optional<String> warning(
+      String name, UnaryOperator<String> spelling, boolean ofInterpreter) {
     for (Map.Entry<String, String> former : SUCCESSORS.entrySet()) {
       if (spelling.apply(former.getKey()).equals(name)) {
         return Optional.of(
@@ -90,16 +100,21 @@ public final class UnknownSettings {
   }
 
   private static Optional<String> unknown(String name, Collection<String> known, int most) {
-    String lower = name.toLowerCase(Locale.ROOT);
-    ToIntFunction<String> distance = key -> distance(lower, key.toLowerCase(Locale.ROOT));
+    String letters = letters(name);
+    ToIntFunction<String> distance = key -> distance(letters, letters(key));
     return known.contains(name)
         ? Optional.empty()
         : known.stream()
-            .filter(key -> Math.abs(key.length() - name.length()) <= most)
+            .filter(key -> Math.abs(key.length() - name.length()) <= (long) most + SLIPS)
             .sorted()
             .min(Comparator.comparingInt(distance))
             .filter(key -> distance.applyAsInt(key) <= most)
             .map(key -> name + " is unknown and has no effect. The nearest setting is " + key);
+  }
+
+  /** Other separators and another case count as no slip. */
+  private static String letters(String name) {
+    return SEPARATORS.matcher(name.toLowerCase(Locale.ROOT)).replaceAll("");
   }
 
   /** The Levenshtein distance. */

@@ -34,6 +34,18 @@ public final class SavedText {
     }
   }
 
+  /** Like {@link #bytes}, and undoes what pasting and joining do to the lines of PEM. */
+  public static byte[] pem(Path file) throws IOException {
+    byte[] content = bytes(file);
+    String text = new String(content, UTF_8);
+    return text.contains("-----BEGIN")
+        ? text.replace("\ufeff", "")
+            .replaceAll("-----(?=-----BEGIN)", "-----\n")
+            .replaceAll("(?m)^\\h+|\\h+$", "")
+            .getBytes(UTF_8)
+        : content;
+  }
+
   /** Returns a text with a byte order mark in UTF-8 without it, and other content as it is. */
   public static byte[] bytes(Path file) throws IOException {
     byte[] content = Files.readAllBytes(file);

@@ -4,7 +4,9 @@ package org.apache.zeppelin.clustering.metadata;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.ServerIds;
@@ -38,28 +40,24 @@ public final class MembersFile {
    * @throws MetadataException if the file cannot be used; the message says what to change
    */
   public List<String> read(Collection<String> members) {
-    List<String> servers;
+    List<String> lines;
     try {
-      servers =
-          SavedText.read(file)
-              .lines()
-              .map(line -> line.replaceFirst("#.*", "").strip())
-              .filter(line -> !line.isEmpty())
-              .map(line -> ServerIds.spelled(line, members))
-              .distinct()
-              .collect(Collectors.toList());
+      lines = SavedText.read(file).replaceAll("#.*", "").lines().collect(Collectors.toList());
     } catch (IOException e) {
       throw unusable("cannot be read (" + e + ")");
+    }
+    Set<String> servers = new LinkedHashSet<>();
+    for (String line : lines) {
+      try {
+        ServerIds.list(line).forEach(server -> servers.add(ServerIds.spelled(server, members)));
+      } catch (IllegalArgumentException e) {
+        throw unusable("has the line '" + line.strip() + "'");
+      }
     }
     if (servers.isEmpty()) {
       throw unusable("is empty");
     }
-    for (String server : servers) {
-      if (!Membership.isServer(server)) {
-        throw unusable("has the line '" + server + "'");
-      }
-    }
-    return servers;
+    return List.copyOf(servers);
   }
 
   private MetadataException unusable(String problem) {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
 import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.InvalidKeyException;
@@ -92,7 +93,7 @@ final class PemSource implements CredentialSource {
   private static List<X509Certificate> certificates(Path file)
       throws IOException, GeneralSecurityException {
     List<X509Certificate> all = new ArrayList<>();
-    try (InputStream in = new ByteArrayInputStream(SavedText.bytes(file))) {
+    try (InputStream in = new ByteArrayInputStream(SavedText.pem(file))) {
       for (Certificate each : CertificateFactory.getInstance("X.509").generateCertificates(in)) {
         all.add((X509Certificate) each);
       }
@@ -106,7 +107,8 @@ final class PemSource implements CredentialSource {
   }
 
   private PrivateKey key() throws IOException, GeneralSecurityException {
-    String text = PrivateFile.read(key);
+    PrivateFile.requirePrivate(key);
+    String text = new String(SavedText.pem(key), StandardCharsets.UTF_8);
     try (Reader reader = new StringReader(text);
         PEMParser parser = new PEMParser(reader)) {
       for (Object each = parser.readObject(); each != null; each = parser.readObject()) {

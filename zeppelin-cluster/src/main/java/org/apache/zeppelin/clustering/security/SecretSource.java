@@ -8,12 +8,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** Derives credentials from a secret in a file. All servers have the same secret. */
 final class SecretSource implements CredentialSource {
 
   /** Minimum length. Shorter secrets could be guessed: see {@link SecretAuthority}. */
   private static final int LEAST_CHARACTERS = 20;
+
+  private static final Pattern STRAY =
+      Pattern.compile("^[\"'\\p{Pi}]|[\\p{Cf}\\p{Cc}\\p{Z}&&[^ \n]]");
 
   private final Path file;
   private final String clusterName;
@@ -28,14 +32,25 @@ final class SecretSource implements CredentialSource {
     this.host = host;
   }
 
+  /** A byte order mark and the ends of lines are part of the secrets of running clusters. */
+  private static String read(Path file) throws IOException {
+    String text = PrivateFile.read(file);
+    byte[] content = Files.readAllBytes(file);
+    return Utf8.isWellFormed(content) ? new String(content, StandardCharsets.UTF_8).trim() : text;
+  }
+
+  static boolean hasStrayCharacters(Path file) {
+    try {
+      return STRAY.matcher(read(file)).find();
+    } catch (IOException e) {
+      // The loading reports this.
+      return false;
+    }
+  }
+
   @Override
   public Credentials load() throws IOException, GeneralSecurityException {
-    String secret = PrivateFile.read(file);
-    byte[] content = Files.readAllBytes(file);
-    if (Utf8.isWellFormed(content)) {
-      // A byte order mark and the ends of lines are part of the secrets of running clusters.
-      secret = new String(content, StandardCharsets.UTF_8).trim();
-    }
+    String secret = read(file);
     if (secret.length() < LEAST_CHARACTERS) {
       throw new GeneralSecurityException(
           file

@@ -85,6 +85,17 @@ public final class SecuritySettings {
     return keyFile;
   }
 
+  /** Says if the secret has characters that an editor has added. No final full stop. */
+  public Optional<String> warning() {
+    return keyFile
+        .filter(file -> kind == Kind.SECRET && SecretSource.hasStrayCharacters(file))
+        .map(
+            file ->
+                file
+                    + " has a byte order mark, quotes or invisible characters, which are part of the"
+                    + " secret. Give all servers an exact copy, or, for a new cluster, remove them");
+  }
+
   Optional<CredentialSource> source() {
     return source;
   }

@@ -149,7 +149,7 @@ public final class ClusterApi {
   /** The page sends "all" as the group id when a user clicks a server. */
   List<JsonObject> node(String nodeName, String interpreterGroupId) {
     return processes().stream()
-        .filter(process -> process.server.equalsIgnoreCase(nodeName))
+        .filter(process -> ServerIds.same(process.server, nodeName))
         .filter(
             process ->
                 interpreterGroupId.equals(ALL)

@@ -93,8 +93,18 @@ public final class HomeRequests {
             + " is "
             + machine
             + HomeEntries.precedence(name)
+            + namesake(name)
             + STAY,
         null);
+  }
+
+  /** Two users can differ only in case, so the name is not corrected. */
+  private String namesake(String name) {
+    return metadata.local().versions(Keys.HOME_PREFIX).keySet().stream()
+        .filter(other -> other.equalsIgnoreCase(name) && !other.equals(name))
+        .findFirst()
+        .map(other -> ". '" + other + "' is another name, and keeps its home")
+        .orElse("");
   }
 
   private Outcome releaseEach(Predicate<String> named, String who) {

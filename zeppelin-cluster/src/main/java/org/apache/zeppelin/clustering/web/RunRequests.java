@@ -223,10 +223,12 @@ public final class RunRequests {
     }
 
     /** The answer is the same for a note that does not exist and one that the user may not see. */
-    Outcome note(String noteId, Right right, Action action) throws IOException {
+    Outcome note(String name, Right right, Action action) throws IOException {
+      // A note outside of all folders can also be named by its path.
+      String noteId = paths.apply(name).isPresent() ? name : ids.apply("/" + name).orElse(name);
       readable = allowed(Right.READ, List.of(noteId));
       if (!sees(noteId)) {
-        return Outcome.missing("There is no note " + noteId + " that user " + user + " may read");
+        return Outcome.missing("There is no note " + name + " that user " + user + " may read");
       }
       if (right == Right.RUN && allowed(right, List.of(noteId)).isEmpty()) {
         return Outcome.forbidden(

@@ -17,6 +17,7 @@ import org.apache.zeppelin.clustering.cli.client.Json;
 import org.junit.After;
 import org.junit.Before;
 import org.junit.Test;
+import picocli.CommandLine;
 
 /** Runs the commands with a server that has fixed answers. */
 public class CommandsTest {
@@ -334,5 +335,55 @@ public class CommandsTest {
     assertEquals(0, Main.commandLine().setOut(new PrintWriter(out)).execute("completion"));
     assertTrue(out.toString(), out.toString().contains("complete -F _complete_zeppelin-cluster"));
     assertTrue(out.toString(), out.toString().contains("undrain"));
+  }
+
+  @Test
+  public void aServerHasAllItsUsualNames() {
+    server
+        .on("DELETE servers/host2:6000/drain", "null")
+        .on("GET servers/host2:6000/log", "{\"text\":\"\",\"next\":0,\"end\":0}");
+    for (String name :
+        List.of("host2", "HOST2", "host2.", "Host2.:6000", "host2:6000,", " host2\r")) {
+      assertEquals(name + ": " + err, 0, run("undrain", name));
+    }
+    assertEquals(err.toString(), 0, run("logs", "HOST2"));
+  }
+
+  @Test
+  public void theAddressOfAPageIsAUrl() {
+    server.on("GET status", status("ok"));
+    for (String end : List.of("/#/notebook/2A", "/?a=b#/", "/api/cluster/console/", ", ")) {
+      CommandLine command =
+          Main.commandLine().setOut(new PrintWriter(out)).setErr(new PrintWriter(err));
+      assertEquals(
+          end + ": " + err,
+          0,
+          command.execute("status", "--url=" + server.url() + end, "--login="));
+    }
+  }
+
+  @Test
+  public void timesHaveUnits() {
+    server.on("POST servers/host2:6000/drain", "null").on("POST tokens", "{}");
+    assertEquals(ExitStatus.PROBLEM, run("drain", "host2", "--wait", "--timeout=1min"));
+    assertTrue(err.toString(), err.toString().contains("Time limit of 60 s"));
+    assertEquals(0, run("tokens", "--create", "ci", "--days", "2 weeks"));
+    assertTrue(server.requests().contains("POST tokens {\"name\":\"ci\",\"days\":\"14\"}"));
+    assertEquals(ExitStatus.USAGE, run("drain", "host2", "--timeout", "1,5h"));
+    assertTrue(err.toString(), err.toString().contains("such as 90s"));
+  }
+
+  /** A shell replaces the tilde neither after {@code --login=} nor in quotes. */
+  @Test
+  public void aTildeIsTheHomeOfTheUser() {
+    assertEquals(ExitStatus.USAGE, run("status", "--login=~/no such login"));
+    assertTrue(err.toString(), err.toString().matches("--login /[^~]*no such login: (?s).*"));
+  }
+
+  @Test
+  public void spacesAroundTheSignAreNoPartOfAName() {
+    server.on("POST homes", "null");
+    assertEquals(0, run("homes", "--set", "ann = host2"));
+    assertEquals(List.of("POST homes {\"name\":\"ann\",\"machine\":\"host2\"}"), server.requests());
   }
 }

@@ -213,8 +213,9 @@ public class RunsCommandTest {
     assertEquals(ExitStatus.USAGE, runs("A", "--start", "--param", "=1"));
     assertEquals(List.of(), server.requests());
 
-    assertEquals(0, runs("A", "--start", "--param", "a=x=1,y", "--param", "b="));
-    String sent = "POST runs/A {\"params\":{\"a\":\"x=1,y\",\"b\":\"\"}}";
+    assertEquals(
+        0, runs("A", "--start", "--param", "a=x=1,y", "--param", "b=", "--param", "c = 1"));
+    String sent = "POST runs/A {\"params\":{\"a\":\"x=1,y\",\"b\":\"\",\"c\":\"1\"}}";
     assertTrue(server.requests().toString(), server.requests().contains(sent));
   }
 
@@ -233,5 +234,15 @@ public class RunsCommandTest {
     server.on(RUN, run("succeeded", ",\"warning\":\"away\""));
     assertEquals(0, runs("A", "r1", "--wait"));
     assertPrinted("succeeded (away)");
+  }
+
+  @Test
+  public void aPathNeedsNoSlashAtItsEnds() {
+    server
+        .on("GET runs?path=/team/Sales", "{\"notes\":[{\"id\":\"A\"}]}")
+        .on("POST runs/A", run("running", ""));
+    for (String path : List.of("team/Sales", "/team/Sales/", "//team//Sales")) {
+      assertEquals(path + ": " + err, 0, runs(path, "--start"));
+    }
   }
 }

@@ -100,6 +100,9 @@ public class SettingsPropertyTest {
                       key.substring(0, at) + key.substring(at + 1),
                       "Z" + key.substring(1),
                       key + " ",
+                      "\u00a0" + key,
+                      key.replace('.', '-'),
+                      Setting.variable(key),
                       key.substring(0, at) + "_" + key.substring(at))) {
                 assertFalse(slip, keys.contains(slip));
                 assertTrue(
@@ -111,7 +114,11 @@ public class SettingsPropertyTest {
               assertEquals(
                   key, setting.isOfServers(), UnknownSettings.warnings(List.of(key)).isEmpty());
               assertEquals(
-                  key, setting.isOfInterpreters(), UnknownSettings.warning(key, true).isEmpty());
+                  key,
+                  setting.isOfInterpreters(),
+                  InterpreterProperties.fault(key, "x")
+                      .filter(fault -> fault.contains("no effect"))
+                      .isEmpty());
             });
   }
 

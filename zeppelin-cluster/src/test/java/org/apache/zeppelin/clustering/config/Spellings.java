@@ -74,7 +74,7 @@ public final class Spellings {
               + (n * 60)
               + "m|"
               + (n * 60)
-              + " min|@h|@H|@ hours|'@h'|@\u00a0h|"
+              + " min|@h|@H|@ hours|'@h'|\u201c@h\u201d|@\u00a0h|"
               + (n - 1)
               + "h60m|"
               + (n - 1)
@@ -136,14 +136,15 @@ public final class Spellings {
   }
 
   private static Spellings ofText(String key, long n, Path home) {
-    String stray = "\"@\"|'@'|\u201c@\u201d|@ # comment|@\u00a0|\u200b@";
+    String stray = "\"@\"|'@'|@\"|\u201c@\u201d|\u201e@\u201c|@ # comment|@\u00a0|\u200b@|\ufeff@";
     if (key.matches(".*\\.(file|dir)|.*\\.tls\\..*")) {
       Path file = home.resolve("my data" + n);
       return new Spellings(
           file,
           "my data" + n,
           "@|@/|" + file,
-          "~/@|~ann/@|$HOME/@|${HOME}/@|/home/$USER/@|%HOME%\\@|C:\\@|s3://bucket/@|file:///@|host:/@|none|"
+          "~/@|~ann/@|$HOME/@|${HOME}/@|/home/$USER/@|/@-$HOSTNAME|/@_$(hostname)|/@-`hostname`/a|/{{ host }}/@|%h/@|ZEPPELIN_HOME/@|"
+              + "%HOME%\\@|C:\\@|conf\\@|s3://bucket/@|file:///@|host:/@|none|true|Disabled|/@,/b|/@:/b|/@,|/@;|/@/*|"
               + stray);
     }
     switch (key.substring(key.lastIndexOf('.') + 1)) {
@@ -151,17 +152,33 @@ public final class Spellings {
         return new Spellings(
             "a:" + n + ",b.org:" + n,
             n,
-            "a:@,b.org:@|a:@, b.org:@|a:@,b.org:@,|,a:@,,b.org:@|A:@,B.Org:@|a:@ b.org:@|a:@;b.org:@|\"a:@,b.org:@\"",
-            "a|a:@,b|a:@,A:@|http://a:@|a:@/|a:0|a:70000|[a:@]|a:@ # comment|,");
+            "a:@,b.org:@|a:@, b.org:@|a:@,b.org:@,|,a:@,,b.org:@|A:@,B.Org:@|a:@ b.org:@|a:@;b.org:@|\"a:@,b.org:@\"|"
+                + "a:@,b.org.:@|a:0@,b.org:@|a:@,\u00a0b.org:@|\u201ca:@,b.org:@\u201d",
+            "a|a:@,b|a:@,A:@|a:@,a.:@|a\u2013b:@|::1:@|http://a:@|a:@/|a:0|a:70000|[a:@]|a:@ # comment|,");
       case "server":
-        return new Spellings("a:" + n, n, "a:@|A:@|'a:@'", "a|http://a:@|a:@,b:@");
+        return new Spellings(
+            "[fd00::a]:" + n,
+            n,
+            "[fd00::a]:@|[FD00::A]:@|'[fd00::a]:@'|[fd00:0:0:0:0:0:0:000a]:@",
+            "a|http://a:@|a:@,b:@|fd00::a:@");
       case "bind":
         return new Spellings("10.0.0." + n, "10.0.0." + n, "@|\"@\"", "@:6000|@/24|*|http://@|@,@");
       case "labels":
         return new Spellings(
-            "big,gpu" + n, "gpu" + n, "big,@|@, big|big,@,", "big @|big;@|[big,@]|" + stray);
+            "big,gpu" + n,
+            "gpu" + n,
+            "big,@|@, big|big,@,",
+            "big @|big;@|[big,@]|big,\"@\"|big\u2013@|" + stray);
       case "role":
-        return new Spellings("ops " + n, "ops " + n, "@", "@,admin|" + stray);
+        return n % 4 == 1
+            ? new Spellings("ops " + n, "ops " + n, "@", "@,admin|" + stray)
+            : new Spellings("cn=ops,dc=x", "cn=ops,dc=x", "@", stray);
+      case "url":
+        return new Spellings(
+            "https://git.invalid/a" + n,
+            "git.invalid/a" + n,
+            "https://@|HTTPS://@",
+            "@|htps://@|https:/@|git clone https://@|\"https://@\"|~/a.git|none");
       case "name":
       case "at":
       case "code":

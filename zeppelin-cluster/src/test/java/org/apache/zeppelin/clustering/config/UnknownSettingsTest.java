@@ -46,13 +46,19 @@ public class UnknownSettingsTest {
                 + " ZEPPELIN_CLUSTER_ADDR",
             "ZEPPELIN_CLUSTER_RPC_FRAME_MAX_BYTES has no effect any more. Its successor is"
                 + " ZEPPELIN_CLUSTER_RPC_CALL_MAX_BYTES"),
-        warnings("ZEPPELIN_CLUSTER_ADR", Setting.variable(FRAME)));
+        UnknownSettings.ofVariables(List.of("ZEPPELIN_CLUSTER_ADR", Setting.variable(FRAME))));
+    assertEquals(
+        2,
+        UnknownSettings.ofVariables(List.of("zeppelin_cluster_addr", "zeppelin.cluster.addr"))
+            .size());
   }
 
   @Test
   public void validNamesAndThoseOfOtherProgramsGetNoWarning() {
+    assertEquals(List.of(), warnings("zeppelin.cluster.addr", "zeppelin.server.prot"));
     assertEquals(
         List.of(),
-        warnings("ZEPPELIN_CLUSTER_ADDR", "ZEPPELIN_CLUSTER_URL", "zeppelin.server.prot", "PATH"));
+        UnknownSettings.ofVariables(
+            List.of("ZEPPELIN_CLUSTER_ADDR", "ZEPPELIN_CLUSTER_URL", "PATH")));
   }
 }

@@ -15,6 +15,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.zeppelin.clustering.metadata.MembersFile;
+import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.runs.report.Webhook;
 import org.junit.Rule;
 import org.junit.Test;
@@ -48,7 +49,7 @@ public class SavedTextTest {
 
   @Test
   public void membersAreReadAndKeepTheSpellingOfTheCluster() throws IOException {
-    for (Path file : saved("# ours\r\nA:1 # first\r\nb:1\r\nB:1")) {
+    for (Path file : saved("# ours\r\n\"A:1\", # first\r\nb.:1\u00a0\r\nB:1")) {
       assertEquals(List.of("a:1", "b:1"), new MembersFile(file).read(List.of()));
       assertEquals(List.of("a:1", "B:1"), new MembersFile(file).read(List.of("B:1")));
     }
@@ -62,5 +63,16 @@ public class SavedTextTest {
         assertThrows(IOException.class, () -> SavedText.read(file))
             .getMessage()
             .contains("save it as UTF-8"));
+  }
+
+  @Test
+  public void aFileOfMembersHasTheRulesOfTheSetting() throws IOException {
+    for (String wrong : List.of("a", "a:0", "a:70000", "http://a:1")) {
+      MembersFile file =
+          new MembersFile(Files.writeString(folder.newFile().toPath(), "b:1\n" + wrong));
+      String message =
+          assertThrows(wrong, MetadataException.class, () -> file.read(List.of())).getMessage();
+      assertTrue(message, message.contains("'" + wrong + "'"));
+    }
   }
 }

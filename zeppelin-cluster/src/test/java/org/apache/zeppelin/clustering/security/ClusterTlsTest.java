@@ -28,6 +28,7 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.metadata.Await;
 import org.bouncycastle.jce.provider.BouncyCastleProvider;
@@ -297,5 +298,51 @@ public class ClusterTlsTest {
         refusal(SecuritySettings.secret(secret("short", "swordfish"), "zeppelin", "host1", 50));
     assertTrue(refusal, refusal.contains("openssl rand -base64 32"));
     assertFalse(refusal, refusal.contains("swordfish"));
+  }
+
+  @Test
+  public void pemFilesAreReadAsPeopleSaveAndJoinThem() throws Exception {
+    String ours = Files.readString(authority.file("authority"));
+    String other =
+        Files.readString(new TestAuthority(folder.newFolder().toPath()).file("authority"));
+    String key = Files.readString(authority.file("one-key"));
+    for (UnaryOperator<String> saved :
+        List.<UnaryOperator<String>>of(
+            text -> "\ufeff" + text.replace("\n", "\r\n"),
+            text -> text.replaceAll("(?m)^", "    "),
+            text -> text.replace("\n", " \n"),
+            String::strip)) {
+      Path both = secret("both", other + saved.apply(ours) + saved.apply(other));
+      try (ClusterTls tls =
+          ClusterTls.open(
+                  SecuritySettings.pem(
+                      authority.file("one"),
+                      secret("key", saved.apply(key)),
+                      both,
+                      Optional.empty(),
+                      50))
+              .get()) {
+        assertEquals(
+            saved.apply(ours), 2, Set.copyOf(List.of(tls.trust().getAcceptedIssuers())).size());
+      }
+    }
+  }
+
+  @Test
+  public void whatAnEditorHasAddedToASecretIsReported() throws Exception {
+    for (String text :
+        List.of(
+            SECRET + "\r",
+            SECRET + "\n" + SECRET,
+            "\ufeff" + SECRET,
+            '"' + SECRET + '"',
+            SECRET + "\u00a0")) {
+      assertEquals(
+          text,
+          !text.matches("[\\w\r\n]+"),
+          SecuritySettings.secret(secret("secret", text), "c", "localhost", 50)
+              .warning()
+              .isPresent());
+    }
   }
 }

@@ -84,4 +84,9 @@ public class HomeRequestsTest {
           answer, !name.equals("shared_process"), answer.contains("follows shared_process"));
     }
   }
+
+  @Test
+  public void theAnswerNamesAUserWhoDiffersOnlyInCase() {
+    assertTrue(post("homes", "Ann", "b.").message.contains("'ann' is another name"));
+  }
 }

@@ -270,4 +270,12 @@ public class RunRequestsTest {
     assertTrue(body("ann", "GET runs/queued").get("waiting").toString().contains("no slot"));
     assertEquals("running", body("ann", "GET runs/slow/r1").get("outcome").getAsString());
   }
+
+  @Test
+  public void aNoteAtTheTopIsFoundByItsNameUnlessThatIsAnId() {
+    paths.putAll(Map.of("secret", "/Sales", "R1", "/R2", "R2", "/Plan"));
+    assertEquals("secret", body("ann", "GET runs/Sales").get("id").getAsString());
+    assertEquals("R2", body("ann", "GET runs/R2").get("id").getAsString());
+    assertFalse(expect(404, "bob", "GET runs/Sales").contains("secret"));
+  }
 }

@@ -26,7 +26,7 @@ public final class Trust {
    * @throws CommandException if the file has no certificates
    */
   public static SSLContext of(Path authorities) throws CommandException {
-    try (InputStream file = new ByteArrayInputStream(SavedText.bytes(authorities))) {
+    try (InputStream file = new ByteArrayInputStream(SavedText.pem(authorities))) {
       return read(file);
     } catch (IOException | GeneralSecurityException e) {
       throw new CommandException(

@@ -21,6 +21,7 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Fixed;
+import org.apache.zeppelin.clustering.config.ServerIds;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.files.DurableFiles;
 import org.apache.zeppelin.clustering.metadata.Blocking;
@@ -277,7 +278,7 @@ public final class MetadataServer implements AutoCloseable {
         others.stream()
             .filter(other -> other.belongs() && other.hasLog())
             .flatMap(other -> other.members().all().stream())
-            .filter(self::equalsIgnoreCase)
+            .filter(member -> ServerIds.same(member, self))
             .collect(Collectors.toList());
     if (!spellings.isEmpty() && !spellings.contains(self)) {
       directory(settings).respell(spellings.get(0));

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.ServerIds;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.files.DurableFiles;
 import org.apache.zeppelin.clustering.files.PrivateFiles;
@@ -108,7 +109,7 @@ final class StorageDirectory {
           Files.exists(spelling)
               ? Optional.of(Files.readString(spelling))
               : storedServer(home).filter(any -> hasLog());
-      return stored.filter(id::equalsIgnoreCase).orElse(id);
+      return stored.filter(former -> ServerIds.same(former, id)).orElse(id);
     } catch (IOException e) {
       throw new MetadataException("Cannot read the directory " + home + ": " + e, e);
     }
@@ -273,7 +274,7 @@ final class StorageDirectory {
   /**
    * Changes no file.
    *
-   * @return false if the file {@code member} has this server's id in another case
+   * @return false if the file {@code member} has this server's id in another spelling
    * @throws MetadataException if the data are those of another server, or of a newer release
    */
   synchronized boolean checkIdentity() throws IOException {
@@ -287,7 +288,8 @@ final class StorageDirectory {
     }
     if (found.size() != identity.size()
         || !found.get(0).equals(identity.get(0))
-        || !found.get(1).equalsIgnoreCase(identity.get(1))) {
+        || !ServerIds.same(
+            found.get(1).replace("server=", ""), identity.get(1).replace("server=", ""))) {
       throw new MetadataException(
           "The metadata directory "
               + home

@@ -133,6 +133,7 @@ public final class ClusterSettings {
   public List<String> warnings() {
     List<String> warnings = new ArrayList<>(new GivenSettings(zeppelin).warnings());
     hiddenWebPort().filter(any -> !isWebPortForgotten()).ifPresent(warnings::add);
+    security.warning().ifPresent(warnings::add);
     return warnings;
   }
 
@@ -142,6 +143,11 @@ public final class ClusterSettings {
     hiddenWebPort()
         .filter(any -> isWebPortForgotten())
         .ifPresent(sentence -> problems.add(sentence + "."));
+    if (!ownStorage() && config.get(Settings.BACKUP_DIR).isPresent()) {
+      problems.add(
+          Settings.BACKUP_DIR
+              + " has no effect, because the servers share a storage. Back up that storage, and remove the setting.");
+    }
     return problems;
   }
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.config;
 
-import java.nio.charset.StandardCharsets;
+import com.google.common.collect.Sets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +16,7 @@ import org.apache.zeppelin.clustering.config.InvalidSettingException;
 import org.apache.zeppelin.clustering.config.Setting;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.config.UnknownSettings;
+import org.apache.zeppelin.clustering.config.ZeppelinValues;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.words.Words;
 import org.apache.zeppelin.clustering.zeppelin.release.SiteSettings;
@@ -81,8 +82,8 @@ public final class GivenSettings {
     Set<String> keys = keys();
     keys.removeIf(UnknownSettings::isFormer);
     List<String> problems = new ArrayList<>(UnknownSettings.warnings(keys));
-    reader.installed.conf.map(SiteFile::problems).ifPresent(problems::addAll);
     problems.replaceAll(sentence -> Words.printable(sentence) + ".");
+    problems.addAll(problemsOfFiles());
     config.misread().forEach(error -> problems.add(error.getMessage()));
     return problems;
   }
@@ -91,8 +92,9 @@ public final class GivenSettings {
   public List<String> warnings() {
     Set<String> names = new TreeSet<>(new Environment(System.getenv()).names());
     reader.installed.values.keySet().forEach(key -> names.remove(Setting.variable(key)));
-    keys().stream().filter(UnknownSettings::isFormer).forEach(names::add);
-    return UnknownSettings.warnings(names);
+    List<String> warnings = new ArrayList<>(UnknownSettings.ofVariables(names));
+    warnings.addAll(UnknownSettings.warnings(Sets.filter(keys(), UnknownSettings::isFormer)));
+    return warnings;
   }
 
   private Set<String> keys() {
@@ -148,24 +150,35 @@ public final class GivenSettings {
                     + " overrides it. Remove that, usually from zeppelin-env.sh.");
   }
 
-  /** Newer releases accept units in some times. */
-  private static Optional<String> wrongForm(ConfVars own) {
+  private Optional<String> wrongForm(ConfVars own) {
     String key = own.getVarName();
-    boolean flag = own.getVarClass() == Boolean.class;
-    boolean number =
-        own.getVarClass() == Integer.class && !key.matches(".*(timeout|interval|threshold).*");
-    String value = System.getProperty(key);
-    if (value != null
-        && key.endsWith(".encryptKey")
-        && !Set.of(0, 16, 24, 32).contains(value.getBytes(StandardCharsets.UTF_8).length)) {
-      return Optional.of(key + " has an invalid length; use 16, 24 or 32 ASCII characters.");
-    }
-    if (value == null
-        || !(flag || number)
-        || value.matches(flag ? "(?i)true|false|yes|no|on|off" : "-?[0-9]{1,10}")) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        key + " has an invalid value; use " + (flag ? "true or false." : "a whole number."));
+    boolean number = String.valueOf(own.getStringValue()).matches("\\d+");
+    return Optional.ofNullable(System.getProperty(key))
+        .flatMap(
+            any ->
+                ZeppelinValues.expected(
+                    key,
+                    number ? Integer.class : own.getVarClass(),
+                    zeppelin.getString(own.name(), key, "")))
+        .map(
+            forms ->
+                key
+                    + " has an invalid value; use "
+                    + forms
+                    + ". It is set in "
+                    + reader.place(key, own.name())
+                    + ".");
+  }
+
+  /**
+   * Sentences about what Zeppelin ignores in its files. Works also if Zeppelin cannot read them.
+   */
+  public static List<String> problemsOfFiles() {
+    Installed installed = new Installed();
+    List<String> problems =
+        new ArrayList<>(EnvFile.problems(installed.read(EnvFile.NAME), System.getenv().keySet()));
+    installed.conf.map(SiteFile::problems).ifPresent(problems::addAll);
+    problems.replaceAll(sentence -> Words.printable(sentence) + ".");
+    return problems;
   }
 }

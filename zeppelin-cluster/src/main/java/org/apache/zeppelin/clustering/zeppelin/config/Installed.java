@@ -38,7 +38,8 @@ final class Installed {
         .forEach(option -> hidden.add(option.group(1)));
   }
 
-  private String read(String name) {
+  /** A file of the conf folder; empty if there is none. */
+  String read(String name) {
     try {
       return conf.isEmpty()
           ? ""

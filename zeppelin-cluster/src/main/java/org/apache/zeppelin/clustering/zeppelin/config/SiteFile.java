@@ -12,8 +12,8 @@ import java.util.Map;
 import javax.xml.parsers.DocumentBuilder;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
-import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.config.UnknownSettings;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 import org.xml.sax.InputSource;
@@ -56,20 +56,16 @@ final class SiteFile {
     return problems;
   }
 
-  /** A mere copy of the template misleads nobody. */
+  /** A mere copy of the template, also of a former release, misleads nobody. */
   private static boolean isChanged(Path template) {
-    for (Map.Entry<String, String> property : properties(template, new ArrayList<>())) {
-      Map<String, String> one = Map.ofEntries(property);
-      if (Settings.all()
-          .anyMatch(
-              row ->
-                  row.validIn(one)
-                      .filter(value -> !value.equals(Config.DEFAULTS.get(row)))
-                      .isPresent())) {
-        return true;
-      }
-    }
-    return false;
+    List<String> problems = new ArrayList<>();
+    return properties(template, problems).stream()
+            .filter(each -> !UnknownSettings.isFormer(each.getKey()))
+            .anyMatch(
+                each ->
+                    !Settings.meaning(each.getKey(), each.getValue())
+                        .equals(Settings.meaning(each.getKey(), "")))
+        || !problems.isEmpty();
   }
 
   /** The module's properties, in their order. */
@@ -83,10 +79,22 @@ final class SiteFile {
       parser.setErrorHandler(new DefaultHandler());
       // Zeppelin reads this file of the administrator itself. A check must fetch nothing.
       parser.setEntityResolver((id, address) -> new InputSource(Reader.nullReader()));
-      NodeList properties = parser.parse(file.toFile()).getElementsByTagName("property");
-      for (int i = 0; i < properties.getLength(); i++) {
-        Element property = (Element) properties.item(i);
-        if (text(property, "name").startsWith("zeppelin.cluster.")) {
+      NodeList entries = parser.parse(file.toFile()).getDocumentElement().getChildNodes();
+      for (int i = 0; i < entries.getLength(); i++) {
+        if (!(entries.item(i) instanceof Element)) {
+          continue;
+        }
+        Element property = (Element) entries.item(i);
+        if (count(property, "name") != 1
+            || count(property, "value") != 1
+            || count(property, "property") > 0) {
+          problems.add(
+              "Zeppelin cannot read all of the entry '"
+                  + text(property, "name")
+                  + "' in "
+                  + file
+                  + ". Give each setting its own <property> with one <name> and one <value>");
+        } else if (text(property, "name").startsWith("zeppelin.cluster.")) {
           found.add(Map.entry(text(property, "name"), text(property, "value")));
         }
       }
@@ -110,5 +118,9 @@ final class SiteFile {
   private static String text(Element property, String tag) {
     NodeList children = property.getElementsByTagName(tag);
     return children.getLength() == 0 ? "" : children.item(0).getTextContent().trim();
+  }
+
+  private static int count(Element property, String tag) {
+    return property.getElementsByTagName(tag).getLength();
   }
 }

@@ -9,6 +9,7 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
@@ -26,7 +27,6 @@ import org.apache.zeppelin.clustering.zeppelin.config.ComparedSettings;
 import org.apache.zeppelin.clustering.zeppelin.config.GivenSettings;
 import org.apache.zeppelin.clustering.zeppelin.config.PlainStart;
 import org.apache.zeppelin.clustering.zeppelin.release.Releases;
-import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.apache.zeppelin.conf.ZeppelinConfiguration.ConfVars;
 
@@ -38,6 +38,12 @@ public final class Doctor {
   public static final String FACTS = "facts";
 
   public static final String CHECK = "check";
+
+  /** Prints the settings, and their problems. */
+  public static final String SETTINGS = "settings";
+
+  /** Checks the settings for install.sh. The keys that it is about to change follow. */
+  public static final String TRIAL = "trial";
 
   private static final int PROBE_MILLIS = 3_000;
   private static final long FREE_MIN_BYTES = 1L << 30;
@@ -52,7 +58,7 @@ public final class Doctor {
    *
    * <p>Reads the facts of other servers from the standard input, one server in each line.
    *
-   * @param arguments {@link #FACTS} or {@link #CHECK}
+   * @param arguments {@link #FACTS}, {@link #CHECK}, {@link #SETTINGS} or {@link #TRIAL}
    */
   public static void main(String[] arguments) {
     PrintStream out = System.out;
@@ -60,76 +66,87 @@ public final class Doctor {
     System.setOut(new PrintStream(OutputStream.nullOutputStream()));
     System.setErr(System.out);
     Doctor doctor = new Doctor();
-    boolean check = arguments[0].equals(CHECK);
-    Optional<Facts> facts = doctor.examine(check);
-    if (!check && facts.isPresent()) {
-      out.println(new Gson().toJson(facts.get()));
-    } else {
-      doctor.findings.print(out);
-      if (doctor.findings.problems().isEmpty()) {
-        out.println("No problem found.");
-      }
+    doctor.run(arguments[0], List.of(arguments).subList(1, arguments.length), out);
+    doctor.findings.print(out);
+    if (arguments[0].equals(CHECK) && doctor.findings.problems().isEmpty()) {
+      out.println("No problem found.");
     }
     out.flush();
     // Threads of Zeppelin's libraries could prevent the end of the JVM.
     System.exit(doctor.findings.problems().isEmpty() ? 0 : 1);
   }
 
-  /** Returns empty if the settings are so wrong that nothing else can be checked. */
-  private Optional<Facts> examine(boolean check) {
+  private void run(String task, List<String> keys, PrintStream out) {
     try {
-      ZeppelinRelease zeppelin = Releases.present();
-      ZeppelinConfiguration configuration = zeppelin.configuration();
-      if (!ClusterSettings.wanted(configuration)) {
-        Optional<String> refusal = PlainStart.refusal(configuration);
-        if (refusal.isPresent()) {
-          findings.problem(refusal.get());
-          return Optional.empty();
-        }
-        new GivenSettings(configuration).problems().forEach(findings::problem);
-        findings.problem(
-            "zeppelin.cluster.addr is not set, so this Zeppelin runs without a cluster",
-            "Set it to the host:port of all servers, separated by commas");
-        return Optional.empty();
+      ZeppelinConfiguration configuration = Releases.present().configuration();
+      if (task.equals(SETTINGS)) {
+        SettingsCheck.show(configuration, out, findings);
+      } else if (task.equals(TRIAL)) {
+        SettingsCheck.trial(configuration, keys, findings);
+      } else {
+        examine(configuration, task.equals(CHECK))
+            .filter(facts -> task.equals(FACTS))
+            .ifPresent(facts -> out.println(new Gson().toJson(facts)));
       }
-      ClusterSettings settings = ClusterSettings.read(configuration);
-      Optional<ClusterTls> tls = ClusterTls.open(settings.security());
-      ComparedSettings compared = new ComparedSettings(configuration);
-      if (check) {
-        StartCheck.require(Releases.presentVersion(), ZeppelinConfiguration.class.getClassLoader());
-        settings.warnings().forEach(findings::note);
-        settings.problems().forEach(findings::problem);
-        MetadataServer.checkStored(settings.config());
-        settings.unresolvedNames().forEach(name -> findings.problem(name + "."));
-        directories(settings, compared);
-        installation(settings);
-        ScheduleCheck.check(settings.config().get(Settings.DIR), findings);
-        secret(settings);
-      }
-      Facts facts =
-          new FactReader(settings, compared, tls)
-              .read(Releases.presentVersion(), Path.of(configuration.getShiroPath()));
-      if (check) {
-        new OwnChecks(findings).addresses(facts.addresses);
-        ports(settings, compared, new PeerChecks(probe, tls, System::currentTimeMillis, findings));
-        new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))
-            .lines()
-            .map(line -> new Gson().fromJson(line, Facts.class))
-            .forEach(other -> FactComparison.compare(facts, other, findings));
-      }
-      return Optional.of(facts);
     } catch (IOException e) {
       findings.problem(
-          "A file or directory cannot be used: " + e, "Run this command as Zeppelin's user");
+          "A file or directory cannot be used: " + e,
+          "Run this command as Zeppelin's user, or correct the path");
     } catch (LinkageError e) {
       findings.problem(
           "The libraries of Zeppelin or of the module are incomplete: " + e,
           "Run 'zeppelin-cluster verify' to check whether the module supports this Zeppelin");
+    } catch (IndexOutOfBoundsException e) {
+      // Zeppelin fails so at an incomplete entry of zeppelin-site.xml.
+      findings.problem(e);
+      GivenSettings.problemsOfFiles().forEach(findings::problem);
     } catch (RuntimeException e) {
       // Messages of a refused start contain the remedy.
       findings.problem(e);
     }
-    return Optional.empty();
+  }
+
+  /** Returns empty if the settings are so wrong that nothing else can be checked. */
+  private Optional<Facts> examine(ZeppelinConfiguration configuration, boolean check)
+      throws IOException {
+    if (!ClusterSettings.wanted(configuration)) {
+      Optional<String> refusal = PlainStart.refusal(configuration);
+      if (refusal.isPresent()) {
+        findings.problem(refusal.get());
+        return Optional.empty();
+      }
+      new GivenSettings(configuration).problems().forEach(findings::problem);
+      findings.problem(
+          "zeppelin.cluster.addr is not set, so this Zeppelin runs without a cluster",
+          "Set it to the host:port of all servers, separated by commas");
+      return Optional.empty();
+    }
+    ClusterSettings settings = ClusterSettings.read(configuration);
+    Optional<ClusterTls> tls = ClusterTls.open(settings.security());
+    ComparedSettings compared = new ComparedSettings(configuration);
+    if (check) {
+      StartCheck.require(Releases.presentVersion(), ZeppelinConfiguration.class.getClassLoader());
+      settings.warnings().forEach(findings::note);
+      settings.problems().forEach(findings::problem);
+      MetadataServer.checkStored(settings.config());
+      settings.unresolvedNames().forEach(name -> findings.problem(name + "."));
+      directories(settings, compared);
+      installation(settings);
+      ScheduleCheck.check(settings.config().get(Settings.DIR), findings);
+      secret(settings);
+    }
+    Facts facts =
+        new FactReader(settings, compared, tls)
+            .read(Releases.presentVersion(), Path.of(configuration.getShiroPath()));
+    if (check) {
+      new OwnChecks(findings).addresses(facts.addresses);
+      ports(settings, compared, new PeerChecks(probe, tls, System::currentTimeMillis, findings));
+      new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))
+          .lines()
+          .map(line -> new Gson().fromJson(line, Facts.class))
+          .forEach(other -> FactComparison.compare(facts, other, findings));
+    }
+    return Optional.of(facts);
   }
 
   private void directories(ClusterSettings settings, ComparedSettings compared) throws IOException {

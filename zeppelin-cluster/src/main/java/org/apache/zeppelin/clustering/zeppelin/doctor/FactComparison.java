@@ -4,7 +4,6 @@ package org.apache.zeppelin.clustering.zeppelin.doctor;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Settings;
 
 /** Finds differences between two servers that prevent a cluster, or surprise its users. */
@@ -72,22 +71,11 @@ final class FactComparison {
     }
   }
 
-  /** Release 0.2.0 has the text as it was typed, also for a default. */
-  private static Object meaning(String name, String text) {
-    return Settings.all()
-        .filter(row -> row.key().equals(name))
-        .findFirst()
-        .<Object>map(
-            row ->
-                row.validIn(Map.of(name, text))
-                    .map(Object.class::cast)
-                    .orElse(Config.DEFAULTS.get(row)))
-        .orElse(text);
-  }
-
   private void setting(String name, String value) {
     Map<String, String> theirs = other.settings;
-    if (theirs.containsKey(name) && !meaning(name, theirs.get(name)).equals(meaning(name, value))) {
+    // Release 0.2.0 has the text as it was typed, also for a default.
+    if (theirs.containsKey(name)
+        && !Settings.meaning(name, theirs.get(name)).equals(Settings.meaning(name, value))) {
       findings.problem(
           name
               + " is "

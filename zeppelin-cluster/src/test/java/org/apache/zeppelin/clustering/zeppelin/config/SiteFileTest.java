@@ -34,7 +34,17 @@ public class SiteFileTest {
     String site = "zeppelin-site.xml";
     assertEquals("", problems(site, "\ufeff", "name", "a", "name", "a"));
     assertTrue(problems(site, "\n").contains("line 2"));
-    assertTrue(problems(site, "", "name", "R&D").contains("ignores all"));
+    String broken = problems(site, "", "name", "ab&Secret9");
+    assertTrue(broken, broken.contains("ignores all") && !broken.contains("Secret9"));
+    String second = "<name>zeppelin.cluster.labels</name><value>gpu";
+    assertTrue(problems(site, "", "name", "a</value>" + second).contains("own <property>"));
+    assertTrue(
+        problems(
+                site,
+                "",
+                "name",
+                "a</value></property><property><name>b</name></property><property>" + second)
+            .contains("own <property>"));
     assertTrue(problems(site, "", "name", "a", "name", "b").contains("twice"));
     assertTrue(problems(site, "", "notes.copy.dir", "").contains("ignores the empty"));
   }
@@ -44,6 +54,10 @@ public class SiteFileTest {
     String template = "zeppelin-cluster-site.xml";
     Files.copy(Path.of("../conf", template), conf.getRoot().toPath().resolve(template));
     assertEquals(List.of(), SiteFile.problems(conf.getRoot().toPath()));
-    assertTrue(problems(template, "", "idle.timeout.ms", "2h").startsWith("Nothing reads"));
+    for (String changed :
+        List.of("idle.timeout.ms=2h", "idle.timeout.ms=long", "lables=gpu", "name=R&D")) {
+      assertTrue(
+          changed, problems(template, "", changed.split("=", 2)).startsWith("Nothing reads"));
+    }
   }
 }

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.cli;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import org.apache.zeppelin.clustering.config.Quantity;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.TypeConversionException;
+
+/** Reads the values of options and parameters that have several usual spellings. */
+final class Arguments {
+
+  private Arguments() {}
+
+  /** A shell replaces {@code ~} neither after {@code --option=} nor in quotes. */
+  static Path path(String text) {
+    return text.startsWith("~/") && !Files.exists(Path.of(text))
+        ? Path.of(
+            System.getenv().getOrDefault("HOME", System.getProperty("user.home")),
+            text.substring(2))
+        : Path.of(text);
+  }
+
+  private static long time(String text, TimeUnit unit, String forms) {
+    try {
+      return Quantity.TIME.parse(text.strip(), unit.toMillis(1));
+    } catch (IllegalArgumentException | ArithmeticException e) {
+      throw new TypeConversionException("'" + text + "': use " + forms);
+    }
+  }
+
+  static final class Seconds implements ITypeConverter<Long> {
+    @Override
+    public Long convert(String text) {
+      return time(text, TimeUnit.SECONDS, "seconds, or a time such as 90s, 15min or 2h");
+    }
+  }
+
+  static final class Days implements ITypeConverter<Long> {
+    @Override
+    public Long convert(String text) {
+      return time(text, TimeUnit.DAYS, "whole days, such as 30, 30d or 2w");
+    }
+  }
+}
