@@ -209,7 +209,8 @@ read_settings() {
   while IFS= read -r text; do
     where="--set-from $1, line $((++number))"
     [[ ! $text =~ ^[[:space:]]*([#\;!]|$) ]] || continue
-    parse_option "${text#export }"
+    [[ ! $text =~ ^[[:space:]]*export[[:space:]](.*) ]] || text=${BASH_REMATCH[1]}
+    parse_option "$text"
     key=${option%%=*}
     [[ $option == *=* ]] || fail "$where: there is no '=': each line should be KEY=VALUE"
     [[ $key =~ $key_form ]] ||
