@@ -191,7 +191,7 @@ public class AdministratorIT extends InstallScripts {
     Path key =
         Files.writeString(
             top.resolve("key"),
-            "zeppelin.credentials.encryptKey=short\nzeppelin.server.rpc.portRange=1-2\nzeppelin.ssl=ture");
+            "zeppelin.credentials.encryptKey=short\nzeppelin.server.rpc.portRange=1-2\nzeppelin.notebook.public=ture");
     refused(
         checked(
             addr,
