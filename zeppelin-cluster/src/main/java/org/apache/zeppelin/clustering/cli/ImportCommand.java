@@ -45,8 +45,8 @@ final class ImportCommand extends ClusterCommand {
 
   private ImportFiles found;
 
-  /** The size of the largest file that the server accepts. */
-  private long maxBytes;
+  /** What the server supports. */
+  private Json server;
 
   /** True if a note has not received the schedule of its file. */
   private boolean incomplete;
@@ -67,8 +67,14 @@ final class ImportCommand extends ClusterCommand {
           ExitStatus.USAGE, directory + " is not a directory with .zpln, .json or .ipynb notes");
     }
     // Fails once, instead of once for each file, if this user or this cluster cannot import.
-    maxBytes = client.post("import", Json.object("dryRun", "true")).body().get("maxBytes").number();
-
+    server = client.post("import", Json.object("dryRun", "true")).body();
+    if (!server.get("backup").isTrue()
+        && files.stream().anyMatch(file -> file.permissions.isPresent())) {
+      throw new CommandException(
+          ExitStatus.REFUSED,
+          "Cannot import a backup: the server has an earlier release, which could make private"
+              + " notes public. Complete the upgrade");
+    }
     Map<String, Integer> results = new HashMap<>();
     for (int i = 0; i < files.size(); i++) {
       NoteFile each = files.get(i);
@@ -145,7 +151,7 @@ final class ImportCommand extends ClusterCommand {
   }
 
   private String read(NoteFile note) throws CommandException {
-
+    long maxBytes = server.get("maxBytes").number();
     if (maxBytes > 0 && note.file.toFile().length() > maxBytes) {
       throw refused(ClusterActions.tooLarge(maxBytes));
     }
@@ -161,6 +167,7 @@ final class ImportCommand extends ClusterCommand {
     }
   }
 
+  /** A server of an earlier release finds no text in a field that it does not support. */
   private Json post(ClusterClient client, NoteFile note, String text, boolean dry)
       throws CommandException, InterruptedException {
     Json request =
@@ -171,7 +178,10 @@ final class ImportCommand extends ClusterCommand {
             .with("dryRun", String.valueOf(dry));
     Json content = Json.object("text", text);
     if (note.isFound()) {
-
+      if (!server.get("plans").isTrue()) {
+        throw refused(
+            "The server has an earlier release, which could replace another note. Complete the upgrade");
+      }
       request = request.with("found", content);
     } else if (note.permissions.isPresent()) {
       Json permissions = note.permissions.get().get(note.id);

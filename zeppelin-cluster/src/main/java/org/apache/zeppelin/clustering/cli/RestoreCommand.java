@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.apache.zeppelin.clustering.cli.client.ClusterClient;
 import org.apache.zeppelin.clustering.cli.client.CommandException;
 import org.apache.zeppelin.clustering.cli.client.ExitStatus;
 import org.apache.zeppelin.clustering.cli.client.Json;
@@ -111,11 +112,16 @@ final class RestoreCommand implements Callable<Integer> {
     }
     Json request =
         Json.object("directory", backup.toString())
-            .with("only", only)
+            // An earlier release behind the same address finds nothing to restore.
+            .with(dryRun ? "dryRunOnly" : "only", only)
             .with("replace", String.valueOf(replace))
             .with("force", String.valueOf(force))
             .with("dryRun", String.valueOf(dryRun));
-    Json answer = connection.client().postToFirst("restore", request, Duration.ofDays(1)).body();
+    ClusterClient client = connection.client();
+    if (dryRun) {
+      requirePlans(client);
+    }
+    Json answer = client.postToFirst("restore", request, Duration.ofDays(1)).body();
     PrintWriter err = spec.commandLine().getErr();
     if (!answer.get("backup").isAbsent()) {
       err.println(Words.printable("Backup: " + answer.get("backup").text()));
@@ -139,6 +145,21 @@ final class RestoreCommand implements Callable<Integer> {
       say("Dry run, nothing was changed.");
     }
     return status;
+  }
+
+  /** A server of an earlier release would ignore the field dryRun, and restore the notes. */
+  private static void requirePlans(ClusterClient client)
+      throws CommandException, InterruptedException {
+    Json question = Json.object("dryRun", "true");
+    if (!client
+        .postToFirst("import", question, Duration.ofMinutes(2))
+        .body()
+        .get("plans")
+        .isTrue()) {
+      throw new CommandException(
+          ExitStatus.REFUSED,
+          "The server has an earlier release without --dry-run. Complete the upgrade");
+    }
   }
 
   private void say(String line) {

@@ -102,7 +102,7 @@ public final class ClusterActions {
     boolean dry = flag(body, "dryRun");
     String path = body.text("path", "");
     if (dry && path.isEmpty()) {
-      // The command line of 0.2.0 requires the first two fields, and sends dryRunOnly to restore.
+      // The command line requires the first two fields, and sends dryRunOnly to restore.
       return Outcome.done("", Map.of("backup", true, "plans", true, "maxBytes", maxFileBytes));
     }
     Optional<JsonBody> saved = body.object("backup");

@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.cli;
 
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 
 import java.io.IOException;
@@ -194,6 +195,16 @@ public class ImportCommandTest {
   }
 
   @Test
+  public void anEarlierReleaseGetsNoBackup() throws IOException {
+    server.close();
+    server = new FakeServer().on("POST import", "null");
+    write(".copy-of", "");
+    write("pay_A.zpln", "{}");
+    assertEquals(ExitStatus.REFUSED, run(""));
+    assertEquals(List.of(), sent());
+  }
+
+  @Test
   public void theDirectoryThatTheClusterTookOverIsRefusedAlsoAsAPart() throws IOException {
     write("notebook/team/old_A.zpln", "{}");
     write("notebook/" + ImportMarker.NAME, "");
@@ -201,6 +212,20 @@ public class ImportCommandTest {
       assertEquals(directory, ExitStatus.USAGE, run(directory));
     }
     assertEquals(List.of(), server.requests());
+  }
+
+  @Test
+  public void anEarlierReleaseGetsNoOtherFormatAndNoDryRunOfARestore() throws IOException {
+    server.close();
+    server = new FakeServer().on("POST import", "{\"result\":\"added\",\"backup\":true}");
+    write("draft.ipynb", "{}");
+    assertEquals(ExitStatus.PROBLEM, run(""));
+    assertEquals(List.of(), sent());
+    assertEquals(
+        ExitStatus.REFUSED,
+        Main.commandLine()
+            .execute("restore", "/b", "--only=/a", "--dry-run", "--url", server.url()));
+    assertFalse(server.requests().toString().contains("restore"));
   }
 
   @Test
