@@ -312,6 +312,54 @@ scenario('starts that go through the note twice run once, unless a form value is
   assert.match(tab.told.join(), /earlier start/);
 });
 
+/** Presses a button for each value. Returns a list that gets the value with which the owner executes each run. */
+function click(world, tab, language, values) {
+  const {owner} = world;
+  const handle = owner.handle.bind(owner);
+  const read = [];
+  let bound;
+  owner.handle = (connection, message) => {
+    const before = owner.runs.length;
+    handle(connection, message);
+    bound = message.op === 'ANGULAR_OBJECT_CLIENT_BIND' ? message.data.value : bound;
+    read.push(...owner.runs.length > before ? [bound] : []);
+  };
+  for (const value of values) {
+    tab.send('ANGULAR_OBJECT_CLIENT_BIND', {noteId: 'n', paragraphId: 'n1', name: 'id', value});
+    tab.send('RUN_PARAGRAPH', {id: 'n1', paragraph: 'x', config: {editorSetting: {language}}});
+  }
+  return read;
+}
+
+for (const [language, fault, values] of [['sql', 'mute', 'ABC'], ['sql', 'deaf', 'ABC'], ['python', undefined, 'ABC'], ['python', 'mute', 'A']]) {
+  scenario(`buttons for ${language} on a ${fault ?? 'sound'} connection run with ${values}, and refuse the rest`, (world, tab) => {
+    tab.connection.fault = fault;
+    const read = click(world, tab, language, ['A', 'B', 'C']);
+    world.deliver();
+    apart(world, tab, () => {});
+    assert.equal(read.join(''), values);
+    assert.equal(/new value of "id".*was not run/.test(tab.told.join()), values !== 'ABC');
+  });
+}
+
+scenario('after an outage, a variable overtakes no run that can see it, but may pass any other', (world, tab) => {
+  const bind = (paragraphId, name) => tab.send('ANGULAR_OBJECT_UPDATED', {noteId: 'n', paragraphId, name, value: 1});
+  apart(world, tab, () => {
+    tab.run('n1');
+    bind('n2', 'other');
+    bind(undefined, 'shared');
+  });
+  assert.deepEqual(tab.told.map((sentence) => sentence.match(/value of "(.*)"/)[1]), ['shared']);
+});
+
+scenario('a button runs nothing if the owner refuses its variable', (world, tab) => {
+  const read = click(world, tab, 'sql', ['A']);
+  tab.connection.up.length = 0;
+  tab.exchange.fromServer({op: 'CLUSTER_RECEIPT', data: {outcome: 'refused', number: tab.exchange.number}});
+  world.settle();
+  assert.deepEqual([read, tab.told], [[], ['Your paragraph was not run. A variable that you had set before it was refused.']]);
+});
+
 scenario('a conflict lasts until one of its lines is deleted', (world, tab, colleague) => {
   tab.type('n1', 'x\nend');
   world.settle();

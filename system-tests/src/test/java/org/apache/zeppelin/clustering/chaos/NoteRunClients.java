@@ -22,17 +22,21 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.zeppelin.clustering.chaos.RunTrace.Recorded;
+import org.apache.zeppelin.clustering.effects.Batch;
+import org.apache.zeppelin.clustering.effects.Effect;
+import org.apache.zeppelin.clustering.effects.EffectRules;
 
 /**
  * Users who run whole notes from a browser, over REST and by a schedule. The paragraphs write to a
- * file of their note, which {@link RunTrace} compares with the history of the cluster.
+ * file of their note, which {@link EffectRules} compare with the history of the cluster.
  *
  * <p>A note runs again only after a success. A paragraph of a failed run may still write, and its
  * lines would count for the next run.
  */
 final class NoteRunClients {
 
+  private static final String PROMISE =
+      "a run executes each paragraph once, and has a true outcome";
   private static final int PARAGRAPHS = 4;
   private static final int PARAGRAPH_MILLIS = 800;
 
@@ -87,6 +91,35 @@ final class NoteRunClients {
 
     Request(Way way) {
       this.way = way;
+    }
+  }
+
+  /** A run as the cluster reports it. */
+  private static final class Recorded {
+    final String outcome;
+    final int done;
+    final boolean continued;
+    final String error;
+
+    /** By {@link System#nanoTime}. */
+    final long end;
+
+    Recorded(JsonObject run) {
+      outcome = run.get("outcome").getAsString();
+      done = run.get("done").getAsInt();
+      continued = run.get("continued").getAsBoolean();
+      error = run.has("error") ? run.get("error").getAsString() : "";
+      Instant now = Instant.now();
+      Instant ended = run.has("end") ? Instant.parse(run.get("end").getAsString()) : now;
+      end = System.nanoTime() - Duration.between(ended, now).toNanos();
+    }
+
+    boolean hasEnded() {
+      return !outcome.equals("running");
+    }
+
+    boolean succeeded() {
+      return outcome.equals("succeeded");
     }
   }
 
@@ -226,8 +259,9 @@ final class NoteRunClients {
   private Note create(int server, String name) throws InterruptedException {
     Path file = servers.shared().resolve("ran-" + name);
     List<Map<String, String>> paragraphs = new ArrayList<>();
-    for (int n = 1; n <= PARAGRAPHS; n++) {
-      String text = "%%" + SETTING + "\nappend %1$s begin %2$d\nsleep %3$d\nappend %1$s end %2$d";
+    for (int n = 0; n < PARAGRAPHS; n++) {
+      String text =
+          "%%" + SETTING + "\nappend %1$s start run.%2$d\nsleep %3$d\nappend %1$s end run.%2$d";
       paragraphs.add(Map.of("title", "", "text", String.format(text, file, n, PARAGRAPH_MILLIS)));
     }
     Map<String, Object> body =
@@ -260,22 +294,11 @@ final class NoteRunClients {
     List<Recorded> runs = new ArrayList<>();
     for (String field : List.of("running", "history")) {
       for (JsonElement run : answer.body().getAsJsonObject().getAsJsonArray(field)) {
-        runs.add(recorded(run.getAsJsonObject()));
+        runs.add(new Recorded(run.getAsJsonObject()));
       }
     }
     Collections.reverse(runs);
     return runs;
-  }
-
-  private static Recorded recorded(JsonObject run) {
-    Instant now = Instant.now();
-    Instant end = run.has("end") ? Instant.parse(run.get("end").getAsString()) : now;
-    return new Recorded(
-        run.get("outcome").getAsString(),
-        run.get("done").getAsInt(),
-        run.get("continued").getAsBoolean(),
-        System.nanoTime() - Duration.between(end, now).toNanos(),
-        run.has("error") ? run.get("error").getAsString() : "");
   }
 
   /** Gives the runs time to end. To be called when the faults and the users have stopped. */
@@ -302,7 +325,7 @@ final class NoteRunClients {
     for (Note note : notes) {
       List<Recorded> history = history(1, note);
       if (history == null) {
-        findings.violation(RunTrace.RECORDED, "server 1 has no history of note " + note.id);
+        findings.violation(PROMISE, "server 1 has no history of note " + note.id);
         continue;
       }
       int requests = note.requests.size();
@@ -313,13 +336,16 @@ final class NoteRunClients {
         List<Recorded> runs = history.subList(Math.min(i, to), to);
         String lines = Files.readString(note.file).split(REQUEST, -1)[i + 1];
         String what = "request " + (i + 1) + " (" + request.way + ") of note " + note.id + " ";
-        RunTrace.check(
-                PARAGRAPHS,
-                request.accepted,
-                lines.lines().collect(Collectors.toList()),
-                runs,
-                run -> isExplained(note, request, run, changes))
-            .forEach((promise, how) -> findings.violation(promise, what + how));
+        Batch batch = new Batch("run", Batch.Order.STEPS, "", Collections.nCopies(PARAGRAPHS, ""));
+        batch.setAll(request.accepted ? Batch.Verdict.NONE : Batch.Verdict.WITHDRAWN);
+        for (Recorded run : runs) {
+          batch.recorded(run.outcome, run.done, PARAGRAPHS, run.error);
+          batch.mayFail = !run.succeeded() && isExplained(note, request, run, changes);
+        }
+        List<Effect> journal =
+            lines.lines().map(line -> new Effect("0 " + line)).collect(Collectors.toList());
+        EffectRules.check(List.of(batch), journal)
+            .forEach((defect, cases) -> findings.violation(PROMISE, what + defect + ": " + cases));
         findings.count("requests to run a whole note");
         runs.forEach(run -> count(request, run, what));
       }
@@ -335,7 +361,7 @@ final class NoteRunClients {
       findings.count("runs of whole notes, continued on another server, " + run.outcome);
     }
     if (!run.succeeded()) {
-      findings.say(what + run);
+      findings.say(what + run.outcome + " after " + run.done + " paragraphs " + run.error);
     }
   }
 

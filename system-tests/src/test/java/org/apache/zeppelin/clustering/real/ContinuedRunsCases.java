@@ -453,9 +453,7 @@ public class ContinuedRunsCases {
     ways.assertComplete();
     queued.assertContinued();
     brief.assertComplete();
-    assertEquals(
-        List.of("other position=1 outcome=RUNNING arrival=ARRIVED"),
-        ways.scheduled.logged("Last paragraph checked"));
+
     lost.assertEnds("other position=1 outcome=FAILED");
     assertEquals(List.of("1", "2"), lost.ran());
     assertTrue(lost.result(1, 2), lost.result(1, 2).contains("The run was lost"));

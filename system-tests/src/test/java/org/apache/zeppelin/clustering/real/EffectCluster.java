@@ -19,6 +19,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.zeppelin.clustering.effects.Batch;
+import org.apache.zeppelin.clustering.effects.Effect;
 
 /**
  * Three machines whose paragraphs append their {@link Effect}s to one journal. The interpreters are
@@ -33,14 +36,15 @@ final class EffectCluster implements AutoCloseable {
 
   private static final int SHUTDOWN_SECONDS = 10;
 
+  /** In the order of the first round of {@link RunTrialIT}. */
   enum Fault {
-    /** SIGTERM to the server, without a drain. */
-    RESTART("stop", "start", true),
+    KILL("kill", "start", false),
     /** SIGTERM to each process of the machine, before it is switched off. */
     SHUTDOWN("power-off", "boot", true),
     POWER_OFF("power-off", "boot", true),
-    KILL("kill", "start", false),
-    UNPLUG("unplug", "plug", false);
+    UNPLUG("unplug", "plug", false),
+    /** SIGTERM to the server, without a drain. */
+    RESTART("stop", "start", true);
 
     private final String begin;
     private final String end;
@@ -72,6 +76,17 @@ final class EffectCluster implements AutoCloseable {
   static boolean releaseHas(String interpreter) {
     String release = System.getProperty("cluster.zeppelin", "");
     return !release.isEmpty() && Files.isDirectory(Path.of(release, "interpreter", interpreter));
+  }
+
+  /** True if the release sends a job to its process while the one before it runs. */
+  static boolean sendsAhead() throws IOException {
+    String release = System.getProperty("cluster.zeppelin", "");
+    if (release.isEmpty()) {
+      return true;
+    }
+    try (Stream<Path> jars = Files.list(Path.of(release, "lib"))) {
+      return jars.noneMatch(jar -> jar.toString().matches(".*/zeppelin-zengine-0[.]1[12][.].*"));
+    }
   }
 
   void open(String... settings) throws Exception {
@@ -170,6 +185,13 @@ final class EffectCluster implements AutoCloseable {
             .replace("JOURNAL", journal.toString());
   }
 
+  /** A paragraph that calls {@code z.run}, for an interpreter with a queue. */
+  String call(String interpreter, String note, List<String> ids) {
+    return ids.stream()
+        .map(id -> real ? "z.run('" + note + "', '" + id + "')" : "call " + note + " " + id)
+        .collect(Collectors.joining("\n", "%" + interpreter + "\n", ""));
+  }
+
   private Path gate(String name) {
     return journal.resolveSibling("gate-" + name);
   }
@@ -203,6 +225,20 @@ final class EffectCluster implements AutoCloseable {
     return confirmed(client, "GET", "/cluster/runs/" + note, null)
         .getAsJsonObject()
         .getAsJsonArray("history");
+  }
+
+  /**
+   * Takes the verdicts from an entry of the {@link #history}.
+   *
+   * @param ahead how many paragraphs come before those of the jobs
+   */
+  static void recorded(Batch batch, JsonObject run, int ahead) {
+    batch.story.add(run.toString());
+    batch.recorded(
+        run.get("outcome").getAsString(),
+        run.get("done").getAsInt() - ahead,
+        run.get("paragraphs").getAsInt() - ahead,
+        run.has("error") ? run.get("error").getAsString() : "");
   }
 
   /** Calls server 1, and throws unless the status is 200. */

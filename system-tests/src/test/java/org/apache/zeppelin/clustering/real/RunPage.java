@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.real;
 import com.google.gson.Gson;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -54,18 +55,11 @@ final class RunPage {
     return this;
   }
 
-  private Map<String, ?> paragraph(String id, String text, String form) {
-    return Map.of(
-        "id",
-        id,
-        "noteId",
-        note,
-        "paragraph",
-        text,
-        "config",
-        Map.of(),
-        "params",
-        Map.of("f", form));
+  private Map<String, Object> paragraph(String id, String text, String form) {
+    Map<String, Object> all = new HashMap<>(Map.of("id", id, "noteId", note, "paragraph", text));
+    all.put("config", Map.of());
+    all.put("params", Map.of("f", form));
+    return all;
   }
 
   RunPage run(String id, String text, String form) {
@@ -76,11 +70,27 @@ final class RunPage {
     return add("COMMIT_PARAGRAPH", paragraph(id, text, form));
   }
 
-  /** As a button of {@code %angular} that sets a variable of the paragraph. */
-  RunPage bind(String id, String name, String value) {
-    return add(
+  /**
+   * As a button of {@code %angular} that sets a variable of the paragraph, and runs it.
+   *
+   * @param language of the paragraph's editor
+   */
+  RunPage click(
+      String id, String text, String language, String form, Map.Entry<String, String> variable) {
+    add(
         "ANGULAR_OBJECT_CLIENT_BIND",
-        Map.of("noteId", note, "paragraphId", id, "name", name, "value", value));
+        Map.of(
+            "noteId",
+            note,
+            "paragraphId",
+            id,
+            "name",
+            variable.getKey(),
+            "value",
+            variable.getValue()));
+    Map<String, Object> run = paragraph(id, text, form);
+    run.put("config", Map.of("editorSetting", Map.of("language", language)));
+    return add("RUN_PARAGRAPH", run);
   }
 
   RunPage cancel(String id) {
@@ -108,12 +118,14 @@ final class RunPage {
    * Performs the actions, and waits until the owner has an edit of a spare paragraph after them.
    */
   void send(Loss loss, ZeppelinClient client, String spare) throws Exception {
-    String text = "%" + EffectCluster.SHELL + " sent " + System.nanoTime();
-    edit(spare, text, "").send(loss);
+    String title = "sent " + System.nanoTime();
+    Map<String, Object> blank = paragraph(spare, "%" + EffectCluster.SHELL + " ", "");
+    blank.put("title", title);
+    add("COMMIT_PARAGRAPH", blank).send(loss);
     typist.await(
         "the actions in note " + note,
         () -> client.raw(1, "/notebook/" + note + "/paragraph/" + spare),
-        saved -> saved.contains(text));
+        saved -> saved.contains(title));
   }
 
   /** The errors and sentences that the page has shown since the last call. */

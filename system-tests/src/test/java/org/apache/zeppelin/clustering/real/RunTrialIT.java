@@ -15,27 +15,30 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.effects.Batch;
+import org.apache.zeppelin.clustering.effects.Effect;
+import org.apache.zeppelin.clustering.effects.EffectRules;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.ErrorCollector;
 import org.junit.rules.TemporaryFolder;
 
 /**
- * Users start, queue, repeat, edit and cancel paragraphs while servers fail. {@link EffectRules}
+ * Users start, queue, call, edit and cancel paragraphs while servers fail. {@link EffectRules}
  * judges by what the paragraphs have written. The seed repeats actions and faults, but not their
  * timing.
  */
 public class RunTrialIT {
-  /** The default switches off a machine without processes, then shuts down that of the shell. */
-  private static final long SEED = Long.getLong("trial.seed", 5655);
+  private static final long SEED = Long.getLong("trial.seed", 1);
 
-  private static final int RUNS = Integer.getInteger("trial.runs", 120);
+  private static final int RUNS = Integer.getInteger("trial.runs", 100);
   private static final int FAULTS = Integer.getInteger("trial.faults", 2);
   private static final int USERS = 4;
 
@@ -114,17 +117,21 @@ public class RunTrialIT {
     int share = RUNS / (FAULTS + 1);
     awaitRuns(cluster, USERS);
     for (int i = 0; i < FAULTS; i++) {
-      if (i % deck.size() == 0) {
+      if (i > 0 && i % deck.size() == 0) {
         Collections.shuffle(deck, random);
       }
       EffectCluster.Fault fault = deck.get(i % deck.size());
-      int server =
-          1 + (machineOfShell(cluster) - 1 + random.nextInt(Office.SERVERS)) % Office.SERVERS;
+      // The first faults hit the process that all users need.
+      int offset = i < 2 ? 0 : random.nextInt(Office.SERVERS);
+      int server = 1 + (machineOfShell(cluster) - 1 + offset) % Office.SERVERS;
       int before = Math.max(runs.get(), i * share);
       allowed = before + Math.max(share, 40);
       awaitRuns(cluster, before + 1 + random.nextInt(12));
-      // The fault hits either long paragraphs with queues, or the starts and ends of short ones.
-      if (random.nextBoolean()) {
+      // The fault hits cancels, long paragraphs with queues, or the starts and ends of short ones.
+      CompletableFuture<Void> begun = new CompletableFuture<>();
+      if (i % 3 == 0) {
+        prepareCancels(cluster, begun);
+      } else if (i % 3 == 1) {
         holdJobs(cluster);
       }
       System.out.println(
@@ -140,10 +147,12 @@ public class RunTrialIT {
       long begin = System.nanoTime();
       try {
         cluster.begin(fault, server);
+        begun.complete(null);
         if (fault == EffectCluster.Fault.UNPLUG) {
           cluster.awaitLoss(server);
         }
       } finally {
+        begun.complete(null);
         cluster.openGate(EffectCluster.ALL);
         cluster.end(fault, server);
         health.fault(begin, server);
@@ -152,6 +161,17 @@ public class RunTrialIT {
     allowed = RUNS;
     awaitRuns(cluster, RUNS);
     return null;
+  }
+
+  /** Waits until each user has jobs to cancel. Some may wait for the jobs of another one. */
+  private void prepareCancels(EffectCluster cluster, CompletableFuture<Void> fault)
+      throws Exception {
+    users.forEach(user -> user.fault = fault);
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(5);
+    cluster.ann.await(
+        "jobs to cancel",
+        () -> users.stream().allMatch(user -> user.awaitsFault),
+        all -> all || System.nanoTime() - end > 0);
   }
 
   /** Waits until each user can be in the middle of a job. Some may pause, or wait for a process. */

@@ -210,12 +210,26 @@ public class StartedCodeIT {
   @Test
   public void buttonsInADisconnectedPageRunWithTheirOwnValues() throws Exception {
     Note note = busyNote("buttons");
+    clickThrice(note, "sh");
+    note.assertRan("0 started ann form", "1 started ann A", "1 started ann B", "1 started ann C");
+  }
+
+  /** Python can also call z.angular, which has only the last value. */
+  @Test
+  public void aDisconnectedPageRefusesAValueThatWouldOvertakeAnEarlierRun() throws Exception {
+    Note note = busyNote("overtaking");
+    page.takeNotices();
+    clickThrice(note, "python");
+    String notices = page.takeNotices();
+    assertTrue(notices, notices.contains("Your paragraph was not run"));
+    note.assertRan("0 started ann form", "1 started ann A");
+  }
+
+  private static void clickThrice(Note note, String language) throws Exception {
     for (String value : List.of("A", "B", "C")) {
-      page.bind(note.ids.get(1), "f", value);
-      note.press(1);
+      page.click(note.ids.get(1), note.texts.get(1), language, "form", Map.entry("f", value));
     }
     note.send(RunPage.Loss.REQUESTS);
-    note.assertRan("0 started ann form", "1 started ann A", "1 started ann B", "1 started ann C");
   }
 
   @Test
@@ -420,48 +434,5 @@ public class StartedCodeIT {
     queueAndDeny(note, 2);
     note.assertRan("0 started ann form", "1 started ann form");
     assertDenied(note, 2);
-  }
-
-  /**
-   * An owner of 0.1.0 begins a job before its save if the page names a process as its witness. A
-   * REST call stands for such a job here: the note has no trace of the page's first transmission.
-   */
-  @Test
-  public void pageOfTheFormerReleaseRunsNothingTwice() throws Exception {
-    Note note = new Note("former", QUEUE);
-    note.post(ann, 0, "form");
-    note.assertRan("0 started ann form");
-    try (Browser former = Browser.connect(ann, 1)) {
-      former.say("GET_NOTE", json(Map.of("id", note.id)), "open former 5 5");
-      awaitReceipt(former, 5);
-      former.say(
-          "RUN_PARAGRAPH",
-          json(
-              Map.of(
-                  "id",
-                  note.ids.get(0),
-                  "paragraph",
-                  note.texts.get(0),
-                  "config",
-                  Map.of(),
-                  "params",
-                  Map.of("f", "form"))),
-          "change former 5 6",
-          "4:f.1x2y.3z=n.4u5v.6w");
-      awaitReceipt(former, 6);
-    }
-    note.assertRan("0 started ann form");
-  }
-
-  private static void awaitReceipt(Browser browser, int number) throws Exception {
-    ann.await(
-        "receipt " + number,
-        () -> browser.heard("CLUSTER_RECEIPT"),
-        all ->
-            all.stream()
-                .anyMatch(
-                    each ->
-                        each.get("number").getAsInt() == number
-                            && each.get("outcome").getAsString().matches("done|refused")));
   }
 }

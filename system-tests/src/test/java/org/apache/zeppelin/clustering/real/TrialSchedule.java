@@ -11,6 +11,8 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import org.apache.zeppelin.clustering.effects.Batch;
+import org.apache.zeppelin.clustering.effects.Effect;
 
 /**
  * The scheduled note of {@link RunTrialIT}. Its text is the same in each run, so the time of an
@@ -63,8 +65,7 @@ final class TrialSchedule {
       JsonObject run = history.get(i).getAsJsonObject();
       Batch batch = byDue.computeIfAbsent(millis(run, "due"), this::batch);
       // The first paragraph has no effect in the journal.
-      run.addProperty("done", run.get("done").getAsInt() - 1);
-      batch.endedAs(run);
+      EffectCluster.recorded(batch, run, 1);
       if (!run.get("outcome").getAsString().matches("skipped|missed")) {
         byStart.put(millis(run, "start"), batch);
       }

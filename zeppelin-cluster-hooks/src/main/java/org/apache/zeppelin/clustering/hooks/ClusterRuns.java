@@ -73,17 +73,17 @@ public interface ClusterRuns {
    * Called when a user's request to run a paragraph begins.
    *
    * @param session the interpreter group of a client session; null for any other request
-   * @return must be run at its end
+   * @return must be closed at its end
    */
-  Runnable requests(
+  Closeable requests(
       String paragraphId,
       String text,
       Map<String, Object> values,
       String session,
       AuthenticationInfo user);
 
-  /** Called before a REST call that returns a paragraph's result. Close the result afterwards. */
-  Closeable answers();
+  /** Lets a request for the progress name the job, because clones share the paragraph's id. */
+  void asksProgress(InterpreterContext context);
 
   /** Replaces {@code Paragraph.execute}. */
   boolean execute(Paragraph paragraph, String session, boolean blocking);

@@ -63,6 +63,11 @@ final class InterpreterHooks {
             .method("interpret", STRING, "org.apache.zeppelin.interpreter.InterpreterContext")
             .advice("RemoteInterpreterHooks$Interpret"));
     hooks.add(
+        Hook.forPurpose("show the progress of its own job in a clone")
+            .in(INTERPRETER)
+            .method("getProgress", "org.apache.zeppelin.interpreter.InterpreterContext")
+            .advice("RemoteInterpreterHooks$Progress"));
+    hooks.add(
         Hook.forPurpose("keep the angular variables of a process that other servers use")
             .in(INTERPRETER)
             .method("pushAngularObjectRegistryToRemote")

@@ -24,11 +24,7 @@ final class NoteHooks {
             .in("service.NotebookService")
             .method("runParagraph")
             .advice("NotebookHooks$Request"));
-    hooks.add(
-        Hook.forPurpose("answer a blocking run with the result of its own job")
-            .in("rest.NotebookRestApi")
-            .method("runParagraphSynchronously")
-            .advice("NotebookHooks$Answer"));
+
     hooks.add(
         Hook.forPurpose("show the status of its own job in the personalised copy of a paragraph")
             .in("notebook.Paragraph")

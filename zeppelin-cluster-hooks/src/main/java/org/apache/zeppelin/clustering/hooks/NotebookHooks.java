@@ -210,7 +210,7 @@ final class NotebookHooks {
     private Request() {}
 
     @Advice.OnMethodEnter
-    static Runnable enter(
+    static Closeable enter(
         @Advice.Argument(1) String paragraphId,
         @Advice.Argument(3) String text,
         @Advice.Argument(4) Map<String, Object> values,
@@ -220,23 +220,6 @@ final class NotebookHooks {
       return cluster == null
           ? null
           : cluster.runs().requests(paragraphId, text, values, session, context.getAutheInfo());
-    }
-
-    @Advice.OnMethodExit(onThrowable = Throwable.class)
-    static void exit(@Advice.Enter Runnable end) {
-      if (end != null) {
-        end.run();
-      }
-    }
-  }
-
-  static final class Answer {
-    private Answer() {}
-
-    @Advice.OnMethodEnter
-    static Closeable enter() {
-      Cluster cluster = ClusterHooks.cluster();
-      return cluster == null ? null : cluster.runs().answers();
     }
 
     @Advice.OnMethodExit(onThrowable = Throwable.class)

@@ -100,6 +100,18 @@ final class RemoteInterpreterHooks {
     }
   }
 
+  static final class Progress {
+    private Progress() {}
+
+    @Advice.OnMethodEnter
+    static void enter(@Advice.Argument(0) InterpreterContext context) {
+      Cluster cluster = ClusterHooks.cluster();
+      if (cluster != null) {
+        cluster.runs().asksProgress(context);
+      }
+    }
+  }
+
   static final class Push {
     private Push() {}
 

@@ -106,11 +106,6 @@ public final class PendingConf {
     drop(all, conf -> alone || conf.getKey().equals(session));
   }
 
-  /** True if the group or one of its sessions has properties. */
-  public boolean has(String interpreterGroupId) {
-    return !entries(interpreterGroupId).isEmpty();
-  }
-
   private List<Entry> entries(String interpreterGroupId) {
     String group = Keys.conf(interpreterGroupId);
     List<Entry> all = new ArrayList<>(Blocking.await(metadata.list(group)));

@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.jobs;
 
 import com.google.common.base.Preconditions;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -44,6 +45,7 @@ public final class JobList {
   private final String origin;
   private final List<JobLife> jobs = new ArrayList<>();
   private final Set<JobLife> stored = new HashSet<>();
+  private final Map<JobLife, RunCode> steps = new HashMap<>();
   private final Map<String, RunCode> runs = new LinkedHashMap<>();
   private Map<String, RunCode> inheritedRuns = Map.of();
   private long changes;
@@ -86,19 +88,28 @@ public final class JobList {
     return origin;
   }
 
-  /**
-   * @param saved false if something else records the job, such as its run
-   */
-  public synchronized void add(JobLife job, boolean saved) {
+  /** Adds a job whose record the note stores. */
+  public synchronized void add(JobLife job) {
+    stored.add(job);
+    insert(job);
+  }
+
+  /** Adds a job that the entry of its run records. The note stores only its cancel and outcome. */
+  public synchronized void addStep(JobLife job, RunCode run) {
+    if (run.isCancelled(job.record().paragraphId())) {
+      job.cancel(JobLife.Cause.USER);
+    }
+    steps.put(job, run);
+    insert(job);
+  }
+
+  private void insert(JobLife job) {
     List<JobLife> later = new ArrayList<>(jobs);
     // A continued job was sent before those that still wait.
     later.removeIf(other -> !job.isContinued() || !other.isIn(Phase.INHERITED, Phase.WAITING));
     jobs.removeAll(later);
     jobs.add(job);
     jobs.addAll(later);
-    if (saved) {
-      stored.add(job);
-    }
   }
 
   /** Takes a job that may enter its queue. */
@@ -147,14 +158,18 @@ public final class JobList {
     for (JobLife job : jobs) {
       boolean meant =
           takesIds ? next.record().group().equals(job.record().group()) : job.equals(next);
-      if (meant && job.bind(epoch, takesIds) && stored.contains(job)) {
+      // Without an id, only the saved status tells the next owner whether a step has arrived.
+      if (meant && job.bind(epoch, takesIds) && (stored.contains(job) || !takesIds)) {
         changes++;
       }
     }
   }
 
   synchronized JobLife.Effect cancel(JobLife job, JobLife.Cause cause) {
-    if (stored.contains(job) && !job.isCancelled()) {
+    if (steps.containsKey(job) && cause == JobLife.Cause.USER) {
+      steps.get(job).cancel(job.record().paragraphId());
+      changes++;
+    } else if (stored.contains(job) && !job.isCancelled()) {
       changes++;
     }
     return job.cancel(cause);
@@ -172,6 +187,12 @@ public final class JobList {
     if (stored.remove(job)) {
       changes++;
     }
+    RunCode run = steps.remove(job);
+    // A step that has failed unsent may have done so because this server is leaving.
+    job.outcome()
+        .filter(end -> end == Outcome.FINISHED || job.wasSent() || job.isCancelledByUser())
+        .filter(end -> run != null)
+        .ifPresent(end -> run.end(job.record().paragraphId(), end, job.wasSent()));
   }
 
   /** Frees the paragraph for its next job. */

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -157,6 +158,16 @@ public final class JobQueues {
         .filter(job -> group.equals(job.record().group()))
         .filter(job -> job.life().isIn(Phase.QUEUED, Phase.RUNNING))
         .collect(Collectors.toList());
+  }
+
+  /** The job that a paragraph shows as running to this user. */
+  public Optional<JobRecord> running(String noteId, String paragraphId, String user) {
+    return all().stream()
+        .filter(job -> job.noteId().equals(noteId) && job.life().phase() == Phase.RUNNING)
+        .map(JobRunner::record)
+        .filter(job -> job.paragraphId().equals(paragraphId))
+        .filter(job -> !job.isPersonal() || Objects.equals(job.user(), user))
+        .findFirst();
   }
 
   /**

@@ -58,7 +58,7 @@ public abstract class JobRunner {
 
   protected abstract void showRunning();
 
-  /** Gives the paragraph the result, but neither saves nor shows it. */
+  /** Gives the paragraph its result and its last status, but neither saves nor shows them. */
   protected abstract void setResult(Outcome outcome);
 
   /** Saves and shows the end of the job. */
@@ -180,20 +180,13 @@ public abstract class JobRunner {
     } catch (IOException | RuntimeException e) {
       LOGGER.debug("Cancel of a job not delivered yet {}", this, e);
     }
-    signal();
   }
 
-  private synchronized void signal() {
-    notifyAll();
-  }
-
-  /** Waits up to this time while the process has not confirmed a cancel. */
-  public synchronized void awaitCancel(long millis) throws InterruptedException {
+  /** Waits up to this time while a cancel is unconfirmed, also for a job without a runner yet. */
+  public static void awaitCancel(JobLife job, long millis) throws InterruptedException {
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
-    for (long left = millis;
-        left > 0 && life.needsCancel();
-        left = TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime())) {
-      wait(left);
+    while (job.needsCancel() && end - System.nanoTime() > 0) {
+      TimeUnit.MILLISECONDS.sleep(2);
     }
   }
 
@@ -227,7 +220,6 @@ public abstract class JobRunner {
       queues.leave(this);
       release();
       ended.countDown();
-      signal();
     }
   }
 

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 
 /**
- * The code that a run of a whole note still has to execute. The names of the fields are stored as
- * JSON. Thread-safe.
+ * What a note stores for its run: the code that is still to be executed, and the cancels and
+ * outcomes of its jobs. The names of the fields are stored as JSON. Thread-safe.
  */
 public final class RunCode {
 
@@ -20,8 +20,11 @@ public final class RunCode {
 
   private List<String> requested;
 
-  /** The paragraph whose error is no error of its code, but a loss; null if there is none. */
-  private String lost;
+  /** The paragraph whose job a user has cancelled last; null if there is none. */
+  private String cancelled;
+
+  /** By paragraph, from the last job that was sent. The entry of the run covers earlier ones. */
+  private final Map<String, Outcome> outcomes = new LinkedHashMap<>();
 
   /** Keeps the code that the paragraph has here already. */
   public synchronized void add(String paragraphId, Code code) {
@@ -32,17 +35,25 @@ public final class RunCode {
     return Optional.ofNullable(byParagraph.get(paragraphId));
   }
 
-  public synchronized void remove(String paragraphId) {
+  synchronized void cancel(String paragraphId) {
+    cancelled = paragraphId;
+  }
+
+  synchronized boolean isCancelled(String paragraphId) {
+    return paragraphId.equals(cancelled);
+  }
+
+  synchronized void end(String paragraphId, Outcome outcome, boolean sent) {
+    if (sent) {
+      outcomes.clear();
+    }
+    outcomes.put(paragraphId, outcome);
     byParagraph.remove(paragraphId);
   }
 
-  /** Call this before the error is saved. */
-  public synchronized void lose(String paragraphId) {
-    lost = paragraphId;
-  }
-
-  public synchronized boolean isLost(String paragraphId) {
-    return paragraphId.equals(lost);
+  /** Empty if the next owner must execute or continue the job of the paragraph. */
+  public synchronized Optional<Outcome> outcomeOf(String paragraphId) {
+    return Optional.ofNullable(outcomes.get(paragraphId));
   }
 
   synchronized void setNoteValues(Map<String, Object> set) {
@@ -72,12 +83,16 @@ public final class RunCode {
   /** What a save must add to the note, which usually has all this code anyway. */
   synchronized Optional<RunCode> beyond(BiPredicate<String, Code> inNote) {
     RunCode rest = new RunCode();
-    rest.lost = lost;
+    rest.cancelled = cancelled;
+    rest.outcomes.putAll(outcomes);
     rest.user = user;
     rest.requested = requested;
     rest.byParagraph.putAll(byParagraph);
     rest.byParagraph.entrySet().removeIf(each -> inNote.test(each.getKey(), each.getValue()));
-    return requested == null && lost == null && rest.byParagraph.isEmpty()
+    return requested == null
+            && cancelled == null
+            && outcomes.isEmpty()
+            && rest.byParagraph.isEmpty()
         ? Optional.empty()
         : Optional.of(rest);
   }

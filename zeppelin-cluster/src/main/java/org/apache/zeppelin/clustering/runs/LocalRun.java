@@ -6,14 +6,6 @@ import java.io.IOException;
 
 /** One run in this server's Zeppelin. Called by one thread; calls may block. */
 public interface LocalRun {
-  /** Whether a process has received a paragraph. */
-  enum Arrival {
-    /** {@link #recover} gets the result of this execution. */
-    ARRIVED,
-    /** The paragraph has not arrived, and the process will refuse it. */
-    NEVER,
-    UNKNOWN
-  }
 
   /**
    * The plan of a run that starts on this server.
@@ -31,20 +23,15 @@ public interface LocalRun {
   /** True if this server has lost the note. Any thread may call. */
   boolean lost();
 
-  ParagraphState state(String paragraphId);
-
   /** Runs the paragraph. Returns at its end, or when the run has left or gives up. */
   Step execute(String paragraphId, RunControl control);
 
   /**
-   * Reads the mark of a paragraph that a former driver may have sent.
+   * Like {@link #execute}, for the paragraph that a former driver may have sent.
    *
-   * @param mark as given to {@link RunControl#sends}; not empty
+   * @param mark as given to {@link RunControl#sends}
    */
-  Arrival arrival(String paragraphId, String mark);
-
-  /** Like {@link #execute}, but asks the process for the result that another server requested. */
-  Step recover(String paragraphId, RunControl control);
+  Step recover(String paragraphId, String mark, RunControl control);
 
   /** Shows an error as the result of the paragraph. */
   void report(String paragraphId, String error);

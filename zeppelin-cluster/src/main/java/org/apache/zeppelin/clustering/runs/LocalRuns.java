@@ -15,9 +15,6 @@ public interface LocalRuns {
   /** True while this server, and no other, may change the note. */
   boolean owns(String noteId);
 
-  /** Gives the note an owner if it has none. Blocks. */
-  void claim(String noteId) throws IOException;
-
   /** Returns the parameters of {@link Runs#start} as a text that may be written to the log. */
   String seal(Map<String, Object> parameters) throws IOException;
 

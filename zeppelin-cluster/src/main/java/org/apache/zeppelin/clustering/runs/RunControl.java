@@ -10,22 +10,17 @@ public interface RunControl {
   /**
    * Commits the position of the run. Call this immediately before the paragraph is sent. Blocks.
    *
-   * @param started see {@link ParagraphState}
-   * @param first true if the process cannot have the result of an earlier execution
    * @param process null if the paragraph goes to no process
-   * @param mark for {@link LocalRun#arrival}; empty if the process cannot be asked
+   * @param mark names the job for {@link LocalRun#recover}; null if the process takes no ids
    * @throws IOException if the paragraph must not be sent, with a message for the user
    */
-  void sends(String started, boolean first, RunningProcess process, String mark) throws IOException;
+  void sends(RunningProcess process, String mark) throws IOException;
 
   /** Adds the text to {@link Run#warning}, once. The next commit includes it. */
   void warn(String text);
 
   /** The log index of the last change of the run by this server. */
   long version();
-
-  /** Reports that the process is executing the paragraph that this server recovers. */
-  void arrived();
 
   /** True if a user has cancelled the run, or it has exceeded its time limit. */
   boolean cancelled();

@@ -46,9 +46,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives each run that has not ended a {@link RunDriver} on the owner of its note. Every server
- * checks the runs when they change, and once a second. The records decide, so no failure of a
- * server, and no eviction of a note, makes the cluster forget a run.
+ * Gives each run that has not ended a {@link RunDriver} on the owner of its note, for which {@code
+ * AbandonedRuns} finds an owner. Every server checks the runs when they change, and once a second.
+ * The records decide, so no failure of a server makes the cluster forget a run.
  *
  * <p>Life cycle: new, {@link #start() started}, {@link #close closed}. Thread safe.
  */
@@ -56,8 +56,8 @@ public final class RunCoordinator implements Runs, AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(RunCoordinator.class);
   private static final long CHECK_MILLIS = 1_000;
 
-  /** After this many checks without a change, any server claims the note. */
-  private static final int CHECKS_UNTIL_ANY = 2;
+  /** After this many checks without a change, a run gets a driver without a new claim. */
+  private static final int CHECKS_UNTIL_RESUMED = 2;
 
   /** After this many checks without a change, the owner of the note cannot continue the run. */
   private static final int CHECKS_UNTIL_FAILED = 30;
@@ -89,7 +89,6 @@ public final class RunCoordinator implements Runs, AutoCloseable {
   /** The drivers that wait for a thread, by note. */
   private final Map<String, Runnable> waiting = new ConcurrentHashMap<>();
 
-  private final Set<String> claiming = ConcurrentHashMap.newKeySet();
   private final ExecutorService executor = DaemonThreads.cached("cluster-runs");
   private final ExecutorService background =
       DaemonThreads.pool("cluster-runs-background", BACKGROUND_THREADS);
@@ -130,9 +129,7 @@ public final class RunCoordinator implements Runs, AutoCloseable {
               @Override
               public void changed(
                   long index, String key, Optional<Entry> before, Optional<Entry> after) {
-                if (key.startsWith(Keys.NOTE_PREFIX) && after.isEmpty()) {
-                  check(key.substring(Keys.NOTE_PREFIX.length()), 0);
-                } else if (key.startsWith(RunEntries.STATE)
+                if (key.startsWith(RunEntries.STATE)
                     && (before.isEmpty() || after.filter(RunEntries::cancelled).isPresent())) {
                   check(key.substring(RunEntries.STATE.length()), 0);
                 }
@@ -352,30 +349,13 @@ public final class RunCoordinator implements Runs, AutoCloseable {
       DaemonThreads.offer(executor, () -> unlessBegun(noteId, work));
     }
     Optional<Entry> entry = driven.containsKey(noteId) ? Optional.empty() : entries.present(noteId);
-    if (entry.isEmpty() || !local.listed(noteId)) {
-      return;
-    }
-    Optional<Entry> claim = metadata.local().get(Keys.note(noteId));
-    if (claim.isEmpty()) {
-      if ((checks >= CHECKS_UNTIL_ANY || isChosen(noteId)) && claiming.add(noteId)) {
-        DaemonThreads.offer(executor, () -> claim(noteId));
-      }
-    } else if (local.owns(noteId)) {
-      // A server that claims a note continues its run itself. A drain needs time to release it.
-      if (checks >= CHECKS_UNTIL_ANY || RunEntries.state(entry.get()).driver.isEmpty()) {
-        resume(noteId, checks);
-      }
-    } else if (checks >= CHECKS_UNTIL_FAILED) {
-      RunState state = RunEntries.state(entry.get());
-      if (state.driver.isEmpty() || entry.get().getVersion() < claim.get().getVersion()) {
-        String owner = claim.get().getValue().getNote().getOwner();
-        fail(
-            entry.get(),
-            "Server "
-                + owner
-                + ", which has the note open, did not take over the run. Upgrade that server if"
-                + " it has an earlier release, then run the note again.");
-      }
+    // A server that claims a note continues its run itself. A drain needs time to release it.
+    if (entry.isPresent()
+        && local.listed(noteId)
+        && metadata.local().version(Keys.note(noteId)) > 0
+        && local.owns(noteId)
+        && (checks >= CHECKS_UNTIL_RESUMED || RunEntries.state(entry.get()).driver.isEmpty())) {
+      resume(noteId, checks);
     }
   }
 
@@ -390,16 +370,6 @@ public final class RunCoordinator implements Runs, AutoCloseable {
         .min(Comparator.comparingDouble(server -> RendezvousHash.rank(noteId, server, 1)))
         .filter(servers.id()::equals)
         .isPresent();
-  }
-
-  private void claim(String noteId) {
-    try {
-      local.claim(noteId);
-    } catch (IOException | RuntimeException e) {
-      LOGGER.warn("Note with a run not claimed, retrying note={} reason={}", noteId, e.toString());
-    } finally {
-      claiming.remove(noteId);
-    }
   }
 
   /** Ends a run that has no driver. Does not block. */

@@ -16,13 +16,10 @@ import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
-import org.apache.zeppelin.clustering.runs.LocalRun.Arrival;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,8 +28,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Every change of the run is a compare-and-set, and the position is committed before a paragraph
  * is sent. A later driver changes the entry first, so an earlier one can send no further paragraph.
- * No driver sends a paragraph that the entry names as sent, unless its process has not received it
- * and refuses it from the earlier driver, or accepts its id only once.
+ * The entry names the job that may have been sent, which the next driver continues.
  *
  * <p>One thread calls {@link #drive}. The thread of the paragraph calls {@link #sends} meanwhile.
  */
@@ -42,10 +38,6 @@ final class RunDriver implements RunControl {
 
   /** How long a paragraph may take to end after the time limit has cancelled it. */
   private static final long CANCEL_MILLIS = 10_000;
-
-  private static final String UNKNOWN =
-      "The server that ran this note was lost, and it is not known whether this paragraph has run."
-          + " Check its effects, then run the note again.";
 
   private final Metadata metadata;
   private final RunEntries entries;
@@ -71,16 +63,8 @@ final class RunDriver implements RunControl {
   /** The index of the paragraph that is being executed. */
   private volatile int position;
 
-  /** True while the thread of a paragraph only asks for a result. */
-  private volatile boolean recovering;
-
-  private volatile boolean arrived;
-
   /** Why the paragraph was not sent to a new process; null if there is no such reason. */
   private volatile String replaced;
-
-  /** The process of the paragraph that is being executed; null until it is known. */
-  private volatile RunningProcess target;
 
   RunDriver(
       Metadata metadata,
@@ -120,7 +104,7 @@ final class RunDriver implements RunControl {
       state.parameters = null;
     }
     state.takeOver(token, server);
-    state.certain |= state.hasArrived(local.state(state.sent));
+
     cancelled = seen.filter(RunEntries::cancelled).isPresent();
     List<Command> commands = new ArrayList<>();
     commands.add(RunEntries.set(EntryCommands.version(seen), state, cancelled));
@@ -160,37 +144,7 @@ final class RunDriver implements RunControl {
 
   /** Completes what the former driver has begun. Returns true if the run goes on. */
   private boolean resume() {
-    if (state.sent.isEmpty()) {
-      return true;
-    }
-    Optional<Step> end = state.endOfSent(local.state(state.sent)).or(this::recoverIfArrived);
-    // A recovery has changed the execution that the note names.
-    return (end.isEmpty() || goesOnAfter(end.get(), true)) && commitPosition();
-  }
-
-  /** Returns the end of the sent paragraph; empty if it must be sent again. */
-  private Optional<Step> recoverIfArrived() {
-    Arrival arrival = state.mark == null ? Arrival.UNKNOWN : local.arrival(state.sent, state.mark);
-    LOGGER.info("Last paragraph checked {} arrival={}", state.run, arrival);
-    if (arrival == Arrival.NEVER) {
-      return Optional.empty();
-    }
-    if (arrival == Arrival.ARRIVED) {
-      arrived();
-    }
-    return Optional.of(recover());
-  }
-
-  private Step recover() {
-    recovering = true;
-    Step step = unlessStopped(local.recover(state.sent, this));
-    recovering = false;
-    if (state.certain || arrived || step.kind() == Step.Kind.LOST || left()) {
-      return step;
-    }
-    // A process keeps results by the id of the paragraph, also those of earlier runs.
-    local.report(state.sent, UNKNOWN);
-    return new Step(Step.Kind.LOST, UNKNOWN);
+    return state.sent.isEmpty() || goesOnAfter(local.recover(state.sent, state.mark, this), true);
   }
 
   private void runParagraphs(BooleanSupplier handsOver, boolean recovered) {
@@ -202,8 +156,7 @@ final class RunDriver implements RunControl {
         left = true;
         return;
       }
-      target = null;
-      Step step = unlessStopped(local.execute(paragraph(), this));
+      Step step = local.execute(paragraph(), this);
       if (replaced != null && !left()) {
         local.report(paragraph(), replaced);
         step = new Step(Step.Kind.LOST, replaced);
@@ -214,43 +167,6 @@ final class RunDriver implements RunControl {
       mayLeave = true;
     }
     end(position < plan.paragraphs().size() ? new Step(Step.Kind.ABORTED, "") : Step.DONE);
-  }
-
-  /** The stop of a process aborts its paragraphs. That is a failure, and no user's cancel. */
-  private Step unlessStopped(Step step) {
-    RunningProcess process = target;
-    boolean dropped = step.kind() == Step.Kind.DROPPED;
-    if (!(dropped || step.kind() == Step.Kind.ABORTED) || process == null || isRunning(process)) {
-      return dropped ? new Step(Step.Kind.ERROR, step.error()) : step;
-    }
-    return new Step(
-        Step.Kind.ERROR, "Interpreter process " + process.interpreterGroupId() + " was stopped");
-  }
-
-  private boolean isRunning(RunningProcess process) {
-    return read(Keys.process(process.interpreterGroupId()))
-        .filter(present -> present.getEpoch() == process.epoch())
-        .filter(present -> present.getValue().getProcess().getState() == ProcessState.RUNNING)
-        .filter(present -> !isOutdated(present))
-        .isPresent();
-  }
-
-  /** A change of the setting aborts paragraphs before the manager commits the stop. */
-  private boolean isOutdated(Entry process) {
-    return read(Keys.setting(process.getValue().getProcess().getSettingId()))
-        // The first version only adds a server's setting to the cluster.
-        .filter(setting -> setting.getVersion() > setting.getEpoch())
-        .filter(setting -> setting.getVersion() > process.getEpoch())
-        .isPresent();
-  }
-
-  private Optional<Entry> read(String key) {
-    try {
-      return Blocking.await(metadata.get(key));
-    } catch (MetadataException e) {
-      LOGGER.debug("Entry read from this server's copy key={}", key, e);
-      return metadata.local().get(key);
-    }
   }
 
   /** The paragraph at the position; empty at the end of the plan. */
@@ -303,9 +219,9 @@ final class RunDriver implements RunControl {
         : limits.error();
   }
 
-  private synchronized boolean commitPosition() {
+  private synchronized void commitPosition() {
     state.moveTo(position);
-    return commitState();
+    commitState();
   }
 
   /** Returns true if this driver has moved the run into the history. */
@@ -325,12 +241,7 @@ final class RunDriver implements RunControl {
   }
 
   @Override
-  public synchronized void sends(String started, boolean first, RunningProcess process, String mark)
-      throws IOException {
-    target = process;
-    if (recovering) {
-      return;
-    }
+  public synchronized void sends(RunningProcess process, String mark) throws IOException {
     if (expired()) {
       throw new IOException(limits.error());
     }
@@ -344,9 +255,7 @@ final class RunDriver implements RunControl {
     }
     state.moveTo(position);
     state.sent = paragraph();
-    state.started = started;
-    state.mark = mark.isEmpty() ? null : mark;
-    state.certain = first;
+    state.mark = mark;
     if (process != null) {
       state.epochs.put(process.interpreterGroupId(), process.epoch());
       state.managers.put(process.interpreterGroupId(), process.managerSession());
@@ -370,11 +279,6 @@ final class RunDriver implements RunControl {
 
   private boolean isOpen(String managerSession) {
     return metadata.local().session(managerSession).isPresent();
-  }
-
-  @Override
-  public void arrived() {
-    arrived = true;
   }
 
   @Override

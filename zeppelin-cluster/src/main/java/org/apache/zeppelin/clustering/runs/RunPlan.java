@@ -12,8 +12,7 @@ import java.util.Optional;
 public final class RunPlan {
   private final List<String> paragraphs;
 
-  /** A server of 0.2.0 fails the run if this field is missing. */
-  @SuppressWarnings("unused")
+  /** Only releases before 0.2.0 fill it. A server of 0.2.0 fails the run if it is missing. */
   private final List<String> finished = List.of();
 
   private final boolean goesOn;
@@ -43,6 +42,11 @@ public final class RunPlan {
 
   public List<String> paragraphs() {
     return paragraphs;
+  }
+
+  /** True if the run may have begun on a server that kept its code and properties to itself. */
+  public boolean isOutdated() {
+    return finished != null && !finished.isEmpty();
   }
 
   boolean goesOn() {

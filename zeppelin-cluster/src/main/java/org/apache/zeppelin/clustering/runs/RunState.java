@@ -5,7 +5,6 @@ package org.apache.zeppelin.clustering.runs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -38,14 +37,8 @@ final class RunState {
   /** The paragraph at the position if it may have been sent; otherwise empty. */
   String sent = "";
 
-  /** Identifies the execution of that paragraph. */
-  String started = "";
-
-  /** See {@link RunControl#sends}; null if there is none, as in the runs of earlier releases. */
+  /** See {@link RunControl#sends}. */
   String mark;
-
-  /** True if a result of that paragraph in its process can only be the one of this execution. */
-  boolean certain;
 
   /** The epoch of each process that the run has used, by interpreter group. */
   Map<String, Long> epochs = new TreeMap<>();
@@ -83,19 +76,7 @@ final class RunState {
   void moveTo(int position) {
     run = run.toBuilder().position(position).build();
     sent = "";
-    started = "";
     mark = null;
-    certain = false;
-  }
-
-  /** The end of the sent paragraph, if the note has it. The note may show an earlier execution. */
-  Optional<Step> endOfSent(ParagraphState stored) {
-    return stored.started().equals(started) ? stored.end() : Optional.empty();
-  }
-
-  /** True if the note proves that the sent paragraph has arrived in its process. */
-  boolean hasArrived(ParagraphState stored) {
-    return stored.running() && stored.started().equals(started);
   }
 
   /**

@@ -14,8 +14,7 @@ public final class Step {
     PASSED,
     /** A user has cancelled the paragraph. */
     ABORTED,
-    /** The paragraph was aborted, but not by a user's stop. This counts as an error. */
-    DROPPED,
+
     /** The paragraph was not run, and no further one may. */
     REFUSED,
     /** The process was lost, or nobody knows whether the paragraph ran. */

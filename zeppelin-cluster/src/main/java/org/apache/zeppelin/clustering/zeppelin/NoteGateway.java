@@ -104,8 +104,7 @@ final class NoteGateway implements ClusterNotes {
       zeppelin.keep(note);
     }
     OwnerAction publish = member.cron().saveBegins(note);
-    // Before the receipt, which lets other threads save the note.
-    member.paragraphJobs().record(note);
+
     Optional<Runnable> jobsSaved = StoredJobs.of(note).map(JobList::saveBegins);
     Runnable succeeded = request.saveBegins(new ZeppelinNote(note));
     // Nothing may save the former object over the revision.

@@ -129,7 +129,13 @@ final class ParagraphRuns implements ClusterRuns {
     Note note = runs.note(noteId);
     List<Paragraph> called = new ArrayList<>();
     ids.forEach(id -> called.add(note.getParagraph(id)));
-    indices.forEach(index -> called.add(note.getParagraph(index)));
+    for (int index : indices) {
+      if (index < 0 || index >= note.getParagraphCount()) {
+        // Zeppelin means to say this, but fails like a broken connection.
+        throw new IOException("Not existed paragraphIndex: " + index);
+      }
+      called.add(note.getParagraph(index));
+    }
     if (called.contains(null)) {
       return false;
     }
@@ -183,24 +189,19 @@ final class ParagraphRuns implements ClusterRuns {
   }
 
   @Override
-  public Runnable requests(
+  public Closeable requests(
       String paragraphId,
       String text,
       Map<String, Object> values,
       String session,
       AuthenticationInfo user) {
-    return jobs.requests(paragraphId, text, values, session, user);
-  }
-
-  @Override
-  public Closeable answers() {
-    return jobs.answers(
-        () -> member.get().contexts().current().afterSave(RequestContext.AfterSave.NOTHING));
+    return jobs.requests(
+        member.get().contexts().current(), paragraphId, text, values, session, user);
   }
 
   @Override
   public boolean execute(Paragraph shown, String session, boolean blocking) {
-    return jobs.execute(shown, session, blocking);
+    return jobs.execute(member.get().contexts().current(), shown, session, blocking);
   }
 
   @Override
@@ -319,6 +320,13 @@ final class ParagraphRuns implements ClusterRuns {
     if (job.isPresent()) {
       job.get().requireAllowed();
     }
+  }
+
+  @Override
+  public void asksProgress(InterpreterContext context) {
+    jobs.running(context.getNoteId(), context.getParagraphId(), context.getAuthenticationInfo())
+        .map(sends::nameOf)
+        .ifPresent(context::setParagraphId);
   }
 
   @Override

@@ -64,9 +64,9 @@ public class ConfiguredProcessesTest extends ProcessServers {
     conf(0).setForGroup("sample", GROUP + "2", FIVE);
     conf(0).drop(GROUP, "another session", true);
     assertTrue(conf(1).ofGroup(GROUP).isPresent());
-    assertTrue(conf(1).has(GROUP));
+
     conf(0).drop(GROUP, "session", true);
-    assertFalse(conf(1).has(GROUP));
+
     assertTrue(conf(1).ofGroup(GROUP).isEmpty());
     TestNodes.await(
         "the server has applied the deletion", () -> conf(0).ofSession(GROUP, "session").isEmpty());

@@ -125,7 +125,7 @@ public class JobQueuesTest {
     job.cancel(Cause.USER);
     Await.until("another attempt", () -> job.cancels.get() > 1);
     job.reply = Cancel.DELIVERED;
-    job.awaitCancel(Long.MAX_VALUE / 4_000_000);
+    JobRunner.awaitCancel(job.life(), Long.MAX_VALUE / 4_000_000);
     int cancels = job.cancels.get();
     job.answer(Answer.SUCCESS);
     assertEquals(Outcome.INTERRUPTED, job.outcome());

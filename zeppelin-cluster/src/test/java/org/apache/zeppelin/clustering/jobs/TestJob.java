@@ -26,7 +26,7 @@ public final class TestJob extends JobRunner {
   public TestJob(JobQueues queues, JobList list, JobRecord record) {
     super(queues, list, new JobLife(record), "note");
     queues.add(this);
-    list.add(life(), true);
+    list.add(life());
   }
 
   /** Starts the only job of a note. */

@@ -29,12 +29,10 @@ import java.util.stream.IntStream;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.content.ImportOrder;
 import org.apache.zeppelin.clustering.interpreters.FakeWorld;
-import org.apache.zeppelin.clustering.interpreters.GroupRequest;
 import org.apache.zeppelin.clustering.interpreters.PropertyDiffs;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.interpreters.TestNode;
 import org.apache.zeppelin.clustering.interpreters.TestNodes;
-import org.apache.zeppelin.clustering.interpreters.WaitListener;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Format;
@@ -46,7 +44,6 @@ import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.FiringEntry;
 import org.apache.zeppelin.clustering.metadata.wire.NoteEntry;
-import org.apache.zeppelin.clustering.metadata.wire.SettingEntry;
 import org.apache.zeppelin.clustering.metadata.wire.StoreEntry;
 import org.apache.zeppelin.clustering.runs.report.RunCounts;
 import org.apache.zeppelin.clustering.runs.report.RunJson;
@@ -81,7 +78,7 @@ public class RunCoordinatorTest {
   private volatile Step everyResult = Step.DONE;
   private volatile RunningProcess everyProcess;
   private final AtomicInteger failingReads = new AtomicInteger();
-  private volatile LocalRun.Arrival arrival = LocalRun.Arrival.UNKNOWN;
+  private final List<String> recovered = new CopyOnWriteArrayList<>();
 
   @BeforeClass
   public static void up() throws Exception {
@@ -135,8 +132,6 @@ public class RunCoordinatorTest {
     servers.forEach(RunCoordinator::close);
   }
 
-  private final Map<String, ParagraphState> states = new ConcurrentHashMap<>();
-
   /** Replaces Zeppelin. */
   private class Paragraphs implements LocalRun {
     private final int count;
@@ -162,7 +157,7 @@ public class RunCoordinatorTest {
     @Override
     public Step execute(String paragraphId, RunControl control) {
       try {
-        control.sends("now", false, process, "mark");
+        control.sends(process, "job of " + paragraphId);
         sent.add(paragraphId);
         return result(paragraphId);
       } catch (IOException e) {
@@ -170,20 +165,11 @@ public class RunCoordinatorTest {
       }
     }
 
-    @Override
-    public Arrival arrival(String paragraphId, String mark) {
-      return arrival;
-    }
-
     /** The process answers at once, with a result that it has kept. */
     @Override
-    public Step recover(String paragraphId, RunControl control) {
+    public Step recover(String paragraphId, String mark, RunControl control) {
+      recovered.add(paragraphId + ": " + mark);
       return Step.DONE;
-    }
-
-    @Override
-    public ParagraphState state(String paragraphId) {
-      return states.getOrDefault(paragraphId, new ParagraphState("earlier", false, Step.DONE));
     }
 
     @Override
@@ -216,7 +202,7 @@ public class RunCoordinatorTest {
 
   @Test
   public void aWarningSurvivesTheOwnerAndFailsNothing() throws Exception {
-    arrival = LocalRun.Arrival.ARRIVED;
+
     run(
         new Paragraphs(2) {
           @Override
@@ -555,34 +541,9 @@ public class RunCoordinatorTest {
         historyAfter(Run.Trigger.SCHEDULE, skipped));
   }
 
-  private Run abortedIn(RunningProcess target) throws IOException {
-    Paragraphs paragraphs =
-        new Paragraphs(2) {
-          @Override
-          Step result(String id) {
-            return new Step(Step.Kind.ABORTED, "");
-          }
-        };
-    paragraphs.process = target;
-    return run(paragraphs).get();
-  }
-
-  @Test
-  public void anAbortIsAFailureOnlyIfTheProcessWasStopped() throws Exception {
-    GroupRequest request = new GroupRequest(note, "md", "md", "ann", note, Map.of(), Set.of());
-    RunningProcess process = NODES.get(0).cluster.find(request, mock(WaitListener.class));
-
-    assertEquals(Run.Outcome.CANCELLED, abortedIn(process).outcome());
-    NODES.get(0).cluster.use().stop(process.interpreterGroupId());
-    Run run = abortedIn(process);
-
-    assertEquals(Run.Outcome.FAILED, run.outcome());
-    assertTrue(run.error(), run.error().endsWith(" was stopped"));
-  }
-
   @Test
   public void onlyAStopByAUserCountsAsACancel() throws Exception {
-    for (Step.Kind kind : List.of(Step.Kind.ABORTED, Step.Kind.DROPPED, Step.Kind.ERROR)) {
+    for (Step.Kind kind : List.of(Step.Kind.ABORTED, Step.Kind.ERROR)) {
       Paragraphs paragraphs =
           new Paragraphs(2) {
             @Override
@@ -596,27 +557,6 @@ public class RunCoordinatorTest {
     }
   }
 
-  private static long commitSetting(String id, long version) {
-    EntryValue value = EntryValue.setting(new SettingEntry().setJson("{}"));
-    Command command = EntryCommands.set(Keys.setting(id), version, value);
-    return Blocking.await(NODES.get(0).metadata.commit(List.of(command))).getIndex();
-  }
-
-  @Test
-  public void anAbortAfterAChangeOfTheSettingIsAFailureBeforeTheProcessStops() throws Exception {
-    GroupRequest request = new GroupRequest(note, note, "md", "ann", note, Map.of(), Set.of());
-    RunningProcess process = NODES.get(0).cluster.find(request, mock(WaitListener.class));
-
-    long added = commitSetting(note, 0);
-    assertEquals(Run.Outcome.CANCELLED, abortedIn(process).outcome());
-    commitSetting(note, added);
-    assertEquals(Run.Outcome.FAILED, abortedIn(process).outcome());
-
-    NODES.get(0).cluster.use().stop(process.interpreterGroupId());
-    RunningProcess next = NODES.get(0).cluster.find(request, mock(WaitListener.class));
-    assertEquals(Run.Outcome.CANCELLED, abortedIn(next).outcome());
-  }
-
   @Test
   public void otherServersKnowTheProcessesOfARunUntilItEnds() throws Exception {
     RunningProcess process =
@@ -626,14 +566,13 @@ public class RunCoordinatorTest {
     abandonIn(process);
     TestNodes.await("the use", () -> other.usedProcesses().contains(process.ref()));
 
-    states.put("p0", new ParagraphState("now", false, Step.DONE));
     assertEquals(Run.Outcome.SUCCEEDED, resumed().outcome());
     TestNodes.await("the end of the use", () -> !other.usedProcesses().contains(process.ref()));
   }
 
   private Run continuedAfterFailingReads(int count) throws Exception {
     abandon();
-    states.put("p0", new ParagraphState("now", false, Step.DONE));
+
     failingReads.set(count);
     EntryValue claim = EntryValue.note(new NoteEntry("owner:6000", "session"));
     Blocking.await(
@@ -682,47 +621,18 @@ public class RunCoordinatorTest {
   }
 
   @Test
-  public void aParagraphThatTheNoteShowsAsDoneIsNotRepeated() throws Exception {
+  public void theNextOwnerContinuesTheJobThatTheEntryNames() throws Exception {
     abandon();
-    states.put("p0", new ParagraphState("now", false, Step.DONE));
 
     assertEquals(Run.Outcome.SUCCEEDED, resumed().outcome());
-    assertEquals(List.of("p0", "p1", "p2"), sent);
-  }
-
-  @Test
-  public void aResultThatMayBeOfAnEarlierRunIsNoSuccess() throws Exception {
-    abandon();
-
-    Run run = resumed();
-
-    assertTrue(run.error(), run.error().contains("not known whether this paragraph has run"));
-    assertEquals(List.of("p0"), sent);
-  }
-
-  @Test
-  public void aResultCountsIfTheProcessHasReceivedTheMarkedParagraph() throws Exception {
-    abandon();
-    arrival = LocalRun.Arrival.ARRIVED;
-
-    assertEquals(Run.Outcome.SUCCEEDED, resumed().outcome());
-    assertEquals(List.of("p0", "p1", "p2"), sent);
-  }
-
-  @Test
-  public void aParagraphThatHasNotArrivedIsSentByTheNextOwner() throws Exception {
-    abandon();
-    sent.clear();
-    arrival = LocalRun.Arrival.NEVER;
-
-    assertEquals(Run.Outcome.SUCCEEDED, resumed().outcome());
+    assertEquals(List.of("p0: job of p0"), recovered);
     assertEquals(List.of("p0", "p1", "p2"), sent);
   }
 
   @Test
   public void aDrainedServerSendsNoParagraphAfterTheOneThatItHasRecovered() throws Exception {
     abandon();
-    arrival = LocalRun.Arrival.ARRIVED;
+
     TestNode node = NODES.get(0);
     RunEntries entries = new RunEntries(node.metadata, KEPT);
     Optional<Entry> entry = Blocking.await(node.metadata.get(RunEntries.STATE + note));
@@ -740,24 +650,6 @@ public class RunCoordinatorTest {
     assertTrue(driver.take(entry));
     assertEquals(Optional.empty(), driver.drive(true, () -> true));
     assertEquals(List.of("p0"), sent);
-  }
-
-  @Test
-  public void aRunFailsIfAnEarlierReleaseKeepsItsNote() throws Exception {
-    abandon();
-    EntryValue claim = EntryValue.note(new NoteEntry("old:6000", "session"));
-    Blocking.await(
-        NODES.get(1).metadata.commit(List.of(EntryCommands.set(Keys.note(note), 0, claim))));
-
-    TestNodes.await(
-        "the end of the run",
-        () -> {
-          IntStream.range(0, 30).forEach(i -> servers.get(1).checkAll());
-          return !ended.isEmpty();
-        });
-
-    assertEquals(1, ended.size());
-    assertTrue(ended.get(0).error(), ended.get(0).error().startsWith("Server old:6000"));
   }
 
   private void check(int server) {
@@ -823,7 +715,7 @@ public class RunCoordinatorTest {
             return Step.DONE;
           }
         });
-    arrival = LocalRun.Arrival.ARRIVED;
+
     close();
     servers.clear();
     create();

@@ -1,24 +1,27 @@
 // SPDX-License-Identifier: Apache-2.0
-
 package org.apache.zeppelin.clustering.simulation;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import org.apache.zeppelin.clustering.runs.LocalRun.Arrival;
+import org.apache.zeppelin.clustering.effects.Batch;
+import org.apache.zeppelin.clustering.effects.Effect;
+import org.apache.zeppelin.clustering.effects.EffectRules;
 import org.apache.zeppelin.clustering.runs.Run;
 import org.apache.zeppelin.clustering.runs.Runs;
+import org.apache.zeppelin.clustering.runs.report.RunJson;
 import org.apache.zeppelin.clustering.simulation.schedule.Scheduler;
 import org.apache.zeppelin.clustering.simulation.schedule.Trace;
 
 /**
- * Plays the interpreter process, which outlives all servers, and checks the runs of whole notes:
- * each paragraph runs at most once and in order, and every run ends with a true outcome.
+ * Plays the interpreter process, which outlives all servers, and lets {@link EffectRules} judge the
+ * runs of whole notes.
  */
 final class RunPromises {
   static final List<String> PARAGRAPHS = List.of("p0", "p1", "p2", "p3");
@@ -31,70 +34,59 @@ final class RunPromises {
 
   private final Scheduler scheduler = Scheduler.current();
 
-  /** How many paragraphs the process has received, by run. */
-  private final Map<String, Integer> received = new HashMap<>();
+  /** In the order of their arrival. */
+  private final Map<String, List<Job>> byRun = new HashMap<>();
 
-  /** Like Zeppelin's process, this one keeps only the last job of each paragraph. */
-  private final Map<String, Job> jobs = new HashMap<>();
+  /** Without an id, a process finds only the last job of a paragraph. */
+  private final Map<String, Job> byParagraph = new HashMap<>();
 
-  private final Map<String, Arrival> arrivals = new HashMap<>();
-  private int marks;
+  private final Map<String, Job> byId = new HashMap<>();
+  private int ids;
 
-  private final Map<String, String> acknowledged = new TreeMap<>();
+  private final Set<String> acknowledged = new HashSet<>();
   private final Set<String> cancelled = new HashSet<>();
   private final Set<String> continued = new HashSet<>();
-  private final Set<String> ended = new HashSet<>();
+  private final Map<String, List<Run>> reported = new HashMap<>();
 
   /** One execution of a paragraph in the process. */
-  static final class Job {
-    final String runId;
-    final long endNanos;
+  final class Job {
+    final int index;
     final boolean fails;
+    private final long startNanos = scheduler.nowNanos();
+    final long endNanos = startNanos + scheduler.random(1 + scheduler.random(LONGEST_NANOS));
 
-    private Job(String runId, long endNanos, boolean fails) {
-      this.runId = runId;
-      this.endNanos = endNanos;
-      this.fails = fails;
+    private Job(Run run, String paragraph) {
+      index = PARAGRAPHS.indexOf(paragraph);
+      fails = run.noteId().equals(FAILING_NOTE) && index == 2;
     }
   }
 
-  String newMark() {
-    return String.valueOf(++marks);
+  String newId() {
+    return String.valueOf(++ids);
   }
 
-  /** False if another server has asked about the mark first. */
-  boolean accepts(String mark) {
-    return mark.isEmpty() || arrivals.putIfAbsent(mark, Arrival.ARRIVED) == null;
-  }
-
-  Arrival arrival(String mark) {
-    return arrivals.computeIfAbsent(mark, any -> Arrival.NEVER);
-  }
-
-  Job receive(Run run, String paragraph) {
-    int before = received.merge(run.id(), 1, Integer::sum) - 1;
-    int index = PARAGRAPHS.indexOf(paragraph);
+  /**
+   * @param id is accepted once; null for a process that takes none
+   */
+  Job receive(Run run, String paragraph, String id) {
+    if (id != null && byId.containsKey(id)) {
+      return byId.get(id);
+    }
     Trace.say("process receives " + paragraph + " of " + run);
-    if (index != before) {
-      scheduler.broken(
-          "Paragraph " + paragraph + (index < before ? " runs twice: " : " is early: ") + run);
-    }
-    long nanos = scheduler.random(1 + scheduler.random(LONGEST_NANOS));
-    Job job = new Job(run.id(), scheduler.nowNanos() + nanos, fails(run, index));
-    jobs.put(run.noteId() + paragraph, job);
+    Job job = new Job(run, paragraph);
+    byId.put(id, job);
+    byParagraph.put(run.noteId() + paragraph, job);
+    byRun.computeIfAbsent(run.id(), any -> new ArrayList<>()).add(job);
+    check(run.id(), reported.getOrDefault(run.id(), List.of()));
     return job;
   }
 
-  private static boolean fails(Run run, int index) {
-    return run.noteId().equals(FAILING_NOTE) && index == 2;
-  }
-
   Optional<Job> last(Run run, String paragraph) {
-    return Optional.ofNullable(jobs.get(run.noteId() + paragraph));
+    return Optional.ofNullable(byParagraph.get(run.noteId() + paragraph));
   }
 
-  void started(String noteId, String runId) {
-    acknowledged.put(runId, noteId);
+  void started(String runId) {
+    acknowledged.add(runId);
   }
 
   void cancelling(String runId) {
@@ -107,27 +99,35 @@ final class RunPromises {
 
   /** The listener of all servers. */
   void ended(Run run) {
-    if (!ended.add(run.id())) {
-      scheduler.broken("Two servers report the end: " + run);
-    }
-    check(run);
+    reported.computeIfAbsent(run.id(), any -> new ArrayList<>()).add(run);
+    check(run.id(), reported.get(run.id()));
   }
 
-  private void check(Run run) {
-    int count = received.getOrDefault(run.id(), 0);
-    boolean failed = count > 2 && fails(run, 2);
-    boolean fits;
-    if (run.outcome() == Run.Outcome.SUCCEEDED) {
-      fits = count == PARAGRAPHS.size() && !failed;
-    } else if (run.outcome() == Run.Outcome.CANCELLED) {
-      fits = cancelled.contains(run.id());
-    } else if (run.error().equals(ERROR)) {
-      fits = failed && count == 3 && run.failedParagraph().equals("p2");
-    } else {
-      fits = continued.contains(run.id()) || run.error().contains("did not take over");
+  private void check(String runId, List<Run> records) {
+    List<Job> jobs = byRun.getOrDefault(runId, List.of());
+    Batch batch =
+        new Batch(runId, Batch.Order.STEPS, "", Collections.nCopies(PARAGRAPHS.size(), ""));
+    batch.setAll(Batch.Verdict.OPEN);
+    batch.mayBeCancelled = cancelled.contains(runId);
+    for (Run run : records) {
+      batch.recorded(RunJson.word(run.outcome()), run.position(), run.count(), run.error());
+      batch.mayFail =
+          run.error().equals(ERROR)
+              ? run.failedParagraph().equals("p2") && jobs.stream().anyMatch(job -> job.fails)
+              : continued.contains(runId);
     }
-    if (!fits || count < run.position()) {
-      scheduler.broken("Untrue outcome after " + count + " paragraphs: " + run + " " + run.error());
+    List<Effect> journal = new ArrayList<>();
+    for (int i = 0; i < jobs.size(); i++) {
+      Job job = jobs.get(i);
+      journal.add(new Effect("0 start " + runId + "." + job.index));
+      long next = i + 1 < jobs.size() ? jobs.get(i + 1).startNanos : scheduler.nowNanos();
+      if (!job.fails && job.endNanos <= next) {
+        journal.add(new Effect("0 end " + runId + "." + job.index));
+      }
+    }
+    Map<EffectRules.Defect, List<String>> defects = EffectRules.check(List.of(batch), journal);
+    if (!defects.isEmpty()) {
+      scheduler.broken("A run has the defects " + defects);
     }
   }
 
@@ -136,10 +136,10 @@ final class RunPromises {
     if (!runs.running().isEmpty()) {
       return false;
     }
-    Set<String> missing = new HashSet<>(acknowledged.keySet());
+    Set<String> missing = new HashSet<>(acknowledged);
     for (String noteId : runs.notesWithHistory()) {
       for (Run run : runs.history(noteId)) {
-        check(run);
+        check(run.id(), List.of(run));
         missing.remove(run.id());
       }
     }

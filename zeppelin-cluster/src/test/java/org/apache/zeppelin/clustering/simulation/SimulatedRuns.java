@@ -10,7 +10,6 @@ import java.util.concurrent.TimeUnit;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.runs.LocalRun;
 import org.apache.zeppelin.clustering.runs.LocalRuns;
-import org.apache.zeppelin.clustering.runs.ParagraphState;
 import org.apache.zeppelin.clustering.runs.Run;
 import org.apache.zeppelin.clustering.runs.RunControl;
 import org.apache.zeppelin.clustering.runs.RunPlan;
@@ -45,11 +44,6 @@ final class SimulatedRuns implements LocalRuns {
   @Override
   public boolean owns(String noteId) {
     return owners.owns(noteId);
-  }
-
-  @Override
-  public void claim(String noteId) throws IOException {
-    owners.otherOwner(noteId, true);
   }
 
   @Override
@@ -103,36 +97,23 @@ final class SimulatedRuns implements LocalRuns {
       return text.removed || !owners.keeps(run.noteId());
     }
 
-    private long get(String paragraph, String field) {
-      return text.edits.getOrDefault(paragraph + field, 0L);
-    }
-
-    @Override
-    public ParagraphState state(String paragraph) {
-      long status = get(paragraph, "status");
-      return new ParagraphState(
-          String.valueOf(get(paragraph, "started")),
-          status == RUNNING,
-          status > RUNNING ? step(status == FAILED) : null);
+    /** The saved state of the paragraph's job in this run; 0 if there is none. */
+    private long status(String paragraph) {
+      return text.edits.getOrDefault(paragraph + "run", 0L) == run.id().hashCode()
+          ? text.edits.get(paragraph + "status")
+          : 0;
     }
 
     private Step step(boolean failed) {
       return failed ? new Step(Step.Kind.ERROR, RunPromises.ERROR) : Step.DONE;
     }
 
-    private void start(String paragraph) {
-      text.edits.put(paragraph + "status", 0L);
-      text.edits.put(paragraph + "started", scheduler.steps());
-    }
-
     @Override
     public Step execute(String paragraph, RunControl control) {
-      boolean first = promises.last(run, paragraph).isEmpty();
-      start(paragraph);
-      // Some processes cannot record what they receive.
-      String mark = scheduler.random(4) == 0 ? "" : promises.newMark();
+      // Some processes take no ids.
+      String id = scheduler.random(4) == 0 ? null : promises.newId();
       try {
-        control.sends(String.valueOf(get(paragraph, "started")), first, null, mark);
+        control.sends(null, id);
       } catch (IOException e) {
         return new Step(Step.Kind.ERROR, e.getMessage());
       }
@@ -140,42 +121,37 @@ final class SimulatedRuns implements LocalRuns {
       for (int i = scheduler.random(20); i >= 0; i--) {
         scheduler.step();
       }
-      return promises.accepts(mark)
-          ? await(paragraph, promises.receive(run, paragraph), control)
-          : new Step(Step.Kind.ERROR, "Another server has the run");
+      return await(paragraph, promises.receive(run, paragraph, id), control);
     }
 
     @Override
-    public Arrival arrival(String paragraph, String mark) {
-      return promises.arrival(mark);
+    public Step recover(String paragraph, String id, RunControl control) {
+      if (status(paragraph) > RUNNING) {
+        return step(status(paragraph) == FAILED);
+      }
+      if (id != null) {
+        return await(paragraph, promises.receive(run, paragraph, id), control);
+      }
+      return status(paragraph) == RUNNING
+          ? await(paragraph, promises.last(run, paragraph).orElseThrow(), control)
+          : new Step(Step.Kind.LOST, "It is not known whether the paragraph has run");
     }
 
-    @Override
-    public Step recover(String paragraph, RunControl control) {
-      start(paragraph);
-      return promises
-          .last(run, paragraph)
-          .map(job -> await(paragraph, job, control))
-          .orElse(new Step(Step.Kind.LOST, "The process does not have the run"));
-    }
-
-    /** The job can be that of an earlier run. It then counts as finished. */
     private Step await(String paragraph, RunPromises.Job job, RunControl control) {
-      while (job.runId.equals(run.id()) && scheduler.nowNanos() < job.endNanos) {
+      while (scheduler.nowNanos() < job.endNanos) {
         if (control.left()) {
           return Step.DONE;
         }
-        control.arrived();
         save(paragraph, RUNNING);
         scheduler.await(() -> false, CHECK_NANOS);
       }
-      text.edits.put(paragraph + "finished", scheduler.steps());
       save(paragraph, job.fails ? FAILED : FINISHED);
       return step(job.fails);
     }
 
     private void save(String paragraph, long status) {
-      if (get(paragraph, "status") != status) {
+      if (status(paragraph) != status) {
+        text.edits.put(paragraph + "run", (long) run.id().hashCode());
         text.edits.put(paragraph + "status", status);
         try {
           zeppelin.save(run.noteId(), text);

@@ -219,7 +219,7 @@ public class SimulationTest {
   @Category(Slow.class)
   @Test
   public void findsAParagraphThatTheNextOwnerRepeats() throws Exception {
-    assertFinds(" runs twice: ", "RunDriver.resume");
+    assertFinds("RAN_TWICE", "RunDriver.resume");
   }
 
   @Category(Slow.class)

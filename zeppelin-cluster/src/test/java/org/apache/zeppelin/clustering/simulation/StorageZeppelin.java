@@ -167,7 +167,7 @@ final class StorageZeppelin extends FollowingNotes implements RequestContexts.Se
       record.bind(promises.jobs.epoch(), true);
     }
     promises.jobs.requested(id);
-    note.jobs.add(job.life(), true);
+    note.jobs.add(job.life());
     note.text.apply(id);
     try {
       note.save();

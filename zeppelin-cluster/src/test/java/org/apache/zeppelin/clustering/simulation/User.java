@@ -100,7 +100,7 @@ final class User implements Runnable {
         promises.runs.cancelling(running.get(0).id());
         server.runs().cancel(running.get(0).noteId(), running.get(0).id());
       } else {
-        promises.runs.started(noteId, server.runs().start(noteId, name, Set.of(), Map.of()));
+        promises.runs.started(server.runs().start(noteId, name, Set.of(), Map.of()));
       }
     } catch (IOException e) {
       tell("start or cancel a run", false);

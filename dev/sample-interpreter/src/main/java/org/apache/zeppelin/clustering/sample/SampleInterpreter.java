@@ -220,7 +220,12 @@ public final class SampleInterpreter extends Interpreter {
         case BOUND:
           return print(bound(command.text(0)));
         case CALL:
-          return run(command.text(0), List.of(command.text(1).split(" ", -1)));
+          List<String> called = List.of(command.text(1).split(" ", -1));
+          // As z.run does.
+          context
+              .getIntpEventClient()
+              .runParagraphs(command.text(0), called, List.of(), context.getParagraphId());
+          return true;
         case CAT:
           return print(Files.readString(Path.of(command.text(0))).strip());
         case CHILD:
@@ -272,7 +277,7 @@ public final class SampleInterpreter extends Interpreter {
         case RESOURCE:
           return print(classPathFile(command.text(0)));
         case RUN:
-          return run(command.text(0), List.of());
+          return run(command.text(0));
         case SET:
           VARIABLES.put(command.text(0), command.text(1));
           return true;
@@ -387,11 +392,10 @@ public final class SampleInterpreter extends Interpreter {
       }
     }
 
-    /** Like {@code z.run}, or without paragraphs like {@code z.runNote}. */
-    private boolean run(String noteId, List<String> paragraphIds)
-        throws InterpreterException, IOException {
+    /** Like {@code z.runNote}, but reports each error. */
+    private boolean run(String noteId) throws InterpreterException, IOException {
       RunParagraphsEvent run =
-          new RunParagraphsEvent(noteId, paragraphIds, List.of(), context.getParagraphId());
+          new RunParagraphsEvent(noteId, List.of(), List.of(), context.getParagraphId());
       return ask(
           client -> {
             client.runParagraphs(run);

@@ -134,9 +134,8 @@ public final class OpenNotes implements AutoCloseable {
         new OwnerCalls(owners, uses, peers, settings, servers.operations(), nanoTicker);
     this.reopener =
         new Reopener(servers.id(), servers::session, owners, notes, views, executor, timer);
-    // One note at a time: a lost server may have owned hundreds of large notes.
-    this.abandoned =
-        new AbandonedRuns(owners, notes, peers, new SequentialExecutor(executor), timer);
+    this.abandoned = new AbandonedRuns(metadata, servers, owners, notes, peers, executor, timer);
+    servers.addListener(abandoned);
     servers.addListener(reopener);
     servers.addListener(
         new QuorumLossNotice(

@@ -14,7 +14,8 @@ public final class Mark {
   private static final Pattern FORM =
       Pattern.compile(
           "(open|change|other) (\\w{1,64}) (\\d{1,15}) (\\d{1,15})(?: (\\S{1,32}) (\\S{1,32}))?"
-              + "(?: @(\\d{1,15}):(\\S{0,512}))?");
+              // A page of 0.1.0 can still be open, and would repeat a request without a receipt.
+              + "(?: @\\S{0,528})?");
 
   private static final String RECEIPT = "{\"op\":\"CLUSTER_RECEIPT\",\"data\":";
 
@@ -56,12 +57,6 @@ public final class Mark {
 
   final Optional<String> after;
 
-  /**
-   * True if a page of release 0.1.0 repeats a run that an owner of that release can have begun
-   * without a save. Such a mark ends with the number of the first transmission, and with processes.
-   */
-  final boolean mayHaveRun;
-
   private Mark(Matcher parts) {
     this.kind = Kind.valueOf(parts.group(1).toUpperCase(Locale.ROOT));
     this.page = parts.group(2);
@@ -69,10 +64,6 @@ public final class Mark {
     this.number = Long.parseLong(parts.group(4));
     this.before = Optional.ofNullable(parts.group(5));
     this.after = Optional.ofNullable(parts.group(6));
-    this.mayHaveRun =
-        parts.group(7) != null
-            && Long.parseLong(parts.group(7)) != number
-            && !parts.group(8).isEmpty();
   }
 
   /** Returns empty for any other text. Such a message is handled like that of any client. */

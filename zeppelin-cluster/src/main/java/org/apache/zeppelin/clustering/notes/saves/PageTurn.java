@@ -135,9 +135,6 @@ public final class PageTurn {
     if (!other.isEmpty()) {
       tell(Outcome.STALE, other);
       discard();
-    } else if (mark.mayHaveRun) {
-      refused(
-          "The connection broke during an upgrade, so it may have run all the same. Check its effects");
     } else if (EDITS.matcher(operation).matches()) {
       allowSaves = pages.excludeSaves();
     }

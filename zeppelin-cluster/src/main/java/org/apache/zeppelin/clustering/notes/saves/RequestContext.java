@@ -27,6 +27,15 @@ public final class RequestContext {
     RUNS
   }
 
+  /** The start of a paragraph. Zeppelin passes nothing from its request to its save and its job. */
+  public interface Start {
+    /** Called before each save, to add the job to the note. */
+    void record(LoadedNote note);
+
+    /** Called once, when Zeppelin has read the result, if the request waits for one. */
+    void answered();
+  }
+
   private final RequestContexts all;
   private final PageTurn turn;
 
@@ -42,6 +51,7 @@ public final class RequestContext {
   /** Null if the request names no note. */
   private Requester requester;
 
+  private Optional<Start> start = Optional.empty();
   private AfterSave afterSave = AfterSave.UNKNOWN;
   private Optional<RefusalException> refusal = Optional.empty();
 
@@ -76,6 +86,19 @@ public final class RequestContext {
     handling = true;
   }
 
+  public void starts(Start requested) {
+    start = Optional.of(requested);
+  }
+
+  public Optional<Start> start() {
+    return start;
+  }
+
+  void endStart() {
+    start.ifPresent(Start::answered);
+    start = Optional.empty();
+  }
+
   /** Spares the request a comparison, which converts the note twice. */
   public void afterSave(AfterSave known) {
     afterSave = known;
@@ -97,6 +120,8 @@ public final class RequestContext {
    * @return must be run if the save has succeeded
    */
   public Runnable saveBegins(LoadedNote note) {
+    // Before the receipt, which lets other threads save the note.
+    start.ifPresent(requested -> requested.record(note));
     Runnable recorded = turn.saveBegins(note);
     // Zeppelin saves the failure of a start as its result, which does not confirm the start.
     boolean staysFailed = failed.contains(note.id()) && isAbout(Change.RUN);
@@ -135,6 +160,7 @@ public final class RequestContext {
    *     user
    */
   public void complete(Consumer<String> client) throws IOException {
+    endStart();
     Consumer<String> author = turn.executed().orElse(client);
     if (!handling) {
       return;

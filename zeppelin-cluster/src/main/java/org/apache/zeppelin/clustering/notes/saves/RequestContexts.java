@@ -60,6 +60,7 @@ public final class RequestContexts {
 
   /** Ends the request of the calling thread, without a further save or receipt. */
   public void end() {
+    current().endStart();
     current().turn().discard();
     current.remove();
   }

@@ -73,6 +73,7 @@ final class BackupMetadata {
           Keys.FIRING_PREFIX,
           "lock/run/",
           "lock/run-plan/",
+          "lock/jobs-listed",
           // Their interpreter processes.
           Keys.PROCESS_PREFIX,
           Keys.PROCESS_END_PREFIX,

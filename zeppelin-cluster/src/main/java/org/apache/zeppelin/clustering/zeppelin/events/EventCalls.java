@@ -14,8 +14,10 @@ import org.apache.thrift.transport.TMemoryBuffer;
 import org.apache.thrift.transport.TMemoryInputTransport;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
+import org.apache.zeppelin.clustering.interpreters.WarmUps;
 import org.apache.zeppelin.clustering.rpc.wire.EventCall;
 import org.apache.zeppelin.interpreter.RemoteInterpreterEventServer;
+import org.apache.zeppelin.interpreter.thrift.InterpreterRPCException;
 import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterEventService;
 
 /**
@@ -58,7 +60,29 @@ final class EventCalls {
     return send(server, call.setInterpreterGroupId(about), method, arguments);
   }
 
+  /**
+   * A process repeats its call after any error but an {@link InterpreterRPCException}. A start may
+   * be repeated only if the server was gone before it, which a call without an effect finds out.
+   */
   private Object send(String server, EventCall call, String method, Object[] arguments)
+      throws TException {
+    if (!method.equals(EventGateway.RUN)) {
+      return deliver(server, call, method, arguments);
+    }
+    EventCall check = new EventCall().setInterpreterGroupId(call.getInterpreterGroupId());
+    deliver(server, check, "checkpointOutput", new Object[] {WarmUps.RUN, ""});
+    try {
+      return deliver(server, call, method, arguments);
+    } catch (InterpreterRPCException e) {
+      throw e;
+    } catch (TException e) {
+      TException unknown = new InterpreterRPCException(e.getMessage());
+      unknown.initCause(e.getCause());
+      throw unknown;
+    }
+  }
+
+  private Object deliver(String server, EventCall call, String method, Object[] arguments)
       throws TException {
     EventMessage request = new EventMessage();
     invoke(

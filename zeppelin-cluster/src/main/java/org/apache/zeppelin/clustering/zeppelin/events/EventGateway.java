@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
 public final class EventGateway {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(EventGateway.class);
-  private static final String RUN = "runParagraphs";
+  static final String RUN = "runParagraphs";
   private static final String WEB_URL = "sendWebUrl";
   private static final String REGISTER = "registerInterpreterProcess";
   private static final String UNREGISTER = "unRegisterInterpreterProcess";

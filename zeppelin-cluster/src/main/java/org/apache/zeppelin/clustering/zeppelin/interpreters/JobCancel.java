@@ -35,7 +35,7 @@ public final class JobCancel {
     if (id.isEmpty()) {
       return Cancel.WANTED;
     }
-    String request = ReceivedParagraphs.CANCEL + id.get();
+    String request = ReceivedParagraphs.Question.CANCEL.about(id.get());
     Map<String, String> recover = Map.of(ParagraphSends.RECOVER, "true");
     client.send_interpret(
         sessionId,

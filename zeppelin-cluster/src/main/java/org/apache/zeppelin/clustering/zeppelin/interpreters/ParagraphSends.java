@@ -118,8 +118,7 @@ public final class ParagraphSends {
       if (refusal.isPresent() || !job.send()) {
         return request.fail(Answer.NOT_RUN, refusal.orElse(DROPPED));
       }
-      RemoteInterpreterResult answer = request.run(id);
-      return isUnknown(answer) ? request.fail(Answer.LOST, UNKNOWN_RESULT) : answer;
+      return request.run(id);
     }
     if (life.wasSent()) {
       LOGGER.warn(
@@ -198,12 +197,18 @@ public final class ParagraphSends {
 
   /** The status of a sent job. Without the module's jar, it can be that of a clone's paragraph. */
   public Job.Status status(Client client, String sessionId, JobRecord job) throws TException {
-    Optional<String> id = job.idInProcess();
-    boolean byId =
-        id.isPresent()
-            && prepare(client, new ProcessRef(job.group(), job.epoch()))
-                .equals(Optional.of(Reply.TELLS_STATUS));
-    return Job.Status.valueOf(client.getStatus(sessionId, byId ? id.get() : job.paragraphId()));
+    if (job.idInProcess().isPresent()) {
+      prepare(client, new ProcessRef(job.group(), job.epoch()));
+    }
+    return Job.Status.valueOf(client.getStatus(sessionId, nameOf(job)));
+  }
+
+  /** What a request for the status or the progress of a sent job has as the paragraph's id. */
+  public String nameOf(JobRecord job) {
+    Optional<Reply> reply = prepared.get(new ProcessRef(job.group(), job.epoch()));
+    return job.idInProcess()
+        .filter(id -> Optional.of(Reply.TELLS_STATE).equals(reply))
+        .orElse(job.paragraphId());
   }
 
   private Optional<String> refusal() {
@@ -277,7 +282,7 @@ public final class ParagraphSends {
     /** Fails with the reason if the process confirms that the job will never run. */
     RemoteInterpreterResult lastCall(Optional<String> id, String reason) throws TException {
       try {
-        return result(id.map(ReceivedParagraphs.LAST_CALL::concat));
+        return result(id.map(ReceivedParagraphs.Question.LAST_CALL::about));
       } catch (InterpreterRPCException e) {
         if (Reply.TOO_LATE.ends(e.getErrorMessage())) {
           return fail(Answer.NOT_RUN, reason);

@@ -389,7 +389,8 @@ public final class ZeppelinGroups implements LocalGroups {
         running,
         job -> {
           try {
-            job.awaitCancel(TimeUnit.SECONDS.toMillis(ProcessTermination.WAIT_SECONDS));
+            JobRunner.awaitCancel(
+                job.life(), TimeUnit.SECONDS.toMillis(ProcessTermination.WAIT_SECONDS));
             if (ends && !job.awaitEnd(ANSWER_MILLIS)) {
               job.abandon();
             }

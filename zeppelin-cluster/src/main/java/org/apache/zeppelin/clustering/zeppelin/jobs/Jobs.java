@@ -28,7 +28,10 @@ import org.apache.zeppelin.clustering.jobs.JobList;
 import org.apache.zeppelin.clustering.jobs.JobQueues;
 import org.apache.zeppelin.clustering.jobs.JobRecord;
 import org.apache.zeppelin.clustering.jobs.JobRunner;
+import org.apache.zeppelin.clustering.jobs.RunCode;
 import org.apache.zeppelin.clustering.notes.OwnerAction;
+import org.apache.zeppelin.clustering.notes.saves.LoadedNote;
+import org.apache.zeppelin.clustering.notes.saves.RequestContext;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.CurrentParagraph;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.DisplayOnly;
 import org.apache.zeppelin.clustering.zeppelin.pages.Conflicts;
@@ -50,8 +53,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Creates a job for each start of a paragraph on this server, and finds it for the hooks. Pages,
- * REST calls and client sessions pass {@link #requests}, {@link #record} and {@link #execute}, as
- * Zeppelin takes the request, saves the note and queues the paragraph. Thread-safe.
+ * REST calls and client sessions pass {@link #requests}, the save of the note and {@link #execute}.
+ * Thread-safe.
  */
 @TouchesZeppelin("execute the code that was started")
 public final class Jobs {
@@ -84,14 +87,56 @@ public final class Jobs {
   final CurrentParagraph current;
   private final String sender = UUID.randomUUID().toString();
   private final AtomicLong count = new AtomicLong();
-  private final ThreadLocal<Request> requests = new ThreadLocal<>();
 
-  /** The jobs whose results a REST call of the thread returns; null without such a call. */
-  private final ThreadLocal<List<ParagraphJob>> answers = new ThreadLocal<>();
-
-  private static final class Request {
+  /** The start in one request. Only the thread of the request uses it. */
+  private final class Request implements RequestContext.Start {
     private Function<Note, ParagraphJob> create;
-    private ParagraphJob job;
+
+    /** From the save until the job is started. */
+    private ParagraphJob recorded;
+
+    /** The job whose result a REST call reads from the paragraph. */
+    private ParagraphJob awaited;
+
+    @Override
+    public void record(LoadedNote note) {
+      Function<Note, ParagraphJob> once = create;
+      create = null;
+      if (once != null) {
+        recorded = once.apply((Note) note.identity());
+      }
+    }
+
+    private ParagraphJob take(boolean blocking) {
+      ParagraphJob job = recorded;
+      recorded = null;
+      if (job != null && blocking) {
+        job.hold();
+        awaited = job;
+      }
+      return job;
+    }
+
+    private void executed(RequestContext context) throws IOException {
+      create = null;
+      if (recorded != null) {
+        // Its save has failed, which Zeppelin has made the result.
+        recorded.release();
+        server.changed(recorded.shown().getNote());
+      } else if (awaited != null) {
+        awaited.requireOwnResult();
+        if (awaited.isSaved()) {
+          context.afterSave(RequestContext.AfterSave.NOTHING);
+        }
+      }
+    }
+
+    @Override
+    public void answered() {
+      if (awaited != null) {
+        awaited.release();
+      }
+    }
   }
 
   public Jobs(JobServer server, JobQueues queues, CurrentParagraph current) {
@@ -123,9 +168,11 @@ public final class Jobs {
    * can change it at any time.
    *
    * @param session the interpreter group of a client session; null or empty for other requests
-   * @return must be run at the end of the request
+   * @return must be closed when Zeppelin has started the paragraph, or has waited for it; fails if
+   *     the paragraph then lacks the outcome of a blocking job
    */
-  public Runnable requests(
+  public Closeable requests(
+      RequestContext context,
       String paragraphId,
       String text,
       Map<String, Object> values,
@@ -141,41 +188,17 @@ public final class Jobs {
           return saved(
               new ParagraphJob(this, describe(shown, code, user, session, true), shown, user));
         };
-    requests.set(request);
-    return () -> {
-      requests.remove();
-      if (request.job != null) {
-        // Its save has failed, which Zeppelin has made the result.
-        request.job.release();
-        server.changed(request.job.shown().getNote());
-      }
-    };
-  }
-
-  /** Call this before each save. Adds the job that the calling thread's request starts, if any. */
-  public void record(Note note) {
-    Request request = requests.get();
-    if (request != null && request.create != null) {
-      Function<Note, ParagraphJob> create = request.create;
-      request.create = null;
-      request.job = create.apply(note);
-    }
+    context.starts(request);
+    return () -> request.executed(context);
   }
 
   /** Replaces {@code Paragraph.execute}. Returns false if a blocking job has not finished. */
-  public boolean execute(Paragraph paragraph, String session, boolean blocking) {
-    ParagraphJob job;
-    Request request = requests.get();
-    if (request != null && request.job != null) {
-      job = request.job;
-      request.job = null;
-    } else {
+  public boolean execute(
+      RequestContext context, Paragraph paragraph, String session, boolean blocking) {
+    ParagraphJob job = context.start().map(start -> ((Request) start).take(blocking)).orElse(null);
+    if (job == null) {
       job = called(paragraph, session);
       save(List.of(job));
-    }
-    if (answers.get() != null) {
-      job.hold();
-      answers.get().add(job);
     }
     job.start();
     try {
@@ -224,34 +247,18 @@ public final class Jobs {
     }
   }
 
-  /**
-   * Called before a REST call that reads its job's result from the paragraph.
-   *
-   * @param onSaved runs if that result is saved
-   * @return must be closed afterwards; fails if the result is not the outcome of the job
-   */
-  public Closeable answers(Runnable onSaved) {
-    List<ParagraphJob> awaited = new ArrayList<>();
-    answers.set(awaited);
-    return () -> {
-      answers.remove();
-      awaited.forEach(ParagraphJob::release);
-      if (awaited.stream().anyMatch(ParagraphJob::isWithdrawn)) {
-        throw new IOException("The run was cancelled before it began");
-      }
-      if (awaited.stream().anyMatch(ParagraphJob::hasLeft)) {
-        throw new IOException(LEFT);
-      }
-      if (awaited.stream().anyMatch(ParagraphJob::isSaved)) {
-        onSaved.run();
-      }
-    };
+  /** Adds a job that a run records. The caller must start it. */
+  public ParagraphJob step(
+      RunCode run, Paragraph shown, Code code, AuthenticationInfo user, boolean permitted) {
+    return addStep(run, describe(shown, code, user, null, permitted), shown, user);
   }
 
-  /** Adds a job that a run records. The caller must start it. */
-  public ParagraphJob step(Paragraph shown, Code code, AuthenticationInfo user, boolean permitted) {
-    return add(
-        new ParagraphJob(this, describe(shown, code, user, null, permitted), shown, user), false);
+  private ParagraphJob addStep(
+      RunCode run, JobLife life, Paragraph shown, AuthenticationInfo user) {
+    ParagraphJob job = new ParagraphJob(this, life, shown, user);
+    queues.add(job);
+    listOf(shown.getNote()).addStep(life, run);
+    return job;
   }
 
   /**
@@ -261,12 +268,18 @@ public final class Jobs {
    * @param group null to let Zeppelin choose it
    */
   public ParagraphJob continued(
-      Paragraph shown, Code code, AuthenticationInfo user, String id, String group, long epoch) {
+      RunCode run,
+      Paragraph shown,
+      Code code,
+      AuthenticationInfo user,
+      String id,
+      String group,
+      long epoch) {
     JobRecord record = new JobRecord(id, shown.getId(), nameOf(user), isPersonal(shown), code);
     JobRecord present = describe(shown, code, user, group, false).record();
     record.describe(JobRecord.Kind.CODE, present.group(), present.session(), false);
     record.bind(epoch, !id.isEmpty());
-    return add(new ParagraphJob(this, new JobLife(record), shown, user), false);
+    return addStep(run, new JobLife(record), shown, user);
   }
 
   private JobLife describe(
@@ -333,7 +346,9 @@ public final class Jobs {
     Map<String, String> variables = variablesOf(job);
     life.record().changeCode(code -> code.withVariables(variables));
     job.readCredentials();
-    return add(job, true);
+    queues.add(job);
+    listOf(job.shown().getNote()).add(life);
+    return job;
   }
 
   /** The present values of the angular variables that take the place of forms. */
@@ -359,12 +374,6 @@ public final class Jobs {
     return paragraph instanceof StartedParagraph
         ? ((StartedParagraph) paragraph).fillIn(script, forms)
         : script;
-  }
-
-  private ParagraphJob add(ParagraphJob job, boolean saved) {
-    queues.add(job);
-    listOf(job.shown().getNote()).add(job.life(), saved);
-    return job;
   }
 
   /**
@@ -450,6 +459,11 @@ public final class Jobs {
         .collect(Collectors.toList());
   }
 
+  /** See {@link JobQueues#running}. */
+  public Optional<JobRecord> running(String noteId, String paragraphId, AuthenticationInfo user) {
+    return queues.running(noteId, paragraphId, nameOf(user));
+  }
+
   /** The job that the calling thread executes. */
   public Optional<ParagraphJob> current() {
     return current.job().map(ParagraphJob.class::cast);
@@ -472,9 +486,8 @@ public final class Jobs {
     }
     try {
       for (JobLife job : jobs) {
-        Optional<JobRunner> runner = queues.of(job);
-        if (runner.isPresent() && !job.isUnsent() && !server.isSilent(job.record().group())) {
-          runner.get().awaitCancel(CANCEL_MILLIS);
+        if (!server.isSilent(job.record().group())) {
+          JobRunner.awaitCancel(job, CANCEL_MILLIS);
         }
       }
     } catch (InterruptedException e) {

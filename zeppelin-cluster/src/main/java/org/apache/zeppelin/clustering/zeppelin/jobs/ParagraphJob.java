@@ -11,7 +11,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Consumer;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.jobs.JobLife;
 import org.apache.zeppelin.clustering.jobs.JobLife.Answer;
@@ -75,8 +74,6 @@ public final class ParagraphJob extends JobRunner {
   /** Null if a commit before the code, that of a run, brings the credentials. */
   private volatile CompletableFuture<Long> credentials;
 
-  private volatile Consumer<Outcome> ending = outcome -> {};
-
   /** The interpreter of a job that has to wait for another one; otherwise null. */
   private volatile Interpreter awaited;
 
@@ -91,7 +88,13 @@ public final class ParagraphJob extends JobRunner {
   /** Why the job got into no queue. */
   private volatile Exception failure;
 
+  /** The status that the end of the job has replaced. */
+  private volatile Job.Status formerStatus;
+
+  /** True if the job was cancelled while the paragraph had another, whose result it keeps. */
   private volatile boolean withdrawn;
+
+  /** True if the failure here is not the outcome, because the next owner continues the job. */
   private volatile boolean left;
 
   ParagraphJob(Jobs jobs, JobLife life, Paragraph shown, AuthenticationInfo user) {
@@ -141,11 +144,6 @@ public final class ParagraphJob extends JobRunner {
     } catch (MetadataException e) {
       return OptionalLong.empty();
     }
-  }
-
-  /** Sets what gets the outcome before it is saved. */
-  public void whenEnding(Consumer<Outcome> listener) {
-    ending = listener;
   }
 
   @Override
@@ -456,13 +454,13 @@ public final class ParagraphJob extends JobRunner {
   }
 
   /** True while the status and the result of the paragraph are those of this job. */
-  public boolean hasParagraph() {
+  boolean hasParagraph() {
     return list().isShown(life());
   }
 
   @Override
   protected void setResult(Outcome outcome) {
-    ending.accept(outcome);
+
     withdrawn = !hasParagraph();
     if (withdrawn) {
       return;
@@ -474,6 +472,9 @@ public final class ParagraphJob extends JobRunner {
         shown.onJobEnded();
       }
     }
+    // Any save that lacks the record of the job must have its status.
+    formerStatus = shown.getStatus();
+    shown.setStatusWithoutNotification(statusOf(outcome));
   }
 
   private InterpreterResult resultOf(Outcome outcome) {
@@ -506,9 +507,13 @@ public final class ParagraphJob extends JobRunner {
 
   @Override
   protected void showEnd(Outcome outcome) {
+    Job.Status status = statusOf(outcome);
+    // Pages must not show the refusal of a former owner: the next one executes the job.
+    boolean shows = !withdrawn && (life().wasSent() || !isLost());
     try {
-      if (!withdrawn) {
-        show(statusOf(outcome));
+      // Zeppelin shows no second failure to find the interpreter either.
+      if (shows && (formerStatus != status || failure == null) && server.listener() != null) {
+        server.listener().onStatusChange(shown, formerStatus, status);
       }
     } finally {
       if (!list().isSaved()) {
@@ -520,18 +525,6 @@ public final class ParagraphJob extends JobRunner {
     }
   }
 
-  private void show(Job.Status status) {
-    if (isLost() && !life().wasSent()) {
-      // Pages must not show this refusal: the next owner executes the job.
-      shown.setListener(null);
-    }
-    if (shown.getStatus() == status && failure == null) {
-      // Zeppelin saves and shows only a change of the status.
-      shown.setStatusWithoutNotification(Job.Status.PENDING);
-    }
-    shown.setStatus(status);
-  }
-
   private static Job.Status statusOf(Outcome outcome) {
     if (outcome == Outcome.FINISHED) {
       return Job.Status.FINISHED;
@@ -541,16 +534,14 @@ public final class ParagraphJob extends JobRunner {
         : Job.Status.ABORT;
   }
 
-  /** True if the job was cancelled while the paragraph had another, whose result it keeps. */
-  boolean isWithdrawn() {
-    return withdrawn;
-  }
-
-  /**
-   * True if the failure of the job here is not its outcome, because the next owner continues it.
-   */
-  boolean hasLeft() {
-    return left || life().outcome().isEmpty();
+  /** Fails unless the paragraph has the outcome of this job, for a caller that has waited. */
+  void requireOwnResult() throws IOException {
+    if (withdrawn) {
+      throw new IOException("The run was cancelled before it began");
+    }
+    if (left || life().outcome().isEmpty()) {
+      throw new IOException(Jobs.LEFT);
+    }
   }
 
   boolean isSaved() {

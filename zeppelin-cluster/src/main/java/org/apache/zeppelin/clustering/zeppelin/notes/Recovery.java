@@ -237,7 +237,14 @@ public final class Recovery {
     AuthenticationInfo user = new AuthenticationInfo(name, roles.apply(name), "");
     // A client session has its own process, which the stored paragraph does not name.
     String group = clientSessions.apply(noteId).orElse(null);
-    jobs.continued(paragraph, Jobs.codeOf(paragraph), user, "", group, JobRecord.ANY_PROCESS)
+    jobs.continued(
+            new RunCode(),
+            paragraph,
+            Jobs.codeOf(paragraph),
+            user,
+            "",
+            group,
+            JobRecord.ANY_PROCESS)
         .start();
   }
 
@@ -249,7 +256,7 @@ public final class Recovery {
   private void end(Paragraph paragraph, InterpreterResult result, Job.Status status) {
     listener.get().ifPresent(paragraph::setListener);
     paragraph.setReturn(result, null);
-    // A run takes this as the end of its paragraph.
+
     paragraph.setDateFinished(new Date());
     // Zeppelin saves and shows only a change of the status.
     paragraph.setStatusWithoutNotification(Job.Status.READY);

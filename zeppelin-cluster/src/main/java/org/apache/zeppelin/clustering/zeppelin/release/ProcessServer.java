@@ -27,6 +27,10 @@ final class ProcessServer {
   static final NamedMember JOBS = NamedMember.field(RECEIVED, TYPE, "runningJobs");
   static final NamedMember JOB_CONTEXT = NamedMember.field(RECEIVED, JOB, "context");
   static final NamedMember JOB_INTERPRETER = NamedMember.field(RECEIVED, JOB, "interpreter");
+  static final NamedMember PROGRESS = NamedMember.field(RECEIVED, TYPE, "progressMap");
+  static final NamedMember CONTEXT_PROGRESS =
+      NamedMember.field(
+          RECEIVED, "org.apache.zeppelin.interpreter.InterpreterContext", "progressMap");
   static final NamedMember ABORTED =
       NamedMember.field(RECEIVED, "org.apache.zeppelin.scheduler.Job", "aborted");
   static final NamedMember SCHEDULED =

@@ -12,8 +12,10 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.helium.Application;
 import org.apache.zeppelin.helium.ApplicationContext;
@@ -32,8 +34,8 @@ import org.apache.zeppelin.user.AuthenticationInfo;
 
 /**
  * Lets an interpreter process know each job by its id: it accepts the id once, and answers for it
- * with the status, the result, or a cancel. Zeppelin knows only paragraphs, whose ids the clones of
- * a note share.
+ * with the status, the progress, the result, or a cancel. Zeppelin knows only paragraphs, whose ids
+ * the clones of a note share.
  *
  * <p>This class runs in the interpreter process, as a Helium application. The first release that
  * loads it into a process stays in effect there.
@@ -47,18 +49,39 @@ public final class ReceivedParagraphs extends Application {
    */
   public static final String RUN_ID = "zeppelin.cluster.run";
 
-  /** Before the id in a request for a result: refuse this job if it has not arrived yet. */
-  public static final String LAST_CALL = "last call for ";
+  /** What a server asks about a job, in a request for its result. */
+  public enum Question {
+    /** Refuse the job if it has not arrived yet. */
+    LAST_CALL("last call for "),
+    /** Cancel the job, also if it has yet to arrive. */
+    CANCEL("cancel of "),
+    RESULT("");
 
-  /** Before the id in a request for a result: cancel this job, also if it has yet to arrive. */
-  public static final String CANCEL = "cancel of ";
+    private final String prefix;
 
-  /** What a process says about a job. Other releases use the same texts, so they never change. */
+    Question(String prefix) {
+      this.prefix = prefix;
+    }
+
+    /** Returns what the request has in place of the paragraph's id. */
+    public String about(String id) {
+      return prefix + id;
+    }
+
+    static Question of(String request) {
+      return Stream.of(values()).filter(each -> request.startsWith(each.prefix)).findFirst().get();
+    }
+  }
+
+  /**
+   * What a process says about a job. Zeppelin's calls carry only text, so a reply travels as its
+   * name. Those that servers and processes of 0.2.0 know keep the code of that release.
+   */
   public enum Reply {
     /** To the loading of this class. The process accepts each id once. */
     TAKES_IDS("The process accepts each run once"),
-    /** The same if the loading names a paragraph. Zeppelin's {@code getStatus} takes ids too. */
-    TELLS_STATUS("The process tells the status of each run"),
+    /** The same if the loading names a paragraph. Requests for status and progress take ids too. */
+    TELLS_STATE,
     /** The job has arrived before. */
     REPEATED("The process has received this run before"),
     /** To a last call: the job will never run. */
@@ -66,11 +89,15 @@ public final class ReceivedParagraphs extends Application {
     /** The job was cancelled, and its code will never run. */
     DROPPED("The job was cancelled before it began"),
     /** To a cancel: the code has ended without it. Any other success confirms the cancel. */
-    ENDED("The job has ended before its cancel"),
+    ENDED,
     /** Zeppelin's own reply if the process does not have the job, or no longer has it. */
     UNKNOWN("Job is finished, unable to recover it");
 
     private final String text;
+
+    Reply() {
+      this.text = name();
+    }
 
     Reply(String text) {
       this.text = text;
@@ -108,12 +135,12 @@ public final class ReceivedParagraphs extends Application {
     synchronized (server.getClass()) {
       Object jobs = ProcessServer.JOBS.read(server);
       if (!Proxy.isProxyClass(jobs.getClass())) {
+        Jobs known = new Jobs((Map<Object, Object>) jobs, new CheckedEvents(server));
         jobs =
             Proxy.newProxyInstance(
-                Jobs.class.getClassLoader(),
-                new Class<?>[] {ConcurrentMap.class},
-                new Jobs((Map<Object, Object>) jobs));
+                Jobs.class.getClassLoader(), new Class<?>[] {ConcurrentMap.class}, known);
         ProcessServer.JOBS.write(server, jobs);
+        ProcessServer.PROGRESS.write(server, new Progress(known));
       }
       return (BinaryOperator<String>) Proxy.getInvocationHandler(jobs);
     }
@@ -131,6 +158,9 @@ public final class ReceivedParagraphs extends Application {
 
     /** The map in which Zeppelin's {@code getStatus} looks. */
     private final Map<String, Object> scheduled;
+
+    /** What the code reports through its context. */
+    private final Map<String, Integer> progress = new ConcurrentHashMap<>();
 
     private boolean begun;
     private boolean returned;
@@ -210,6 +240,17 @@ public final class ReceivedParagraphs extends Application {
       }
     }
 
+    /** Returns null after an error, which Zeppelin then gets and reports itself. */
+    Integer progressOf(Job job) {
+      InterpreterContext context = (InterpreterContext) ProcessServer.JOB_CONTEXT.read(job);
+      Integer reported = progress.get(context.getParagraphId());
+      try {
+        return reported == null ? interpreter.getProgress(context) : reported;
+      } catch (InterpreterException e) {
+        return null;
+      }
+    }
+
     @Override
     public void onProgressUpdate(Job job, int progress) {
       // Servers ask for the progress.
@@ -236,9 +277,27 @@ public final class ReceivedParagraphs extends Application {
     }
   }
 
+  /** Stands for Zeppelin's map of reported progress, in which each request looks first. */
+  private static final class Progress extends ConcurrentHashMap<String, Integer> {
+    private static final long serialVersionUID = 1;
+
+    private final transient Jobs jobs;
+
+    Progress(Jobs jobs) {
+      this.jobs = jobs;
+    }
+
+    @Override
+    public Integer get(Object id) {
+      Job<?> job = jobs.find(id);
+      return job == null ? super.get(id) : ((Gate) job.getListener()).progressOf(job);
+    }
+  }
+
   /** Stands for Zeppelin's map of jobs, into which each job is put before it is submitted. */
   private static final class Jobs implements InvocationHandler, BinaryOperator<String> {
     private final Map<Object, Object> byParagraph;
+    private final CheckedEvents events;
 
     /** The numbers of each sender's runs. The request of a closed connection can arrive late. */
     private final Map<String, BitSet> accepted = new HashMap<>();
@@ -251,7 +310,8 @@ public final class ReceivedParagraphs extends Application {
     /** Personal copies and clones share the id of a paragraph, but each needs its last result. */
     private final Map<Object, Map<String, Object>> kept = new HashMap<>();
 
-    private Jobs(Map<Object, Object> byParagraph) {
+    private Jobs(Map<Object, Object> byParagraph, CheckedEvents events) {
+      this.events = events;
       this.byParagraph = byParagraph;
     }
 
@@ -262,16 +322,8 @@ public final class ReceivedParagraphs extends Application {
         receive(arguments[1]);
       } else if (method.getName().equals("remove")) {
         kept.remove(arguments[0]);
-      } else if (method.getName().equals("get") && ((String) arguments[0]).startsWith(LAST_CALL)) {
-        String run = ((String) arguments[0]).substring(LAST_CALL.length());
-        if (accept(run)) {
-          throw new IllegalStateException(Reply.TOO_LATE.text);
-        }
-        return byRun.containsKey(run) ? byRun.get(run).get() : null;
-      } else if (method.getName().equals("get") && ((String) arguments[0]).startsWith(CANCEL)) {
-        return cancel(((String) arguments[0]).substring(CANCEL.length()));
-      } else if (method.getName().equals("get") && byRun.containsKey(arguments[0])) {
-        return byRun.get(arguments[0]).get();
+      } else if (method.getName().equals("get")) {
+        return answer((String) arguments[0]);
       }
       try {
         return method.invoke(byParagraph, arguments);
@@ -280,16 +332,33 @@ public final class ReceivedParagraphs extends Application {
       }
     }
 
-    /** Returns a finished job, whose result Zeppelin sends as the answer. */
+    /** Returns the job whose result Zeppelin sends; null if it is unknown. */
+    private Object answer(String request) {
+      Question question = Question.of(request);
+      String run = request.substring(question.prefix.length());
+      if (question == Question.CANCEL) {
+        return cancel(run);
+      }
+      if (question == Question.LAST_CALL && accept(run)) {
+        throw new IllegalStateException(Reply.TOO_LATE.text);
+      }
+      return byRun.containsKey(run) ? find(run) : byParagraph.get(run);
+    }
+
+    synchronized Job<?> find(Object run) {
+      return byRun.containsKey(run) ? (Job<?>) byRun.get(run).get() : null;
+    }
+
+    /** Returns a finished job that has the reply as its result. */
     private Object cancel(String run) {
-      Job<?> job = byRun.containsKey(run) ? (Job<?>) byRun.get(run).get() : null;
+      Job<?> job = find(run);
       InterpreterResult reply = new InterpreterResult(InterpreterResult.Code.SUCCESS);
       if (job == null && (cancelled.contains(run) || !isAccepted(run))) {
         cancelled.add(run);
       } else if (job == null || !((Gate) job.getListener()).cancelJob(job)) {
         reply.add(InterpreterResult.Type.TEXT, Reply.ENDED.text);
       }
-      InterpretJob done = new InterpretJob(run, CANCEL + run, null, null, "", null);
+      InterpretJob done = new InterpretJob(run, Question.CANCEL.about(run), null, null, "", null);
       done.setResult(reply);
       done.setStatus(Job.Status.FINISHED);
       return done;
@@ -309,6 +378,8 @@ public final class ReceivedParagraphs extends Application {
       }
       Gate gate = new Gate(run, (LazyOpenInterpreter) ProcessServer.JOB_INTERPRETER.read(job));
       ProcessServer.JOB_INTERPRETER.write(job, gate);
+      ProcessServer.CONTEXT_PROGRESS.write(context, gate.progress);
+      context.setIntpEventClient(events);
       ((Job<?>) job).setListener(gate);
       byRun.values().removeIf(known -> known.get() == null);
       byRun.put(run, new WeakReference<>(job));
@@ -338,7 +409,7 @@ public final class ReceivedParagraphs extends Application {
 
     @Override
     public String apply(String id, String paragraphId) {
-      return (paragraphId.isEmpty() ? Reply.TAKES_IDS : Reply.TELLS_STATUS).text;
+      return (paragraphId.isEmpty() ? Reply.TAKES_IDS : Reply.TELLS_STATE).text;
     }
   }
 

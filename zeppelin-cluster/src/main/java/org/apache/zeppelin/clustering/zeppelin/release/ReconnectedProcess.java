@@ -53,6 +53,8 @@ public final class ReconnectedProcess extends Application {
         (AngularObjectRegistryListener) ProcessServer.CLIENT.call(server);
     Object formerCalls = ProcessServer.CALLS.read(former);
     complete(group, (DistributedResourcePool) ProcessServer.POOL.call(server), client);
+    CheckedEvents events = new CheckedEvents(server);
+    InterpreterContext.getAllContexts().values().forEach(each -> each.setIntpEventClient(events));
     if (former != client && LOST.equals(context.getParagraphId())) {
       hangUp(formerCalls);
     }

@@ -62,6 +62,8 @@ public final class Releases {
             ProcessServer.JOBS,
             ProcessServer.JOB_CONTEXT,
             ProcessServer.JOB_INTERPRETER,
+            ProcessServer.PROGRESS,
+            ProcessServer.CONTEXT_PROGRESS,
             ProcessServer.CALLS,
             ProcessServer.IDLE,
             ProcessServer.CONNECTIONS,

@@ -4,16 +4,15 @@ package org.apache.zeppelin.clustering.zeppelin.runs;
 
 import com.google.common.collect.Iterables;
 import java.io.IOException;
-import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
-import java.util.Date;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
@@ -29,7 +28,6 @@ import org.apache.zeppelin.clustering.jobs.Outcome;
 import org.apache.zeppelin.clustering.jobs.RunCode;
 import org.apache.zeppelin.clustering.runs.ErrorLine;
 import org.apache.zeppelin.clustering.runs.LocalRun;
-import org.apache.zeppelin.clustering.runs.ParagraphState;
 import org.apache.zeppelin.clustering.runs.Run;
 import org.apache.zeppelin.clustering.runs.RunControl;
 import org.apache.zeppelin.clustering.runs.RunLimits;
@@ -37,16 +35,11 @@ import org.apache.zeppelin.clustering.runs.RunPlan;
 import org.apache.zeppelin.clustering.runs.Step;
 import org.apache.zeppelin.clustering.zeppelin.jobs.Jobs;
 import org.apache.zeppelin.clustering.zeppelin.jobs.ParagraphJob;
-import org.apache.zeppelin.interpreter.ConfInterpreter;
-import org.apache.zeppelin.interpreter.Interpreter;
-import org.apache.zeppelin.interpreter.InterpreterException;
-import org.apache.zeppelin.interpreter.InterpreterNotFoundException;
 import org.apache.zeppelin.interpreter.InterpreterResult;
 import org.apache.zeppelin.interpreter.InterpreterResultMessage;
 import org.apache.zeppelin.interpreter.InterpreterSetting;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
-import org.apache.zeppelin.scheduler.Job;
 import org.apache.zeppelin.user.AuthenticationInfo;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -64,13 +57,9 @@ final class ZeppelinRun implements LocalRun {
   private static final String PERSONAL_ERROR =
       "The error is not recorded in personalised mode. The user of the run sees it in the note";
 
-  private static final String PERSONAL_LOSS =
-      "The server that ran this note was lost, and the result of this paragraph could be that of"
-          + " another user. Check its effects, then run the note again.";
-
-  private static final String CONF_AGAIN =
-      "The %conf paragraphs were applied again on another server, with their text at that time."
-          + " If they were edited during the run, check its results";
+  private static final String UNKNOWN =
+      "The server that ran this note was lost, and it is not known whether this paragraph has run."
+          + " Check its effects, then run the note again.";
 
   /** The mark of a {@code %conf} paragraph. Its only effect is set again by each owner anyway. */
   private static final String NO_PROCESS = "none";
@@ -80,13 +69,6 @@ final class ZeppelinRun implements LocalRun {
 
   private static final long CHECK_MILLIS = 100;
 
-  /** While the status of a paragraph is about to change. */
-  private static final long SOON_MILLIS = 2;
-
-  /** As in a stored note, which has no time zone. So the text is the same on all servers. */
-  private static final DateTimeFormatter STAMP =
-      DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSS");
-
   private final ZeppelinRuns runs;
   private final Note note;
   private final Run run;
@@ -94,7 +76,7 @@ final class ZeppelinRun implements LocalRun {
   private final RunSetup setup;
   private final boolean isolated;
 
-  private final List<String> paragraphIds = new ArrayList<>();
+  private final Set<String> paragraphIds = new LinkedHashSet<>();
 
   private final Map<String, PageParagraph> page = new HashMap<>();
 
@@ -104,16 +86,10 @@ final class ZeppelinRun implements LocalRun {
   private RunSetup.Parameters parameters = new RunSetup.Parameters(Map.of());
   private RunCode code = new RunCode();
 
-  /** Names the job that the former owner has sent last; empty if it is unknown. */
-  private String mark = "";
-
   private boolean continued;
 
   /** Why this server cannot continue the run; null if it can. */
   private String obstacle;
-
-  /** False until this server has the properties that %conf has set on the former owner. */
-  private boolean configured = true;
 
   private boolean begun;
 
@@ -159,15 +135,23 @@ final class ZeppelinRun implements LocalRun {
    */
   void continues(String reason) {
     continued = true;
-    configured = false;
+
     obstacle = reason;
     for (Paragraph paragraph : ZeppelinRuns.paragraphs(note)) {
       // The note was saved while a paragraph had the parameters of the run.
       if (!parameters.given.isEmpty()
           && paragraph.settings.getParams().entrySet().containsAll(parameters.given.entrySet())) {
-        paragraph.settings.setParams(
-            parameters.former.getOrDefault(paragraph.getId(), new HashMap<>()));
+        setValues(paragraph, parameters.former.getOrDefault(paragraph.getId(), new HashMap<>()));
       }
+    }
+  }
+
+  /** Pages must know the values, or they would take them for the change of a colleague. */
+  private void setValues(Paragraph paragraph, Map<String, Object> values) {
+    Map<String, Object> former = paragraph.settings.getParams();
+    paragraph.settings.setParams(values);
+    if (!former.equals(values) && !note.isPersonalizedMode() && !lost()) {
+      runs.showToScripts(paragraph);
     }
   }
 
@@ -175,7 +159,8 @@ final class ZeppelinRun implements LocalRun {
   public RunPlan plan() throws IOException {
     // In personalised mode, Zeppelin looks for the error in the wrong copy of the paragraph.
     boolean goesOn = setup.mode == RunSetup.Mode.CALL || isPersonal();
-    return new RunPlan(paragraphIds, goesOn, restarts(), timeoutMillis(), runs.text(setup));
+    return new RunPlan(
+        List.copyOf(paragraphIds), goesOn, restarts(), timeoutMillis(), runs.text(setup));
   }
 
   /** Returns null if the note sets no time limit. */
@@ -249,7 +234,7 @@ final class ZeppelinRun implements LocalRun {
             applyForNow(id, content, paragraph);
           }
         });
-    code.request(user.getUser(), paragraphIds);
+    code.request(user.getUser(), List.copyOf(paragraphIds));
     runs.jobs().listOf(note).addRun(run.id(), code);
     runs.save(note, user);
   }
@@ -275,41 +260,14 @@ final class ZeppelinRun implements LocalRun {
   }
 
   @Override
-  public ParagraphState state(String paragraphId) {
-    Paragraph paragraph = note.getParagraph(paragraphId);
-    if (paragraph == null) {
-      return new ParagraphState("", false, null);
-    }
-    Date started = paragraph.getDateStarted();
-    Date finished = paragraph.getDateFinished();
-    // Zeppelin reads a waiting paragraph as ABORT.
-    boolean ended =
-        paragraph.getStatus().isCompleted()
-            && started != null
-            && finished != null
-            && !finished.toInstant().isBefore(started.toInstant());
-    return new ParagraphState(
-        stamp(started),
-        paragraph.getStatus().isRunning(),
-        ended ? step(storedOutcome(paragraph), paragraph) : null);
-  }
-
-  private Outcome storedOutcome(Paragraph paragraph) {
-    if (paragraph.getStatus() == Job.Status.ERROR) {
-      return code.isLost(paragraph.getId()) ? Outcome.LOST : Outcome.FAILED;
-    }
-    return paragraph.getStatus() == Job.Status.FINISHED ? Outcome.FINISHED : Outcome.INTERRUPTED;
-  }
-
-  private static String stamp(Date date) {
-    return date == null ? "" : STAMP.format(date.toInstant().atZone(ZoneId.systemDefault()));
-  }
-
-  @Override
   public Step execute(String paragraphId, RunControl control) {
     Paragraph paragraph = note.getParagraph(paragraphId);
     if (paragraph == null) {
       return new Step(Step.Kind.REFUSED, Run.NO_PARAGRAPH + paragraphId + " any more");
+    }
+    Optional<Outcome> saved = code.outcomeOf(paragraphId);
+    if (saved.isPresent()) {
+      return step(saved.get(), shown(paragraph));
     }
     if (setup.mode == RunSetup.Mode.NOTE && !paragraph.isEnabled()) {
       return Step.DONE;
@@ -322,20 +280,12 @@ final class ZeppelinRun implements LocalRun {
       report(paragraphId, refusal.get());
       return new Step(Step.Kind.REFUSED, refusal.get());
     }
-    if (!configured) {
-      configured = true;
-      Map<String, Boolean> lost = new HashMap<>();
-      paragraphIds
-          .subList(0, paragraphIds.indexOf(paragraphId))
-          .forEach(id -> configureAgain(id, lost, control));
-    }
     unreached.remove(paragraphId);
     Paragraph executed = prepare(paragraph);
     AuthenticationInfo actor = userOf(paragraph);
     boolean permitted = setup.permitted && setup.mode != RunSetup.Mode.CALL;
-    boolean first = isolated || (executed.getDateStarted() == null && !isPersonal());
     return new Execution(
-            runs.jobs().step(executed, codeOf(executed), actor, permitted), control, first)
+            runs.jobs().step(code, executed, codeOf(executed), actor, permitted), control)
         .await();
   }
 
@@ -389,33 +339,6 @@ final class ZeppelinRun implements LocalRun {
         .findFirst();
   }
 
-  /**
-   * A server of release 0.1.0 takes with it the properties of a process that has not started. It
-   * has not recorded the text that it ran either, so users must learn that the text may differ.
-   *
-   * @param lost by group, whether it had no properties before the first of these calls
-   */
-  private void configureAgain(String paragraphId, Map<String, Boolean> lost, RunControl control) {
-    Paragraph paragraph = note.getParagraph(paragraphId);
-    if (paragraph == null
-        || !paragraph.isEnabled()
-        || !Objects.toString(paragraph.getIntpText(), "").endsWith("conf")) {
-      return;
-    }
-    try {
-      Interpreter interpreter = prepare(paragraph).getBindedInterpreter();
-      if (interpreter instanceof ConfInterpreter
-          && lost.computeIfAbsent(interpreter.getInterpreterGroup().getId(), runs::lacksConf)) {
-        control.warn(CONF_AGAIN);
-        interpreter.interpret(paragraph.getScriptText(), null);
-      }
-    } catch (InterpreterNotFoundException e) {
-      LOGGER.debug("Paragraph has set no properties paragraph={}", paragraphId, e);
-    } catch (InterpreterException e) {
-      throw new IllegalStateException("Properties of %conf not set: " + e.getMessage(), e);
-    }
-  }
-
   /** The object that shows the paragraph's job. */
   private Paragraph shown(Paragraph paragraph) {
     return isPersonal() ? paragraph.getUserParagraph(user.getUser()) : paragraph;
@@ -443,42 +366,24 @@ final class ZeppelinRun implements LocalRun {
   }
 
   @Override
-  public Arrival arrival(String paragraphId, String mark) {
+  public Step recover(String paragraphId, String mark, RunControl control) {
     Paragraph paragraph = note.getParagraph(paragraphId);
-    this.mark = mark;
-    if (!mark.equals(NO_PROCESS)) {
-      // A job that has not arrived yet is sent with the same id.
-      return JOB.matcher(mark).matches() ? Arrival.ARRIVED : Arrival.UNKNOWN;
-    }
-    // A %conf paragraph is saved as running before it is sent. A read one has no interpreter.
-    if (paragraph != null
-        && paragraph.getStatus().isRunning()
-        && paragraph.getInterpreter() == null) {
-      paragraph.setStatusWithoutNotification(Job.Status.ABORT);
-      runs.changed(note);
-    }
-    return Arrival.NEVER;
-  }
-
-  @Override
-  public Step recover(String paragraphId, RunControl control) {
-    Paragraph paragraph = note.getParagraph(paragraphId);
-    if (paragraph == null) {
+    if (paragraph == null || NO_PROCESS.equals(mark) || hasEnd(paragraph)) {
       return execute(paragraphId, control);
     }
-    Matcher sent = JOB.matcher(mark);
+    Matcher sent = JOB.matcher(Objects.toString(mark, ""));
     boolean known = sent.matches();
-    if (isPersonal() && !known) {
-      // A process finds a job by the id of its paragraph, which the copies of all users share.
-      report(paragraphId, PERSONAL_LOSS);
-      return new Step(Step.Kind.LOST, PERSONAL_LOSS);
+    if (!known && (isPersonal() || !paragraph.isRunning())) {
+      // As for any job without an id: the process finds only the paragraph's latest one.
+      report(paragraphId, UNKNOWN);
+      return new Step(Step.Kind.LOST, UNKNOWN);
     }
     Paragraph executed = prepare(paragraph);
-
     Optional<String> refusal = awaitRefusal(paragraphId, control);
     ParagraphJob job =
         runs.jobs()
             .continued(
+                code,
                 executed,
                 codeOf(executed),
                 userOf(paragraph),
@@ -486,7 +391,14 @@ final class ZeppelinRun implements LocalRun {
                 known ? sent.group(3) : null,
                 known ? Long.parseLong(sent.group(1)) : JobRecord.ANY_PROCESS);
     refusal.ifPresent(job.life()::forbid);
-    return new Execution(job, control, false).await();
+    return new Execution(job, control).await();
+  }
+
+  /** The step of a finished job also depends on its result, which a waiting job has removed. */
+  private boolean hasEnd(Paragraph paragraph) {
+    return code.outcomeOf(paragraph.getId())
+        .filter(outcome -> outcome != Outcome.FINISHED || Jobs.of(shown(paragraph)).isEmpty())
+        .isPresent();
   }
 
   private Step step(Outcome outcome, Paragraph paragraph) {
@@ -507,9 +419,8 @@ final class ZeppelinRun implements LocalRun {
         return runs.isStopping()
             ? new Step(Step.Kind.LOST, "The run was lost: its server has stopped")
             : new Step(
-                Step.Kind.DROPPED,
-                "The paragraph was aborted, for example because its interpreter was restarted or did"
-                    + " not start");
+                Step.Kind.ERROR,
+                "The paragraph was aborted, because its interpreter was stopped or restarted");
       default:
         return CANCELLED;
     }
@@ -548,7 +459,7 @@ final class ZeppelinRun implements LocalRun {
   public void report(String paragraphId, String error) {
     Paragraph paragraph = note.getParagraph(paragraphId);
     if (paragraph != null) {
-      code.lose(paragraphId);
+
       runs.recovery().fail(shown(paragraph), error);
     }
   }
@@ -604,13 +515,11 @@ final class ZeppelinRun implements LocalRun {
     private final ParagraphJob job;
     private final Paragraph paragraph;
     private final RunControl control;
-    private final boolean first;
 
-    private Execution(ParagraphJob job, RunControl control, boolean first) {
+    private Execution(ParagraphJob job, RunControl control) {
       this.job = job;
       this.paragraph = job.shown();
       this.control = control;
-      this.first = first;
     }
 
     boolean isOf(ParagraphJob other) {
@@ -640,38 +549,31 @@ final class ZeppelinRun implements LocalRun {
 
     /** See {@link RunControl#sends}. Returns the log index of the commit, if there is one. */
     OptionalLong sends(RunningProcess process) throws IOException {
+      if (!commits()) {
+        return OptionalLong.empty();
+      }
       try {
-        control.sends(stamp(paragraph.getDateStarted()), first, process, markOf(process));
-        return commits() ? OptionalLong.of(control.version()) : OptionalLong.empty();
+        control.sends(process, markOf(process));
+        return OptionalLong.of(control.version());
       } catch (IOException e) {
         cancelWithRun();
         throw e;
       }
     }
 
-    /** Empty if the process takes no ids. */
+    /** Null if the process takes no ids. */
     private String markOf(RunningProcess process) {
       return process == null
           ? NO_PROCESS
           : job.record()
               .idInProcess()
               .map(id -> "job:" + process.epoch() + ":" + id + "/" + process.interpreterGroupId())
-              .orElse("");
+              .orElse(null);
     }
 
     private void cancelWithRun() {
       if (control.cancelled() && !job.life().isCancelled()) {
         job.cancel(JobLife.Cause.USER);
-      }
-    }
-
-    /** Tells the next owner in the save of the result what it still needs. */
-    private void ending(Outcome outcome) {
-      if (outcome == Outcome.LOST) {
-        code.lose(paragraph.getId());
-      }
-      if (outcome == Outcome.FINISHED || job.life().wasSent()) {
-        code.remove(paragraph.getId());
       }
     }
 
@@ -687,7 +589,7 @@ final class ZeppelinRun implements LocalRun {
         paragraph.settings.setParams(parameters.given);
       }
       runs.executions().put(note.getId(), this);
-      job.whenEnding(this::ending);
+
       job.hold();
       try {
         Optional<Step> early = awaitJob();
@@ -721,32 +623,22 @@ final class ZeppelinRun implements LocalRun {
 
     /** Takes back the form values of the run, but none that a user has chosen meanwhile. */
     private void restore(Map<String, Object> former) {
-      Map<String, Object> present = paragraph.settings.getParams();
       Map<String, Object> ofRun =
           job.started() == null ? parameters.given : job.started().settings.getParams();
-      paragraph.settings.setParams(Code.join(ofRun, former, present));
-      if (!present.equals(paragraph.settings.getParams())
-          && !note.isPersonalizedMode()
-          && !lost()) {
-        runs.showToScripts(paragraph);
-      }
+      setValues(paragraph, Code.join(ofRun, former, paragraph.settings.getParams()));
     }
 
     /** Returns a step if the run does not wait for the end of the job. */
     private Optional<Step> awaitJob() {
       cancelWithRun();
       job.start();
-      // Without an id, only a job that is seen running is known to be that of this run.
-      boolean unsure = !commits() && job.record().idInProcess().isEmpty();
+
       try {
-        while (!job.awaitEnd(unsure ? SOON_MILLIS : CHECK_MILLIS)) {
+        while (!job.awaitEnd(CHECK_MILLIS)) {
           if (control.left()) {
             return Optional.of(Step.DONE);
           }
-          if (job.hasParagraph() && paragraph.isRunning()) {
-            control.arrived();
-            unsure = false;
-          }
+
           cancelWithRun();
           if (control.givesUp()) {
             gaveUp = true;

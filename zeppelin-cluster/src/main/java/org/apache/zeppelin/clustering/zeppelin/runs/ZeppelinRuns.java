@@ -516,6 +516,7 @@ public final class ZeppelinRuns implements LocalRuns {
     plan.paragraphs().forEach(execution::add);
     String obstacle =
         setup.tooLarge ? "its parameters exceed " + Settings.RUNS_PARAMETERS_MAX_BYTES : null;
+    obstacle = plan.isOutdated() ? "it has begun before the upgrade to 0.2.0" : obstacle;
     try {
       if (setup.parameters != null) {
         execution.use(stored(setup));
@@ -565,7 +566,7 @@ public final class ZeppelinRuns implements LocalRuns {
         .map(present -> present.endsWith(jobs))
         .orElseGet(
             () ->
-                jobs.isEmpty()
+                (jobs.isEmpty() || coordinator.recovers(note.getId(), paragraph.getId()))
                     && owns(note.getId())
                     && coordinator.hasAhead(note.getId(), paragraph.getId()));
   }
@@ -601,11 +602,6 @@ public final class ZeppelinRuns implements LocalRuns {
   @Override
   public boolean owns(String noteId) {
     return member.openNotes().owners().owns(noteId);
-  }
-
-  @Override
-  public void claim(String noteId) throws IOException {
-    member.openNotes().owners().otherOwner(noteId, true);
   }
 
   @Override
@@ -710,11 +706,6 @@ public final class ZeppelinRuns implements LocalRuns {
 
   private static String groupEnding(String noteId, String isolation) {
     return "-isolated-" + noteId + "-" + isolation;
-  }
-
-  boolean lacksConf(String group) {
-    return member.processes().processes().running(group).isEmpty()
-        && !member.processes().conf().has(group);
   }
 
   Recovery recovery() {

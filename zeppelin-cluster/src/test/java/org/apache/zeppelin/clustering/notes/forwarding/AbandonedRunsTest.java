@@ -6,6 +6,13 @@ import static org.junit.Assert.assertEquals;
 import java.util.List;
 import java.util.Set;
 import org.apache.zeppelin.clustering.Slow;
+import org.apache.zeppelin.clustering.interpreters.TestNode;
+import org.apache.zeppelin.clustering.metadata.Blocking;
+import org.apache.zeppelin.clustering.metadata.EntryCommands;
+import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
+import org.apache.zeppelin.clustering.search.OpenedNotes;
 import org.junit.Test;
 import org.junit.experimental.categories.Category;
 
@@ -43,6 +50,25 @@ public class AbandonedRunsTest extends NoteServers {
     // The servers check both notes at the same time.
     await("one server has recovered the other note", () -> recovered() == 1);
     assertEquals(0, owners());
+  }
+
+  /** As after a stop of all servers: none has seen the end of the claim. */
+  @Test
+  public void aNewSessionListsTheNotesThatWereClaimedSinceTheLastListing() throws Exception {
+    running.add(NOTE);
+    TestNode node = nodes.get(0);
+    Blocking.await(node.metadata.commit(List.of(OpenedNotes.record(NOTE))));
+    node.servers.giveUp(node.servers.requireSession(), "test");
+
+    await("the note is recovered", () -> recovered() == 1);
+  }
+
+  @Test
+  public void theNoteOfARunGetsAnOwnerAlthoughItHasNoJob() throws Exception {
+    EntryValue run = EntryValue.lock(new LockEntry("{}", ""));
+    Command start = EntryCommands.set("lock/run/" + NOTE, 0, run);
+    Blocking.await(nodes.get(0).metadata.commit(List.of(start)));
+    await("an owner", () -> servers.stream().anyMatch(s -> s.notes.owners().owns(NOTE)));
   }
 
   private int recovered() {

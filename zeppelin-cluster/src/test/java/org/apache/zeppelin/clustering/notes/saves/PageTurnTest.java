@@ -307,11 +307,10 @@ public class PageTurnTest {
   }
 
   @Test
-  public void aRunThatAnEarlierReleaseMayHaveBegunUnsavedIsNotRepeated() throws IOException {
-    assertFalse(admit("RUN_PARAGRAPH", "change page 1 3 @2:python=1"));
-    assertEquals(List.of("refused"), told("outcome"));
-    assertTrue(admit("RUN_PARAGRAPH", "change page 1 3 @2:"));
+  public void aPageOfTheFirstReleaseGetsItsReceipts() throws IOException {
     assertTrue(admit("RUN_PARAGRAPH", "change page 1 3 @3:python=1"));
+    turn().done();
+    assertEquals("done", told("outcome").get(0));
   }
 
   @Test

@@ -13,6 +13,7 @@ import static org.mockito.ArgumentMatchers.eq;
 import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
+import static org.mockito.Mockito.times;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
@@ -245,11 +246,26 @@ public class EventGatewayTest {
 
     when(owners.other("closed", false)).thenReturn(Optional.of("owner"));
     gateway.forward("runParagraphs", of(run));
-    verify(relay).deliver(eq("owner"), call(Set.of(), null));
+    // The first one checks that the owner answers.
+    verify(relay, times(2)).deliver(eq("owner"), call(Set.of(), null));
 
     when(runs.userOf("md", "p")).thenReturn(Optional.of("ann"));
     gateway.forward("runParagraphs", of(run));
     verify(relay).deliver(eq("owner"), call(Set.of(), "ann"));
+  }
+
+  @Test
+  public void aProcessRepeatsARunOnlyIfItsOwnerWasGoneBefore() throws Exception {
+    Object[] run = of(new RunParagraphsEvent("N", List.of("q"), List.of(), "p"));
+    when(owners.other("N", false)).thenReturn(Optional.of("owner"));
+    byte[] answer = process(mock(RemoteInterpreterEventService.Iface.class), request());
+    IOException lost = new IOException("no answer");
+    when(relay.deliver(any(), any())).thenThrow(lost).thenReturn(answer).thenThrow(lost);
+    for (Class<?> error : List.of(TException.class, InterpreterRPCException.class)) {
+      assertEquals(
+          error,
+          assertThrows(TException.class, () -> gateway.forward("runParagraphs", run)).getClass());
+    }
   }
 
   @Test

@@ -6,8 +6,10 @@ import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertNotEquals;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
+import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.contains;
 import static org.mockito.ArgumentMatchers.eq;
+import static org.mockito.Mockito.doNothing;
 import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.mockingDetails;
@@ -367,7 +369,14 @@ public class FormerProcessesTest {
 
     @Override
     public InterpreterResult interpret(String text, InterpreterContext context) {
-      if (text.equals("wait")) {
+      if (text.startsWith("progress ")) {
+        context.setProgress(Integer.parseInt(text.substring(text.indexOf(' ') + 1)));
+      }
+      if (text.startsWith("call ")) {
+        List<String> ids = List.of(text.substring(text.indexOf(' ') + 1));
+        context.getIntpEventClient().runParagraphs("note", ids, List.of(), "p");
+      }
+      if (text.equals("wait") || text.startsWith("progress ")) {
         new Scanner(System.in, StandardCharsets.UTF_8).nextLine();
       }
       return new InterpreterResult(
@@ -390,7 +399,7 @@ public class FormerProcessesTest {
 
     @Override
     public int getProgress(InterpreterContext context) {
-      return 0;
+      return context.getParagraphId().equals("p") ? 7 : 0;
     }
   }
 
@@ -635,6 +644,66 @@ public class FormerProcessesTest {
         assertEquals(answer.get(), cancelled == 5, answer.get().contains("was not run"));
       }
       assertEquals("all but jobs 2 and 5 have run", "7 {}", client.run(current, sends));
+    }
+  }
+
+  private static RemoteInterpreterContext ofJob(int number) {
+    String id = ReceivedParagraphs.id("owner", number);
+    return context("p").setLocalProperties(Map.of(ReceivedParagraphs.RUN_ID, id));
+  }
+
+  /** The clones of a note have the same ids of paragraphs, and run side by side in sessions. */
+  @Test
+  public void eachJobHasItsOwnProgress() throws Exception {
+    int port = FreePorts.one();
+    interpreter(port);
+    String type = Counting.class.getName();
+    ParagraphSends sends = new ParagraphSends(null, former::prepare, () -> {});
+    try (TSocket first = new TSocket(HOST, port);
+        TSocket second = new TSocket(HOST, port);
+        TSocket third = new TSocket(HOST, port)) {
+      List<Unreliable> clones = List.of(new Unreliable(first), new Unreliable(second));
+      Unreliable user = new Unreliable(third);
+      former.prepare(user);
+      user.createInterpreter(
+          GROUP, "other", type, Map.of("zeppelin.interpreter.localRepo", "r"), "user");
+      clones.get(0).send_interpret("session", type, "progress 40", ofJob(1));
+      clones.get(1).send_interpret("other", type, "wait", ofJob(2));
+
+      for (int number : List.of(1, 2)) {
+        String session = number == 1 ? "session" : "other";
+        JobRecord job = record(number);
+        job.bind(1, true);
+        Await.until("the job runs", () -> sends.status(user, session, job).isRunning());
+        int own = number == 1 ? 40 : 7;
+        Await.until(
+            "its progress",
+            () -> user.getProgress(session, type, context(sends.nameOf(job))) == own);
+      }
+    }
+  }
+
+  @Test
+  public void aCallOfOtherParagraphsFailsUnlessAServerConfirmsIt() throws Exception {
+    int port = FreePorts.one();
+    interpreter(port);
+    try (TSocket socket = new TSocket(HOST, port)) {
+      Unreliable client = new Unreliable(socket);
+      former.prepare(client);
+      doNothing()
+          .doThrow(new InterpreterRPCException("java.io.IOException: Not existed paragraphId: q"))
+          .doThrow(new InterpreterRPCException("not saved"))
+          .doThrow(new TException("the owner is gone"))
+          .when(service)
+          .runParagraphs(any());
+      List<String> codes = new ArrayList<>();
+      for (int number = 1; number <= 4; number++) {
+        codes.add(
+            client
+                .interpret("session", Counting.class.getName(), "call q", ofJob(number))
+                .getCode());
+      }
+      assertEquals(List.of("SUCCESS", "SUCCESS", "ERROR", "ERROR"), codes);
     }
   }
 

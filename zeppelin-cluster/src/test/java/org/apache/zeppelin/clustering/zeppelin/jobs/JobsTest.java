@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.zeppelin.jobs;
 
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
@@ -27,23 +28,32 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.jobs.Code;
-import org.apache.zeppelin.clustering.jobs.JobLife;
 import org.apache.zeppelin.clustering.jobs.JobLife.Answer;
 import org.apache.zeppelin.clustering.jobs.JobLife.Cancel;
 import org.apache.zeppelin.clustering.jobs.JobLife.Cause;
+import org.apache.zeppelin.clustering.jobs.JobLife.Phase;
 import org.apache.zeppelin.clustering.jobs.JobQueues;
 import org.apache.zeppelin.clustering.jobs.JobRecord;
+import org.apache.zeppelin.clustering.jobs.JobRunner;
+import org.apache.zeppelin.clustering.jobs.Outcome;
 import org.apache.zeppelin.clustering.jobs.RunCode;
 import org.apache.zeppelin.clustering.jobs.TestJob;
 import org.apache.zeppelin.clustering.metadata.Await;
+import org.apache.zeppelin.clustering.notes.saves.RequestContext;
+import org.apache.zeppelin.clustering.notes.saves.RequestContexts;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.CurrentParagraph;
+import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinNote;
 import org.apache.zeppelin.clustering.zeppelin.release.PersonalCopies;
 import org.apache.zeppelin.clustering.zeppelin.release.StoredJobs;
 import org.apache.zeppelin.display.AngularObjectRegistry;
@@ -82,6 +92,7 @@ public class JobsTest {
   private TestJob ahead;
 
   private Note note = new Note();
+  private final RequestContexts contexts = new RequestContexts(null, null, null, null);
 
   @Before
   public void prepare() throws Exception {
@@ -123,12 +134,48 @@ public class JobsTest {
     note.setCredentials(mock(Credentials.class));
   }
 
-  private void start(String user, String id, String text, Map<String, Object> values) {
-    Runnable end = jobs.requests(id, text, values, null, new AuthenticationInfo(user));
+  private void start(String user, String id, String text, Map<String, Object> values)
+      throws IOException {
+    start(user, id, text, values, false);
+    contexts.end();
+  }
+
+  private void start(
+      String user, String id, String text, Map<String, Object> values, boolean blocking)
+      throws IOException {
+    RequestContext request = contexts.begin();
+    Closeable end = jobs.requests(request, id, text, values, null, new AuthenticationInfo(user));
     note.getParagraph(id).setText(text);
-    jobs.record(note);
-    jobs.execute(note.getParagraph(id), null, false);
-    end.run();
+    request.saveBegins(new ZeppelinNote(note)).run();
+    jobs.execute(request, note.getParagraph(id), null, blocking);
+    end.close();
+  }
+
+  /** Returns when a REST call waits for its job of p. Its request ends after the action. */
+  private Future<Void> call(String user, String text, Callable<Void> atResult) throws Exception {
+    int before = Jobs.of(note.getParagraph("p")).size();
+    FutureTask<Void> call =
+        new FutureTask<>(
+            () -> {
+              try {
+                start(user, "p", text, null, true);
+                return atResult.call();
+              } finally {
+                contexts.end();
+              }
+            });
+    new Thread(call).start();
+    Await.until(
+        "the start",
+        () ->
+            Jobs.of(note.getParagraph("p")).stream()
+                .skip(before)
+                .anyMatch(job -> job.phase() == (before == 0 ? Phase.QUEUED : Phase.WAITING)));
+    return call;
+  }
+
+  private static String failureOf(Future<Void> call) {
+    return assertThrows(ExecutionException.class, call::get).getCause().getMessage();
   }
 
   private void block() {
@@ -255,16 +302,20 @@ public class JobsTest {
 
   @Test
   public void aBlockingCallerGetsItsOwnResultWhenThatIsSaved() throws Throwable {
-    Paragraph shown = note.getParagraph("p");
-    Closeable answer = jobs.answers(() -> {});
-    start("ann", "p", "first", null);
-    CompletableFuture.runAsync(() -> start("bob", "p", "second", null)).join();
-    ParagraphJob job = jobOfP();
+    Future<Void> first =
+        call(
+            "ann",
+            "first",
+            () -> {
+              assertEquals(Job.Status.FINISHED, note.getParagraph("p").getStatus());
+              assertEquals(Phase.WAITING, Jobs.of(note.getParagraph("p")).get(1).phase());
+              assertEquals(List.of("ann first"), executed);
+              return null;
+            });
+    start("bob", "p", "second", null);
+
     ahead.answer(Answer.SUCCESS);
-    assertTrue(job.awaitEnd(Long.MAX_VALUE) && job.hasParagraph());
-    assertEquals(Job.Status.FINISHED, shown.getStatus());
-    assertEquals(List.of("ann first"), executed);
-    answer.close();
+    first.get();
     runAll();
     assertEquals(List.of("ann first", "bob second"), executed);
   }
@@ -290,13 +341,11 @@ public class JobsTest {
 
   @Test
   public void aFormerOwnerNeitherRunsAJobNorTellsItsCallerAnOutcome() throws Throwable {
-    Closeable answer = jobs.answers(() -> {});
-    start("ann", "p", "code", null);
+    Future<Void> call = call("ann", "code", () -> null);
     when(server.keeps(any())).thenReturn(false);
     ahead.answer(Answer.SUCCESS);
-    jobOfP().awaitEnd(Long.MAX_VALUE);
+    assertEquals(Jobs.LEFT, failureOf(call));
     assertEquals(List.of(), executed);
-    assertEquals(Jobs.LEFT, assertThrows(IOException.class, answer::close).getMessage());
   }
 
   /** This server may own the note again, after another one has changed it. */
@@ -312,11 +361,10 @@ public class JobsTest {
   @Test
   public void aCancelEndsAllJobsOfItsParagraphAlsoIfNothingCanBeSaved() throws Exception {
     start("ann", "p", "stream", null);
-    Closeable answer = jobs.answers(() -> {});
-    start("bob", "p", "second", null);
+    Future<Void> call = call("bob", "second", () -> null);
     doThrow(new IOException("disk full")).when(server).save(note);
     assertThrows(IOException.class, () -> jobs.cancel(note.getParagraph("p"), () -> {}));
-    assertTrue(assertThrows(IOException.class, answer::close).getMessage().contains("cancelled"));
+    assertTrue(failureOf(call).contains("cancelled"));
     assertEquals(Job.Status.ABORT, note.getParagraph("p").getStatus());
     runAll();
     assertEquals(List.of(), executed);
@@ -365,7 +413,7 @@ public class JobsTest {
     verify(process, timeout(60_000).atLeast(2)).callRemoteFunction(any());
     verify(interpreter, never()).cancel(any());
     arrived.set(true);
-    job.awaitCancel(60_000);
+    JobRunner.awaitCancel(job.life(), 60_000);
     verify(interpreter).cancel(any());
     answers.countDown();
     assertTrue(runAll().contains("may have run to its end"));
@@ -418,6 +466,74 @@ public class JobsTest {
     jobOfP().abandon();
   }
 
+  /** The run's entry has the record of such a job, and its next driver adds it again. */
+  private ParagraphJob step(String paragraphId, boolean sent) {
+    RunCode run = jobs.listOf(note).addRun("run", new RunCode());
+    Paragraph shown = note.getParagraph(paragraphId);
+    Code code = Jobs.codeOf(shown, "step");
+    AuthenticationInfo ann = new AuthenticationInfo("ann");
+    ParagraphJob job =
+        sent
+            ? jobs.continued(run, shown, code, ann, "owner 1", "group", 7)
+            : jobs.step(run, shown, code, ann, true);
+    job.start();
+    return job;
+  }
+
+  @Test
+  public void theCancelOfASentStepHoldsOnTheNextOwner() throws Exception {
+    when(server.isSilent("group")).thenReturn(true);
+    when(server.cancel(any(), any())).thenReturn(Cancel.WANTED);
+    ParagraphJob former = step("p", true);
+    jobs.cancel(former.shown(), () -> {});
+    verify(server).save(note);
+
+    changeOwner(true);
+    ParagraphJob next = step("p", true);
+
+    verify(server, timeout(60_000).atLeastOnce()).cancel(same(next.record()), any());
+    assertFalse(step("q", false).life().isCancelled());
+    former.abandon();
+    next.abandon();
+  }
+
+  @Test
+  public void theNextOwnerKnowsEachStepThatHasEndedSinceTheLastSentOne() throws Exception {
+    note.addParagraph(new Paragraph("r", note, null));
+    step("p", false);
+    runAll();
+    jobs.cancel(step("q", false).shown(), () -> {});
+    step("r", false).life().forbid("The run has left this server");
+    runAll();
+
+    changeOwner(true);
+    RunCode run = jobs.listOf(note).runs().get("run");
+    assertEquals(Optional.of(Outcome.FINISHED), run.outcomeOf("p"));
+    assertEquals(Optional.of(Outcome.WITHDRAWN), run.outcomeOf("q"));
+    assertEquals(Optional.empty(), run.outcomeOf("r"));
+
+    step("r", false);
+    runAll();
+    assertEquals("the entry has passed it", Optional.empty(), run.outcomeOf("p"));
+  }
+
+  /** Another thread can save the note at any moment. */
+  @Test
+  public void aParagraphHasItsLastStatusBeforeItsRecordEnds() throws Exception {
+    start("ann", "p", "code", null);
+    Set<Job.Status> withoutRecord = ConcurrentHashMap.newKeySet();
+    when(server.listener())
+        .then(
+            call -> {
+              if (jobs.listOf(note).toSave().isEmpty()) {
+                withoutRecord.add(note.getParagraph("p").getStatus());
+              }
+              return null;
+            });
+    runAll();
+    assertEquals(Set.of(Job.Status.FINISHED), withoutRecord);
+  }
+
   @Test
   public void aJobWhoseProcessIsGoneRunsInNoOther() throws Throwable {
     when(server.processWithIds("group")).thenReturn(Optional.of(7L));
@@ -468,6 +584,7 @@ public class JobsTest {
     Paragraph shown = note.getParagraph("p");
 
     jobs.continued(
+            new RunCode(),
             shown,
             Jobs.codeOf(shown),
             AuthenticationInfo.ANONYMOUS,
@@ -478,6 +595,6 @@ public class JobsTest {
 
     verifyNoInteractions(other);
     verify(own).setOpened(true);
-    assertEquals(JobLife.Phase.QUEUED, jobOfP().life().phase());
+    assertEquals(Phase.QUEUED, jobOfP().life().phase());
   }
 }

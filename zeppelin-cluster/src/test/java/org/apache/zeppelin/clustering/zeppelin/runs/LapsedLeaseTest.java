@@ -44,7 +44,7 @@ public class LapsedLeaseTest {
     when(note.getId()).thenReturn("note");
     when(note.getParagraph("p")).thenReturn(paragraph);
     when(runs.jobs()).thenReturn(jobs);
-    when(jobs.step(any(), any(), any(), anyBoolean())).thenReturn(job);
+    when(jobs.step(any(), any(), any(), any(), anyBoolean())).thenReturn(job);
     when(job.shown()).thenReturn(paragraph);
     when(job.awaitEnd(anyLong())).thenReturn(true);
     when(job.life().outcome()).thenReturn(Optional.of(Outcome.FINISHED));

@@ -4,24 +4,19 @@ package org.apache.zeppelin.clustering.zeppelin.runs;
 
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
-import static org.junit.Assert.assertNotEquals;
 import static org.junit.Assert.assertNull;
 import static org.junit.Assert.assertThrows;
 import static org.mockito.ArgumentMatchers.any;
-import static org.mockito.ArgumentMatchers.anyBoolean;
 import static org.mockito.ArgumentMatchers.anyLong;
 import static org.mockito.ArgumentMatchers.contains;
-import static org.mockito.ArgumentMatchers.same;
 import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
 import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.doReturn;
 import static org.mockito.Mockito.mock;
-import static org.mockito.Mockito.spy;
-import static org.mockito.Mockito.times;
 import static org.mockito.Mockito.verify;
-import static org.mockito.Mockito.verifyNoInteractions;
 import static org.mockito.Mockito.when;
 
+import com.google.gson.Gson;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,15 +26,15 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import org.apache.zeppelin.clustering.jobs.JobList;
 import org.apache.zeppelin.clustering.jobs.Outcome;
-import org.apache.zeppelin.clustering.runs.LocalRun.Arrival;
+import org.apache.zeppelin.clustering.jobs.RunCode;
 import org.apache.zeppelin.clustering.runs.Run;
 import org.apache.zeppelin.clustering.runs.RunControl;
 import org.apache.zeppelin.clustering.runs.Step;
 import org.apache.zeppelin.clustering.zeppelin.jobs.Jobs;
 import org.apache.zeppelin.clustering.zeppelin.jobs.ParagraphJob;
 import org.apache.zeppelin.clustering.zeppelin.notes.Recovery;
-import org.apache.zeppelin.interpreter.ConfInterpreter;
 import org.apache.zeppelin.interpreter.InterpreterResult;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
@@ -49,22 +44,69 @@ import org.junit.Test;
 
 /** How a continued run treats the paragraph of its lost owner, and which errors it records. */
 public class ZeppelinRunTest {
+  private static final String MARK = "job:7:owner 1/group";
 
-  /** Otherwise the run would fail, because the paragraph seems to have run meanwhile. */
-  @Test
-  public void aConfParagraphThatWasSavedAsRunningCanBeSentAgain() {
-
+  /** Returns what the next owner does about the sent paragraph. */
+  private static String recovery(String mark, boolean personal, Job.Status stored, String run)
+      throws IOException {
     ZeppelinRuns runs = mock(ZeppelinRuns.class);
+    Note note = new Note();
+    ZeppelinRun continued = personalRun(runs, note);
+    note.setPersonalizedMode(personal);
+    note.getParagraph("p").setStatusWithoutNotification(stored);
+    List<String> done = new ArrayList<>();
+    ParagraphJob job = mock(ParagraphJob.class, RETURNS_DEEP_STUBS);
+    when(job.shown()).thenReturn(note.getParagraph("p"));
+    JobList list = new JobList("");
+    list.addRun("r", new Gson().fromJson(run, RunCode.class));
+    Jobs jobs = mock(Jobs.class, call -> done.add(call.getMethod().getName()) ? job : null);
+    doReturn(list).when(jobs).listOf(note);
+    Recovery recovery = mock(Recovery.class);
+    doAnswer(call -> done.add("unknown")).when(recovery).fail(any(), contains("not known"));
+    when(runs.jobs()).thenReturn(jobs);
+    when(runs.recovery()).thenReturn(recovery);
+    when(runs.owns(any())).thenReturn(true);
+    RunControl control = mock(RunControl.class);
+    when(control.givesUp()).thenReturn(true);
+    continued.begin();
 
-    Note note = mock(Note.class);
-    Paragraph paragraph = new Paragraph("p", note, null);
-    paragraph.setStatusWithoutNotification(Job.Status.RUNNING);
-    when(note.getParagraph("p")).thenReturn(paragraph);
-    ZeppelinRun run =
-        new ZeppelinRun(runs, note, null, null, new RunSetup(RunSetup.Mode.NOTE), false);
+    return Step.DONE.equals(continued.recover("p", mark, control))
+        ? "done" + done
+        : done.toString();
+  }
 
-    assertEquals(Arrival.NEVER, run.arrival("p", "none"));
-    assertEquals(Job.Status.ABORT, paragraph.getStatus());
+  @Test
+  public void theNextOwnerReadsTheOutcomeOfAStepOrContinuesItsJob() throws IOException {
+    Job.Status finished = Job.Status.FINISHED;
+    assertEquals("done[]", recovery(MARK, false, finished, "{'outcomes':{'p':'FINISHED'}}"));
+    assertEquals("[]", recovery(MARK, false, Job.Status.ABORT, "{'outcomes':{'p':'NOT_BEGUN'}}"));
+    // The status can be that of an earlier run. An owner of 0.2.0 saves no outcome either.
+    assertEquals("[continued]", recovery(MARK, false, finished, "{}"));
+    assertEquals("[continued]", recovery(MARK, true, finished, "{}"));
+    assertEquals("%conf", "[step]", recovery("none", false, Job.Status.RUNNING, "{}"));
+  }
+
+  @Test
+  public void aStepWithoutAnIdIsContinuedOnlyIfItWasSavedAsRunningForAllUsers() throws IOException {
+    assertEquals("[continued]", recovery(null, false, Job.Status.RUNNING, "{}"));
+    assertEquals("[unknown]", recovery(null, false, Job.Status.FINISHED, "{}"));
+    assertEquals("[unknown]", recovery(null, true, Job.Status.RUNNING, "{}"));
+  }
+
+  @Test
+  public void pagesGetTheFormerValuesOfANoteThatWasSavedWithParameters() {
+    ZeppelinRuns runs = mock(ZeppelinRuns.class);
+    Note note = new Note();
+    ZeppelinRun run = personalRun(runs, note);
+    note.setPersonalizedMode(false);
+    Paragraph paragraph = note.getParagraph("p");
+    paragraph.settings.setParams(Map.of("day", "tue"));
+    run.use(new RunSetup.Parameters(Map.of("day", "tue")));
+
+    run.continues(null);
+
+    assertEquals(Map.of(), paragraph.settings.getParams());
+    verify(runs).showToScripts(paragraph);
   }
 
   @Test
@@ -182,7 +224,7 @@ public class ZeppelinRunTest {
             new AuthenticationInfo("ann"),
             new RunSetup(RunSetup.Mode.PAGE),
             false)
-        .recover("p", mock(RunControl.class));
+        .recover("p", MARK, mock(RunControl.class));
 
     assertEquals(List.of(true), savedWithLease);
   }
@@ -211,31 +253,6 @@ public class ZeppelinRunTest {
     Run run = Run.builder("r", "n").trigger(trigger).build();
     return new ZeppelinRun(
         mock(ZeppelinRuns.class), note, run, null, new RunSetup(RunSetup.Mode.PAGE), false);
-  }
-
-  @Test
-  public void aPersonalRunIsRecoveredOnlyIfItsProcessConfirmsTheJob() {
-    Recovery recovery = mock(Recovery.class);
-    ZeppelinRuns runs = mock(ZeppelinRuns.class);
-
-    when(runs.recovery()).thenReturn(recovery);
-    Note note = new Note();
-    ZeppelinRun run = personalRun(runs, note);
-    Paragraph own = note.getParagraph("p").getUserParagraph("ann");
-    own.setStatusWithoutNotification(Job.Status.FINISHED);
-
-    assertEquals(Arrival.UNKNOWN, run.arrival("p", "mark"));
-    assertNotEquals(Step.DONE, run.recover("p", null));
-    verify(recovery).fail(same(own), any());
-    verifyNoInteractions(runs.jobs());
-
-    assertEquals(Arrival.ARRIVED, run.arrival("p", "job:7:owner 1/group"));
-    ParagraphJob job = runs.jobs().continued(same(own), any(), any(), any(), any(), anyLong());
-    when(job.shown()).thenReturn(own);
-    RunControl control = mock(RunControl.class);
-    when(control.left()).thenReturn(true);
-    run.recover("p", control);
-    verify(job).start();
   }
 
   @Test
@@ -278,47 +295,6 @@ public class ZeppelinRunTest {
       assertEquals("sent", paragraph.getText());
       assertEquals(Map.of("value", "sent"), paragraph.settings.getParams());
       assertEquals(config, paragraph.getConfig());
-    }
-  }
-
-  @Test
-  public void confIsAppliedAgainOnlyIfItWasLostAndThenWithAWarning() throws Exception {
-    for (int losses : List.of(0, 1)) {
-      Note note = mock(Note.class);
-      Paragraph first = spy(new Paragraph("conf", note, null));
-      first.setText("%sh.conf target edited");
-      ConfInterpreter conf = mock(ConfInterpreter.class, RETURNS_DEEP_STUBS);
-      doReturn(conf).when(first).getBindedInterpreter();
-      Paragraph second = new Paragraph("p", note, null);
-      when(note.getParagraph("conf")).thenReturn(first);
-      when(note.getParagraph("p")).thenReturn(second);
-      ParagraphJob job = mock(ParagraphJob.class, RETURNS_DEEP_STUBS);
-      doReturn(second).when(job).shown();
-      when(job.awaitEnd(anyLong())).thenReturn(true);
-      when(job.life().outcome()).thenReturn(Optional.of(Outcome.WITHDRAWN));
-      Jobs jobs = mock(Jobs.class);
-      when(jobs.step(any(), any(), any(), anyBoolean())).thenReturn(job);
-      ZeppelinRuns runs = mock(ZeppelinRuns.class);
-      when(runs.jobs()).thenReturn(jobs);
-      when(runs.owns(any())).thenReturn(true);
-      when(runs.mayRun(any(), any(AuthenticationInfo.class))).thenReturn(true);
-      when(runs.lacksConf(any())).thenReturn(losses > 0);
-      ZeppelinRun run =
-          new ZeppelinRun(
-              runs,
-              note,
-              null,
-              new AuthenticationInfo("ann"),
-              new RunSetup(RunSetup.Mode.PAGE),
-              false);
-      List.of("conf", "p").forEach(run::add);
-      run.continues(null);
-      RunControl control = mock(RunControl.class);
-
-      run.execute("p", control);
-
-      verify(conf, times(losses)).interpret("target edited", null);
-      verify(control, times(losses)).warn(contains("%conf"));
     }
   }
 }

@@ -38,6 +38,7 @@ import {applyPatch, digest, makePatch, merge, sameLines} from './text.js';
  *   its change of a text; base and sent are before and after at its last transmission; conflict: its signs
  * @property {Premise} [premise]
  * @property {Request[]} [binds] the variables that a button has set for its run
+ * @property {boolean} [early] it sets a variable that an earlier run may not have read yet
  * @property {string} [refusal] why it must not be sent, or sent again; empty if the user need not know
  * @property {boolean} [withdrawn]
  */

@@ -4,7 +4,7 @@
 
 import {Edits} from './edits.js';
 import {equal, fillIn, longTexts} from './note.js';
-import {cannotWait, objection, premiseOf, refuseBehind} from './premises.js';
+import {BINDS, cannotWait, objection, overtakes, premiseOf, refuseBehind} from './premises.js';
 
 /**
  * @import {Page, Request} from './edits.js'
@@ -18,8 +18,6 @@ const VIEWS = new Set(['GET_NOTE', 'RELOAD_NOTE', 'GET_HOME_NOTE', 'LIST_NOTE_JO
 /** A repetition of these does no harm. */
 const READS = /^(LIST_|GET_|ANGULAR_|NOTE_REVISION|UNSUBSCRIBE_|CONVERT_|RELOAD_|COMPLETION|EDITOR_SETTING)/;
 
-/** A run can rely on these. The owner may lose them until it has saved that run. */
-const BINDS = /^ANGULAR_OBJECT_/;
 /** The open note records these. All other operations are commands, which are never repeated. */
 const CHANGES = /PARAGRAPH|_NOTE_FORMS|^NOTE_UPDATE|PERSONALIZED_MODE|SAVE_INTERPRETER_BINDINGS|CHECKPOINT_NOTE/;
 
@@ -139,7 +137,8 @@ export class Exchange {
     } else {
       const kind = VIEWS.has(op) ? 'view' : READS.test(op) ? 'read' : 'command';
       const premise = op === 'NOTE_RENAME' && this.edits?.note.id === data.id && edits ? premiseOf(message, edits) : undefined;
-      this.requests.push({message, kind, state: 'new', number: 0, attempts: 0, since: this.now(), premise});
+      const early = BINDS.test(op) && edits && overtakes(message, edits);
+      this.requests.push({message, kind, state: 'new', number: 0, attempts: 0, since: this.now(), premise, early});
       this.binds = [...this.recentBinds(), ...BINDS.test(op) ? this.requests.slice(-1) : []];
     }
     this.proceed();
@@ -175,7 +174,8 @@ export class Exchange {
       if (next?.kind === 'view' && earlier.length === 0) {
         this.turnTo(next);
       } else if (!next || next.kind === 'view' || this.phase !== 'open'
-          || ((next.kind !== 'read' || BINDS.test(next.message.op)) && earlier.some(({state}) => state === 'sent'))) {
+          || ((next.kind !== 'read' || BINDS.test(next.message.op)) && earlier.some(({state}) => state === 'sent'))
+          || (next.message.op.startsWith('RUN_') && this.requests.some(({message, state}) => state === 'sent' && BINDS.test(message.op)))) {
         return;
       } else if (next.kind === 'command' && this.probe >= 0) {
         this.probe ||= this.transmit({op: 'PING'}, 'other');
@@ -547,6 +547,9 @@ export class Exchange {
         this.page.show({op: 'ERROR_INFO', data: {info: reason}});
       }
     } else if (request.kind !== 'change') {
+      if (outcome === 'refused') {
+        refuseBehind(request, this.requests);
+      }
       this.remove(request);
     } else if (outcome === 'saved') {
       this.remove(request);

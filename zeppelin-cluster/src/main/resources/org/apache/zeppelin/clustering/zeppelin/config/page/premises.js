@@ -20,6 +20,12 @@ import {sameLines} from './text.js';
  * @property {Request[]} cancels the unsaved runs that it cancels
  */
 
+/** A run can rely on these. The owner may lose them until it has saved that run. */
+export const BINDS = /^ANGULAR_OBJECT_/;
+
+/** These languages read a variable only as a form, whose value the job keeps. Others can also call z.angular. */
+const FORMS_ONLY = /^(sql|sh|markdown)$/;
+
 const PLACES = /^(INSERT|COPY|MOVE)_PARAGRAPH/;
 const OF_PARAGRAPH = /^(PATCH|COMMIT|RUN|CANCEL|MOVE)_PARAGRAPH|^PARAGRAPH_(REMOVE|CLEAR_OUTPUT)/;
 
@@ -82,6 +88,22 @@ export function premiseOf(message, edits) {
 }
 
 /**
+ * Whether a run that has not begun could read the variable that a message sets.
+ * @param {Message} message not in the queue yet
+ * @param {Edits} edits
+ */
+export function overtakes({data}, {note, requests}) {
+  const keeps = (/** @type {any} */ paragraph) => FORMS_ONLY.test(paragraph.config?.editorSetting?.language);
+  const started = requests.filter(({message, state, refusal, binds}) =>
+    message.op.startsWith('RUN_') && state !== 'done' && refusal === undefined
+    && !(keeps(message.data) && binds?.some((bind) => bind.message.data.name === data.name)));
+  return [
+    ...started.flatMap(({message}) => concerned(note, message)),
+    ...note.paragraphs.filter((each) => each.status === 'PENDING' && !keeps(each)),
+  ].some(({id}) => id === (data.paragraphId || id));
+}
+
+/**
  * Why a request cannot wait for the end of an interruption.
  * @param {Request} request
  * @returns {string | undefined} empty if the user need not know
@@ -100,7 +122,7 @@ export function cannotWait({message: {op}, premise, since}) {
 }
 
 /**
- * A run can rely on the runs before it, and a removal on a copy.
+ * A run can rely on the runs and variables before it, and a removal on a copy.
  * @param {Request} refused
  * @param {Request[]} requests
  */
@@ -109,6 +131,8 @@ export function refuseBehind(refused, requests) {
   for (const later of requests.slice(requests.indexOf(refused) + 1)) {
     if (op.startsWith('RUN_') && later.message.op.startsWith('RUN_')) {
       later.refusal ??= 'A run that you had started before it was refused';
+    } else if (BINDS.test(op) && later.message.op.startsWith('RUN_')) {
+      later.refusal ??= 'A variable that you had set before it was refused';
     } else if (op === 'COPY_PARAGRAPH' && later.message.op === 'PARAGRAPH_REMOVE') {
       later.refusal ??= 'The copy that you had made before it was refused';
     }
@@ -148,8 +172,11 @@ function samePlace(order, {id, index}, note) {
  * @param {Note} note
  * @returns {string | undefined} empty if the user need not know
  */
-export function objection({message, kind, premise, edit, late, since}, note) {
+export function objection({message, kind, premise, edit, late, since, early}, note) {
   const {op, data} = message;
+  if (late && early) {
+    return `The connection was interrupted, and a run that you had started before would get the new value of "${data.name}"`;
+  }
   /* The paragraph has gone while the request was under way. What the user had typed is in a new one. */
   if (kind === 'change' && OF_PARAGRAPH.test(op) && !premise && !edit && !note.paragraphs.some(({id}) => id === data.id)) {
     return /^(RUN|MOVE)_/.test(op) ? 'The note does not have the paragraph any more' : '';

@@ -1,21 +1,27 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.apache.zeppelin.clustering.real;
+package org.apache.zeppelin.clustering.effects;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Compares what has run with what users have asked for and were told. Has no clock or file. */
-final class EffectRules {
-  enum Defect {
+/**
+ * Compares what has run with what users have asked for and were told, for the simulator, chaos and
+ * the trial of effects. Has no clock or file.
+ */
+public final class EffectRules {
+  /** A broken guarantee. */
+  public enum Defect {
     NOBODY_STARTED_IT,
     OTHER_TEXT,
     OTHER_USER,
@@ -26,7 +32,9 @@ final class EffectRules {
     OUT_OF_ORDER,
     DROPPED_WITHOUT_A_WORD,
     SUCCEEDED_WITHOUT_ITS_END,
-    FAILED_ALTHOUGH_ITS_PROCESS_LIVED
+    FAILED_WITHOUT_A_CAUSE,
+    RECORDED_TWICE,
+    UNTRUE_OUTCOME
   }
 
   private final List<Effect> journal;
@@ -47,7 +55,7 @@ final class EffectRules {
   }
 
   /** Returns each case of each defect, with the actions, effects and faults around it. */
-  static Map<Defect, List<String>> check(List<Batch> batches, List<Effect> journal) {
+  public static Map<Defect, List<String>> check(List<Batch> batches, List<Effect> journal) {
     EffectRules rules = new EffectRules(journal);
     Set<String> asked = new HashSet<>();
     for (Batch batch : batches) {
@@ -74,7 +82,7 @@ final class EffectRules {
   }
 
   private Set<Defect> defectsOf(Batch batch) {
-    Set<Defect> defects = new HashSet<>();
+    Set<Defect> defects = defectsOfRecords(batch);
     int earliest = 0;
     for (Batch.Job job : batch.jobs) {
       List<Integer> starts = at("start", job.id);
@@ -85,7 +93,7 @@ final class EffectRules {
       Stream.concat(starts.stream(), ends.stream())
           .forEach(i -> defects.addAll(differences(batch.inputs, journal.get(i).inputs)));
 
-      if (first("start", job.id) < earliest) {
+      if (first("start", job.id) < earliest || first("end", job.id) < first("start", job.id)) {
         defects.add(Defect.OUT_OF_ORDER);
       }
       if (batch.order == Batch.Order.STEPS) {
@@ -93,23 +101,65 @@ final class EffectRules {
       } else if (batch.order == Batch.Order.QUEUE && !starts.isEmpty()) {
         earliest = starts.get(0);
       }
-      if (job.verdict == Batch.Verdict.NONE) {
-        defects.add(Defect.DROPPED_WITHOUT_A_WORD);
-      } else if (job.verdict == Batch.Verdict.WITHDRAWN && !starts.isEmpty()) {
-        defects.add(Defect.NOBODY_STARTED_IT);
-      } else if (job.verdict == Batch.Verdict.CANCELLED
-          && !starts.stream().allMatch(i -> wasUnplugged(journal.get(i).machine, batch))) {
-        defects.add(Defect.RAN_AFTER_ITS_CANCEL);
-      } else if (job.verdict == Batch.Verdict.SUCCEEDED
-          && first("end", job.id) >= first("settled", batch.id)) {
-        defects.add(Defect.SUCCEEDED_WITHOUT_ITS_END);
-      } else if (job.verdict == Batch.Verdict.FAILED
-          && !batch.mayFail
-          && batch.jobs.stream().allMatch(each -> lived(each.interpreter, batch))) {
-        defects.add(Defect.FAILED_ALTHOUGH_ITS_PROCESS_LIVED);
+      defectOfVerdict(job, batch).ifPresent(defects::add);
+    }
+    return defects;
+  }
+
+  private Set<Defect> defectsOfRecords(Batch batch) {
+    Set<Defect> defects = EnumSet.noneOf(Defect.class);
+    if (batch.outcomes.size() > 1) {
+      defects.add(Defect.RECORDED_TWICE);
+    }
+    for (String outcome : batch.outcomes) {
+      if (outcome.equals("succeeded") != batch.allDone
+          || (outcome.equals("cancelled") && !batch.mayBeCancelled)) {
+        defects.add(Defect.UNTRUE_OUTCOME);
+      } else if (outcome.matches("skipped|missed") && !mayFail(batch)) {
+        defects.add(Defect.FAILED_WITHOUT_A_CAUSE);
       }
     }
     return defects;
+  }
+
+  private Optional<Defect> defectOfVerdict(Batch.Job job, Batch batch) {
+    Optional<Effect> start = at("start", job.id).stream().findFirst().map(journal::get);
+    boolean ended = first("end", job.id) < first("settled", batch.id);
+    switch (job.verdict) {
+      case NONE:
+        return Optional.of(Defect.DROPPED_WITHOUT_A_WORD);
+      case SUCCEEDED:
+        return unless(ended, Defect.SUCCEEDED_WITHOUT_ITS_END);
+      case FAILED:
+        return unless(mayFail(batch), Defect.FAILED_WITHOUT_A_CAUSE);
+      case OVERWRITTEN:
+        return unless(ended || mayFail(batch), Defect.DROPPED_WITHOUT_A_WORD);
+      case REFUSED:
+        return unless(
+            mayFail(batch) || !faulty("asked", "settled", batch).isEmpty(),
+            Defect.FAILED_WITHOUT_A_CAUSE);
+      case WITHDRAWN:
+        return unless(start.isEmpty(), Defect.NOBODY_STARTED_IT);
+      case CANCELLED:
+        return unless(start.isEmpty(), Defect.RAN_AFTER_ITS_CANCEL);
+      case CANCELLED_IN_PROCESS:
+        return unless(
+            start.isEmpty() || faulty("cancels", "cancelled", batch).contains(start.get().machine),
+            Defect.RAN_AFTER_ITS_CANCEL);
+      case STOPPED:
+        // A shell can outlive its interpreter process.
+        return unless(at("end", job.id).isEmpty() || mayFail(batch), Defect.RAN_AFTER_ITS_CANCEL);
+      default:
+        return Optional.empty();
+    }
+  }
+
+  private static Optional<Defect> unless(boolean holds, Defect defect) {
+    return holds ? Optional.empty() : Optional.of(defect);
+  }
+
+  private boolean mayFail(Batch batch) {
+    return batch.mayFail || !batch.jobs.stream().allMatch(job -> lived(job.interpreter, batch));
   }
 
   private static List<Defect> differences(String expected, String found) {
@@ -149,15 +199,18 @@ final class EffectRules {
     return lives;
   }
 
-  private boolean wasUnplugged(String machine, Batch batch) {
-    boolean unplugged = false;
-    for (int i = 0; i < first("settled", batch.id); i++) {
+  /** The machines that have a fault at some moment between two lines of the batch. */
+  private Set<String> faulty(String from, String to, Batch batch) {
+    Set<String> machines = new HashSet<>();
+    for (int i = 0; i < first(to, batch.id); i++) {
       Effect effect = journal.get(i);
-      if (effect.isUnplugging(machine)) {
-        unplugged = effect.kind.equals("away") || i > first("asked", batch.id);
+      if (effect.kind.matches("down|away")) {
+        machines.add(effect.subject);
+      } else if (effect.isOfFault() && i < first(from, batch.id)) {
+        machines.remove(effect.subject);
       }
     }
-    return unplugged;
+    return machines;
   }
 
   private String describe(Batch batch) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.apache.zeppelin.clustering.real;
+package org.apache.zeppelin.clustering.effects;
 
 import java.time.Instant;
 import java.util.List;
@@ -10,23 +10,24 @@ import java.util.List;
  * <pre>
  * start|end JOB MACHINE INTERPRETER TEXT USER FORM CONFIGURATION
  * asked|settled BATCH
+ * cancels|cancelled BATCH      before a cancel, and after its confirmation
  * down|up MACHINE FAULT        a fault that ends the interpreter processes of the machine
  * away|back MACHINE FAULT      any other fault
  * </pre>
  */
-final class Effect {
-  final long millis;
-  final String kind;
-  final String subject;
-  final String machine;
-  final String interpreter;
+public final class Effect {
+  public final long millis;
+  public final String kind;
+  public final String subject;
+  public final String machine;
+  public final String interpreter;
 
   /** Text, user, form value and configuration. */
-  final String inputs;
+  public final String inputs;
 
   private final String line;
 
-  Effect(String line) {
+  public Effect(String line) {
     this.line = line;
     String[] words = (line + "    ").split(" ", 6);
     millis = (long) (Double.parseDouble(words[0]) * 1000);
@@ -45,13 +46,8 @@ final class Effect {
     return List.of("down", "up", "away", "back").contains(kind);
   }
 
-  /** True if the machine loses its network, or gets it back. */
-  boolean isUnplugging(String name) {
-    return line.endsWith(" " + name + " UNPLUG");
-  }
-
   /** The same line for another job. */
-  Effect of(String job) {
+  public Effect of(String job) {
     return new Effect(line.replace(" " + subject + " ", " " + job + " "));
   }
 
