@@ -16,13 +16,16 @@
  *       finds the process ({@code ParagraphJob}). The record is saved with the epoch of that
  *       process.
  *   <li>The job is sent with its id, which the process accepts once ({@code
- *       interpreters.ParagraphSends}). Another thread asks the process until the job runs.
+ *       interpreters.ParagraphSends}). Another thread asks for its status until it runs.
  *   <li>{@link JobLife} turns the answer into an {@link Outcome}. One save adds the result to the
  *       paragraph and removes the record.
  * </ol>
  *
  * <p>A cancel is a state of {@link JobLife}. It ends a job that no process can have. For any other,
  * a thread repeats it until the process confirms it.
+ *
+ * <p>The jobs of a run take the same steps. The entry of the run has their record, and {@link
+ * RunCode} their cancel and outcome.
  *
  * <p>The next owner of the note reads the records, and begins at step 2. No class here uses
  * Zeppelin, and only {@link JobRunner} and {@link JobQueues} use threads.
