@@ -358,7 +358,9 @@ public class SurroundingsIT {
   @Test
   public void theCommandForSystemdFindsAServerWithoutTls() throws Exception {
     try {
-      assertContains(execStop(2), ids.get(1) + " is drained");
+      // Server 3 is down, so a stop would end the majority.
+      String said = assertThrows(IOException.class, () -> execStop(2)).getMessage();
+      assertContains(said, ids.get(1) + " is drained. Do not stop it");
     } finally {
       cluster.delete(1, "/cluster/servers/" + ids.get(1) + "/drain");
       cluster.awaitReadiness(2, 200, "");
