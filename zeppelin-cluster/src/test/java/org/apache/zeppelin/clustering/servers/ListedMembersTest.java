@@ -95,7 +95,7 @@ public class ListedMembersTest {
 
   @Test
   public void aBadFileChangesNothing() throws IOException {
-    for (String content : List.of("", "\n", "a:1\nb", "a:1,b:1")) {
+    for (String content : List.of("", "\n", "a:1\nb", "a:1\nb:0")) {
       follow(content);
       String said =
           assertThrows(MetadataException.class, () -> new MembersFile(file).read(List.of()))
