@@ -241,6 +241,8 @@ public final class JobList {
     saved.origin = origin;
     jobs.stream().filter(stored::contains).map(JobLife::toSave).forEach(saved.jobs::add);
     saved.runs.putAll(runs);
+    // Copies the runs, whose jobs can end during the save.
+    saved.omit((id, code) -> false);
     return saved;
   }
 

@@ -2,6 +2,8 @@
 package org.apache.zeppelin.clustering.logs;
 
 import com.google.common.base.Ascii;
+import com.google.common.base.Throwables;
+import java.util.Arrays;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import org.apache.log4j.AppenderSkeleton;
@@ -73,7 +75,8 @@ public final class LogLimit extends AppenderSkeleton {
             ? null
             : event.getThrowableInformation().getThrowable();
     String key =
-        Ascii.truncate(changing.matcher(text + " " + cause).replaceAll(""), KEY_LENGTH, "");
+        Ascii.truncate(changing.matcher(text + " " + cause).replaceAll(""), KEY_LENGTH, "")
+            + origin(cause);
     (event.getLevel().isGreaterOrEqual(Level.WARN) ? problems : events)
         .admit(key)
         .map(
@@ -87,6 +90,13 @@ public final class LogLimit extends AppenderSkeleton {
                         text + more,
                         cause))
         .ifPresent(parent::callAppenders);
+  }
+
+  /** Different errors can have the same text, or none. */
+  private static String origin(Throwable cause) {
+    return cause == null
+        ? ""
+        : Arrays.stream(Throwables.getRootCause(cause).getStackTrace()).findFirst().toString();
   }
 
   @Override

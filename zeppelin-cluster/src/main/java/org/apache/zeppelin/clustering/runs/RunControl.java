@@ -3,6 +3,7 @@
 package org.apache.zeppelin.clustering.runs;
 
 import java.io.IOException;
+import java.util.Optional;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 
 /** Calls from the execution of a paragraph to its run. Thread safe. */
@@ -15,6 +16,12 @@ public interface RunControl {
    * @throws IOException if the paragraph must not be sent, with a message for the user
    */
   void sends(RunningProcess process, String mark) throws IOException;
+
+  /**
+   * The date at which the sent paragraph has started, as its note stores it. Only an owner of
+   * release 0.2.0 has one, and saves no outcome.
+   */
+  Optional<String> formerStart();
 
   /** Adds the text to {@link Run#warning}, once. The next commit includes it. */
   void warn(String text);

@@ -269,6 +269,11 @@ final class RunDriver implements RunControl {
   }
 
   @Override
+  public synchronized Optional<String> formerStart() {
+    return Optional.ofNullable(state.started);
+  }
+
+  @Override
   public synchronized void warn(String text) {
     String before = state.run.warning();
     if (!before.contains(text)) {

@@ -37,6 +37,9 @@ final class RunState {
   /** The paragraph at the position if it may have been sent; otherwise empty. */
   String sent = "";
 
+  /** See {@link RunControl#formerStart}. Only release 0.2.0 writes it. */
+  String started;
+
   /** See {@link RunControl#sends}. */
   String mark;
 
@@ -76,6 +79,7 @@ final class RunState {
   void moveTo(int position) {
     run = run.toBuilder().position(position).build();
     sent = "";
+    started = null;
     mark = null;
   }
 

@@ -114,6 +114,6 @@ public final class DrainFile implements Runnable {
 
   private Drain processes() throws IOException {
     String text = new String(SavedText.bytes(file), StandardCharsets.UTF_8).strip();
-    return text.matches("(?i)\\W*restart\\W*") ? Drain.RESTART : Drain.STAY;
+    return text.matches("(?i)[\"']?restart[\"']?") ? Drain.RESTART : Drain.STAY;
   }
 }

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.apache.commons.vfs2.FileObject;
@@ -235,7 +236,9 @@ final class SharedStorages implements ClusterStorages {
     SharedFiles.Use<Optional<RevCommit>> commit =
         path ->
             GitRevision.commit(
-                git, storage.buildNoteFileName(noteId, path.orElse(notePath)), message);
+                git,
+                storage.buildNoteFileName(noteId, path.orElse(notePath)),
+                Objects.toString(message, ""));
     return operations
         .count(
             Kind.SAVE, noteId + " (a revision)", () -> shared().use(noteId, commit), Optional::of)

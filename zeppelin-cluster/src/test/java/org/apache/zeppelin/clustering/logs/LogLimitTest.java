@@ -52,6 +52,18 @@ public class LogLimitTest {
   }
 
   @Test
+  public void anErrorThatRepeatsHidesNoneWithAnotherRootCause() {
+    Logger module = limited("third", LogLimit.CLIENTS_AND_TIMES);
+
+    for (int i = 0; i < 10; i++) {
+      module.warn("Not handled", new IllegalStateException("wrapped", new NullPointerException()));
+    }
+    module.warn("Not handled", new IllegalStateException("wrapped", new NullPointerException()));
+
+    assertEquals(3 + 1, lines("Not handled").size());
+  }
+
+  @Test
   public void theModuleLogsEachNoteButNotEachRepetition() {
     Logger module = limited("second", LogLimit.CLIENTS_AND_TIMES);
 

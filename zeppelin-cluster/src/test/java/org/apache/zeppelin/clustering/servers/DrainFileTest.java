@@ -86,7 +86,7 @@ public class DrainFileTest {
   @Test
   public void aServerStopsWhenItIsDrainedAndNothingRuns() throws IOException {
     assertFalse(mayStop("a", "restart\n"));
-    assertFalse(mayStop("b", ""));
+    assertFalse(mayStop("b", "# restart"));
     assertEquals(Map.of("a", Drain.RESTART, "b", Drain.STAY), drains);
     runs = 1;
     assertFalse(mayStop("a", "restart\n"));

@@ -18,7 +18,10 @@ import static org.mockito.Mockito.when;
 
 import com.google.gson.Gson;
 import java.io.IOException;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Date;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,11 +52,22 @@ public class ZeppelinRunTest {
   /** Returns what the next owner does about the sent paragraph. */
   private static String recovery(String mark, boolean personal, Job.Status stored, String run)
       throws IOException {
+    return recovery(mark, personal, stored, run, Optional.empty());
+  }
+
+  private static String recovery(
+      String mark, boolean personal, Job.Status stored, String run, Optional<String> formerStart)
+      throws IOException {
     ZeppelinRuns runs = mock(ZeppelinRuns.class);
     Note note = new Note();
     ZeppelinRun continued = personalRun(runs, note);
     note.setPersonalizedMode(personal);
     note.getParagraph("p").setStatusWithoutNotification(stored);
+    Date started =
+        Date.from(
+            LocalDateTime.parse("2026-05-04T10:00:00").atZone(ZoneId.systemDefault()).toInstant());
+    note.getParagraph("p").setDateStarted(started);
+    note.getParagraph("p").setDateFinished(started);
     List<String> done = new ArrayList<>();
     ParagraphJob job = mock(ParagraphJob.class, RETURNS_DEEP_STUBS);
     when(job.shown()).thenReturn(note.getParagraph("p"));
@@ -68,6 +82,7 @@ public class ZeppelinRunTest {
     when(runs.owns(any())).thenReturn(true);
     RunControl control = mock(RunControl.class);
     when(control.givesUp()).thenReturn(true);
+    when(control.formerStart()).thenReturn(formerStart);
     continued.begin();
 
     return Step.DONE.equals(continued.recover("p", mark, control))
@@ -80,10 +95,20 @@ public class ZeppelinRunTest {
     Job.Status finished = Job.Status.FINISHED;
     assertEquals("done[]", recovery(MARK, false, finished, "{'outcomes':{'p':'FINISHED'}}"));
     assertEquals("[]", recovery(MARK, false, Job.Status.ABORT, "{'outcomes':{'p':'NOT_BEGUN'}}"));
-    // The status can be that of an earlier run. An owner of 0.2.0 saves no outcome either.
+    // The status can be that of an earlier run.
     assertEquals("[continued]", recovery(MARK, false, finished, "{}"));
     assertEquals("[continued]", recovery(MARK, true, finished, "{}"));
     assertEquals("%conf", "[step]", recovery("none", false, Job.Status.RUNNING, "{}"));
+  }
+
+  @Test
+  public void aResultThatRelease020HasSavedIsKept() throws IOException {
+    Optional<String> same = Optional.of("2026-05-04 10:00:00.000");
+    Optional<String> later = Optional.of("2026-05-04 10:00:00.001");
+    assertEquals("done[]", recovery(MARK, false, Job.Status.FINISHED, "{}", same));
+    assertEquals("done[]", recovery(null, false, Job.Status.FINISHED, "{}", same));
+    assertEquals("[continued]", recovery(MARK, false, Job.Status.FINISHED, "{}", later));
+    assertEquals("[continued]", recovery(MARK, false, Job.Status.RUNNING, "{}", same));
   }
 
   @Test
