@@ -5,6 +5,7 @@ import static org.junit.Assert.assertTrue;
 
 import org.junit.Test;
 
+/** What a save contains of the jobs of a note. */
 public class JobListTest {
 
   /** The save may already have the paragraph, as RUNNING and without its result. */
