@@ -41,6 +41,7 @@ public class ImageIT {
   public void theUserOfTheImageLogsInWithSsh() throws Exception {
     KubernetesIT.assumeInstalled("apt-get", "sshd");
     assumeTrue("this user may not mount an overlay (root may)", RealCluster.hasMachines());
+    assumeTrue("sshd needs the directory /run/sshd", Files.isDirectory(Path.of("/run/sshd")));
     String module = Path.of(System.getProperty("cluster.jar")).getFileName().toString();
     Path archive =
         REPOSITORY.resolve("distribution/target/" + module.replace(".jar", "-bin.tar.gz"));
