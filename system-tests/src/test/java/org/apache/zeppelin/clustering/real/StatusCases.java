@@ -51,6 +51,8 @@ public class StatusCases {
 
   @Test
   public void everyServerShowsUseAndEventsOfAProcess() throws Exception {
+    // A server that was away at the start of a process need not have its event.
+    cluster.put(1, "/interpreter/setting/restart/sample", null);
     String note = cluster.note(1, "status-" + System.nanoTime(), "%sample pid");
     cluster.run(1, note, cluster.paragraphIds(1, note).get(0)).success();
     String group = cluster.process(1, "sample").get("interpreterGroupId").getAsString();
@@ -58,14 +60,15 @@ public class StatusCases {
       int asked = server;
       JsonObject status =
           cluster.await(
-              "memory and processor use of the process",
+              "the use and the event of the process",
               () -> status(asked),
               s -> {
                 JsonObject process =
                     find(s.getAsJsonArray("processes"), "interpreterGroupId", group);
                 return process.has("memoryUsed")
                     && process.has("cpuUsed")
-                    && process.has("lastUse");
+                    && process.has("lastUse")
+                    && find(s.getAsJsonArray("events"), "subject", group).has("id");
               });
       assertEquals("ok", level(status));
       assertTrue(status.get("majority").getAsBoolean());

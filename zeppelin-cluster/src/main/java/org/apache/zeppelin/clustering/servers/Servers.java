@@ -53,7 +53,7 @@ public final class Servers implements AutoCloseable {
   private final LongSupplier nanoTicker;
   private volatile long startNanos;
   private Watch drainWatch;
-  private boolean started;
+  private volatile boolean started;
   private boolean closed;
 
   /** Uses the system clock and the resources of this machine. */
@@ -76,7 +76,6 @@ public final class Servers implements AutoCloseable {
     this.identity = Objects.requireNonNull(identity, "identity");
     this.heartbeats = new HeartbeatSource(identity.id(), sampler, settings, nanoTicker);
     this.nanoTicker = nanoTicker;
-    this.startNanos = nanoTicker.getAsLong();
     this.drain = new OwnDrain(identity);
     this.session =
         new ServerSession(metadata, identity, drain, settings, heartbeats, zone, clock, nanoTicker);
@@ -89,8 +88,8 @@ public final class Servers implements AutoCloseable {
     if (started || closed) {
       throw new IllegalStateException("Already started or closed");
     }
-    started = true;
     startNanos = nanoTicker.getAsLong();
+    started = true;
     session.addListener(waiting);
     session.addListener(
         new SessionListener() {
@@ -180,7 +179,7 @@ public final class Servers implements AutoCloseable {
   /** True before the first session, unless opening it takes unusually long. */
   public boolean isStarting() {
     return state() == ServerLease.State.NONE
-        && nanoTicker.getAsLong() - startNanos < STARTING_NANOS;
+        && (!started || nanoTicker.getAsLong() - startNanos < STARTING_NANOS);
   }
 
   /** Returns the state of this server's session. */

@@ -121,6 +121,14 @@ public class ServersTest {
   }
 
   @Test
+  public void aSlowStartOfZeppelinDoesNotCountAsAWaitForTheSession() {
+    Servers servers = join(A);
+    aheadNanos.addAndGet(TimeUnit.MINUTES.toNanos(1));
+
+    assertTrue(servers.isStarting());
+  }
+
+  @Test
   public void aNewLeaderGetsTheCpuSamplesOfEachServer() throws Exception {
     List<Servers> all = new ArrayList<>();
     AtomicLong heartbeats = new AtomicLong();
