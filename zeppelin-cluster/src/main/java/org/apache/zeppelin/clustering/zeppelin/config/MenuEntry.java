@@ -39,6 +39,7 @@ public final class MenuEntry {
           "link",
           "editors",
           "banner",
+          "refusals",
           "socket");
 
   private MenuEntry() {}

@@ -5,6 +5,7 @@ import {Banner} from './banner.js';
 import {Editors} from './editors.js';
 import {Exchange} from './exchange.js';
 import {Link} from './link.js';
+import {tellRefusedSettings} from './refusals.js';
 
 const TICK_MILLIS = 250;
 
@@ -250,6 +251,7 @@ window.WebSocket = new Proxy(NativeSocket, {
     return lasting;
   },
 });
+tellRefusedSettings(XMLHttpRequest.prototype, (sentence) => banner.tell(sentence));
 setInterval(() => lasting?.tick(), TICK_MILLIS);
 addEventListener('offline', (event) => {
   /* The new interface would close its websocket, and load the note again over all that is typed meanwhile. */
