@@ -24,7 +24,12 @@ final class GuardedServers extends SharedServers {
   private RealCluster ann;
   private RealCluster bob;
 
-  private GuardedServers() {}
+  /**
+   * The cases about binding modes count processes, and a changed setting warms its process again.
+   */
+  private GuardedServers() {
+    super(Launcher.with(Unusual.NO_WARMING, Unusual.LONG_ELECTIONS));
+  }
 
   @Override
   String[] options(TemporaryFolder files) throws IOException {

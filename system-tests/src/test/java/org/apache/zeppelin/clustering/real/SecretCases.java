@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.real;
 
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 
 import java.io.IOException;
@@ -60,9 +61,8 @@ public class SecretCases {
     for (int server = 1; server <= 2; server++) {
       ann.run(server, "%md text").success();
     }
-    String refusal = ann.as(3, "ann", "spring").raw(3, "/cluster/servers");
-    assertTrue(refusal, refusal.startsWith("503 "));
-    assertTrue(refusal, refusal.contains("no majority"));
+    String refusal = assertThrows(IOException.class, () -> ann.as(3, "ann", "spring")).getMessage();
+    assertTrue(refusal, refusal.contains("does not reach a majority"));
   }
 
   private static ClusterTls knowing(String secret) throws IOException {
