@@ -82,7 +82,7 @@ exec_java() {
   exec ${before[@]+"${before[@]}"} "$java" -Xmx3g -XX:TieredStopAtLevel=1 -XX:+UseSerialGC \
     "-Dcluster.script=$root/dev/cluster.sh" "-Dcluster.zeppelin=${zeppelin:-}" \
     "-Dchaos.dir=${dir:-}" "-Dchaos.proxies=$proxies" \
-    -cp "$classes:$module:$root/dev/home/target/zeppelin/lib/*" "$main" "$@"
+    -cp "$classes:$root/zeppelin-cluster/target/test-classes:$module:$root/dev/home/target/zeppelin/lib/*" "$main" "$@"
 }
 
 # Runs inside the namespaces, as process 1. It must keep running to collect orphaned processes. When
