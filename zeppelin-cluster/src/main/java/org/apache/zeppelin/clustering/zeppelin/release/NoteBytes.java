@@ -1,16 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.release;
 
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
 import com.google.common.primitives.Bytes;
 import com.google.gson.Gson;
 import com.google.gson.JsonElement;
+import com.google.gson.stream.JsonWriter;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.OutputStreamWriter;
-import java.io.Writer;
 import java.lang.reflect.Field;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -24,6 +27,9 @@ import org.apache.zeppelin.notebook.Note;
  * Serializes a note for a save, with only one array of its size. {@code Note.toJson().getBytes()}
  * allocates a doubling buffer, a string and the bytes. Each needs contiguous heap, and twice as
  * much or more if the note has one character beyond Latin-1. Any thread may call.
+ *
+ * <p>Most of a large note is results, which few saves change. The bytes of a long string are reused
+ * if a later save meets the same object. Strings are immutable, so no change can be missed.
  */
 @TouchesZeppelin("be the storage of notes")
 public final class NoteBytes {
@@ -33,6 +39,20 @@ public final class NoteBytes {
 
   /** Since 0.12. */
   private static final Optional<Field> PARSER = field(Note.class, "noteParser");
+
+  /** For a shorter string, the entry would cost more than it saves. */
+  private static final int LONG_CHARS = 1024;
+
+  /** Long strings as JSON in UTF-8. Weak keys are compared by identity. */
+  private static final Cache<String, List<byte[]>> WRITTEN =
+      CacheBuilder.newBuilder()
+          .weakKeys()
+          .softValues()
+          .concurrencyLevel(1)
+          .maximumWeight(Runtime.getRuntime().maxMemory() / 32)
+          .<String, List<byte[]>>weigher(
+              (text, pieces) -> pieces.stream().mapToInt(piece -> piece.length).sum())
+          .build();
 
   private NoteBytes() {}
 
@@ -55,12 +75,14 @@ public final class NoteBytes {
     Pieces pieces = new Pieces();
     // As the hook in Note.toJson: no page may be halfway through a change.
     Runnable end = cluster == null ? () -> {} : cluster.notes().serializes(note);
-    try (Writer writer = new BufferedWriter(new OutputStreamWriter(pieces, charset))) {
+    try (JsonWriter writer = new ReusingWriter(pieces, charset)) {
+      // Gson configures a given writer, except for its indent.
+      writer.setIndent(gson.get().toJson(new int[1]).contains("\n") ? "  " : "");
       Optional<JsonElement> extended = StoredJobs.stored(note, gson.get());
       if (extended.isPresent()) {
         gson.get().toJson(extended.get(), writer);
       } else {
-        gson.get().toJson(note, writer);
+        gson.get().toJson(note, Note.class, writer);
       }
     } finally {
       end.run();
@@ -88,6 +110,46 @@ public final class NoteBytes {
       return field.isEmpty() ? Optional.empty() : Optional.ofNullable(field.get().get(target));
     } catch (IllegalAccessException e) {
       throw new IllegalStateException("Cannot read " + field.get(), e);
+    }
+  }
+
+  private static final class ReusingWriter extends JsonWriter {
+    private final List<byte[]> written;
+
+    /** In other charsets, the bytes of a character can depend on those before it. */
+    private final boolean utf8;
+
+    ReusingWriter(Pieces pieces, Charset charset) {
+      super(new BufferedWriter(new OutputStreamWriter(pieces, charset)));
+      this.written = pieces.all;
+      this.utf8 = charset.equals(StandardCharsets.UTF_8);
+    }
+
+    @Override
+    public JsonWriter value(String text) throws IOException {
+      if (text == null || text.length() < LONG_CHARS || !utf8) {
+        return super.value(text);
+      }
+      List<byte[]> bytes = WRITTEN.getIfPresent(text);
+      if (bytes == null) {
+        bytes = encode(text);
+        WRITTEN.put(text, bytes);
+      }
+      // Writes all that precedes the value: comma, indent and name.
+      jsonValue("").flush();
+      written.addAll(bytes);
+      return this;
+    }
+
+    private List<byte[]> encode(String text) throws IOException {
+      Pieces pieces = new Pieces();
+      try (JsonWriter alone =
+          new JsonWriter(
+              new BufferedWriter(new OutputStreamWriter(pieces, StandardCharsets.UTF_8)))) {
+        alone.setHtmlSafe(isHtmlSafe());
+        alone.value(text);
+      }
+      return pieces.all;
     }
   }
 
