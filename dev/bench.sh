@@ -20,6 +20,9 @@ usage: dev/bench.sh BENCHMARK [OPTION]...
                    all        "Run all" of 40 short %python paragraphs
                    short-md   as short, with %md
                    all-md     as all, with %md
+                   settled    as all, after 1,500 such paragraphs
+                   large      a short paragraph, an edit and the opening of notes of 1 MB and 10 MB,
+                              which have tables of 50 kB
                    elsewhere  browser on the owner, process on another server: short %python
                               paragraphs, and the first one after a restart of the interpreter
                    spark      as md, with Spark; reads until the process is warm, at most a minute
@@ -190,8 +193,8 @@ while (($#)); do
       ;;
     --rows)
       (($# > 1)) || fail "$1 needs a value"
-      [[ $2, =~ ^((cold|md|code|short|all|short-md|all-md|elsewhere|spark),)+$ ]] ||
-        fail "--rows $2: the rows are cold, md, code, short, all, short-md, all-md, elsewhere and spark"
+      [[ $2, =~ ^((cold|md|code|short|all|short-md|all-md|settled|large|elsewhere|spark),)+$ ]] ||
+        fail "--rows $2: --help lists the rows"
       rows=$2
       shift
       ;;

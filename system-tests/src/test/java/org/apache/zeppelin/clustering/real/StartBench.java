@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -41,6 +42,8 @@ public final class StartBench {
     ALL,
     SHORT_MD,
     ALL_MD,
+    SETTLED,
+    LARGE,
     ELSEWHERE,
     SPARK
   }
@@ -54,6 +57,13 @@ public final class StartBench {
     ALL("\"Run all\" of 40 short " + ShortText.CODE + " paragraphs", 0.5),
     SHORT_MD("short %md paragraph in a running process", 0.5),
     ALL_MD("\"Run all\" of 40 short %md paragraphs", 0.5),
+    SETTLED("\"Run all\" of 40 short " + ShortText.CODE + " paragraphs, after 1,500 runs", 0.25),
+    EDIT_1("edit in a note of 1 MB", 1),
+    RUN_1("short " + ShortText.CODE + " paragraph in a note of 1 MB", 1.3),
+    OPEN_1("open a note of 1 MB", 1.2),
+    EDIT_10("edit in a note of 10 MB", 0.3),
+    RUN_10("short " + ShortText.CODE + " paragraph in a note of 10 MB", 0.4),
+    OPEN_10("open a note of 10 MB", 1),
     COLD("open and run Spark at once, nothing prepared", 0.9),
     FIRST("first " + ShortText.CODE + " paragraph, process started", 1.10),
     WARM("warm " + ShortText.CODE + " paragraph, process on another server", 1.15);
@@ -71,6 +81,9 @@ public final class StartBench {
   private static final int OWNER = 1;
   private static final int SHORT_RUNS = 40;
   private static final int SHORT_RUN_SECONDS = 10;
+  private static final int SETTLING_RUNS = 1_500;
+  private static final int TABLE_CHARS = 50_000;
+  private static final int OPENINGS = 9;
   private static final int WARM_RUNS = 100;
   private static final int SHORT_READING_SECONDS = 5;
   private static final int LONG_READING_SECONDS = 60;
@@ -256,6 +269,15 @@ public final class StartBench {
         case ALL_MD:
           runAll(Figure.ALL_MD, ShortText.MD);
           break;
+        case SETTLED:
+          for (int runs = 0; runs < SETTLING_RUNS + SHORT_RUNS; runs += SHORT_RUNS) {
+            runAll(Figure.SETTLED, ShortText.CODE);
+          }
+          break;
+        case LARGE:
+          large(1, Figure.EDIT_1, Figure.RUN_1, Figure.OPEN_1);
+          large(10, Figure.EDIT_10, Figure.RUN_10, Figure.OPEN_10);
+          break;
         case ELSEWHERE:
           processElsewhere();
           break;
@@ -317,7 +339,11 @@ public final class StartBench {
     /** Returns the median of the runs, which follow one that may have to start the process. */
     private double repeated(ShortText kind, int server, int runs)
         throws IOException, InterruptedException {
-      Page page = new Page(List.of(kind.text(WORD)));
+      return repeated(new Page(List.of(kind.text(WORD))), kind, server, runs);
+    }
+
+    private double repeated(Page page, ShortText kind, int server, int runs)
+        throws IOException, InterruptedException {
       try (Watcher user = page.open(server)) {
         page.runFirst(user, kind.text(WORD));
         long[] nanos = new long[runs];
@@ -332,6 +358,51 @@ public final class StartBench {
         page.check(user, server, List.of(kind.result("mark-" + marks)));
         return new Samples(nanos).median();
       }
+    }
+
+    private void large(int megabytes, Figure edit, Figure run, Figure open)
+        throws IOException, InterruptedException {
+      Page page = new Page(noteWithTables(megabytes), List.of(ShortText.CODE.text(WORD)));
+      millis.put(run, repeated(page, ShortText.CODE, browser, SHORT_RUNS));
+      try (Watcher user = page.open(browser)) {
+        long[] edits = new long[SHORT_RUNS];
+        for (int i = 0; i < edits.length; i++) {
+          String mark = "mark-" + ++marks;
+          CompletableFuture<Long> shown = user.next(PARAGRAPH, mark);
+          long begin = System.nanoTime();
+          user.edit(page.id, page.paragraphs.get(0), mark);
+          edits[i] = Watcher.at(shown) - begin;
+          Watcher.at(user.saved());
+        }
+        millis.put(edit, new Samples(edits).median());
+        long[] openings = new long[OPENINGS];
+        for (int i = 0; i < openings.length; i++) {
+          long begin = System.nanoTime();
+          user.open(page.id);
+          openings[i] = System.nanoTime() - begin;
+        }
+        millis.put(open, new Samples(openings).median());
+      }
+    }
+
+    private String noteWithTables(int megabytes) throws IOException, InterruptedException {
+      Random random = new Random(megabytes);
+      List<Object> paragraphs = new ArrayList<>();
+      while (paragraphs.size() * TABLE_CHARS < megabytes * 1_000_000) {
+        StringBuilder table = new StringBuilder("name\tamount\n");
+        while (table.length() < TABLE_CHARS) {
+          table.append(LargeNote.text(random, 12) + "\t" + random.nextInt() + "\n");
+        }
+        Object message = Map.of("type", "TABLE", "data", table.toString());
+        Object results = Map.of("code", "SUCCESS", "msg", List.of(message));
+        paragraphs.add(Map.of("id", "p" + paragraphs.size(), "text", "query", "results", results));
+      }
+      Object note = Map.of("name", "large-" + System.nanoTime(), "paragraphs", paragraphs);
+      String id = zeppelin.post(OWNER, "/notebook/import", note).getAsString();
+      if (zeppelin.raw(OWNER, "/notebook/" + id).length() < megabytes * 1_000_000) {
+        throw new IOException("The import has left out the tables of note " + id);
+      }
+      return id;
     }
 
     private void runAll(Figure figure, ShortText kind) throws IOException, InterruptedException {
@@ -409,7 +480,11 @@ public final class StartBench {
       private final List<String> paragraphs = new ArrayList<>();
 
       Page(List<String> texts) throws IOException, InterruptedException {
-        id = zeppelin.note(OWNER, "start-" + System.nanoTime());
+        this(zeppelin.note(OWNER, "start-" + System.nanoTime()), texts);
+      }
+
+      Page(String id, List<String> texts) throws IOException, InterruptedException {
+        this.id = id;
         for (String text : texts) {
           paragraphs.add(zeppelin.paragraph(OWNER, id, text));
         }
