@@ -44,7 +44,7 @@ public class ExistingProcessCases {
 
   private int port;
   private Process process;
-  private Path said;
+  private Path logs;
 
   @BeforeClass
   public static void up() {
@@ -76,8 +76,15 @@ public class ExistingProcessCases {
     process.destroyForcibly().waitFor();
   }
 
-  /** Starts a process that listens on the port and sends its events to server 1. */
   private Process launch() throws IOException, InterruptedException {
+    logs = folder.newFolder().toPath();
+    Process started = launch(cluster, port, logs);
+    cluster.await("its registration", () -> count("Registered interpreter process"), n -> n == 1);
+    return started;
+  }
+
+  /** Starts a process that listens on the port and sends its events to server 1. */
+  static Process launch(RealCluster cluster, int port, Path logs) throws IOException {
     // The log has a line for each start of the server.
     MatchResult events =
         EVENT_SERVER
@@ -87,8 +94,7 @@ public class ExistingProcessCases {
             .orElseThrow(() -> new AssertionError("no event port in the log"));
     Path home =
         Path.of(System.getProperty("cluster.script")).resolveSibling("home/target/zeppelin");
-    Path logs = folder.newFolder().toPath();
-    said = logs.resolve("output");
+    Path said = logs.resolve("output");
     ProcessBuilder builder =
         new ProcessBuilder(
             home.resolve("bin/interpreter.sh").toString(),
@@ -105,15 +111,13 @@ public class ExistingProcessCases {
     builder
         .environment()
         .putAll(Map.of("ZEPPELIN_LOG_DIR", logs.toString(), "ZEPPELIN_LOCAL_IP", "127.0.0.1"));
-    Process started = builder.redirectErrorStream(true).redirectOutput(said.toFile()).start();
-    cluster.await("its registration", () -> count("Registered interpreter process"), n -> n == 1);
-    return started;
+    return builder.redirectErrorStream(true).redirectOutput(said.toFile()).start();
   }
 
   /** Returns how many lines in the logs of the process contain the text. */
   private long count(String text) throws IOException {
     long count = 0;
-    try (var files = Files.list(said.getParent())) {
+    try (var files = Files.list(logs)) {
       for (Path file : files.collect(Collectors.toList())) {
         count += Files.readAllLines(file).stream().filter(line -> line.contains(text)).count();
       }

@@ -54,17 +54,17 @@ public class FirewallAndSystemdCases {
       String doctor = doctor();
       assertTrue(doctor, doctor.contains(cluster.host(home) + ":7001 does not answer"));
       assertTrue(doctor, doctor.contains(cluster.host(home) + ":7002 does not answer"));
-      awaitHealth("cannot connect to " + cluster.host(home) + ":7001");
+      cluster.awaitHealth(other, "cannot connect to " + cluster.host(home) + ":7001");
       cluster.post(other, drain(), Map.of());
-      awaitHealth("cannot connect to the process at " + process);
+      cluster.awaitHealth(other, "cannot connect to the process at " + process);
       firewall(", 7001-7199");
-      awaitHealth("is empty");
+      cluster.awaitHealth(other, "is empty");
       assertEquals(pid, cluster.run(other, "%sample pid").success());
     } finally {
       firewall(", 7001-7199");
       cluster.call(other, "DELETE", drain(), null);
     }
-    awaitHealth("All is well");
+    cluster.awaitHealth(other, "All is well");
     String doctor = doctor();
     assertTrue(doctor, doctor.contains("No problem found"));
   }
@@ -189,12 +189,5 @@ public class FirewallAndSystemdCases {
 
   private static String drain() {
     return "/cluster/servers/" + cluster.id(home) + "/drain";
-  }
-
-  private static void awaitHealth(String text) throws Exception {
-    cluster.await(
-        text,
-        () -> cluster.get(other, "/cluster/status").getAsJsonObject().get("health").toString(),
-        health -> health.contains(text));
   }
 }

@@ -39,7 +39,7 @@ public class HangingDiskCases {
     fsync("0", 1, 2, 3);
     for (int server = 1; server <= 3; server++) {
       cluster.awaitReadiness(server, 200, "cluster");
-      awaitHealth(server, "All is well");
+      cluster.awaitHealth(server, "All is well");
     }
   }
 
@@ -59,7 +59,7 @@ public class HangingDiskCases {
     cluster.sampleSetting(role + "2", Map.of());
     String askPid = "%" + role + " pid";
     String pid = cluster.run(1, askPid).success();
-    int sick = manager(1, role);
+    int sick = cluster.manager(1, role);
     int other = sick % 3 + 1;
     cluster.script("lead", String.valueOf(leads ? sick : other));
     String note = cluster.note(sick, role);
@@ -82,7 +82,7 @@ public class HangingDiskCases {
         },
         owner -> !owner.isEmpty() && !owner.equals(cluster.id(sick)));
     print(role, "edits", begin);
-    cluster.await("a new manager", () -> manager(other, role), manager -> manager != sick);
+    cluster.await("a new manager", () -> cluster.manager(other, role), manager -> manager != sick);
     // From Zeppelin 0.11 on, a session runs one paragraph at a time.
     on(sick, "touch " + file + ".end");
     assertEquals(pid, cluster.run(other, note, accepted.get(0)).success());
@@ -93,15 +93,15 @@ public class HangingDiskCases {
         "FINISHED"::equals);
     assertEquals("once", on(sick, "cat " + file));
 
-    awaitHealth(other, " of " + cluster.host(sick) + " hangs.");
-    awaitHealth(sick, "Use another server");
+    cluster.awaitHealth(other, " of " + cluster.host(sick) + " hangs.");
+    cluster.awaitHealth(sick, "Use another server");
     cluster.awaitReadiness(sick, 500, "its disk with the");
     for (String disk : List.of("metadata", "notes")) {
       cluster.await("the metric", () -> metric(sick, disk), line -> line.endsWith(" 1.0"));
       assertTrue(metric(other, disk).endsWith(" 0.0"));
     }
     cluster.run(other, "%" + role + "2 pid").success();
-    assertNotEquals(sick, manager(other, role + "2"));
+    assertNotEquals(sick, cluster.manager(other, role + "2"));
 
     recover();
     assertTrue(cluster.paragraphIds(sick, note).containsAll(accepted));
@@ -114,10 +114,10 @@ public class HangingDiskCases {
     List<String> paragraphs = cluster.paragraphIds(1, note);
     fsync("hang", 1, 2, 3);
     for (int server = 1; server <= 3; server++) {
-      awaitHealth(1, " of " + cluster.host(server) + " hangs.");
+      cluster.awaitHealth(1, " of " + cluster.host(server) + " hangs.");
     }
     for (int server = 1; server <= 3; server++) {
-      awaitHealth(server, "Edits and runs wait or fail");
+      cluster.awaitHealth(server, "Edits and runs wait or fail");
       cluster.awaitReadiness(server, 200, "cluster");
       assertEquals(paragraphs, cluster.paragraphIds(server, note));
     }
@@ -139,10 +139,6 @@ public class HangingDiskCases {
     return cluster.script("run", String.valueOf(machine), command).trim();
   }
 
-  private static int manager(int asked, String setting) throws IOException, InterruptedException {
-    return cluster.numberOf(asked, cluster.process(asked, setting).get("server").getAsString());
-  }
-
   private static JsonArray status(int asked, String list) throws IOException, InterruptedException {
     return cluster.get(asked, "/cluster/status").getAsJsonObject().getAsJsonArray(list);
   }
@@ -154,13 +150,6 @@ public class HangingDiskCases {
       }
     }
     return "";
-  }
-
-  private static void awaitHealth(int asked, String text) throws Exception {
-    cluster.await(
-        text + " on the page of server " + asked,
-        () -> status(asked, "health").toString(),
-        health -> health.contains(text));
   }
 
   private static String metric(int server, String disk) throws IOException {

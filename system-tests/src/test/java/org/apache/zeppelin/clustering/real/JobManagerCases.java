@@ -6,6 +6,8 @@ import static org.junit.Assert.assertFalse;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -63,7 +65,8 @@ public class JobManagerCases {
   @Test
   public void aRunOnOneServerIsShownOnEveryServer() throws Exception {
     String note = cluster.note(1, "runs-" + System.nanoTime());
-    String paragraph = cluster.paragraph(1, note, "%sample sleep 15000");
+    Path end = SHARED.dir().resolve("end-" + note);
+    String paragraph = cluster.paragraph(1, note, "%sample wait " + end);
     try (Browser page = Browser.open(cluster, 3, cluster.note(3, "other-" + System.nanoTime()))) {
       page.say("LIST_NOTE_JOBS", new JsonObject());
       cluster.await(
@@ -83,6 +86,7 @@ public class JobManagerCases {
             () -> told(later, "LIST_NOTE_JOBS", "noteJobs", note),
             statuses -> statuses.equals(List.of("RUNNING")));
       }
+      Files.createFile(end);
       cluster.await(
           "status FINISHED on the page",
           () -> told(page, "LIST_UPDATE_NOTE_JOBS", "noteRunningJobs", note),

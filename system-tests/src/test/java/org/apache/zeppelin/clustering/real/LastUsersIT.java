@@ -73,7 +73,7 @@ public class LastUsersIT {
 
     String released = ann.note(1, "released");
     JsonElement before = fill(ann, bob, 1, released);
-    cluster.await("the release", () -> owner(released), String::isEmpty);
+    cluster.await("the release", () -> ann.owner(STAYS, released), String::isEmpty);
     assertEquals(before, paragraphs(ann, STAYS, released));
     assertEquals(expected, call(ann, STAYS, released));
 
@@ -87,16 +87,16 @@ public class LastUsersIT {
         page.open(child);
         personal = personalNote(server);
         copies = copies(server, personal);
-        assertEquals(former, owner(personal));
+        assertEquals(former, ann.owner(STAYS, personal));
         before = fill(ann, bob, server, child);
-        assertEquals(former, owner(child));
+        assertEquals(former, ann.owner(STAYS, child));
         if (server == 1) {
           ann.post(STAYS, "/cluster/servers/" + former + "/drain", Map.of("processes", "stay"));
         } else {
           cluster.script("kill", "2");
         }
-        cluster.await("the end of the claim", () -> owner(child), now -> !now.equals(former));
-        cluster.await("the end of the claim", () -> owner(personal), now -> !now.equals(former));
+        cluster.await("the end of the claim", () -> ann.owner(STAYS, child), now -> !now.equals(former));
+        cluster.await("the end of the claim", () -> ann.owner(STAYS, personal), now -> !now.equals(former));
       }
       ann.awaitReadiness(STAYS, 200, "");
       assertEquals(before, paragraphs(ann, STAYS, child));
@@ -242,16 +242,6 @@ public class LastUsersIT {
       }
     }
     return results;
-  }
-
-  /** Empty if the note has no owner. */
-  private static String owner(String note) throws IOException, InterruptedException {
-    for (JsonElement open : ann.get(STAYS, "/cluster/notes").getAsJsonArray()) {
-      if (open.getAsJsonObject().get("id").getAsString().equals(note)) {
-        return open.getAsJsonObject().get("owner").getAsString();
-      }
-    }
-    return "";
   }
 
   @Test

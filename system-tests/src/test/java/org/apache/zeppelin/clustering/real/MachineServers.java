@@ -6,7 +6,6 @@ import static org.junit.Assert.assertTrue;
 import static org.junit.Assume.assumeTrue;
 
 import java.io.IOException;
-import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.chaos.Shell;
 import org.junit.rules.TemporaryFolder;
 
@@ -48,8 +47,7 @@ final class MachineServers extends SharedServers {
 
   @Override
   String[] options(TemporaryFolder files) throws IOException {
-    return Stream.concat(Stream.of(super.options(files)), Stream.of("--machines"))
-        .toArray(String[]::new);
+    return settingsAnd("--machines");
   }
 
   /** Also checks that no packet for a machine can leave this host afterwards. */

@@ -6,6 +6,8 @@ import static org.junit.Assert.assertEquals;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -141,7 +143,8 @@ public class NoteListCases {
   @Test
   public void editsAfterAReloadDuringARunAreKept() throws Exception {
     String note = cluster.note(1, "reloaded");
-    String text = "%sample sleep 5000";
+    Path end = SHARED.dir().resolve("end-" + note);
+    String text = "%sample wait " + end;
     String running = cluster.paragraph(1, note, text);
     String edited = cluster.paragraph(1, note, "%sample echo old");
     try (Browser browser = Browser.open(cluster, 1, note)) {
@@ -150,6 +153,7 @@ public class NoteListCases {
       cluster.get(2, "/notebook/" + note + "?reload=true");
       String path = "/notebook/" + note + "/paragraph/" + edited;
       cluster.put(2, path, Map.of("text", "%sample echo new"));
+      Files.createFile(end);
       browser.awaitStatus(running, "FINISHED");
       String now = cluster.get(3, path).getAsJsonObject().get("text").getAsString();
       assertEquals("%sample echo new", now);

@@ -3,7 +3,6 @@ package org.apache.zeppelin.clustering.real;
 
 import static org.junit.Assert.assertEquals;
 
-import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -78,16 +77,6 @@ public class OpenNoteCases {
 
   private String text(int server) throws IOException, InterruptedException {
     return cluster.paragraphOf(server, note, paragraph).get("text").getAsString();
-  }
-
-  /** The id of the note's owner, as server {@code asked} returns it. Empty if there is none. */
-  private String owner(int asked) throws IOException, InterruptedException {
-    for (JsonElement open : cluster.get(asked, "/cluster/notes").getAsJsonArray()) {
-      if (open.getAsJsonObject().get("id").getAsString().equals(note)) {
-        return open.getAsJsonObject().get("owner").getAsString();
-      }
-    }
-    return "";
   }
 
   @Test
@@ -194,7 +183,7 @@ public class OpenNoteCases {
     String slow = cluster.paragraph(1, note, "%sample sleep 12000");
     browser(1).run(slow, "%sample sleep 12000");
     browser(2).awaitStatus(slow, "RUNNING");
-    String sleeper = owner(1);
+    String sleeper = cluster.owner(1, note);
     List<Integer> shown =
         browsers.stream().map(b -> b.heard("NOTE").size()).collect(Collectors.toList());
     cluster.script("pause", "1");
@@ -206,7 +195,7 @@ public class OpenNoteCases {
           errors -> !errors.isEmpty());
       cluster.await(
           "another server becomes the owner",
-          () -> owner(3),
+          () -> cluster.owner(3, note),
           owner -> !owner.isEmpty() && !owner.equals(sleeper));
       for (int server = 2; server <= SERVERS; server++) {
         Browser each = browser(server);

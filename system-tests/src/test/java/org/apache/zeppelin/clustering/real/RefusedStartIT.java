@@ -53,11 +53,6 @@ public class RefusedStartIT {
   }
 
   @Test
-  public void addressListWithoutThisServerIsRejected() throws Exception {
-    refused("zeppelin.cluster.addr=localhost:6000", "zeppelin.cluster.server", "not an entry of");
-  }
-
-  @Test
   public void servicePortInUsePreventsTheStart() throws Exception {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
       refused(

@@ -20,8 +20,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.junit.After;
 import org.junit.Before;
 import org.junit.ClassRule;
@@ -240,7 +238,7 @@ public class RevocationCases {
     permit(3, BOTH);
     assertEquals(200, bob.call(3, "GET", "/notebook/" + note, null).statusCode());
     long paused = ann.pid(3);
-    signal("STOP", paused);
+    BadLuckCases.signal("STOP", paused);
     List<Future<HttpResponse<String>>> answers = new ArrayList<>();
     try {
       // Server 1 owns the note, so the pause of server 3 does not change the owner.
@@ -249,7 +247,7 @@ public class RevocationCases {
         answers.add(threads.submit(() -> bob.call(3, "GET", path, null)));
       }
     } finally {
-      signal("CONT", paused);
+      BadLuckCases.signal("CONT", paused);
     }
     for (Future<HttpResponse<String>> each : answers) {
       String said = each.get().statusCode() + ": " + each.get().body();
@@ -263,7 +261,7 @@ public class RevocationCases {
     permit(1, BOTH);
     List<Long> paused = List.of(ann.pid(2), ann.pid(3));
     for (long pid : paused) {
-      signal("STOP", pid);
+      BadLuckCases.signal("STOP", pid);
     }
     try {
       cluster.await(
@@ -279,7 +277,7 @@ public class RevocationCases {
       assertNotEquals(200, bob.call(1, "GET", "/notebook/search?q=treasure", null).statusCode());
     } finally {
       for (long pid : paused) {
-        signal("CONT", pid);
+        BadLuckCases.signal("CONT", pid);
       }
     }
     ann.awaitOnline(SERVERS);
@@ -287,12 +285,5 @@ public class RevocationCases {
         "server 1 serves the note again",
         () -> bob.call(1, "GET", "/notebook/" + note, null).statusCode(),
         status -> status == 200);
-  }
-
-  private static void signal(String name, long pid) throws Exception {
-    Process process = new ProcessBuilder("kill", "-" + name, String.valueOf(pid)).start();
-    if (!process.waitFor(10, TimeUnit.SECONDS) || process.exitValue() != 0) {
-      throw new TimeoutException("kill -" + name + " " + pid);
-    }
   }
 }

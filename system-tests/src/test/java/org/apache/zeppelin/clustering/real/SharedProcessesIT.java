@@ -11,7 +11,12 @@ import org.junit.runners.Suite.SuiteClasses;
 @SuiteClasses({
   AdministrationCases.class,
   ConfCases.class,
+  ExistingProcessCases.class,
+  JobManagerCases.class,
+  PlacementCases.class,
+  SettingsCases.class,
   StartingProcessCases.class,
+  StoppedProcessCases.class,
 })
 public class SharedProcessesIT {
 

@@ -14,7 +14,7 @@ import org.junit.rules.ExternalResource;
 import org.junit.rules.TemporaryFolder;
 
 /**
- * Three running servers without logins that several test classes use, because their start takes
+ * Running servers, by default three without logins, that several test classes use, because their start takes
  * longer than most tests. Suites such as {@link SharedProcessesIT} keep them running between their
  * classes. A class that runs alone starts its own.
  *
@@ -85,7 +85,12 @@ class SharedServers extends ExternalResource {
    * @param files a folder for the files that the options name
    */
   String[] options(TemporaryFolder files) throws IOException {
-    return options.clone();
+    return settingsAnd();
+  }
+
+  /** The options for the settings of the constructor, and further ones. */
+  final String[] settingsAnd(String... more) {
+    return Stream.concat(Stream.of(options), Stream.of(more)).toArray(String[]::new);
   }
 
   /** Returns further environment variables of the servers. */
@@ -145,7 +150,7 @@ class SharedServers extends ExternalResource {
 
   /** Removes what a class has left, for the next one. */
   void cleanUp() throws IOException, InterruptedException {
-    cluster.awaitOnline(SERVERS);
+    cluster.awaitOnline(servers());
     for (JsonElement note : cluster.get(1, "/notebook").getAsJsonArray()) {
       cluster.delete(1, "/notebook/" + note.getAsJsonObject().get("id").getAsString());
     }
@@ -159,7 +164,7 @@ class SharedServers extends ExternalResource {
         cluster.put(1, "/interpreter/setting/restart/" + present.getKey(), null);
       }
     }
-    for (int server = 1; server <= SERVERS; server++) {
+    for (int server = 1; server <= servers(); server++) {
       int asked = server;
       // The process of md can be warmed at any time for a page that is closed by now.
       cluster.await(

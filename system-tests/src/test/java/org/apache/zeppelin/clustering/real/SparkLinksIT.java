@@ -4,7 +4,6 @@ package org.apache.zeppelin.clustering.real;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assume.assumeTrue;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.Rule;
@@ -36,28 +35,23 @@ public class SparkLinksIT {
           });
       awaitLink(cluster, 1, "first");
       long pid = cluster.process(1, "spark").get("pid").getAsLong();
-      int first = manager(cluster, 1);
+      int first = cluster.manager(1, "spark");
       cluster.script("drain", String.valueOf(first));
       cluster.script("stop", String.valueOf(first));
       awaitLink(cluster, first % 3 + 1, "drained");
       cluster.script("start", String.valueOf(first));
       cluster.awaitOnline(3);
 
-      int second = manager(cluster, first);
+      int second = cluster.manager(first, "spark");
       int other = second % 3 + 1;
       cluster.script("kill", String.valueOf(second));
-      cluster.await("the takeover", () -> manager(cluster, other), next -> next != second);
+      cluster.await("the takeover", () -> cluster.manager(other, "spark"), next -> next != second);
       awaitLink(cluster, other, "lost");
       assertEquals(
           "a new process has links anyway",
           pid,
           cluster.process(other, "spark").get("pid").getAsLong());
     }
-  }
-
-  private static int manager(RealCluster cluster, int asked)
-      throws IOException, InterruptedException {
-    return cluster.numberOf(asked, cluster.process(asked, "spark").get("server").getAsString());
   }
 
   private static void awaitLink(RealCluster cluster, int server, String name) throws Exception {

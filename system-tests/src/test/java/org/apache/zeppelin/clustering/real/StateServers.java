@@ -5,7 +5,6 @@ import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.rules.TemporaryFolder;
 
@@ -46,8 +45,6 @@ final class StateServers extends SharedServers {
       helium.addProperty("icon", "");
       Files.writeString(registry.resolve(name + ".json"), helium.toString());
     }
-    List<String> options = new ArrayList<>(List.of(super.options(files)));
-    options.addAll(List.of("--set", "zeppelin.helium.registry=" + registry));
-    return options.toArray(new String[0]);
+    return settingsAnd("--set", "zeppelin.helium.registry=" + registry);
   }
 }

@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -60,7 +59,7 @@ public class TakenOverIT {
 
       // Without the Raft log, the next start is the first start of a cluster.
       cluster.script("kill", "1");
-      delete(raft);
+      NoteBackups.delete(raft);
       cluster.script("start", "1");
       cluster.awaitOnline(1);
       RealCluster again = cluster.as(1, "ann", "spring");
@@ -101,16 +100,6 @@ public class TakenOverIT {
       }
     }
     return false;
-  }
-
-  private static void delete(Path dir) throws IOException {
-    List<Path> all;
-    try (Stream<Path> files = Files.walk(dir)) {
-      all = files.sorted(Comparator.reverseOrder()).collect(Collectors.toList());
-    }
-    for (Path each : all) {
-      Files.delete(each);
-    }
   }
 
   /** Copies the note in the storage, as an administrator could. Returns the id of the copy. */

@@ -5,7 +5,6 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertNotEquals;
 
 import com.google.gson.JsonObject;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
@@ -26,20 +25,6 @@ public class TakeoverCases {
     cluster = SHARED.cluster();
   }
 
-  private static int manager(int asked) throws Exception {
-    return cluster.numberOf(asked, cluster.process(asked, SETTING).get("server").getAsString());
-  }
-
-  private static List<Integer> others(int server) {
-    List<Integer> others = new ArrayList<>();
-    for (int each = 1; each <= SERVERS; each++) {
-      if (each != server) {
-        others.add(each);
-      }
-    }
-    return others;
-  }
-
   @Test
   public void confValuesOutliveADrainAndARestartBeforeTheFirstCode() throws Exception {
     String restart = "/interpreter/setting/restart/" + SETTING;
@@ -58,21 +43,21 @@ public class TakeoverCases {
     String pid = cluster.run(1, "%sample pid").success();
     cluster.run(2, "%sample set colour green").success();
     JsonObject before = cluster.process(1, SETTING);
-    int first = manager(1);
+    int first = cluster.manager(1, SETTING);
     cluster.script("kill", String.valueOf(first));
 
-    for (int server : others(first)) {
+    for (int server : GuardedServers.others(first)) {
       assertEquals("green", cluster.run(server, "%sample get colour").success());
       assertEquals(pid, cluster.run(server, "%sample pid").success());
       assertEquals(before.get("epoch"), cluster.process(server, SETTING).get("epoch"));
     }
-    int second = manager(others(first).get(0));
+    int second = cluster.manager(GuardedServers.others(first).get(0), SETTING);
     assertNotEquals(first, second);
 
     cluster.script("start", String.valueOf(first));
     cluster.awaitOnline(SERVERS);
     assertEquals("green", cluster.run(first, "%sample get colour").success());
-    assertEquals(second, manager(first));
+    assertEquals(second, cluster.manager(first, SETTING));
 
     // The new manager can stop the process.
     cluster.put(first, "/interpreter/setting/restart/" + SETTING, null);
@@ -87,10 +72,10 @@ public class TakeoverCases {
   @Test
   public void processThatIsLostWithItsManagerIsReplaced() throws Exception {
     String pid = cluster.run(1, "%sample pid").success();
-    int first = manager(1);
+    int first = cluster.manager(1, SETTING);
     ProcessHandle.of(Long.parseLong(pid)).orElseThrow().destroyForcibly();
     cluster.script("kill", String.valueOf(first));
-    int other = others(first).get(0);
+    int other = GuardedServers.others(first).get(0);
     String next =
         cluster
             .await(

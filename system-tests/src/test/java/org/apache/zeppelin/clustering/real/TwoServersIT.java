@@ -1,124 +1,49 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.real;
 
-import static org.junit.Assert.assertEquals;
-import static org.junit.Assert.assertFalse;
-import static org.junit.Assert.assertTrue;
-
-import com.google.gson.Gson;
-import com.google.gson.JsonArray;
-import com.google.gson.JsonObject;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
-import java.util.Random;
-import org.junit.AfterClass;
-import org.junit.BeforeClass;
 import org.junit.ClassRule;
-import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
+import org.junit.runner.RunWith;
+import org.junit.runners.Suite;
+import org.junit.runners.Suite.SuiteClasses;
 
-/** Server 1 owns the notes and writes the backups. The users are at server 2. */
+/** Runs the test classes that need two servers. The first one counts their processes. */
+@RunWith(Suite.class)
+@SuiteClasses({IdleProcessesCases.class, SecondServerCases.class})
 public class TwoServersIT {
 
-  @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
+  @ClassRule
+  public static final SharedServers SHARED =
+      new SharedServers(
+          // The cases choose the owners of their notes.
+          Launcher.with(Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS),
+          "zeppelin.cluster.idle.check.ms=200",
+          "zeppelin.cluster.idle.cpu.percent=0",
+          "zeppelin.cluster.heartbeat.interval.ms=300",
+          "zeppelin.cluster.load.window.ms=300",
+          "zeppelin.cluster.warm=true",
+          "zeppelin.cluster.warm.memory.fraction=1",
+          "zeppelin.cluster.placement.user.memory.mb=2000",
+          "zeppelin.cluster.notes.storage=own",
+          "zeppelin.metric.enable.prometheus=true") {
+        @Override
+        int servers() {
+          return 2;
+        }
 
-  private static RealCluster cluster;
+        @Override
+        String[] options(TemporaryFolder files) throws IOException {
+          return settingsAnd("--set", "1:zeppelin.cluster.backup.dir=" + files.newFolder());
+        }
 
-  @BeforeClass
-  public static void up() throws Exception {
-    cluster =
-        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
-            .up(
-                FOLDER.newFolder().toPath(),
-                2,
-                // The usual collector, which needs contiguous space for large arrays.
-                Map.of(
-                    "ZEPPELIN_MEM", "-Xmx512m",
-                    "ZEPPELIN_JAVA_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseG1GC"),
-                "--set",
-                "zeppelin.cluster.notes.storage=own",
-                "--set",
-                "zeppelin.metric.enable.prometheus=true",
-                "--set",
-                "1:zeppelin.cluster.backup.dir=" + FOLDER.newFolder());
-  }
-
-  @AfterClass
-  public static void down() throws IOException {
-    if (cluster != null) {
-      cluster.close();
-    }
-  }
-
-  private static String download(String path) throws IOException, InterruptedException {
-    HttpResponse<String> answer =
-        HttpClient.newHttpClient()
-            .send(
-                HttpRequest.newBuilder(URI.create(cluster.url(2) + path)).build(),
-                HttpResponse.BodyHandlers.ofString());
-    assertEquals(path, 200, answer.statusCode());
-    return answer.body();
-  }
-
-  @Test
-  public void aNoteOf36MegabytesArrivesWhole() throws Exception {
-    String table = LargeNote.text(new Random(36), 1_000_000).replace('0', '\t').replace('1', '\n');
-    String noteId = NoteOperations.imported(cluster, "large", 36, table);
-    cluster.paragraph(2, noteId, "%sample echo last");
-    Gson gson = new Gson();
-    JsonObject shown = gson.fromJson(download("/api/notebook/" + noteId), JsonObject.class);
-    assertWhole(table, shown.getAsJsonObject("body"));
-    JsonObject export = gson.fromJson(download("/api/notebook/export/" + noteId), JsonObject.class);
-    assertWhole(table, gson.fromJson(export.get("body").getAsString(), JsonObject.class));
-    assertFalse(cluster.log(1).contains("OutOfMemoryError"));
-    assertFalse(cluster.log(2).contains("OutOfMemoryError"));
-  }
-
-  private static void assertWhole(String result, JsonObject note) {
-    JsonArray paragraphs = note.getAsJsonArray("paragraphs");
-    List<Integer> differing = new ArrayList<>();
-    for (int i = 0; i < 36; i++) {
-      JsonObject results = paragraphs.get(i).getAsJsonObject().getAsJsonObject("results");
-      JsonObject message = results.getAsJsonArray("msg").get(0).getAsJsonObject();
-      if (!message.get("data").getAsString().equals(result)) {
-        differing.add(i);
-      }
-    }
-    assertEquals(List.of(), differing);
-    assertEquals(
-        "%sample echo last", paragraphs.get(36).getAsJsonObject().get("text").getAsString());
-  }
-
-  @Test
-  public void aServerWithoutAScheduleShowsTheLastBackupOfTheCluster() throws Exception {
-    cluster.await(
-        "the backup of server 1",
-        () -> cluster.get(1, "/cluster/status").toString(),
-        own -> own.contains("The last good backup of"));
-    // A server that has added a note has applied all earlier changes.
-    cluster.note(2, "later");
-    String status = cluster.get(2, "/cluster/status").toString();
-    assertTrue(status, status.contains("The last good backup of"));
-    String metrics = download("/metrics");
-    assertTrue(metrics, metrics.matches("(?s).*\nzeppelin_cluster_backup_age_seconds \\d.*"));
-    assertTrue(metrics, metrics.contains("\nzeppelin_cluster_backup_interval_seconds 86400"));
-  }
-
-  /** The benchmark of typing in a large note uses the same calls. */
-  @Test
-  public void typedTextReachesTheOtherServer() throws Exception {
-    ServedNote note = new ServedNote(cluster, 1, "typed");
-    try (Watcher author = note.watcher(1);
-        Watcher colleague = note.watcher(2)) {
-      note.type(author, colleague);
-      note.type(colleague, author);
-    }
-    assertTrue(note.text(2), note.text(2).matches("%md measured-2-measured-1-nothing yet"));
-  }
+        /** The usual collector, which needs contiguous space for large arrays. */
+        @Override
+        Map<String, String> environment(TemporaryFolder files) {
+          return Map.of(
+              "ZEPPELIN_MEM", "-Xmx512m",
+              "ZEPPELIN_JAVA_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseG1GC");
+        }
+      };
 }

@@ -81,9 +81,7 @@ final class UnequalServers extends SharedServers {
   String[] options(TemporaryFolder files) throws IOException {
     runner = Files.writeString(files.newFile("runner.sh").toPath(), RUNNER);
     Files.setPosixFilePermissions(runner, PosixFilePermissions.fromString("rwxr-xr-x"));
-    List<String> options = new ArrayList<>(List.of(super.options(files)));
-    options.addAll(List.of("--set", "zeppelin.interpreter.remoterunner=" + runner));
-    return options.toArray(new String[0]);
+    return settingsAnd("--set", "zeppelin.interpreter.remoterunner=" + runner);
   }
 
   @Override

@@ -67,7 +67,7 @@ public class UpgradeIT {
           server -> {},
           server -> {
             if (server < SERVERS) {
-              lead(server == 1 ? SERVERS : 1);
+              ann.lead(server == 1 ? SERVERS : 1);
               assertServersWorkTogether(cluster);
               team.rename(
                   SERVERS, team.note(1, "bob", "/during/" + server, true), "/renamed/" + server);
@@ -204,17 +204,6 @@ public class UpgradeIT {
     String id = ann.note(server, name);
     team.expect(id, "/" + name);
     return id;
-  }
-
-  private void lead(int server) throws Exception {
-    String id = ann.server(1, server).get("id").getAsString();
-    ann.await(
-        "server " + server + " leads",
-        () -> {
-          ann.post(1, "/cluster/leader", Map.of("server", id));
-          return ann.server(1, server).get("leader").getAsBoolean();
-        },
-        leads -> leads);
   }
 
   /**

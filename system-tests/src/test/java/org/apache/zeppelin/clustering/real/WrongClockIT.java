@@ -33,7 +33,7 @@ public class WrongClockIT {
     try (RealCluster started = up()) {
       cluster = started;
       ann = cluster.as(SERVERS, "ann", "spring");
-      lead(1);
+      ann.lead(1);
       int hour = LocalTime.now(ZoneOffset.UTC).getHour();
       String other = schedule("other", (hour + 2) % 24 + "-" + (hour + 23) % 24);
       schedule("always", "*");
@@ -42,7 +42,7 @@ public class WrongClockIT {
       awaitRuns();
       assertFalse("a note has run early", Files.exists(dir.resolve("other")));
       awaitHealth("is 2 h ahead.");
-      lead(3);
+      ann.lead(3);
       awaitRuns();
       setClock(3, "-2h");
       awaitHealth("is 2 h behind.");
@@ -114,17 +114,6 @@ public class WrongClockIT {
         "/notebook/cron/" + id,
         Map.of("cron", "0/4 * " + hours + " * * ?", "releaseResource", false));
     return id;
-  }
-
-  private void lead(int server) throws Exception {
-    String id = ann.server(1, server).get("id").getAsString();
-    cluster.await(
-        "server " + server + " leads",
-        () -> {
-          ann.post(1, "/cluster/leader", Map.of("server", id));
-          return ann.server(1, server).get("leader").getAsBoolean();
-        },
-        leads -> leads);
   }
 
   /** One run may have begun already, and one more until the servers see a new time. */

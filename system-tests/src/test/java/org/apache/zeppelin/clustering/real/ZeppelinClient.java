@@ -196,6 +196,40 @@ class ZeppelinClient extends RestClient {
     return ids.indexOf(serverId) + 1;
   }
 
+  /** The number of the server that manages the only process of the setting. */
+  int manager(int asked, String setting) throws IOException, InterruptedException {
+    return numberOf(asked, process(asked, setting).get("server").getAsString());
+  }
+
+  /** The id of the note's owner; empty if it has none. */
+  String owner(int asked, String noteId) throws IOException, InterruptedException {
+    return objects(get(asked, "/cluster/notes")).stream()
+        .filter(open -> open.get("id").getAsString().equals(noteId))
+        .map(open -> open.get("owner").getAsString())
+        .findFirst()
+        .orElse("");
+  }
+
+  /** Makes the server the leader, through server 1. */
+  void lead(int server) throws IOException, InterruptedException {
+    String id = server(1, server).get("id").getAsString();
+    await(
+        "server " + server + " leads",
+        () -> {
+          post(1, "/cluster/leader", Map.of("server", id));
+          return server(1, server).get("leader").getAsBoolean();
+        },
+        leads -> leads);
+  }
+
+  /** Waits until the health that the server reports has this text. */
+  void awaitHealth(int asked, String text) throws IOException, InterruptedException {
+    await(
+        text + " in the health of server " + asked,
+        () -> get(asked, "/cluster/status").getAsJsonObject().get("health").toString(),
+        health -> health.contains(text));
+  }
+
   static List<JsonObject> objects(JsonElement array) {
     List<JsonObject> objects = new ArrayList<>();
     ((JsonArray) array).forEach(e -> objects.add(e.getAsJsonObject()));

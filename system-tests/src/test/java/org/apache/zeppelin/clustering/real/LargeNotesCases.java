@@ -8,22 +8,17 @@ import com.google.gson.Gson;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import org.junit.AfterClass;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
 import org.junit.Test;
-import org.junit.rules.TemporaryFolder;
 
 /** Tests notes and results of many megabytes on all servers. */
-public class LargeNotesIT {
+public class LargeNotesCases {
 
   private static final int SERVERS = 3;
   private static final int MEGABYTE = 1_000_000;
-  private static final String HUNDRED_MEGABYTES = String.valueOf(100 * MEGABYTE);
   private static final int PARAGRAPHS = 300;
 
   /**
@@ -32,30 +27,13 @@ public class LargeNotesIT {
    */
   private static final int SMALL_PLOT = 1_000;
 
-  @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
+  @ClassRule public static final SharedServers SHARED = HeavyWorkIT.SHARED;
 
   private static RealCluster cluster;
 
   @BeforeClass
-  public static void up() throws Exception {
-    Path dir = FOLDER.newFolder("cluster").toPath();
-    cluster =
-        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
-            .up(
-                dir,
-                SERVERS,
-                Map.of("ZEPPELIN_MEM", "-Xmx1g", "ZEPPELIN_INTP_MEM", "-Xmx512m"),
-                "--set",
-                "zeppelin.websocket.max.text.message.size=" + HUNDRED_MEGABYTES,
-                "--set",
-                "zeppelin.interpreter.output.limit=" + HUNDRED_MEGABYTES);
-  }
-
-  @AfterClass
-  public static void down() throws Exception {
-    if (cluster != null) {
-      cluster.close();
-    }
+  public static void up() {
+    cluster = SHARED.cluster();
   }
 
   /**

@@ -16,16 +16,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.junit.AfterClass;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
 import org.junit.Test;
-import org.junit.rules.TemporaryFolder;
 
 /** The saves of short paragraphs, on one server. */
-public class ShortParagraphsIT {
+public class ShortParagraphsCases {
 
-  @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
+  @ClassRule public static final SharedServers SHARED = OneServerIT.SHARED;
 
   private static RealCluster cluster;
 
@@ -41,22 +39,9 @@ public class ShortParagraphsIT {
 
   @BeforeClass
   public static void up() throws Exception {
-    cluster =
-        Launcher.with(Unusual.NO_WARMING)
-            .up(
-                FOLDER.newFolder("cluster").toPath(),
-                1,
-                "--set",
-                "zeppelin.metric.enable.prometheus=true");
+    cluster = SHARED.cluster();
     cluster.run(1, "%sample echo starts the process").success();
     cluster.run(1, "%md starts the process").success();
-  }
-
-  @AfterClass
-  public static void down() throws IOException {
-    if (cluster != null) {
-      cluster.close();
-    }
   }
 
   @Test
@@ -80,7 +65,7 @@ public class ShortParagraphsIT {
 
   @Test
   public void aPageSeesALongParagraphRunAndAShortOneWhenItIsSaved() throws Exception {
-    Path end = FOLDER.getRoot().toPath().resolve("end");
+    Path end = SHARED.dir().resolve("end");
     String note = cluster.note(1, "page", "%sample echo long", "%sample echo short");
     List<String> ids = cluster.paragraphIds(1, note);
     try (Browser page = Browser.open(cluster, 1, note)) {

@@ -9,18 +9,12 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.ports.FreePorts;
 import org.junit.After;
-import org.junit.AfterClass;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
 import org.junit.Test;
@@ -30,43 +24,20 @@ import org.junit.rules.TemporaryFolder;
  * Tests interpreter processes that are used by servers on other machines. Each server has its own
  * IP address, so the module treats them as separate machines.
  */
-public class DistantProcessIT {
+public class DistantProcessCases {
 
   private static final int SERVERS = 3;
   private static final String SETTING = "sample";
   private static final int LINES = 80;
 
+  @ClassRule public static final SharedServers SHARED = DistantServersIT.SHARED;
   @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
 
   private static RealCluster cluster;
 
   @BeforeClass
-  public static void up() throws Exception {
-    Path secret = FOLDER.newFile("secret").toPath();
-    Files.writeString(secret, "AnExampleOfASecret0123456789");
-    Files.setPosixFilePermissions(secret, PosixFilePermissions.fromString("rw-------"));
-    cluster =
-        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
-            .up(
-                FOLDER.newFolder("cluster").toPath(),
-                SERVERS,
-                "--hosts",
-                "127.0.0.1,127.0.0.2,127.0.0.3",
-                "--set",
-                "zeppelin.server.addr=0.0.0.0",
-                "--set",
-                "zeppelin.server.allowed.origins=*",
-                "--set",
-                "2:zeppelin.cluster.labels=second",
-                "--set",
-                Settings.SECRET_FILE.key() + "=" + secret);
-  }
-
-  @AfterClass
-  public static void down() throws Exception {
-    if (cluster != null) {
-      cluster.close();
-    }
+  public static void up() {
+    cluster = SHARED.cluster();
   }
 
   @After
@@ -74,10 +45,6 @@ public class DistantProcessIT {
     cluster.awaitOnline(SERVERS);
     cluster.put(1, "/interpreter/setting/restart/" + SETTING, null);
     cluster.await("no process left", () -> cluster.processes(1), List::isEmpty);
-  }
-
-  private static int manager(int asked) throws Exception {
-    return cluster.numberOf(asked, cluster.process(asked, SETTING).get("server").getAsString());
   }
 
   private static int not(int... servers) {
@@ -138,7 +105,7 @@ public class DistantProcessIT {
   @Test
   public void onlyTheServerOnTheSameMachineConnectsToAProcess() throws Exception {
     cluster.run(1, "%sample pid").success();
-    int manager = manager(1);
+    int manager = cluster.manager(1, SETTING);
     int owner = not(manager);
     int port = cluster.process(1, SETTING).get("port").getAsInt();
     Path file = FOLDER.getRoot().toPath().resolve("connections");
@@ -165,7 +132,7 @@ public class DistantProcessIT {
   @Test
   public void aRunSurvivesACrashOfTheManagerOfItsProcess() throws Exception {
     cluster.run(1, "%sample pid").success();
-    int manager = manager(1);
+    int manager = cluster.manager(1, SETTING);
     int owner = not(manager);
     Path file = FOLDER.getRoot().toPath().resolve("killed");
     String[] run = begin(owner, file);
@@ -179,7 +146,7 @@ public class DistantProcessIT {
   @Test
   public void aParagraphThatIsLostOnItsWayIsSentAgain() throws Exception {
     cluster.run(1, "%sample pid").success();
-    int carrier = manager(1);
+    int carrier = cluster.manager(1, SETTING);
     int owner = not(carrier);
     // Otherwise, the run would wait for its manager before it is sent.
     cluster.script("drain", String.valueOf(carrier));
@@ -202,7 +169,7 @@ public class DistantProcessIT {
   @Test
   public void aRunSurvivesTheStopOfTheDrainedManagerOfItsProcess() throws Exception {
     cluster.run(1, "%sample pid").success();
-    int manager = manager(1);
+    int manager = cluster.manager(1, SETTING);
     int owner = not(manager);
     Path file = FOLDER.getRoot().toPath().resolve("drained");
     String[] run = begin(owner, file);
@@ -217,8 +184,9 @@ public class DistantProcessIT {
   public void aManuallyStartedProcessIsCalledThroughTheServerOnItsMachine() throws Exception {
     int port = FreePorts.one();
     JsonObject before = cluster.setting(1, SETTING);
-    Process process = startByHand(port);
+    Process process = ExistingProcessCases.launch(cluster, port, FOLDER.newFolder().toPath());
     try {
+      cluster.await("the port of the process", () -> !FreePorts.isFree(port), listens -> listens);
       cluster.changeSetting(1, SETTING, setting -> existing(setting, port));
       JsonElement changed = cluster.setting(1, SETTING).get("option");
       for (int server : new int[] {2, 3}) {
@@ -230,7 +198,7 @@ public class DistantProcessIT {
       for (int server : new int[] {2, 3, 1}) {
         assertEquals("" + process.pid(), cluster.run(server, "%sample pid").success());
       }
-      assertEquals(2, manager(1));
+      assertEquals(2, cluster.manager(1, SETTING));
       // Zeppelin keeps the connection with which it has initialised the process.
       Set<Integer> first = lasting(2, port);
       assertTrue(first.toString(), first.size() <= 1);
@@ -253,42 +221,5 @@ public class DistantProcessIT {
     option.addProperty("host", "127.0.0.1");
     option.addProperty("port", port);
     ZeppelinClient.setProperty(setting, "zeppelin.cluster.placement.labels", "second");
-  }
-
-  private static Process startByHand(int port) throws Exception {
-    // Another test may have restarted the server, so the last entry counts.
-    MatchResult events =
-        Pattern.compile("InterpreterEventServer is starting at ([^:\\s]+):([0-9]+)")
-            .matcher(cluster.log(1))
-            .results()
-            .reduce((earlier, later) -> later)
-            .orElseThrow();
-    Path home =
-        Path.of(System.getProperty("cluster.script")).resolveSibling("home/target/zeppelin");
-    ProcessBuilder builder =
-        new ProcessBuilder(
-            home.resolve("bin/interpreter.sh").toString(),
-            "-d",
-            home.resolve("interpreter/sample").toString(),
-            "-c",
-            events.group(1),
-            "-p",
-            events.group(2),
-            "-r",
-            port + ":" + port,
-            "-i",
-            "sample-existing_process");
-    builder
-        .environment()
-        .putAll(
-            Map.of(
-                "ZEPPELIN_LOG_DIR",
-                FOLDER.newFolder("existing-logs").toString(),
-                "ZEPPELIN_LOCAL_IP",
-                "127.0.0.1"));
-    Path said = FOLDER.newFile("existing-output").toPath();
-    Process process = builder.redirectErrorStream(true).redirectOutput(said.toFile()).start();
-    cluster.await("the port of the process", () -> !FreePorts.isFree(port), listens -> listens);
-    return process;
   }
 }

@@ -12,47 +12,26 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.AfterClass;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
 import org.junit.Test;
-import org.junit.rules.TemporaryFolder;
 
 /** Tests servers with two storages for notes, which Zeppelin synchronizes. */
-public class TwoStoragesIT {
+public class TwoStoragesCases {
 
   private static final int SERVERS = 3;
-  private static final String GIT = "org.apache.zeppelin.notebook.repo.GitNotebookRepo";
 
-  @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
+  @ClassRule public static final SharedServers SHARED = SharedDirectoryIT.SHARED;
 
   private static RealCluster cluster;
 
   @BeforeClass
-  public static void up() throws Exception {
-    Path plugins = FOLDER.newFolder("plugins").toPath();
-    StoragePlugin.install(plugins, SecondFolder.class);
-    cluster =
-        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
-            .up(
-                FOLDER.newFolder("cluster").toPath(),
-                SERVERS,
-                "--shared-storage",
-                "--set",
-                "zeppelin.plugins.dir=" + plugins,
-                "--set",
-                "zeppelin.notebook.storage=" + GIT + "," + SecondFolder.class.getName());
-  }
-
-  @AfterClass
-  public static void down() throws Exception {
-    if (cluster != null) {
-      cluster.close();
-    }
+  public static void up() {
+    cluster = SHARED.cluster();
   }
 
   private static Path folder(String suffix) {
-    return FOLDER.getRoot().toPath().resolve("cluster/notebook" + suffix);
+    return Path.of(SharedDirectoryIT.notes() + suffix);
   }
 
   private static Path file(String suffix, String note) throws IOException {

@@ -10,40 +10,32 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
-import org.junit.AfterClass;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
 import org.junit.Test;
-import org.junit.rules.TemporaryFolder;
 
 /**
  * Tests a real Spark driver, which Zeppelin's launcher starts with {@code spark-submit}, on three
  * servers.
  */
-public class SparkIT {
+public class SparkCases {
+
+  /** The folder of the interpreter, for the option {@code --interpreter}. */
+  static final String INTERPRETER =
+      Path.of(System.getProperty("cluster.script"))
+          .resolveSibling("spark/target/interpreter/spark")
+          .toString();
 
   private static final int SERVERS = 3;
   private static final int ROWS = 50;
 
-  @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
+  @ClassRule public static final SharedServers SHARED = HeavyWorkIT.SHARED;
 
   private static RealCluster cluster;
 
   @BeforeClass
-  public static void up() throws Exception {
-    Path spark =
-        Path.of(System.getProperty("cluster.script"))
-            .resolveSibling("spark/target/interpreter/spark");
-    cluster =
-        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
-            .up(FOLDER.newFolder("cluster").toPath(), SERVERS, "--interpreter", spark.toString());
-  }
-
-  @AfterClass
-  public static void down() throws Exception {
-    if (cluster != null) {
-      cluster.close();
-    }
+  public static void up() {
+    cluster = SHARED.cluster();
   }
 
   private static String status(int server, String note, String paragraph)

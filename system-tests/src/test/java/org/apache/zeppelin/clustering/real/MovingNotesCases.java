@@ -16,12 +16,8 @@ import org.junit.ClassRule;
 import org.junit.Test;
 
 /** A note moves to the server of its only page, and the page does not notice. */
-public class MovingNotesIT {
-  @ClassRule
-  public static final SharedServers SERVERS =
-      new SharedServers(
-          Launcher.with(Unusual.NO_WARMING, Unusual.LONG_ELECTIONS),
-          "zeppelin.cluster.note.move.ms=1");
+public class MovingNotesCases {
+  @ClassRule public static final SharedServers SHARED = DistantServersIT.SHARED;
 
   private RealCluster cluster;
   private String note;
@@ -31,18 +27,9 @@ public class MovingNotesIT {
 
   @Before
   public void create() throws Exception {
-    cluster = SERVERS.cluster();
+    cluster = SHARED.cluster();
     note = cluster.note(1, "moving-" + System.nanoTime());
     paragraph = cluster.paragraph(1, note, "%sample echo first");
-  }
-
-  private String owner() throws IOException, InterruptedException {
-    for (JsonElement open : cluster.get(1, "/cluster/notes").getAsJsonArray()) {
-      if (open.getAsJsonObject().get("id").getAsString().equals(note)) {
-        return open.getAsJsonObject().get("owner").getAsString();
-      }
-    }
-    return "";
   }
 
   /** With a mark, the message is one of the script's first round. */
@@ -73,7 +60,7 @@ public class MovingNotesIT {
             "config",
             Map.of()));
     awaitText(page, text);
-    return owner();
+    return cluster.owner(1, note);
   }
 
   private void awaitText(Browser page, String text) throws IOException, InterruptedException {
@@ -135,7 +122,7 @@ public class MovingNotesIT {
 
   @Test
   public void noteStaysWhileASecondPageShowsIt() throws Exception {
-    String first = owner();
+    String first = cluster.owner(1, note);
     try (Browser page = Browser.open(cluster, 2, note)) {
       try (Browser second = Browser.open(cluster, 3, note)) {
         for (int i = 0; i < 5; i++) {

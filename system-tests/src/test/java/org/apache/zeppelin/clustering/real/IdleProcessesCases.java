@@ -13,16 +13,14 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import org.junit.AfterClass;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
 import org.junit.Test;
-import org.junit.rules.TemporaryFolder;
 
 /** Tests the end of idle processes on two servers. Each case has its own interpreter settings. */
-public class IdleProcessesIT {
+public class IdleProcessesCases {
 
-  @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
+  @ClassRule public static final SharedServers SHARED = TwoServersIT.SHARED;
 
   private static final String TIMEOUT = "zeppelin.cluster.idle.timeout.ms";
   private static final String MEMORY = "zeppelin.cluster.process.memory.mb";
@@ -32,30 +30,8 @@ public class IdleProcessesIT {
   private static RealCluster cluster;
 
   @BeforeClass
-  public static void up() throws Exception {
-    List<String> options = new ArrayList<>();
-    for (String setting :
-        List.of(
-            "idle.check.ms=200",
-            "idle.cpu.percent=0",
-            "heartbeat.interval.ms=300",
-            "load.window.ms=300",
-            "placement.threshold.cpu=1",
-            "warm=true",
-            "warm.memory.fraction=1",
-            "placement.user.memory.mb=2000")) {
-      options.addAll(List.of("--set", "zeppelin.cluster." + setting));
-    }
-    cluster =
-        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
-            .up(FOLDER.newFolder("cluster").toPath(), 2, options.toArray(new String[0]));
-  }
-
-  @AfterClass
-  public static void down() throws Exception {
-    if (cluster != null) {
-      cluster.close();
-    }
+  public static void up() {
+    cluster = SHARED.cluster();
   }
 
   private static void setting(String name, Map<String, String> properties) throws Exception {
@@ -106,7 +82,7 @@ public class IdleProcessesIT {
     for (String name : List.of("busy", "between", "forgotten")) {
       setting(name, Map.of(TIMEOUT, "3000"));
     }
-    Path go = FOLDER.getRoot().toPath().resolve("go");
+    Path go = SHARED.dir().resolve("go");
     String whole =
         cluster.note(1, "whole", "%between set x 1", "%busy wait " + go, "%between get x");
     cluster.post(1, "/cluster/runs/" + whole, null);

@@ -12,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import org.junit.AfterClass;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
 import org.junit.Test;
@@ -21,27 +20,18 @@ import org.junit.rules.TemporaryFolder;
 /**
  * Tests which JVMs start before an interpreter process. Scripts in their place record the calls.
  */
-public class LaunchIT {
+public class LaunchCases {
 
+  @ClassRule public static final SharedServers SHARED = OneServerIT.SHARED;
   @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
 
   private static Path dir;
   private static RealCluster cluster;
 
   @BeforeClass
-  public static void up() throws Exception {
-    dir = FOLDER.newFolder("cluster").toPath();
-    Path spark =
-        Path.of(System.getProperty("cluster.script"))
-            .resolveSibling("spark/target/interpreter/spark");
-    cluster = Launcher.with(Unusual.NO_WARMING).up(dir, 1, "--interpreter", spark.toString());
-  }
-
-  @AfterClass
-  public static void down() throws Exception {
-    if (cluster != null) {
-      cluster.close();
-    }
+  public static void up() {
+    cluster = SHARED.cluster();
+    dir = SHARED.dir();
   }
 
   /** Creates a folder with a program in bin that appends its arguments to the file "calls". */

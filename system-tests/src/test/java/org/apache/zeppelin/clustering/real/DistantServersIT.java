@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.real;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import org.junit.ClassRule;
+import org.junit.rules.TemporaryFolder;
+import org.junit.runner.RunWith;
+import org.junit.runners.Suite;
+import org.junit.runners.Suite.SuiteClasses;
+
+/** Runs the test classes whose servers have different IP addresses. The last one kills some. */
+@RunWith(Suite.class)
+@SuiteClasses({MovingNotesCases.class, DistantProcessCases.class})
+public class DistantServersIT {
+
+  @ClassRule
+  public static final SharedServers SHARED =
+      new SharedServers(
+          // The cases count processes.
+          Launcher.with(Unusual.NO_WARMING, Unusual.LONG_ELECTIONS),
+          "zeppelin.cluster.note.move.ms=1",
+          "zeppelin.server.addr=0.0.0.0",
+          "zeppelin.server.allowed.origins=*",
+          "2:zeppelin.cluster.labels=second") {
+        @Override
+        String[] options(TemporaryFolder files) throws IOException {
+          Path secret = files.newFile("secret").toPath();
+          Files.writeString(secret, "AnExampleOfASecret0123456789");
+          Files.setPosixFilePermissions(secret, PosixFilePermissions.fromString("rw-------"));
+          return settingsAnd(
+              "--hosts",
+              "127.0.0.1,127.0.0.2,127.0.0.3",
+              "--set",
+              "zeppelin.cluster.secret.file=" + secret);
+        }
+      };
+}
