@@ -54,11 +54,11 @@ final class Candidates {
   }
 
   /**
-   * All servers that were not tried yet, with the load that they last reported to the leader.
+   * All servers, with the load that they last reported to the leader.
    *
    * @param homes see {@link Homes#machines}
    */
-  List<Candidate> present(GroupRequest request, Set<String> tried, List<String> homes) {
+  List<Candidate> present(GroupRequest request, List<String> homes) {
     ClusterView now = servers.view();
     // The metadata counts by manager. These processes count for another server, or for none.
     Map<String, String> machines = new HashMap<>();
@@ -75,7 +75,6 @@ final class Candidates {
                 .ifPresent(entry -> moved.put(entry.getValue().getProcess(), machine)));
 
     return now.servers().stream()
-        .filter(server -> !tried.contains(server.id()))
         .map(server -> candidate(server, now.metadata(), request, moved, later, homes))
         .collect(Collectors.toList());
   }

@@ -62,7 +62,7 @@ final class ServerChoice {
         : placement
             .decide(
                 candidates.request(request),
-                candidates.present(request, Set.of(), homes.machines(request.scopes())))
+                candidates.present(request, homes.machines(request.scopes())))
             .servers()
             .stream()
             .filter(server -> homes.otherThan(server, request.scopes()).isEmpty())
@@ -129,13 +129,16 @@ final class ServerChoice {
     try {
       while (true) {
         List<String> machines = homes.machines(request.scopes());
-        List<Candidate> present = candidates.present(request, tried, machines);
+        List<Candidate> all = candidates.present(request, machines);
+        List<Candidate> present = new ArrayList<>(all);
+        present.removeIf(each -> tried.contains(each.server()));
         if (present.isEmpty() && !tried.isEmpty()) {
           return Optional.empty();
         }
         PlacementDecision decision =
             room.overBudget(request)
                 .map(reason -> PlacementDecision.overBudget(reason, present))
+                .or(() -> placement.overLimit(request.userName(), all))
                 .orElseGet(() -> placement.decide(candidates.request(request), present));
         if (decision.kind() == PlacementDecision.Kind.PLACE) {
           String server = decision.servers().get(0);

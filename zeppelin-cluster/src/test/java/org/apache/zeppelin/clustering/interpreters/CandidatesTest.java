@@ -7,13 +7,17 @@ import static org.junit.Assert.assertTrue;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.interpreters.placement.Candidate;
+import org.apache.zeppelin.clustering.interpreters.placement.Placement;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
@@ -22,6 +26,7 @@ import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ServerState;
+import org.apache.zeppelin.clustering.rpc.wire.LaunchFailure;
 import org.apache.zeppelin.clustering.servers.ClusterView;
 import org.apache.zeppelin.clustering.servers.ServerView;
 import org.apache.zeppelin.clustering.servers.Servers;
@@ -61,10 +66,10 @@ public class CandidatesTest {
             Optional.of(new Entry(ProcessCommands.key(GROUP), EntryValue.process(claim), 1, 1, 1)));
   }
 
-  private List<String> counts(String... tried) {
+  private List<String> counts() {
     GroupRequest request =
         new GroupRequest(GROUP, "sample", "sample", "ann", "note", Map.of(), Set.of());
-    return candidates.present(request, Set.of(tried), List.of()).stream()
+    return candidates.present(request, List.of()).stream()
         .map(CandidatesTest::counts)
         .collect(Collectors.toList());
   }
@@ -98,9 +103,9 @@ public class CandidatesTest {
     when(view.servers()).thenReturn(List.of(busy));
     GroupRequest request =
         new GroupRequest(GROUP, "sample", "sample", "ann", "note", Map.of(), Set.of());
-    assertEquals(1, candidates.present(request, Set.of(), List.of()).get(0).cpu(), 0);
+    assertEquals(1, candidates.present(request, List.of()).get(0).cpu(), 0);
     when(metadata.get("warm-up/host")).thenReturn(Optional.of(new Entry()));
-    assertEquals(0.5, candidates.present(request, Set.of(), List.of()).get(0).cpu(), 0);
+    assertEquals(0.5, candidates.present(request, List.of()).get(0).cpu(), 0);
   }
 
   /** Each entry is a group of ann on server a, in the order of the epochs; "+" marks a claim. */
@@ -142,11 +147,6 @@ public class CandidatesTest {
   }
 
   @Test
-  public void serversThatWereTriedAreLeftOut() {
-    assertEquals(List.of("b 1 0"), counts("a"));
-  }
-
-  @Test
   public void aProcessCountsForItsMachine() {
     ProcessEntry moved =
         new ProcessEntry("moved", "s", "s", "ann", "note", ProcessState.RUNNING, "a", "session");
@@ -157,5 +157,42 @@ public class CandidatesTest {
     ClusterView view = servers.view();
     when(view.servers()).thenReturn(List.of(ServerView.offline("a", true), machine));
     assertEquals(List.of("a 2 1", "b 2 1"), counts());
+  }
+
+  @Test
+  public void processesOnAServerThatWasTriedCountForTheLimitOfTheUser() throws IOException {
+    ServerEntry entry = new ServerEntry("b", "b", 1, 2, 1, ServerState.ONLINE, List.of(), "1.0");
+    ServerLoad idle = new ServerLoad("b", 1, new Load(1_000, 0, 1L << 40, 0), List.of());
+    ClusterView view = servers.view();
+    when(view.servers())
+        .thenReturn(
+            List.of(
+                ServerView.offline("a", true), ServerView.present(entry, Optional.of(idle), false)));
+    when(servers.id()).thenReturn("a");
+
+    assertEquals(Optional.of("b"), nextAfterFailureOn("a", 3));
+    assertEquals(Optional.empty(), nextAfterFailureOn("a", 2));
+    assertEquals(Optional.empty(), nextAfterFailureOn("b", 3));
+  }
+
+  private Optional<String> nextAfterFailureOn(String server, int limit) throws IOException {
+    Config settings =
+        Config.DEFAULTS
+            .with(Settings.PLACEMENT_USER_MAX, limit)
+            .with(Settings.PLACEMENT_WAIT_MS, 0);
+    ProcessMetrics metrics = new ProcessMetrics(() -> 0);
+    return new ServerChoice(
+            candidates,
+            mock(Homes.class),
+            new Placement(settings),
+            settings,
+            () -> 0,
+            metrics,
+            new WaitingStarts(() -> 0, metrics))
+        .next(
+            new GroupRequest(GROUP, "sample", "sample", "ann", "note", Map.of(), Set.of()),
+            Set.of(server),
+            List.of(new LaunchFailure(server, "no Java")),
+            reason -> {});
   }
 }

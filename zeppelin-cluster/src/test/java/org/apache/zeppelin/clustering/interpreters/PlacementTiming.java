@@ -23,7 +23,7 @@ public final class PlacementTiming {
     for (int i = 0; i < count; i++) {
       long begin = System.nanoTime();
       if (placement
-          .decide(candidates.request(request), candidates.present(request, Set.of(), List.of()))
+          .decide(candidates.request(request), candidates.present(request, List.of()))
           .servers()
           .isEmpty()) {
         throw new IllegalStateException("The placement found no server for the process");

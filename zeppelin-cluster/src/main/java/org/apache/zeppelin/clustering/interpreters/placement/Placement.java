@@ -38,21 +38,35 @@ public final class Placement {
    * @param servers all servers of the cluster, including those that are offline
    */
   public PlacementDecision decide(PlacementRequest request, List<Candidate> servers) {
+    return overLimit(request.user(), servers).orElseGet(() -> place(request, servers));
+  }
+
+  /**
+   * Returns a refusal if the user may have no further process.
+   *
+   * @param servers includes those on which this start has failed
+   */
+  public Optional<PlacementDecision> overLimit(String user, List<Candidate> servers) {
     int ofUser = servers.stream().mapToInt(Candidate::userProcesses).sum();
     int most = settings.get(Settings.PLACEMENT_USER_MAX);
-    if (most > 0 && ofUser >= most) {
-      return PlacementDecision.refused(
-              "User "
-                  + request.user()
-                  + " has reached the limit of processes: "
-                  + ofUser
-                  + " of "
-                  + most
-                  + ". Stop one of your interpreters first.")
-          .lacking(
-              servers.stream()
-                  .collect(Collectors.toMap(Candidate::server, any -> Shortage.USER_PROCESSES)));
+    if (most == 0 || ofUser < most) {
+      return Optional.empty();
     }
+    return Optional.of(
+        PlacementDecision.refused(
+                "User "
+                    + user
+                    + " has reached the limit of processes: "
+                    + ofUser
+                    + " of "
+                    + most
+                    + ". Stop one of your interpreters first.")
+            .lacking(
+                servers.stream()
+                    .collect(Collectors.toMap(Candidate::server, any -> Shortage.USER_PROCESSES))));
+  }
+
+  private PlacementDecision place(PlacementRequest request, List<Candidate> servers) {
     List<Candidate> admitted = new ArrayList<>();
     List<Obstacle> obstacles = new ArrayList<>();
     List<Candidate> byId = new ArrayList<>(servers);
