@@ -35,7 +35,7 @@ groups:
           description: Start the missing servers, or remove them from the cluster.
 
       - alert: ZeppelinOperationFails
-        expr: zeppelin_cluster_operation_failing{operation!="takeover"} == 1
+        expr: zeppelin_cluster_operation_failing{operation!~"takeover|placement"} == 1
         labels:
           severity: critical
         annotations:

@@ -5,6 +5,9 @@ import com.google.common.base.Ascii;
 import com.google.common.base.Throwables;
 import java.nio.file.FileSystemException;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,8 +15,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -64,6 +67,11 @@ public final class Operations {
         "interpreter",
         "Paragraphs that need a new process fail.",
         "Check the setting of the interpreter, and the servers that the error names."),
+    PLACEMENT(
+        "Placing interpreters",
+        "to",
+        "Other servers start these processes instead, later and without the files of their home.",
+        "Check Java, the interpreter, and the directories of logs and pids on the called server."),
     SEND(
         "Running paragraphs",
         "interpreter",
@@ -140,17 +148,19 @@ public final class Operations {
   public final class Attempt {
     private final Kind kind;
     private final String subject;
+    private final Set<String> keys;
     private final long begun = nanoTicker.getAsLong();
 
-    private Attempt(Kind kind, String subject) {
+    private Attempt(Kind kind, String subject, String... keys) {
       this.kind = kind;
       this.subject = subject;
+      this.keys = Set.copyOf(List.of(keys));
     }
 
     public void succeeded() {
       synchronized (Operations.this) {
         long now = nanoTicker.getAsLong();
-        for (String key : List.of(ANY, subject)) {
+        for (String key : keys) {
           spell(kind, key, now).ifPresent(Spell::succeeded);
         }
       }
@@ -167,12 +177,14 @@ public final class Operations {
       String text = Ascii.truncate(Words.printable(cause), MAX_CAUSE_LENGTH, "...");
       synchronized (Operations.this) {
         long now = nanoTicker.getAsLong();
-        for (String key : new TreeSet<>(List.of(ANY, subject))) {
+        for (String key : keys) {
           Spell spell = spell(kind, key, now).orElseGet(() -> new Spell(begin()));
           spell.failed(subject, text, now);
-          if (key.equals(ANY) || spells.get(kind).size() < MAX_SUBJECTS) {
-            spells.get(kind).put(key, spell);
-          }
+          spells.get(kind).put(key, spell);
+        }
+        Collection<Spell> all = spells.get(kind).values();
+        while (all.size() > MAX_SUBJECTS) {
+          all.remove(Collections.max(all, Comparator.comparing(it -> it.sinceLastFailure(now))));
         }
       }
     }
@@ -191,7 +203,15 @@ public final class Operations {
 
   /** Call this before an operation that has a timeout. */
   public Attempt begin(Kind kind, String subject) {
-    return new Attempt(kind, subject);
+    return new Attempt(kind, subject, ANY, subject);
+  }
+
+  /**
+   * For a subject that can be broken in part, such as an interpreter on one machine. Successes of
+   * other parts hide no failures of this one.
+   */
+  public Attempt begin(Kind kind, String subject, String part) {
+    return new Attempt(kind, subject, ANY, subject, subject + " " + part);
   }
 
   /** Code whose outcome is counted. */

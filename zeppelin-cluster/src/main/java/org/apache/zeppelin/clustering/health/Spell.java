@@ -22,9 +22,12 @@ final class Spell {
 
   private static final long MAX_REPORT_NANOS = TimeUnit.MINUTES.toNanos(10);
 
+  /** Without a success, failures belong together for this time, as those of an hourly run do. */
+  private static final long MEMORY_NANOS = TimeUnit.HOURS.toNanos(2);
+
   private final long begin;
   private long last;
-  private long pause;
+  private long longestPause;
   private int count;
   private boolean succeededSince;
   private String subject = "";
@@ -39,7 +42,7 @@ final class Spell {
   }
 
   void failed(String itsSubject, String itsCause, long now) {
-    pause = now - last;
+    longestPause = Math.max(longestPause, now - last);
     last = now;
     count++;
     succeededSince = false;
@@ -52,15 +55,20 @@ final class Spell {
     succeededSince = true;
   }
 
+  long sinceLastFailure(long now) {
+    return now - last;
+  }
+
   /** True if a further failure begins another spell. */
   boolean isOver(long now) {
-    return now - last > (succeededSince ? LASTING_NANOS : MAX_REPORT_NANOS);
+    return now - last > (succeededSince ? LASTING_NANOS : MEMORY_NANOS);
   }
 
   /** Empty unless the operation keeps failing. Rare attempts are reported for longer. */
   Optional<FailingOperation> report(String operation, long now) {
     boolean lasts = last - begin >= (count == 1 ? HANGING_NANOS : LASTING_NANOS);
-    if (!lasts || isOver(now) || now - last > Math.max(MIN_REPORT_NANOS, 2 * pause)) {
+    long shown = Math.min(MAX_REPORT_NANOS, Math.max(MIN_REPORT_NANOS, 2 * longestPause));
+    if (!lasts || isOver(now) || now - last > shown) {
       return Optional.empty();
     }
     long millis = TimeUnit.NANOSECONDS.toMillis(now - begin);

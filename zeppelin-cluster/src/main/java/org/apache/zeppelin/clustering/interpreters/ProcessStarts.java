@@ -152,6 +152,7 @@ final class ProcessStarts {
       throws IOException {
     long epoch = firstEpoch;
     List<LaunchFailure> failures = new ArrayList<>();
+    List<LaunchFailure> unable = new ArrayList<>();
     Set<String> tried = new HashSet<>();
     Optional<String> next = choice.next(request, tried, failures, listener);
     while (next.isPresent()) {
@@ -160,12 +161,17 @@ final class ProcessStarts {
       Operations.Attempt attempt =
           servers.operations().begin(Operations.Kind.START, request.settingName());
       try {
-        return startOn(server, request, epoch);
+        RunningProcess process = startOn(server, request, epoch);
+        countPlacement(request, server, unable);
+        return process;
       } catch (StaleException e) {
         return settled(request, failures, server, e.getMessage());
-      } catch (LaunchFailedException e) {
-        failures.add(new LaunchFailure(server, e.getMessage()));
-      } catch (TException | IOException e) {
+      } catch (LaunchFailedException | IOException e) {
+        failures.add(new LaunchFailure(server, message(e)));
+        if (!conf.isKnown(request.interpreterGroupId())) {
+          unable.add(new LaunchFailure(server, message(e)));
+        }
+      } catch (TException e) {
         failures.add(new LaunchFailure(server, message(e)));
       }
       LOGGER.warn(
@@ -189,6 +195,18 @@ final class ProcessStarts {
     }
     throw new LaunchException(
         "No server could start interpreter " + request.settingName() + ":", failures);
+  }
+
+  /** The same request has succeeded on one server, so the others have a fault of their own. */
+  private void countPlacement(GroupRequest request, String able, List<LaunchFailure> unable) {
+    String setting = request.settingName();
+    servers.operations().begin(Operations.Kind.PLACEMENT, able, setting).succeeded();
+    for (LaunchFailure failure : unable) {
+      servers
+          .operations()
+          .begin(Operations.Kind.PLACEMENT, failure.getServer(), setting)
+          .failed("interpreter " + setting + ": " + failure.getCause());
+    }
   }
 
   /** Called when the claim is no longer valid: another server may have started the process. */

@@ -66,7 +66,7 @@ final class FailureHealth {
             .sorted()
             .collect(Collectors.toList());
     return Statement.of(
-        kind == Kind.TAKEOVER ? Level.WARNING : Level.ERROR,
+        kind == Kind.TAKEOVER || kind == Kind.PLACEMENT ? Level.WARNING : Level.ERROR,
         kind.activity
             + " fails on "
             + Words.names(List.copyOf(all.keySet()), "and")

@@ -12,6 +12,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.DiskState;
+import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.runs.Run;
 import org.apache.zeppelin.clustering.runs.RunLimits;
 import org.apache.zeppelin.clustering.servers.StopDecision;
@@ -30,6 +32,7 @@ final class Health {
   /** A leader on a busy machine can be silent for this time. */
   private static final Duration SLOW = Duration.ofSeconds(10);
 
+  private static final Duration SLOW_START = Duration.ofSeconds(30);
   private static final long LITTLE_BYTES = 5L << 30;
   private static final int LITTLE_PART = 10;
 
@@ -133,6 +136,28 @@ final class Health {
             + (starts == 1 ? " waits" : " wait")
             + " for a server.",
         "Their paragraphs start when there is room. The list of processes has the reasons.");
+  }
+
+  /** Until its timeout, a start that hangs looks like a healthy one that waits for YARN. */
+  static Optional<Statement> slowStarts(List<Entry> processes, long leaderMillis) {
+    long slow =
+        processes.stream()
+            .filter(it -> it.getValue().getProcess().getState() == ProcessState.STARTING)
+            .filter(it -> leaderMillis - it.getModifiedMillis() > SLOW_START.toMillis())
+            .count();
+    if (slow == 0) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Statement.of(
+            Level.INFO,
+            Words.count(slow, "interpreter process")
+                + (slow == 1 ? " has" : " have")
+                + " not started after "
+                + Words.time(SLOW_START)
+                + ".",
+            "Their paragraphs wait. The list of processes shows these starts.",
+            "If this is unusual, read the log of the interpreter, and check the event port."));
   }
 
   /** Names no note, because all users see these statements. */

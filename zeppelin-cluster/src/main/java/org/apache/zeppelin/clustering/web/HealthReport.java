@@ -121,6 +121,9 @@ public final class HealthReport {
     int waiting = status.loads().stream().mapToInt(ServerLoad::getWaitingSize).sum();
     if (waiting > 0) {
       further.add(Health.waitingStarts(waiting));
+    } else {
+      Health.slowStarts(status.metadata().list(Keys.PROCESS_PREFIX), leaderMillis(status))
+          .ifPresent(further::add);
     }
     departed.health(status.metadata()).ifPresent(further::add);
     credentials.health(members.getOrDefault(servers.id(), "This server")).ifPresent(further::add);
@@ -150,13 +153,18 @@ public final class HealthReport {
 
   /** The names of the servers that were drained and stopped a moment ago, or are starting. */
   private Set<String> restarting(ClusterStatus status, Map<String, String> names) {
-    // By the leader's clock, like the time of the stop. A new leader has no report for a moment.
-    long now = status.loads().stream().mapToLong(ServerLoad::getHeardMillis).max().orElse(0);
+    long now = leaderMillis(status);
     Set<String> ids = new HashSet<>(timeline.stoppedAfterDrain(now - RESTART.toMillis()));
-    if (servers.isStarting()) {
+    // The session can have opened since the leader has answered.
+    if (servers.isStarting() || (status.majority() && servers.session().isPresent())) {
       ids.add(servers.id());
     }
     return ids.stream().filter(names::containsKey).map(names::get).collect(Collectors.toSet());
+  }
+
+  /** The clock of the log's entries; 0 for the moment in which a new leader has no report. */
+  private static long leaderMillis(ClusterStatus status) {
+    return status.loads().stream().mapToLong(ServerLoad::getHeardMillis).max().orElse(0);
   }
 
   /** Heartbeats do not have the plain copy, so each server reports only its own. */

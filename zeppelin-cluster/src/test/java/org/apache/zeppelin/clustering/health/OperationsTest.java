@@ -137,4 +137,46 @@ public class OperationsTest {
     }
     assertEquals(List.of(), failingAt(seconds));
   }
+
+  @Test
+  public void aQuickSecondAttemptDoesNotShortenTheReport() {
+    for (int at : List.of(0, 1, 120, 121)) {
+      save(at, "a", false);
+    }
+    assertEquals(List.of("a"), failingAt(239));
+  }
+
+  @Test
+  public void hourlyFailuresAreReportedUnlessASuccessSeparatesThem() {
+    save(0, "a", false);
+    save(0, "b", false);
+    save(1, "b", true);
+    save(3_600, "a", false);
+    save(3_600, "b", false);
+    assertEquals(List.of("a"), failingAt(4_200));
+    assertEquals(List.of(), failingAt(4_201));
+  }
+
+  @Test
+  public void manyFormerFailuresHideNoNewOne() {
+    for (int note = 0; note < 2_000; note++) {
+      save(0, "note" + note, false);
+    }
+    for (int at = 100; at <= 120; at += 20) {
+      save(at, "good", true);
+      save(at, "broken", false);
+    }
+    assertEquals(List.of("broken"), failingAt(120));
+  }
+
+  @Test
+  public void successesOnOneMachineHideNoFailuresOnAnother() {
+    for (; seconds <= 30; seconds += 30) {
+      operations.begin(Kind.SEND, "python", "host3").failed("no python");
+      operations.begin(Kind.SEND, "python", "host1").succeeded();
+    }
+    assertEquals(List.of("python"), failingAt(60));
+    operations.begin(Kind.SEND, "python", "host3").succeeded();
+    assertEquals(List.of(), failingAt(60));
+  }
 }

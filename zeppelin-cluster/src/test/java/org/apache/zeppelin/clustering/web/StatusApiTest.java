@@ -299,4 +299,44 @@ public class StatusApiTest {
         first(status("ann", true), "health").get("title").getAsString());
     assertEquals("error", first(status("bob", false), "health").get("level").getAsString());
   }
+
+  @Test
+  public void aServerWhoseSessionOpensDuringTheRequestDoesNotWarnAboutItself() {
+    List<String> three = List.of(SERVERS.get(0), SERVERS.get(1), "10.0.0.3:6000");
+    log.join(three.get(2), 1);
+    ServerEntry third =
+        log.state().get("server/" + three.get(2)).orElseThrow().getValue().getServer();
+    List<ServerView> before =
+        List.of(
+            ServerView.offline(three.get(0), false),
+            servers.status().servers().get(1),
+            ServerView.present(third, Optional.empty(), true));
+    when(metadata.status())
+        .thenReturn(
+            new MetadataStatus(
+                Optional.empty(), 1, false, Membership.of(three, List.of()), List.of(), List.of()));
+    when(servers.status())
+        .thenReturn(new ClusterStatus(before, log.state(), List.of(), true, Optional.empty()));
+    assertEquals("warning", first(status("ann", true), "health").get("level").getAsString());
+
+    when(servers.session()).thenReturn(Optional.of("new"));
+
+    assertEquals("info", first(status("ann", true), "health").get("level").getAsString());
+  }
+
+  @Test
+  public void notAllIsWellWhileAStartTakesLong() {
+    log.process(TestLog.process("eve", ProcessState.STARTING, SERVERS.get(0)));
+    ServerLoad load = servers.status().loads().get(0).setWaiting(List.of());
+    List<ServerView> views = servers.status().servers();
+    when(servers.status())
+        .thenReturn(new ClusterStatus(views, log.state(), List.of(load), true, Optional.empty()));
+    assertEquals("ok", first(status("ann", true), "health").get("level").getAsString());
+
+    load.setHeardMillis(NOW);
+
+    assertEquals(
+        "1 interpreter process has not started after 30 s.",
+        first(status("ann", true), "health").get("title").getAsString());
+  }
 }
