@@ -158,8 +158,8 @@ final class MemberJobs implements JobServer {
   }
 
   @Override
-  public Operations.Attempt countSend(String settingName) {
-    return member.get().operations().begin(Operations.Kind.SEND, settingName);
+  public Operations.Attempt countSend(String settingName, String part) {
+    return member.get().operations().begin(Operations.Kind.SEND, settingName, part);
   }
 
   @Override

@@ -66,7 +66,7 @@ public interface JobServer {
   boolean isSilent(String group);
 
   /** Counts for the health of this server whether a job has reached its process. */
-  Operations.Attempt countSend(String settingName);
+  Operations.Attempt countSend(String settingName, String part);
 
   /** True if a user has set properties for the group with {@code %conf}. Does not block. */
   boolean hasConf(String group);

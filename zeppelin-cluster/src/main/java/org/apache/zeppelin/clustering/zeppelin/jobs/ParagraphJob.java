@@ -263,12 +263,13 @@ public final class ParagraphJob extends JobRunner {
         ((ManagedInterpreterGroup) started.getInterpreter().getInterpreterGroup())
             .getInterpreterSetting()
             .getName();
+    String where = started.getInterpreter().getClassName() + " " + current.process().get().host();
     // The process opens an interpreter for its first job, and returns a stack trace if that fails.
     boolean unopened =
         answer == Answer.ERROR
             && result.toString().contains("at " + LazyOpenInterpreter.class.getName() + ".open(");
     if (life().wasSent() && !unopened) {
-      server.countSend(setting).succeeded();
+      server.countSend(setting, where).succeeded();
     } else if (answer == Answer.ERROR
         && !server.hasConf(record().group())
         && !life().isCancelled()
@@ -277,7 +278,7 @@ public final class ParagraphJob extends JobRunner {
         && !result.toString().contains("at " + Input.class.getName() + ".")
         && server.owns(noteId())) {
       server
-          .countSend(setting)
+          .countSend(setting, where)
           .failed(
               result.message().stream()
                   .flatMap(part -> part.getData().lines())

@@ -211,7 +211,7 @@ public class JobsTest {
   @Test
   public void onlyAJobThatCannotBeSentCountsAgainstTheHealth() throws Exception {
     Operations.Attempt send = mock(Operations.Attempt.class);
-    when(server.countSend(any())).thenReturn(send);
+    when(server.countSend(any(), any())).thenReturn(send);
     doReturn(Optional.of(mock(RunningProcess.class))).when(current).process();
     doThrow(new InterpreterException("No connection"))
         .doAnswer(
@@ -236,7 +236,7 @@ public class JobsTest {
   @Test
   public void anInterpreterThatDoesNotOpenCountsUnlessItsUserHasConfiguredIt() throws Exception {
     Operations.Attempt send = mock(Operations.Attempt.class);
-    when(server.countSend(any())).thenReturn(send);
+    when(server.countSend(any(), any())).thenReturn(send);
     doReturn(Optional.of(mock(RunningProcess.class))).when(current).process();
     Interpreter broken = mock(Interpreter.class);
     doThrow(new InterpreterException("No python")).when(broken).open();
