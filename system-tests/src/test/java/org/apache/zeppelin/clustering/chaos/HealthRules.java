@@ -99,6 +99,9 @@ public final class HealthRules {
   /** Returns the first violation of each rule for each server. */
   public synchronized List<String> violations() {
     List<String> violations = new ArrayList<>();
+    servers.stream()
+        .filter(server -> !samples.containsKey(server))
+        .forEach(server -> violations.add(server + " has never reported its health"));
     samples.forEach(
         (server, seen) -> {
           unnamed(server, seen)

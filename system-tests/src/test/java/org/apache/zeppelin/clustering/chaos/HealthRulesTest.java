@@ -19,6 +19,8 @@ public class HealthRulesTest {
   private static String judge(int from, String level, String title, boolean edits) {
     HealthRules rules = new HealthRules(List.of("a:1", "b:1", "c:1"));
     rules.fault(0, 5 * SECOND, Set.of("b:1"));
+    rules.sample("b:1", 0, new JsonArray(), 0);
+    rules.sample("c:1", 0, new JsonArray(), 0);
     JsonArray health =
         new Gson().toJsonTree(List.of(Map.of("level", level, "title", title))).getAsJsonArray();
     for (int second = from; second < from + 40; second++) {
@@ -40,5 +42,11 @@ public class HealthRulesTest {
     assertEquals("", judge(200, "warning", "1 run is overdue.", true));
     assertTrue(judge(200, "warning", "b fails.", true).contains("without a fault"));
     assertTrue(judge(-10, "error", "b fails.", true).contains("without a fault"));
+  }
+
+  @Test
+  public void aServerWithoutAnAnswerDoesNotPass() {
+    assertEquals(
+        List.of("a:1 has never reported its health"), new HealthRules(List.of("a:1")).violations());
   }
 }

@@ -123,13 +123,13 @@ final class Trial {
     noteRuns.awaitEnds();
     steady.stop(LONGEST_ROUND_SECONDS);
     findings.say("the clients have stopped");
+    healthClients.check(nemesis.disturbances());
     cron.stop();
     ChangeLog changes = new ChangeLog(processes.deaths(), nemesis.disturbances());
     look(health, ann, processes, metadata, edits, runs, cron, changes);
     noteRuns.check(changes);
     GraceTime.violations(changes, runs.runs(), nemesis.disturbances())
         .forEach(what -> findings.violation(GraceTime.KEPT, what));
-    healthClients.check(nemesis.disturbances());
     processes.explainPairs(changes);
     readers.check(ann);
     tree.check(nemesis.disturbances());

@@ -43,6 +43,7 @@ public class SecretCases {
 
   @Test
   public void serverWithAnotherSecretIsRejectedAndLogsTheReason() throws Exception {
+    Bearer token = Bearer.of(ann);
     ann.script("kill", "3");
     Path site = SHARED.dir().resolve("n3/conf/zeppelin-site.xml");
     String usual = SHARED.dir().resolveSibling("secret").toString();
@@ -63,6 +64,8 @@ public class SecretCases {
     }
     String refusal = assertThrows(IOException.class, () -> ann.as(3, "ann", "spring")).getMessage();
     assertTrue(refusal, refusal.contains("does not reach a majority"));
+    assertEquals(200, token.status(ann.url(1), "/cluster/servers"));
+    assertEquals(503, token.status(ann.url(3), "/cluster/servers"));
   }
 
   private static ClusterTls knowing(String secret) throws IOException {
