@@ -8,27 +8,37 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.net.http.WebSocket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionStage;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
- * Runs one note on every server of a cluster and compares the results. Each server must have all
- * notes on its own disk.
+ * Runs one note on every server of a cluster and compares the results. Then kills the server of a
+ * running paragraph. Each server must have all notes on its own disk.
  *
- * <p>Arguments: the port of the first server, and the number of servers. With two more arguments,
- * the path of cluster.sh and the folder of the cluster, the demo also kills the server that manages
- * a Spark driver. If a result is wrong, the demo prints it and ends with status 1.
+ * <p>Arguments: the port of the first server, the number of servers, the path of cluster.sh, the
+ * folder of the cluster, and {@code true} to also kill the server that manages a Spark driver.
+ * If a result is wrong, the demo prints it and ends with status 1.
  */
 public final class Demo {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final int ROWS = 40;
+  private static final int LINES = 20;
+  private static final int LINES_BEFORE_KILL = 3;
+  private static final Pattern LINE = Pattern.compile("line (\\d+)");
 
   /** Fields of a process that all servers must list with the same value. */
   private static final List<String> IDENTITY =
@@ -49,7 +59,8 @@ public final class Demo {
     Demo demo = new Demo(Integer.parseInt(args[0]), Integer.parseInt(args[1]));
     try {
       demo.run();
-      if (args.length > 2) {
+      demo.loseServerOfParagraph(args[2], args[3]);
+      if (Boolean.parseBoolean(args[4])) {
         demo.loseServerOfSpark(args[2], args[3]);
       }
     } catch (IOException e) {
@@ -69,19 +80,17 @@ public final class Demo {
     awaitServers();
 
     String first = servers.get(0);
-    String title = "demo " + System.currentTimeMillis();
-    String note =
-        post(first + "/api/notebook", object("name", title, "notePath", "/" + title)).getAsString();
+    String note = addNote(first, "demo");
     Map<String, String> paragraphs = new LinkedHashMap<>();
-    String value = "set-through-server-1-" + System.currentTimeMillis();
-    paragraphs.put("md", addParagraph(note, "%md\nHello from **one** process"));
-    paragraphs.put("pid", addParagraph(note, "%sample\npid"));
-    paragraphs.put("set", addParagraph(note, "%sample\nset demo " + value));
-    paragraphs.put("get", addParagraph(note, "%sample\nget demo"));
-    System.out.println("Created note '" + title + "' (" + note + ") on " + first + "\n");
+    String value = "set through server 1";
+    paragraphs.put("md", addParagraph(first, note, "%md\nHello from **one** process"));
+    paragraphs.put("pid", addParagraph(first, note, "%sample\npid"));
+    paragraphs.put("set", addParagraph(first, note, "%sample\nset demo " + value));
+    paragraphs.put("get", addParagraph(first, note, "%sample\nget demo"));
+    System.out.println("Created note " + note + " on " + first + "\n");
 
     List<Row> rows = new ArrayList<>();
-    print("run on", "paragraph", "time", "manager", "process address", "pid", "epoch", "output");
+    print("run on", "paragraph", "time", "process on", "pid", "output");
     for (String server : servers) {
       for (Map.Entry<String, String> paragraph : paragraphs.entrySet()) {
         if (paragraph.getKey().equals("set") && !server.equals(first)) {
@@ -127,9 +136,7 @@ public final class Demo {
           paragraph,
           millis + " ms",
           text(process, "server"),
-          text(process, "host") + ":" + text(process, "port"),
           text(process, "pid"),
-          text(process, "epoch"),
           (code.equals("SUCCESS") ? "" : code + " ") + said.replaceAll("<[^>]*>|\\s+", " ").trim());
     }
 
@@ -253,57 +260,131 @@ public final class Demo {
   }
 
   private void showLoad() throws Exception {
-    System.out.println("\nLoad (CPU in thousandths of a core, memory in bytes):");
-    print(
-        "server",
-        "state",
-        "leader",
-        "cpu used",
-        "cpu total",
-        "memory used",
-        "memory total",
-        "processes");
+    System.out.println();
+    print("server", "state", "role", "CPU", "memory", "processes");
     for (JsonElement element : get(servers.get(0) + "/api/cluster/servers").getAsJsonArray()) {
       JsonObject server = element.getAsJsonObject();
       print(
           text(server, "id"),
-          text(server, "state"),
-          text(server, "leader"),
-          text(server, "cpuUsed"),
-          text(server, "cpuCapacity"),
-          text(server, "memoryUsed"),
-          text(server, "memoryCapacity"),
+          text(server, "state").toLowerCase(Locale.ROOT),
+          text(server, "leader").equals("true") ? "leader" : "follower",
+          load(server, "cpu", 1_000, "cores"),
+          load(server, "memory", 1 << 30, "GB"),
           text(server, "processes"));
     }
     awaitServers();
     System.out.println("\nThe servers share no directory. Each has all notes on its own disk.");
   }
 
+  /** Returns for example "1.5 of 8.0 GB". */
+  private static String load(JsonObject server, String resource, double perUnit, String unit) {
+    double used = server.get(resource + "Used").getAsLong() / perUnit;
+    double capacity = server.get(resource + "Capacity").getAsLong() / perUnit;
+    return String.format(Locale.ROOT, "%.1f of %.1f %s", used, capacity, unit);
+  }
+
+  /** Kills the server that runs a paragraph and manages its process, while a user watches. */
+  private void loseServerOfParagraph(String script, String dir) throws Exception {
+    JsonObject before = process(servers.get(0), "sample");
+    int lost = manager(servers.get(0), before);
+    String victim = servers.get(lost);
+    String other = servers.get((lost + 1) % servers.size());
+    String note = addNote(victim, "crash");
+    String count = addParagraph(victim, note, "%sample\nset answer 42\nstream " + LINES + " 1000");
+    String read = addParagraph(victim, note, "%sample\nget answer");
+    System.out.println(
+        "\nA paragraph on " + victim + " sets answer = 42, and prints " + LINES + " lines.");
+    System.out.println("A user on " + other + " sees:");
+    Page page = new Page();
+    WebSocket socket = page.open(other, note);
+    await("the page has the note", () -> page.opened ? List.of() : List.of("the page is empty"));
+    start(victim, note, count);
+    await("the output begins", () -> page.lacks(LINES_BEFORE_KILL));
+    String paragraph = other + "/api/notebook/" + note + "/paragraph/" + count;
+    differences.addAll(differencesOfStatus(paragraph, "RUNNING"));
+    System.out.println("Killing " + victim + " with kill -9");
+    script(script, "kill", lost + 1, dir);
+    await("the output continues", () -> page.lacks(LINES));
+    await("the paragraph is FINISHED", () -> differencesOfStatus(paragraph, "FINISHED"));
+    socket.abort();
+    List<String> saved = output(paragraph);
+    expect(
+        "the saved output",
+        IntStream.rangeClosed(1, LINES).mapToObj(i -> "line " + i).collect(Collectors.toList()),
+        saved);
+    Row after = runParagraph(other, "get", note, read);
+    expect("the variable after the crash", "42", after.said);
+    expect("the pid after the crash", text(before, "pid"), text(after.process, "pid"));
+    System.out.println("The paragraph has finished with " + saved.size() + " lines.");
+    System.out.println("The next paragraph reads the variable: answer = " + after.said + "\n");
+    restart(script, lost, dir);
+  }
+
+  /** Has a note open as a browser has, and prints each new line of the output. */
+  private final class Page implements WebSocket.Listener {
+    private final StringBuilder message = new StringBuilder();
+    private volatile int shown;
+    private volatile boolean opened;
+
+    private WebSocket open(String server, String note) throws IOException, InterruptedException {
+      JsonObject ticket = get(server + "/api/security/ticket").getAsJsonObject();
+      JsonObject request = object("op", "GET_NOTE", "roles", "[]");
+      request.add("principal", ticket.get("principal"));
+      request.add("ticket", ticket.get("ticket"));
+      request.add("data", object("id", note));
+      return http.newWebSocketBuilder()
+          .header("Origin", server)
+          .connectTimeout(TIMEOUT)
+          .buildAsync(URI.create(server.replace("http", "ws") + "/ws"), this)
+          .thenCompose(socket -> socket.sendText(request.toString(), true))
+          .join();
+    }
+
+    @Override
+    public CompletionStage<?> onText(WebSocket socket, CharSequence part, boolean last) {
+      message.append(part);
+      if (last) {
+        if (message.indexOf("\"NOTE\"") >= 0) {
+          opened = true;
+        }
+        // Some messages append to the output, and others repeat all of it.
+        for (Matcher line = LINE.matcher(message); line.find(); ) {
+          int number = Integer.parseInt(line.group(1));
+          if (number > shown) {
+            System.out.println("  | " + line.group());
+            shown = number;
+          }
+        }
+        message.setLength(0);
+      }
+      socket.request(1);
+      return null;
+    }
+
+    private List<String> lacks(int lines) {
+      return shown >= lines ? List.of() : List.of("the page has " + shown + " lines of " + LINES);
+    }
+  }
+
   /** Kills the server that manages a Spark driver, and checks that a running query continues. */
   private void loseServerOfSpark(String script, String dir) throws Exception {
-    String title = "spark " + System.currentTimeMillis();
     String first = servers.get(0);
-    String note =
-        post(first + "/api/notebook", object("name", title, "notePath", "/" + title)).getAsString();
+    String note = addNote(first, "spark");
     String view =
-        addParagraph(note, "%spark\ncreate temporary view ten as select id from range(10)");
+        addParagraph(first, note, "%spark\ncreate temporary view ten as select id from range(10)");
     String query =
         addParagraph(
+            first,
             note,
             "%spark\nselect id, pause(500 + id) from range(0, " + ROWS + ", 1, " + ROWS + ")");
-    String sum = addParagraph(note, "%spark\nselect sum(id) from ten");
+    String sum = addParagraph(first, note, "%spark\nselect sum(id) from ten");
     System.out.println("\nStarting a Spark driver and a query of " + ROWS + " rows ...");
     post(first + "/api/notebook/run/" + note + "/" + view, new JsonObject());
-    JsonObject before = sparkDriver(first);
+    JsonObject before = process(first, "spark");
     int lost = manager(first, before);
     String other = servers.get((lost + 1) % servers.size());
     String third = servers.get((lost + 2) % servers.size());
-    // The answer has no body, which post() would report as an error.
-    http.send(
-        HttpRequest.newBuilder(URI.create(other + "/api/notebook/job/" + note + "/" + query))
-            .POST(HttpRequest.BodyPublishers.noBody())
-            .build(),
-        HttpResponse.BodyHandlers.discarding());
+    start(other, note, query);
     String paragraph = third + "/api/notebook/" + note + "/paragraph/" + query;
     await("the query is RUNNING", () -> differencesOfStatus(paragraph, "RUNNING"));
     // After this time, the query has returned some of its rows, but not all.
@@ -313,14 +394,14 @@ public final class Demo {
         "Killing " + servers.get(lost) + ", which manages the driver, during the query");
     script(script, "kill", lost + 1, dir);
     await("the query is FINISHED", () -> differencesOfStatus(paragraph, "FINISHED"));
-    JsonObject after = sparkDriver(third);
-    expect("the number of rows of the query", ROWS, rows(paragraph));
+    JsonObject after = process(third, "spark");
+    expect("the number of rows of the query", ROWS, output(paragraph).size());
     expect("the pid of the driver", text(before, "pid"), text(after, "pid"));
     String said = runParagraph(third, "spark", note, sum).said;
     expect("the sum of the view that was created before the crash", "45", said);
     System.out.println(
         "The query returned "
-            + rows(paragraph)
+            + output(paragraph).size()
             + " of "
             + ROWS
             + " rows. The view still exists (sum "
@@ -332,6 +413,10 @@ public final class Demo {
             + text(after, "pid")
             + " after it. Its manager is "
             + text(after, "server"));
+    restart(script, lost, dir);
+  }
+
+  private void restart(String script, int lost, String dir) throws Exception {
     script(script, "start", lost + 1, dir);
     awaitServers();
     System.out.println("After its restart, " + servers.get(lost) + " has all notes again.");
@@ -342,16 +427,16 @@ public final class Demo {
     String status = text(get(paragraph).getAsJsonObject(), "status");
     return status.equals(wanted)
         ? List.of()
-        : List.of("the query is " + status + ", expected " + wanted);
+        : List.of("the paragraph is " + status + ", expected " + wanted);
   }
 
-  private JsonObject sparkDriver(String asked) throws IOException, InterruptedException {
+  private JsonObject process(String asked, String setting) throws IOException, InterruptedException {
     for (JsonElement process : get(asked + "/api/cluster/processes").getAsJsonArray()) {
-      if (text(process.getAsJsonObject(), "setting").equals("spark")) {
+      if (text(process.getAsJsonObject(), "setting").equals(setting)) {
         return process.getAsJsonObject();
       }
     }
-    throw new IOException(asked + " lists no Spark driver");
+    throw new IOException(asked + " lists no process of " + setting);
   }
 
   /** Returns the index in {@code servers} of the server that manages the process. */
@@ -365,17 +450,17 @@ public final class Demo {
     throw new IOException(asked + " does not list server " + text(process, "server"));
   }
 
-  /** Returns the number of rows that the paragraph has printed. */
-  private int rows(String paragraph) throws IOException, InterruptedException {
+  /** Returns the lines that the paragraph has printed. */
+  private List<String> output(String paragraph) throws IOException, InterruptedException {
     JsonElement results = get(paragraph).getAsJsonObject().get("results");
     if (results == null || !results.isJsonObject()) {
-      return 0;
+      return List.of();
     }
-    int rows = 0;
+    List<String> lines = new ArrayList<>();
     for (JsonElement message : results.getAsJsonObject().getAsJsonArray("msg")) {
-      rows += (int) text(message.getAsJsonObject(), "data").lines().count();
+      text(message.getAsJsonObject(), "data").lines().forEach(lines::add);
     }
-    return rows;
+    return lines;
   }
 
   private static void script(String script, String command, int server, String dir)
@@ -393,6 +478,7 @@ public final class Demo {
   private void await(String what, Callable<List<String>> check) throws Exception {
     long deadline = System.nanoTime() + TIMEOUT.toNanos();
     long printed = System.nanoTime();
+    List<String> former = List.of();
     while (true) {
       List<String> found;
       try {
@@ -407,7 +493,10 @@ public final class Demo {
         differences.addAll(found);
         throw new IOException("Not reached within " + TIMEOUT.toSeconds() + " s: " + what);
       }
-      if (System.nanoTime() - printed > 5_000_000_000L) {
+      if (!found.equals(former)) {
+        former = found;
+        printed = System.nanoTime();
+      } else if (System.nanoTime() - printed > 5_000_000_000L) {
         printed = System.nanoTime();
         System.out.println("  waiting: " + found.get(0));
       }
@@ -421,8 +510,25 @@ public final class Demo {
     }
   }
 
-  private String addParagraph(String note, String text) throws IOException, InterruptedException {
-    String url = servers.get(0) + "/api/notebook/" + note + "/paragraph";
+  private void start(String server, String note, String paragraph)
+      throws IOException, InterruptedException {
+    // The answer has no body, which post() would report as an error.
+    http.send(
+        HttpRequest.newBuilder(URI.create(server + "/api/notebook/job/" + note + "/" + paragraph))
+            .POST(HttpRequest.BodyPublishers.noBody())
+            .build(),
+        HttpResponse.BodyHandlers.discarding());
+  }
+
+  private String addNote(String server, String name) throws IOException, InterruptedException {
+    String title = name + " " + System.currentTimeMillis();
+    return post(server + "/api/notebook", object("name", title, "notePath", "/" + title))
+        .getAsString();
+  }
+
+  private String addParagraph(String server, String note, String text)
+      throws IOException, InterruptedException {
+    String url = server + "/api/notebook/" + note + "/paragraph";
     return post(url, object("title", "demo", "text", text)).getAsString();
   }
 
@@ -486,6 +592,6 @@ public final class Demo {
   }
 
   private static void print(Object... cells) {
-    System.out.printf("%-22s %-9s %-8s %-16s %-16s %-11s %-12s %s%n", cells);
+    System.out.printf("%-23s %-10s %-9s %-17s %-17s %s%n", cells);
   }
 }

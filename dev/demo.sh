@@ -10,9 +10,9 @@ usage() {
 usage: dev/demo.sh [OPTION]...
 
 Builds the module and starts three servers. They share no directory: each keeps all notes on its
-own disk. Creates a note on the first server and runs it on all three. Shows which server answered,
-where the interpreter process runs, and the load of the servers. The servers keep running until
-Ctrl-C.
+own disk. Creates a note on the first server and runs it on all three. Then kills the server of a
+running paragraph: the output continues, and a variable keeps its value. That server starts again,
+and all keep running until Ctrl-C.
 
   --spark          then start a Spark driver, and kill the server that manages it during a query;
                    the query continues
@@ -78,7 +78,7 @@ trap 'exit 143' TERM
 
 # Zeppelin's libraries contain the JSON parser that the program needs.
 demo=("$java" -cp "$root/dev/home/target/zeppelin/lib/*" "$root/dev/Demo.java" "$port" 3)
-$spark && demo+=("$root/dev/cluster.sh" "$dir")
+demo+=("$root/dev/cluster.sh" "$dir" "$spark")
 if $check; then
   "${demo[@]}" || fail "some results are wrong: see above;" \
     "the logs are in $dir/n1/logs, n2/logs and n3/logs"
