@@ -292,7 +292,8 @@ public class ImportAndMirrorIT {
     Path files = FOLDER.newFolder().toPath();
     String json =
         "{'nbformat':4,'nbformat_minor':5,'metadata':{},'cells':[{'cell_type':'code',"
-            + "'metadata':{},'outputs':[{'output_type':'stream','name':'stdout','text':['42']}],"
+            + "'metadata':{},'outputs':[{'output_type':'stream','name':'stdout','text':['42']},"
+            + "{'output_type':'display_data','data':{'application/vnd.plotly.v1+json':{}}}],"
             + "'source':['print(42)']},{'cell_type':'markdown','source':['# Plan']}]}";
     Files.writeString(files.resolve("lab_report.ipynb"), json.replace('\'', '"'));
 
@@ -301,6 +302,7 @@ public class ImportAndMirrorIT {
     String text = "\uFEFF" + Files.readString(files.resolve("lab_report.ipynb"));
     JsonElement same = ann.post(2, "/cluster/import", Map.of("path", "/lab_report", "text", text));
     assertHas(same, "unchanged");
+    assertHas(same, "cannot show an output of the type application/vnd.plotly");
     String id = same.getAsJsonObject().get("id").getAsString();
     List<String> paragraphs = ann.paragraphIds(2, id);
     assertEquals(2, paragraphs.stream().distinct().count());

@@ -19,14 +19,16 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Sends the files of a directory to the cluster, one request for each note. */
+/** Sends a file, or the files of a directory, to the cluster, one request for each note. */
 @Command(
     name = "import",
     description = {
-      "Adds or updates notes from the .zpln, .json and .ipynb files in a directory, unless the"
-          + " servers share a storage. The former text of a note stays as a revision.",
-      "The file team/Plan_2A94M5J1Z.zpln is the note /team/Plan with the id 2A94M5J1Z. A file"
-          + " without an id in its name is the note with its path.",
+      "Adds or updates notes from .zpln, .json and .ipynb files, unless the servers share a"
+          + " storage.",
+      "The former text of a note stays as a revision.",
+      "In DIRECTORY, team/Plan_2A94M5J1Z.zpln is the note /team/Plan with the id 2A94M5J1Z. A file"
+          + " without an id in its name is the note with its path. The FILE work/lab.ipynb is the"
+          + " note /lab.",
       "A .json or .ipynb file adds a private note, and replaces only the note that it has added."
           + " The plan for each note goes to standard error."
     })
@@ -34,8 +36,8 @@ final class ImportCommand extends ClusterCommand {
 
   private static final Json FAILED = Json.object("result", "failed");
 
-  @Parameters(paramLabel = "DIRECTORY", description = "on this machine")
-  private Path directory;
+  @Parameters(paramLabel = "FILE|DIRECTORY", description = "on this machine")
+  private Path source;
 
   @Option(names = "--dry-run", description = "only show what would change")
   private boolean dryRun;
@@ -45,8 +47,8 @@ final class ImportCommand extends ClusterCommand {
 
   private ImportFiles found;
 
-  /** What the server supports. */
-  private Json server;
+  /** The size of the largest file that the server accepts. */
+  private long maxBytes;
 
   /** True if a note has not received the schedule of its file. */
   private boolean incomplete;
@@ -54,27 +56,19 @@ final class ImportCommand extends ClusterCommand {
   @Override
   int run(ClusterClient client) throws CommandException, InterruptedException {
     try {
-      found = new ImportFiles(directory);
+      found = new ImportFiles(source);
     } catch (IOException e) {
       String reason = e instanceof FileSystemException ? e.toString() : e.getMessage();
-      throw new CommandException(ExitStatus.USAGE, "Cannot import " + directory + ": " + reason);
+      throw new CommandException(ExitStatus.USAGE, "Cannot import " + source + ": " + reason);
     }
     List<NoteFile> files = found.files;
     Map<String, String> failures = found.failures;
     found.skipped.forEach(this::saySkipped);
     if (files.isEmpty() && failures.isEmpty()) {
-      throw new CommandException(
-          ExitStatus.USAGE, directory + " is not a directory with .zpln, .json or .ipynb notes");
+      throw new CommandException(ExitStatus.USAGE, source + " has no .zpln, .json or .ipynb note");
     }
     // Fails once, instead of once for each file, if this user or this cluster cannot import.
-    server = client.post("import", Json.object("dryRun", "true")).body();
-    if (!server.get("backup").isTrue()
-        && files.stream().anyMatch(file -> file.permissions.isPresent())) {
-      throw new CommandException(
-          ExitStatus.REFUSED,
-          "Cannot import a backup: the server has an earlier release, which could make private"
-              + " notes public. Complete the upgrade");
-    }
+    maxBytes = client.post("import", Json.object("dryRun", "true")).body().get("maxBytes").number();
     Map<String, Integer> results = new HashMap<>();
     for (int i = 0; i < files.size(); i++) {
       NoteFile each = files.get(i);
@@ -151,7 +145,6 @@ final class ImportCommand extends ClusterCommand {
   }
 
   private String read(NoteFile note) throws CommandException {
-    long maxBytes = server.get("maxBytes").number();
     if (maxBytes > 0 && note.file.toFile().length() > maxBytes) {
       throw refused(ClusterActions.tooLarge(maxBytes));
     }
@@ -178,10 +171,6 @@ final class ImportCommand extends ClusterCommand {
             .with("dryRun", String.valueOf(dry));
     Json content = Json.object("text", text);
     if (note.isFound()) {
-      if (!server.get("plans").isTrue()) {
-        throw refused(
-            "The server has an earlier release, which could replace another note. Complete the upgrade");
-      }
       request = request.with("found", content);
     } else if (note.permissions.isPresent()) {
       Json permissions = note.permissions.get().get(note.id);

@@ -54,6 +54,9 @@ final class ImportFiles {
   private final SavedPermissions saved = new SavedPermissions();
   private final Map<Path, Json> recordedPaths = new HashMap<>();
   private final Set<String> ownPaths = new HashSet<>();
+  private final Path start;
+
+  /** The names of the files are relative to it. */
   private final Path directory;
 
   /** A file, and the note that its name stands for. */
@@ -120,8 +123,26 @@ final class ImportFiles {
     }
   }
 
-  ImportFiles(Path directory) throws IOException {
-    this.directory = directory.toRealPath();
+  /**
+   * @param given a directory, or a single file
+   */
+  ImportFiles(Path given) throws IOException {
+    if (Files.notExists(given)) {
+      throw new IOException("there is no such file or directory");
+    }
+    if (Files.isDirectory(given)) {
+      this.start = given.toRealPath();
+      this.directory = start;
+    } else {
+      Path parent = given.toAbsolutePath().getParent().toRealPath();
+      this.start = parent.resolve(given.getFileName());
+      // A file in a clone of the mirror keeps its folders.
+      this.directory =
+          Stream.iterate(parent, Objects::nonNull, Path::getParent)
+              .filter(folder -> Files.exists(folder.resolve(NoteFiles.PATHS)))
+              .findFirst()
+              .orElse(parent);
+    }
     list();
   }
 
@@ -147,14 +168,11 @@ final class ImportFiles {
 
   /** Like Zeppelin, this follows links and skips hidden files. */
   private void list() throws IOException {
-    if (!Files.isDirectory(directory)) {
-      throw new IOException("this is not a directory");
-    }
-    for (Path above = directory; above != null; above = above.getParent()) {
+    for (Path above = start; above != null; above = above.getParent()) {
       requireUpToDate(above);
     }
     Files.walkFileTree(
-        directory,
+        start,
         Set.of(FileVisitOption.FOLLOW_LINKS),
         Integer.MAX_VALUE,
         new SimpleFileVisitor<>() {
@@ -313,7 +331,7 @@ final class ImportFiles {
   }
 
   private boolean isHidden(Path file) {
-    return !file.equals(directory) && file.getFileName().toString().startsWith(".");
+    return !file.equals(start) && file.getFileName().toString().startsWith(".");
   }
 
   private String name(Path file) {

@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.imports;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.zeppelin.clustering.access.Permission;
@@ -14,6 +15,9 @@ public interface ImportFacts {
   NoteSchedule scheduleInFile();
 
   boolean isJupyter();
+
+  /** What the conversion of the file could not keep, as sentences. */
+  List<String> warningsOfFile();
 
   /** The number of revisions that come with the file. */
   int revisionsOfFile();

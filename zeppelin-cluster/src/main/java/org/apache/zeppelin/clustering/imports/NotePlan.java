@@ -61,6 +61,7 @@ public final class NotePlan {
    */
   public static NotePlan of(ImportRequest request, ImportFacts facts) throws IOException {
     NotePlan plan = new NotePlan();
+    plan.warnings.addAll(facts.warningsOfFile());
     plan.findNote(request, facts);
     Optional<String> present = facts.pathOf(plan.id);
     if (present.isEmpty()) {

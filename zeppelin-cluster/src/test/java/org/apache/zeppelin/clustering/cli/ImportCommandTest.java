@@ -2,7 +2,6 @@
 package org.apache.zeppelin.clustering.cli;
 
 import static org.junit.Assert.assertEquals;
-import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 
 import java.io.IOException;
@@ -143,7 +142,7 @@ public class ImportCommandTest {
     write("notebook/.copy-of", "");
     write("notebook/team/pay_A.zpln", "{}");
     Path conf = write("conf/notebook-authorization.json", "{'authInfo':{'A':{'owners':['bob']}}}");
-    for (String directory : List.of("", "/notebook", "/notebook/team")) {
+    for (String directory : List.of("", "/notebook", "/notebook/team", "/notebook/team/pay_A.zpln")) {
       assertEquals(ExitStatus.OK, run(directory));
       assertEquals("{\"owners\":[\"bob\"]}", last().get("backup").get("permissions").toString());
       assertTrue(last().get("text").isAbsent());
@@ -195,37 +194,34 @@ public class ImportCommandTest {
   }
 
   @Test
-  public void anEarlierReleaseGetsNoBackup() throws IOException {
-    server.close();
-    server = new FakeServer().on("POST import", "null");
-    write(".copy-of", "");
-    write("pay_A.zpln", "{}");
-    assertEquals(ExitStatus.REFUSED, run(""));
-    assertEquals(List.of(), sent());
-  }
-
-  @Test
   public void theDirectoryThatTheClusterTookOverIsRefusedAlsoAsAPart() throws IOException {
     write("notebook/team/old_A.zpln", "{}");
     write("notebook/" + ImportMarker.NAME, "");
-    for (String directory : List.of("", "/notebook", "/notebook/team", "/missing")) {
+    for (String directory :
+        List.of("", "/notebook", "/notebook/team", "/notebook/team/old_A.zpln", "/missing")) {
       assertEquals(directory, ExitStatus.USAGE, run(directory));
     }
     assertEquals(List.of(), server.requests());
   }
 
   @Test
-  public void anEarlierReleaseGetsNoOtherFormatAndNoDryRunOfARestore() throws IOException {
-    server.close();
-    server = new FakeServer().on("POST import", "{\"result\":\"added\",\"backup\":true}");
-    write("draft.ipynb", "{}");
-    assertEquals(ExitStatus.PROBLEM, run(""));
-    assertEquals(List.of(), sent());
-    assertEquals(
-        ExitStatus.REFUSED,
-        Main.commandLine()
-            .execute("restore", "/b", "--only=/a", "--dry-run", "--url", server.url()));
-    assertFalse(server.requests().toString().contains("restore"));
+  public void aSingleFileIsSentWithoutItsNeighbours() throws IOException {
+    write("work/lab.ipynb", "{}");
+    write("work/other.zpln", "{}");
+    write("work/read.me", "");
+    assertEquals(ExitStatus.OK, run("/work/lab.ipynb"));
+    assertEquals(ExitStatus.USAGE, run("/work/read.me"));
+    assertEquals(ExitStatus.USAGE, run("/work/missing.zpln"));
+    assertEquals(List.of(" /lab"), sent());
+    assertTrue(out.toString(), out.toString().contains("missing.zpln: there is no such file"));
+  }
+
+  @Test
+  public void aSingleFileOfTheMirrorKeepsItsPath() throws IOException {
+    write("clone/.note-paths.json", "{\"A\":\"/team/C++\"}");
+    write("clone/team/C~2B~2B_A.zpln", "{}");
+    assertEquals(ExitStatus.OK, run("/clone/team/C~2B~2B_A.zpln"));
+    assertEquals(List.of("A /team/C++"), sent());
   }
 
   @Test

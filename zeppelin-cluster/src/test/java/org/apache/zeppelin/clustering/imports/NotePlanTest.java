@@ -131,6 +131,11 @@ public class NotePlanTest {
     }
 
     @Override
+    public List<String> warningsOfFile() {
+      return List.of();
+    }
+
+    @Override
     public boolean isJupyter() {
       return request.format == FileFormat.IPYNB;
     }

@@ -98,6 +98,11 @@ final class FileFacts implements ImportFacts {
   }
 
   @Override
+  public List<String> warningsOfFile() {
+    return file.warnings;
+  }
+
+  @Override
   public boolean isJupyter() {
     return file.jupyter;
   }

@@ -48,6 +48,7 @@ final class NoteText {
   final JsonObject json;
 
   final boolean jupyter;
+  final List<String> warnings;
   private final String text;
 
   NoteText(String file) {
@@ -59,6 +60,7 @@ final class NoteText {
       top = object(body.isJsonPrimitive() ? body.getAsString() : body.toString());
     }
     jupyter = top.has("cells");
+    warnings = jupyter ? JupyterNotebook.prepare(top) : List.of();
     json = jupyter ? converted(top) : top;
     if (!(json.get(PARAGRAPHS) instanceof JsonArray)) {
       throw refusal(lineOf("$." + PARAGRAPHS), "it has no list \"paragraphs\"");
