@@ -7,6 +7,7 @@ import org.apache.zeppelin.clustering.cli.client.ClusterClient;
 import org.apache.zeppelin.clustering.cli.client.CommandException;
 import org.apache.zeppelin.clustering.cli.client.ExitStatus;
 import org.apache.zeppelin.clustering.cli.client.Json;
+import org.apache.zeppelin.clustering.storage.transfer.ProgressLines;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -36,11 +37,26 @@ final class BackupCommand extends ClusterCommand {
 
   @Override
   int run(ClusterClient client) throws CommandException, InterruptedException {
-    Answer answer = client.postToFirst("backup", Json.object("directory", directory), TIMEOUT);
+    ClusterClient writer = client.onlyFirst();
+    ProgressLines progress =
+        new ProgressLines("Writing the backup to " + directory, () -> step(writer), err()::println);
+    Answer answer;
+    try (progress) {
+      answer = client.postToFirst("backup", Json.object("directory", directory), TIMEOUT);
+    }
     say(answer, "The backup in " + directory + " is complete.");
     answer.body().get("substitutes").items().forEach(sentence -> say(sentence.text()));
     err().println(LEFT_OUT);
     err().flush();
     return ExitStatus.OK;
+  }
+
+  /** Empty if the server does not tell it. Only the request for the backup reports errors. */
+  static String step(ClusterClient writer) throws InterruptedException {
+    try {
+      return writer.get("backup").body().get("progress").text();
+    } catch (CommandException e) {
+      return "";
+    }
   }
 }

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import org.apache.zeppelin.clustering.cli.client.ClusterClient;
 import org.apache.zeppelin.clustering.cli.client.CommandException;
 import org.apache.zeppelin.clustering.cli.client.ExitStatus;
@@ -17,6 +18,8 @@ import picocli.CommandLine.Option;
 
 /** The options of all commands that talk to running servers. */
 final class ConnectionOptions {
+
+  static final Set<String> NAMES = Set.of("--url", "--login", "--ca");
 
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 

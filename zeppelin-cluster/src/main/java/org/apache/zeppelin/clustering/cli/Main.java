@@ -2,12 +2,15 @@
 package org.apache.zeppelin.clustering.cli;
 
 import java.nio.file.Path;
+import java.util.List;
 import org.apache.zeppelin.clustering.cli.client.CommandException;
 import org.apache.zeppelin.clustering.cli.client.ExitStatus;
 import org.apache.zeppelin.clustering.words.Words;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
+import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Entry point of {@code bin/zeppelin-cluster} and {@code java -jar zeppelin-cluster.jar}. */
 @Command(
@@ -16,39 +19,6 @@ import picocli.CommandLine.ScopeType;
     mixinStandardHelpOptions = true,
     versionProvider = Main.Version.class,
     scope = ScopeType.INHERIT,
-    subcommands = {
-      StatusCommand.class,
-      ServersCommand.class,
-      ProcessesCommand.class,
-      NotesCommand.class,
-      RunsCommand.class,
-      EventsCommand.class,
-      LogsCommand.class,
-      DrainCommand.class,
-      ServerCommand.Undrain.class,
-      AddCommand.class,
-      ServerCommand.Remove.class,
-      ServerCommand.Lead.class,
-      ProcessCommand.Stop.class,
-      ProcessCommand.Restart.class,
-      ProcessCommand.Move.class,
-      ProcessCommand.Keep.class,
-      HomesCommand.class,
-      NoticeCommand.class,
-      TokensCommand.class,
-      BackupCommand.class,
-      ImportCommand.class,
-      ExportCommand.class,
-      RestoreCommand.class,
-      RecoverCommand.class,
-      RollingRestartCommand.class,
-      SettingsCommand.class,
-      DoctorCommand.class,
-      VerifyCommand.class,
-      MembersCommand.class,
-      CompletionCommand.class,
-      ManualCommand.class
-    },
     synopsisSubcommandLabel = "COMMAND",
     exitCodeListHeading = "%nExit status:%n",
     exitCodeList = {
@@ -88,6 +58,9 @@ public final class Main {
 
   static CommandLine commandLine(Ticker ticker) {
     CommandLine command = new CommandLine(new Main(ticker));
+    Overview.addCommands(command);
+    command.getCommandSpec().preprocessor((stack, spec, argument, info) -> commandFirst(stack));
+    command.setParameterExceptionHandler((e, arguments) -> explain(e));
     command.setCaseInsensitiveEnumValuesAllowed(true);
     command.registerConverter(Path.class, Arguments::path);
     command.setExecutionExceptionHandler(
@@ -99,6 +72,49 @@ public final class Main {
               : ExitStatus.USAGE;
         });
     return command;
+  }
+
+  /**
+   * Moves the command in front of the options for the connection, which belong to the command.
+   *
+   * @param stack the arguments, the first one at the end
+   * @return false, so that picocli parses the arguments
+   */
+  private static boolean commandFirst(List<String> stack) {
+    int at = stack.size() - 1;
+    while (at >= 0 && ConnectionOptions.NAMES.contains(stack.get(at).split("=", 2)[0])) {
+      at -= stack.get(at).contains("=") ? 1 : 2;
+    }
+    if (at < 0) {
+      // The mistake is the missing command, not these options.
+      stack.clear();
+    } else if (stack.get(at).equals("help")) {
+      // An alias of the shell can put them before each command.
+      stack.subList(at + 1, stack.size()).clear();
+    } else {
+      stack.add(stack.remove(at));
+    }
+    return false;
+  }
+
+  /** Prints a mistake in the arguments, and one line of advice. */
+  private static int explain(ParameterException mistake) {
+    CommandLine command = mistake.getCommandLine();
+    String message = mistake.getMessage();
+    String hint = "See '" + command.getCommandSpec().qualifiedName() + " --help'.";
+    if (mistake instanceof UnmatchedArgumentException) {
+      UnmatchedArgumentException unknown = (UnmatchedArgumentException) mistake;
+      if (!unknown.isUnknownOption() && !unknown.getUnmatched().isEmpty()) {
+        String kind = command.getParent() == null ? "Unknown command" : "Unexpected argument";
+        message = kind + ": '" + unknown.getUnmatched().get(0) + "'";
+      }
+      if (!unknown.getSuggestions().isEmpty()) {
+        hint = "Did you mean " + String.join(" or ", unknown.getSuggestions()) + "? " + hint;
+      }
+    }
+    command.getErr().println(Words.printable(message));
+    command.getErr().println(hint);
+    return ExitStatus.USAGE;
   }
 
   private static int usage(CommandLine command) {

@@ -21,7 +21,6 @@ final class ManualCommand implements Callable<Integer> {
 
   static final String TITLE = "## Exit status";
 
-  private static final Set<String> CONNECTION = Set.of("--url", "--login", "--ca");
   private static final Set<String> HELP = Set.of("--help", "--version");
 
   @Spec private CommandSpec spec;
@@ -40,7 +39,7 @@ final class ManualCommand implements Callable<Integer> {
     out.println();
     out.println("## Options for the connection");
     CommandSpec any = root.subcommands().get("status").getCommandSpec();
-    out.print(table(any, argument -> isOneOf(argument, CONNECTION)));
+    out.print(table(any, argument -> isOneOf(argument, ConnectionOptions.NAMES)));
     out.println();
     out.println("## Commands");
     for (CommandLine command : root.subcommands().values()) {
@@ -58,7 +57,7 @@ final class ManualCommand implements Callable<Integer> {
     out.println();
     out.println(String.join(" ", command.usageMessage().description()));
     out.print(
-        table(command, argument -> !isOneOf(argument, CONNECTION) && !isOneOf(argument, HELP)));
+        table(command, each -> !isOneOf(each, ConnectionOptions.NAMES) && !isOneOf(each, HELP)));
   }
 
   /** Returns an empty text if there is no such argument. */

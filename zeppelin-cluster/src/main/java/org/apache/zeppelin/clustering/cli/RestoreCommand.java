@@ -11,6 +11,7 @@ import org.apache.zeppelin.clustering.cli.client.ClusterClient;
 import org.apache.zeppelin.clustering.cli.client.CommandException;
 import org.apache.zeppelin.clustering.cli.client.ExitStatus;
 import org.apache.zeppelin.clustering.cli.client.Json;
+import org.apache.zeppelin.clustering.storage.transfer.ProgressLines;
 import org.apache.zeppelin.clustering.words.Words;
 import org.apache.zeppelin.clustering.zeppelin.backup.StoppedServer;
 import picocli.CommandLine.Command;
@@ -112,17 +113,19 @@ final class RestoreCommand implements Callable<Integer> {
     }
     Json request =
         Json.object("directory", backup.toString())
-            // An earlier release behind the same address finds nothing to restore.
+            // A server before 0.2.0 ignores dryRun, and must find nothing to restore.
             .with(dryRun ? "dryRunOnly" : "only", only)
             .with("replace", String.valueOf(replace))
             .with("force", String.valueOf(force))
             .with("dryRun", String.valueOf(dryRun));
     ClusterClient client = connection.client();
-    if (dryRun) {
-      requirePlans(client);
-    }
-    Json answer = client.postToFirst("restore", request, Duration.ofDays(1)).body();
     PrintWriter err = spec.commandLine().getErr();
+    String title = (dryRun ? "Reading " : "Restoring ") + only + " from " + backup;
+    ProgressLines progress = new ProgressLines(title, () -> "", err::println);
+    Json answer;
+    try (progress) {
+      answer = client.postToFirst("restore", request, Duration.ofDays(1)).body();
+    }
     if (!answer.get("backup").isAbsent()) {
       err.println(Words.printable("Backup: " + answer.get("backup").text()));
     }
@@ -145,21 +148,6 @@ final class RestoreCommand implements Callable<Integer> {
       say("Dry run, nothing was changed.");
     }
     return status;
-  }
-
-  /** A server of an earlier release would ignore the field dryRun, and restore the notes. */
-  private static void requirePlans(ClusterClient client)
-      throws CommandException, InterruptedException {
-    Json question = Json.object("dryRun", "true");
-    if (!client
-        .postToFirst("import", question, Duration.ofMinutes(2))
-        .body()
-        .get("plans")
-        .isTrue()) {
-      throw new CommandException(
-          ExitStatus.REFUSED,
-          "The server has an earlier release without --dry-run. Complete the upgrade");
-    }
   }
 
   private void say(String line) {

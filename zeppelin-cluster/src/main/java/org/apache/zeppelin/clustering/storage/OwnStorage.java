@@ -406,6 +406,11 @@ public final class OwnStorage implements AutoCloseable {
     return backup.write(directory, credentials, List.of());
   }
 
+  /** See {@link NoteBackup#progress}. */
+  public String backupProgress() {
+    return backup.progress();
+  }
+
   /** Starts the scheduled backups, if the settings name a directory, and publishes their state. */
   public void startBackups(CredentialsFile credentials) {
     BackupSchedule.Writer writer =

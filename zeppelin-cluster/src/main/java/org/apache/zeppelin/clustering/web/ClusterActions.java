@@ -32,6 +32,7 @@ public final class ClusterActions {
   private final DepartedUsers departed;
   private final StoredCredentials credentials;
   private final Backup backup;
+  private final Supplier<String> backupProgress;
   private final Supplier<Import> imports;
   private final int maxFileBytes;
 
@@ -69,6 +70,7 @@ public final class ClusterActions {
       DepartedUsers departed,
       StoredCredentials credentials,
       Backup backup,
+      Supplier<String> backupProgress,
       Supplier<Import> imports,
       int maxFileBytes) {
     this.departed = departed;
@@ -76,6 +78,7 @@ public final class ClusterActions {
     this.servers = servers;
     this.members = members;
     this.backup = backup;
+    this.backupProgress = backupProgress;
     this.imports = imports;
     this.maxFileBytes = maxFileBytes;
   }
@@ -102,7 +105,7 @@ public final class ClusterActions {
     boolean dry = flag(body, "dryRun");
     String path = body.text("path", "");
     if (dry && path.isEmpty()) {
-      // The command line requires the first two fields, and sends dryRunOnly to restore.
+      // The command line of 0.2.0 requires the first two fields.
       return Outcome.done("", Map.of("backup", true, "plans", true, "maxBytes", maxFileBytes));
     }
     Optional<JsonBody> saved = body.object("backup");
@@ -230,6 +233,10 @@ public final class ClusterActions {
         body.isEmpty() ? null : body);
   }
 
+  Outcome backupProgress() {
+    return Outcome.done("", Map.of("progress", backupProgress.get()));
+  }
+
   Outcome lockOut(String user) throws IOException {
     return departed.lockOut(user);
   }
@@ -271,10 +278,7 @@ public final class ClusterActions {
     Path directory = Path.of(body.text("directory", ""));
     if (!directory.isAbsolute()) {
       throw new IllegalArgumentException(
-          "The request body must be {\"directory\":\"/path\"} with an absolute path on this server,"
-              + " not '"
-              + directory
-              + "'");
+          "The directory must be an absolute path on the server, not '" + directory + "'");
     }
     return directory;
   }

@@ -113,7 +113,7 @@ final class JsonBody {
     String value = text(field, "");
     if (!Membership.isServer(value)) {
       throw new IllegalArgumentException(
-          "The request body must be {\"" + field + "\":\"host:port\"}, not '" + value + "'");
+          "The " + field + " must be host:port, not '" + value + "'");
     }
     return value;
   }

@@ -94,7 +94,7 @@ public final class Notices {
     String shown = text.trim();
     if (shown.isEmpty() || shown.length() > MAX_CHARS) {
       throw new IllegalArgumentException(
-          "The request body must be {\"text\":\"...\"} with 1 to "
+          "The text of a notice must have 1 to "
               + MAX_CHARS
               + " characters, not "
               + shown.length());

@@ -118,6 +118,7 @@ public final class RestAnswers {
 
     add("POST", "notice", ADMINS, r -> notices.show(r.body().text("text", ""), r.who()));
     add("DELETE", "notice", ADMINS, r -> notices.remove(r.who()));
+    add("GET", "backup", ADMINS, r -> actions.backupProgress());
     add("POST", "backup", ADMINS, r -> actions.backUp(r.body()));
     add("POST", "restore", ADMINS, r -> actions.restore(r.content, r.asker.name()));
     add("POST", "import", ADMINS, r -> actions.importNote(r.content, r.asker.name()));

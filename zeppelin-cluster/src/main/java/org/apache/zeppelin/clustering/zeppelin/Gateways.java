@@ -177,6 +177,7 @@ final class Gateways implements AutoCloseable {
                     departed,
                     credentials,
                     this::backUp,
+                    () -> services.storage().map(own -> own.backupProgress()).orElse(""),
                     () -> joined.await().imports().ready(),
                     services.config().get(Settings.IMPORT_MAX_BYTES)),
                 new ProcessActions(

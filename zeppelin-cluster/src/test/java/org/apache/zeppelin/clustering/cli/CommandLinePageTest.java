@@ -65,4 +65,25 @@ public class CommandLinePageTest {
       }
     }
   }
+
+  @Test
+  public void helpIsACommand() {
+    assertEquals(print("--help"), print("help"));
+    assertEquals(print("drain", "--help"), print("help", "drain"));
+  }
+
+  @Test
+  public void helpHasGroupsAndValidExamples() {
+    String help = print("--help");
+    assertContains(help, "Change servers: drain");
+    commands().forEach(each -> assertTrue(each.name(), help.contains("\n  " + each.name() + " ")));
+    String start = "  " + Main.NAME + " ";
+    List<String> examples =
+        help.lines().filter(line -> line.startsWith(start)).collect(Collectors.toList());
+    assertFalse(help, examples.isEmpty());
+    for (String example : examples) {
+      String[] arguments = example.substring(start.length()).split(" ");
+      assertTrue(example, Main.commandLine().parseArgs(arguments).hasSubcommand());
+    }
+  }
 }

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.zeppelin.clustering.cli.client.ClusterClient;
 import org.apache.zeppelin.clustering.cli.client.ExitStatus;
 import org.apache.zeppelin.clustering.cli.client.FakeServer;
 import org.apache.zeppelin.clustering.cli.client.Json;
@@ -385,5 +386,71 @@ public class CommandsTest {
     server.on("POST homes", "null");
     assertEquals(0, run("homes", "--set", "ann = host2"));
     assertEquals(List.of("POST homes {\"name\":\"ann\",\"machine\":\"host2\"}"), server.requests());
+  }
+
+  private int runAsTyped(String line) {
+    out.getBuffer().setLength(0);
+    err.getBuffer().setLength(0);
+    return Main.commandLine()
+        .setOut(new PrintWriter(out))
+        .setErr(new PrintWriter(err))
+        .execute(line.replace("URL", server.url()).split(" "));
+  }
+
+  @Test
+  public void theConnectionCanComeBeforeTheCommand() {
+    server.on("POST notice", "null");
+    assertEquals(0, runAsTyped("--url URL notice status"));
+    assertEquals(0, runAsTyped("--login= --url=URL notice -- -5"));
+    assertEquals(
+        List.of("POST notice {\"text\":\"status\"}", "POST notice {\"text\":\"-5\"}"),
+        server.requests());
+    assertEquals(0, runAsTyped("--url URL --help"));
+    assertEquals(0, runAsTyped("--url URL help"));
+    assertEquals(0, runAsTyped("--url URL help drain"));
+    assertEquals(ExitStatus.USAGE, runAsTyped("--url URL restore /backup"));
+    assertEquals("--url needs --only", err.toString().strip());
+  }
+
+  @Test
+  public void aMistakeGetsItsLineAndAHint() {
+    String[][] mistakes = {
+      {"--url URL statu", "Unknown command: 'statu'", "Did you mean status"},
+      {"--url URL", "Missing required subcommand", "See 'zeppelin-cluster --help'."},
+      {"--url", "Missing required subcommand", "See 'zeppelin-cluster --help'."},
+      {"help dance", "Unknown subcommand 'dance'.", "See 'zeppelin-cluster --help'."},
+      {"drain a --wiat", "Unknown option: '--wiat'", "See 'zeppelin-cluster drain --help'."},
+      {"drain a --wai", "Unknown option: '--wai'", "Did you mean --wait?"},
+      {"lead a b", "Unexpected argument: 'b'", "See 'zeppelin-cluster lead --help'."},
+      {"backup", "Missing required parameter: 'DIRECTORY'", "See 'zeppelin-cluster backup --help'."}
+    };
+    for (String[] mistake : mistakes) {
+      assertEquals(mistake[0], ExitStatus.USAGE, runAsTyped(mistake[0]));
+      String[] lines = err.toString().split("\\R");
+      assertEquals(err.toString(), 2, lines.length);
+      assertEquals(mistake[1], lines[0]);
+      assertTrue(lines[1], lines[1].contains(mistake[2]));
+      assertEquals("", out.toString());
+    }
+  }
+
+  @Test
+  public void progressGoesToStandardError() {
+    server.on("POST backup", "null").on("POST restore", "{}");
+    assertEquals(0, runAsTyped("backup /b --url URL"));
+    assertEquals("The backup in /b is complete.", out.toString().strip());
+    assertTrue(err.toString(), err.toString().startsWith("Writing the backup to /b"));
+    assertEquals(0, runAsTyped("restore /b --only /a --dry-run --url URL"));
+    assertEquals("Dry run, nothing was changed.", out.toString().strip());
+    assertTrue(err.toString(), err.toString().startsWith("Reading /a from /b"));
+  }
+
+  @Test
+  public void theStepOfABackupIsEmptyIfTheServerLacksIt() throws Exception {
+    ClusterClient client =
+        CommandLine.populateCommand(new ConnectionOptions(), "--url", server.url()).client();
+    assertEquals("", BackupCommand.step(client.onlyFirst()));
+    server.on("GET backup", "{\"progress\":\"Writing note 1 of 2\"}");
+    assertEquals("Writing note 1 of 2", BackupCommand.step(client.onlyFirst()));
   }
 }

@@ -34,6 +34,7 @@ public class ClusterActionsTest {
             backups.add(directory);
             return List.of();
           },
+          () -> "",
           Echo::new,
           100);
 
@@ -143,5 +144,17 @@ public class ClusterActionsTest {
         ClusterActions.tooLarge(100),
         assertThrows(IllegalArgumentException.class, () -> actions.importNote(cut, "ann"))
             .getMessage());
+  }
+
+  @Test
+  public void aRefusalNamesWhatThePersonHasTyped() {
+    assertEquals(
+        "The directory must be an absolute path on the server, not 'b'",
+        assertThrows(IllegalArgumentException.class, () -> backUp("{'directory':'b'}"))
+            .getMessage());
+    JsonBody body = new JsonBody("{'address':'host4'}".getBytes(StandardCharsets.UTF_8));
+    assertEquals(
+        "The address must be host:port, not 'host4'",
+        assertThrows(IllegalArgumentException.class, () -> body.server("address")).getMessage());
   }
 }

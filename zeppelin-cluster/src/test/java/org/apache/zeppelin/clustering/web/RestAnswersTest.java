@@ -102,6 +102,7 @@ public class RestAnswersTest {
           "DELETE credentials/unreadable",
           "POST notice",
           "DELETE notice",
+          "GET backup",
           "POST backup",
           "POST restore",
           "POST import");

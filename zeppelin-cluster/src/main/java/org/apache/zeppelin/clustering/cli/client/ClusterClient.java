@@ -37,8 +37,17 @@ public final class ClusterClient {
    * @param http with a connect timeout, without redirects
    */
   public ClusterClient(List<URI> servers, HttpClient http, Login login) {
+    this(servers, new Transport(http, login));
+  }
+
+  private ClusterClient(List<URI> servers, Transport transport) {
     servers.forEach(this::add);
-    this.transport = new Transport(http, login);
+    this.transport = transport;
+  }
+
+  /** Returns a client for another thread, with this login and only the first server. */
+  public ClusterClient onlyFirst() {
+    return new ClusterClient(List.of(urls.get(0)), transport);
   }
 
   /**

@@ -18,7 +18,7 @@ import org.apache.zeppelin.clustering.hooks.TokenUser;
 
 /**
  * Sends requests to one server, and logs in when the server asks for it. If logins are valid on all
- * servers, one login is enough. Not thread safe; methods block.
+ * servers, one login is enough. Thread safe; methods block.
  */
 final class Transport {
 
@@ -26,7 +26,7 @@ final class Transport {
 
   private final HttpClient http;
   private final Login login;
-  private String cookie;
+  private volatile String cookie;
 
   Transport(HttpClient http, Login login) {
     this.http = http;

@@ -34,6 +34,7 @@ public final class BackupRestore {
   private final String aside;
   private final Consumer<String> out;
   private final DurableFiles disk = new DurableFiles();
+  private volatile String progress = "";
 
   /** The directories of a server. All paths are absolute. */
   public interface Places {
@@ -67,6 +68,11 @@ public final class BackupRestore {
     this.places = places;
     this.aside = NoteFiles.ASIDE + now.toString().replace(":", "");
     this.out = out;
+  }
+
+  /** The step of {@link #restore}, for people; empty before the first note. Any thread may call. */
+  public String progress() {
+    return progress;
   }
 
   /** Reads all files of a backup. Returns what is wrong with it, as clauses. */
@@ -281,9 +287,11 @@ public final class BackupRestore {
               : places.fileNames().of(noteId, path, ascii);
       paths.put(noteId, path);
       names.put(note.getKey(), name);
+      progress = "Copying note " + names.size() + " of " + notes.size();
       copy(NoteFiles.ascii(Files.readAllBytes(note.getValue())), to.resolve(name));
     }
     NoteFiles.writePaths(to, paths);
+    progress = "Copying revisions and settings";
     Path git = to.resolve(".git");
     for (Map.Entry<String, Path> file : NoteFiles.files(top.resolve(".git")).entrySet()) {
       copy(Files.readAllBytes(file.getValue()), git.resolve(file.getKey()));

@@ -50,6 +50,7 @@ public final class NoteBackup {
   private final LongSupplier wallMillis;
   private final DurableFiles disk = new DurableFiles();
   private final ReentrantLock running = new ReentrantLock();
+  private volatile String progress = "";
 
   /**
    * @param freeMinBytes free disk space that is reserved for other data
@@ -81,8 +82,14 @@ public final class NoteBackup {
     } catch (IOException e) {
       throw new IOException("The backup is not complete: " + e.getMessage(), e);
     } finally {
+      progress = "";
       running.unlock();
     }
+  }
+
+  /** The step of the running backup, for people. Empty if no backup is running. */
+  public String progress() {
+    return progress;
   }
 
   /** One backup. */
@@ -111,6 +118,7 @@ public final class NoteBackup {
     }
 
     private List<String> write(List<String> known) throws IOException {
+      progress = "Preparing the backup";
       MetadataView view = source.latest();
       // A recovered cluster can lack what a backup of the former one has.
       open(store(view).getValue().getStore().getId() + RecoveryMark.suffix(view));
@@ -180,11 +188,17 @@ public final class NoteBackup {
         }
       }
       notes.expire(wallMillis.getAsLong() - NoteExport.REMOVED_MILLIS);
-      paths.forEach((noteId, path) -> forNote(noteId, () -> writeText(view, noteId, path)));
+      int number = 0;
+      for (Map.Entry<String, String> note : paths.entrySet()) {
+        number++;
+        progress = "Writing note " + number + " of " + paths.size();
+        forNote(note.getKey(), () -> writeText(view, note.getKey(), note.getValue()));
+      }
       // The rest takes long, and more notes would be saved meanwhile.
       if (problems.isEmpty() || last) {
         writeConf(BackupMetadata.FILE, BackupMetadata.of(view, credentials));
         writeHistory(view, paths);
+        progress = "Verifying the backup";
         verify();
       }
     }
@@ -308,7 +322,12 @@ public final class NoteBackup {
       GitExport git = new GitExport(directory.resolve(NOTES), freeMinBytes);
       int lacked = lacks.size();
       int failed = problems.size();
-      paths.forEach((noteId, path) -> forNote(noteId, () -> addRevisions(git, view, noteId, path)));
+      int number = 0;
+      for (Map.Entry<String, String> note : paths.entrySet()) {
+        number++;
+        progress = "Writing the revisions of note " + number + " of " + paths.size();
+        forNote(note.getKey(), () -> addRevisions(git, view, note.getKey(), note.getValue()));
+      }
       // Otherwise the former history stays.
       if (problems.size() == failed) {
         git.finish(lacks.size() == lacked)

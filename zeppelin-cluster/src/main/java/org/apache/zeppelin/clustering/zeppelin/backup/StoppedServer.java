@@ -24,6 +24,7 @@ import org.apache.zeppelin.clustering.storage.transfer.BackupRestore;
 import org.apache.zeppelin.clustering.storage.transfer.CredentialsFile;
 import org.apache.zeppelin.clustering.storage.transfer.DiskExport;
 import org.apache.zeppelin.clustering.storage.transfer.FileNames;
+import org.apache.zeppelin.clustering.storage.transfer.ProgressLines;
 import org.apache.zeppelin.clustering.words.Words;
 import org.apache.zeppelin.clustering.zeppelin.access.ZeppelinCredentialsFile;
 import org.apache.zeppelin.clustering.zeppelin.config.DataPlaces;
@@ -71,7 +72,7 @@ public final class StoppedServer {
     System.setErr(System.out);
     int status = FAILED;
     try {
-      status = new StoppedServer(out, Releases.present().configuration()).run(arguments);
+      status = new StoppedServer(out, Releases.present().configuration()).run(arguments, err);
     } catch (IOException | RuntimeException | Error e) {
       boolean clear =
           e instanceof Exception && e.getMessage() != null && !(e instanceof FileSystemException);
@@ -81,7 +82,7 @@ public final class StoppedServer {
     System.exit(status);
   }
 
-  private int run(String[] arguments) throws IOException {
+  private int run(String[] arguments, PrintStream err) throws IOException {
     if (arguments[0].equals(EXPORT)) {
       return export(Path.of(arguments[1]), Path.of(arguments[2]));
     }
@@ -98,6 +99,14 @@ public final class StoppedServer {
       say("This server has no data. Restore the backup on another one, then start all servers.");
       return OK;
     }
+    ProgressLines progress =
+        new ProgressLines("Verifying the backup", restore::progress, err::println);
+    try (progress) {
+      return restore(restore, arguments);
+    }
+  }
+
+  private int restore(BackupRestore restore, String[] arguments) throws IOException {
     Path backup = Path.of(arguments[1]);
     List<String> lacks = new ArrayList<>(BackupRestore.faults(backup));
     if (!lacks.isEmpty() && !arguments[0].equals(FORCE)) {

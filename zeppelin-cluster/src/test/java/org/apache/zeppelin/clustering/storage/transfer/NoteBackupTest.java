@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -218,5 +219,15 @@ public class NoteBackupTest {
     Files.writeString(file, "mine");
     assertThrows(IOException.class, () -> write());
     assertEquals("mine", Files.readString(file));
+  }
+
+  @Test
+  public void theProgressCountsTheNotes() throws IOException {
+    NoteBackup backup = new NoteBackup(source, FileNames.PORTABLE, 0, System::currentTimeMillis);
+    List<String> steps = new ArrayList<>();
+    meanwhile = () -> steps.add(backup.progress());
+    backup.write(directory, new ZeppelinCredentialsFile(null), List.of());
+    assertEquals(List.of("Writing note 1 of 2", "Writing note 2 of 2"), steps);
+    assertEquals("", backup.progress());
   }
 }
