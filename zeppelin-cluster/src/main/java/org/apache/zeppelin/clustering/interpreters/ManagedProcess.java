@@ -40,6 +40,9 @@ final class ManagedProcess {
   /** Interpreters that this server has recorded, but not yet requested from the process. */
   private final Set<String> absent = new HashSet<>();
 
+  /** Sessions that only a warm-up has opened. A next manager treats them as used. */
+  private final Set<String> unused = new HashSet<>();
+
   private final Set<String> closing = new HashSet<>();
   private final Object sessionsLock = new Object();
   private final Supplier<Entry> written;
@@ -99,6 +102,11 @@ final class ManagedProcess {
     synchronized (sessionsLock) {
       awaitTurn(session);
       withdrawOffer(record);
+      if (!WarmUps.isMarked(param)) {
+        unused.remove(session);
+      } else if (!classesBySession.containsKey(session)) {
+        unused.add(session);
+      }
       if (certain.contains(name(session, className))) {
         return;
       }
@@ -185,7 +193,7 @@ final class ManagedProcess {
   }
 
   /**
-   * Closes the interpreters of the session. Returns true if no session is left.
+   * Closes the interpreters of the session. Returns true if no used session is left.
    *
    * @param cancelRuns called first: a closed interpreter cannot cancel its runs. May take long.
    *     Other sessions can be opened and closed meanwhile, but not this one
@@ -233,7 +241,7 @@ final class ManagedProcess {
     synchronized (sessionsLock) {
       withdrawOffer(record);
       Set<String> classes = classesBySession.remove(sessionId);
-      boolean last = classesBySession.isEmpty();
+      boolean last = unused.containsAll(classesBySession.keySet());
       // The interpreters of the last session are closed when the process stops.
       if (classes != null && (!last || process.existing())) {
         classes.forEach(className -> certain.remove(name(sessionId, className)));

@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.interpreters;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.apache.zeppelin.clustering.metadata.Blocking;
@@ -16,6 +17,7 @@ import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.metadata.wire.WarmOfferEntry;
 import org.apache.zeppelin.clustering.metadata.wire.WarmUpEntry;
+import org.apache.zeppelin.clustering.rpc.wire.InterpreterParam;
 import org.apache.zeppelin.clustering.servers.Servers;
 
 /**
@@ -119,5 +121,14 @@ public final class WarmUps {
       }
       ProcessFinder.await(new CompletableFuture<>(), RECHECK_MILLIS);
     }
+  }
+
+  /** Marks the request of a warm-up. That of a user never has an empty set of classes. */
+  public static InterpreterParam marked(InterpreterParam param) {
+    return param.setSessionClasses(Set.of());
+  }
+
+  static boolean isMarked(InterpreterParam param) {
+    return param.isSetSessionClasses() && param.getSessionClasses().isEmpty();
   }
 }

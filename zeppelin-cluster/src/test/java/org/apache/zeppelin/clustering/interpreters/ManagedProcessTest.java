@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.interpreters;
 
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
@@ -58,6 +59,22 @@ public class ManagedProcessTest {
         () -> managed.closeSession("session", () -> {}, sessions -> {}));
     managed.createInterpreter(PARAM, sessions -> {});
     verify(process, times(2)).createInterpreter("session", "a.B", "ann", Map.of());
+  }
+
+  @Test
+  public void aSessionThatWasOnlyWarmedKeepsNoProcess() throws Exception {
+    managed.createInterpreter(WarmUps.marked(param("warm")), sessions -> {});
+    managed.createInterpreter(PARAM, sessions -> {});
+    assertTrue(managed.closeSession("session", () -> {}, sessions -> {}));
+  }
+
+  @Test
+  public void aWarmedSessionKeepsTheProcessOnceItIsUsed() throws Exception {
+    managed.createInterpreter(WarmUps.marked(param("warm")), sessions -> {});
+    managed.createInterpreter(param("warm"), sessions -> {});
+    managed.createInterpreter(WarmUps.marked(param("warm").setClassName("a.C")), sessions -> {});
+    managed.createInterpreter(PARAM, sessions -> {});
+    assertFalse(managed.closeSession("session", () -> {}, sessions -> {}));
   }
 
   @Test

@@ -74,11 +74,9 @@ public final class WarmUp {
     PropertyDiffs.apply(process.properties(), properties);
     for (String name : wish.classes()) {
       if (unused.getAsBoolean()) {
-        cluster
-            .use()
-            .createInterpreter(
-                process,
-                new InterpreterParam(process.ref(), wish.sessionId(), name, user, properties));
+        InterpreterParam param =
+            new InterpreterParam(process.ref(), wish.sessionId(), name, user, properties);
+        cluster.use().createInterpreter(process, WarmUps.marked(param));
       }
     }
     for (WarmUpStep step : wish.steps()) {
