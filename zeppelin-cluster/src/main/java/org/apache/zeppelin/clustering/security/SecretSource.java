@@ -32,16 +32,9 @@ final class SecretSource implements CredentialSource {
     this.host = host;
   }
 
-  /** A byte order mark and the ends of lines are part of the secrets of running clusters. */
-  private static String read(Path file) throws IOException {
-    String text = PrivateFile.read(file);
-    byte[] content = Files.readAllBytes(file);
-    return Utf8.isWellFormed(content) ? new String(content, StandardCharsets.UTF_8).trim() : text;
-  }
-
   static boolean hasStrayCharacters(Path file) {
     try {
-      return STRAY.matcher(read(file)).find();
+      return STRAY.matcher(PrivateFile.read(file)).find();
     } catch (IOException e) {
       // The loading reports this.
       return false;
@@ -50,7 +43,11 @@ final class SecretSource implements CredentialSource {
 
   @Override
   public Credentials load() throws IOException, GeneralSecurityException {
-    String secret = read(file);
+    String text = PrivateFile.read(file);
+    byte[] content = Files.readAllBytes(file);
+    // For servers of 0.2.0, a byte order mark and carriage returns are part of the secret.
+    String secret =
+        Utf8.isWellFormed(content) ? new String(content, StandardCharsets.UTF_8).trim() : text;
     if (secret.length() < LEAST_CHARACTERS) {
       throw new GeneralSecurityException(
           file
@@ -58,7 +55,11 @@ final class SecretSource implements CredentialSource {
               + LEAST_CHARACTERS
               + " characters and can be guessed: create a secret with 'openssl rand -base64 32'");
     }
-    return new SecretAuthority(secret.toCharArray(), clusterName).certify(host);
+    SecretAuthority authority = new SecretAuthority(secret.toCharArray(), clusterName);
+    String meant = secret.replaceFirst("^\ufeff", "").replaceAll("\r\n?", "\n").trim();
+    return meant.equals(secret)
+        ? authority.certify(host)
+        : authority.certify(host, new SecretAuthority(meant.toCharArray(), clusterName));
   }
 
   @Override

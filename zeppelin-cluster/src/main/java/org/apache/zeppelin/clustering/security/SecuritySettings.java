@@ -92,7 +92,7 @@ public final class SecuritySettings {
         .map(
             file ->
                 file
-                    + " has a byte order mark, quotes or invisible characters, which are part of the"
+                    + " has quotes or invisible characters, which are part of the"
                     + " secret. Give all servers an exact copy, or, for a new cluster, remove them");
   }
 

@@ -335,14 +335,41 @@ public class ClusterTlsTest {
             SECRET + "\r",
             SECRET + "\n" + SECRET,
             "\ufeff" + SECRET,
+            "\u200b" + SECRET,
             '"' + SECRET + '"',
             SECRET + "\u00a0")) {
       assertEquals(
           text,
-          !text.matches("[\\w\r\n]+"),
+          !text.matches("\ufeff?[\\w\r\n]+"),
           SecuritySettings.secret(secret("secret", text), "c", "localhost", 50)
               .warning()
               .isPresent());
     }
+  }
+
+  @Test
+  public void aSecretIsTheSameAfterWindowsHasSavedIt() throws Exception {
+    String saved = "\ufeff" + SECRET + "\r\n" + SECRET;
+    Credentials windows = credentials(saved);
+    // Release 0.2.0 takes each character of the file.
+    Credentials released = new SecretAuthority(saved.toCharArray(), "c").certify("localhost");
+    for (Credentials peer : List.of(windows, released, credentials(SECRET + "\n" + SECRET))) {
+      accept(windows, peer);
+      accept(peer, windows);
+    }
+    Credentials stranger = credentials("\ufeff" + SECRET);
+    assertThrows(CertificateException.class, () -> accept(windows, stranger));
+    assertThrows(CertificateException.class, () -> accept(released, stranger));
+  }
+
+  private Credentials credentials(String text) throws Exception {
+    return new SecretSource(secret("secret", text), "c", "localhost").load();
+  }
+
+  private static void accept(Credentials here, Credentials peer) throws CertificateException {
+    X509Certificate[] chain =
+        peer.keys().getCertificateChain(peer.keys().chooseServerAlias("EC", null, null));
+    here.trust().checkServerTrusted(chain, "UNKNOWN");
+    here.trust().checkClientTrusted(chain, "UNKNOWN");
   }
 }

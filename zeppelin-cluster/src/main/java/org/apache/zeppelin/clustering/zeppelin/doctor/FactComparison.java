@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.doctor;
 
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -43,7 +45,8 @@ final class FactComparison {
     here.settings.forEach(this::setting);
     interpreters(here.interpreters, other.interpreters, other.server);
     interpreters(other.interpreters, here.interpreters, here.server);
-    if (!here.trust.equals(other.trust)) {
+    if (Collections.disjoint(
+        List.of(here.trust.split("\\|")), List.of(other.trust.split("\\|")))) {
       findings.problem(
           "This server and " + other.server + " have different secrets or certificate authorities",
           "Copy the file in zeppelin.cluster.secret.file or zeppelin.cluster.tls.authority from one"

@@ -21,6 +21,7 @@ import java.util.UUID;
 import org.apache.zeppelin.clustering.interpreters.Machine;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.security.ClusterTls;
+import org.apache.zeppelin.clustering.security.SecuritySettings;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
 import org.apache.zeppelin.clustering.zeppelin.config.ComparedSettings;
 
@@ -93,7 +94,7 @@ final class FactReader {
             keys.add(checksum(authority.getPublicKey().getEncoded()));
           }
         });
-    return String.join(" ", keys);
+    return String.join(settings.security().kind() == SecuritySettings.Kind.SECRET ? "|" : " ", keys);
   }
 
   /**

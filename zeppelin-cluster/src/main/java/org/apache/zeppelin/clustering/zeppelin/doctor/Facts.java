@@ -25,7 +25,8 @@ final class Facts {
    * @param addresses IP address of each host in zeppelin.cluster.addr, as this server resolves it
    * @param settings values by name
    * @param interpreters names of the directories of the installed interpreters
-   * @param trust checksum of the authorities that this server trusts; empty without TLS
+   * @param trust checksum of the authorities that this server trusts; empty without TLS. A bar
+   *     separates the forms of one secret
    * @param users checksum of shiro.ini; empty if there is none
    * @param notes id in the directory of the notes; empty if it is not compared
    */

@@ -354,6 +354,18 @@ public class RaftTlsTest {
   }
 
   @Test
+  public void serversWhoseSecretHasAByteOrderMarkFormACluster() throws Exception {
+    try (ClusterTls tls = secret("\ufeff" + SECRET);
+        ClusterTls plain = secret(SECRET);
+        TestCluster cluster = cluster(tls).startAll()) {
+      works(cluster);
+      try (Caller caller = new Caller(cluster.ids(), Optional.of(plain))) {
+        assertTrue(caller.info(cluster.ids().get(0)).isSuccess());
+      }
+    }
+  }
+
+  @Test
   public void serversWithTheSecretFormAClusterAndRejectOtherCallers() throws Exception {
     try (ClusterTls tls = secret(SECRET);
         ClusterTls wrong = secret(SECRET + "?");

@@ -124,9 +124,10 @@ public class ChecksTest {
   @Test
   public void findsADifferentSecret() throws Exception {
     ClusterTls first = tls("a".repeat(40));
+    ClusterTls marked = tls("\ufeff" + "a".repeat(40));
     ClusterTls second = tls("b".repeat(40));
     try (ServerSocket server =
-        first.newContext().getServerSocketFactory().createServerSocket(0, 2, null)) {
+        marked.newContext().getServerSocketFactory().createServerSocket(0, 2, null)) {
       Thread answers =
           new Thread(
               () -> {

@@ -54,6 +54,18 @@ public class FactComparisonTest {
   }
 
   @Test
+  public void oneCommonFormOfASecretIsEnoughButAuthoritiesMustBeEqual() {
+    expect(trusting("0000|1234"));
+    expect(trusting("0000|1111"), "different secrets");
+    expect(trusting("0000 1234"), "different secrets");
+  }
+
+  private static Facts trusting(String trust) {
+    return new Facts(
+        "host2:6000", "0.12.1", Map.of(), Map.of(), HERE.interpreters, trust, "5678", "id-1");
+  }
+
+  @Test
   public void findsDifferentAddressesSettingsAndInterpreters() {
     expect(
         other("127.0.1.1", "", Set.of("md", "spark")),
