@@ -141,6 +141,11 @@ public final class SharedLogins {
     return users.end(user);
   }
 
+  /** The users who have a login or an API token. Does not block. */
+  public Set<String> userNames() {
+    return users.names();
+  }
+
   /** Roles that are stored with the user's logins because no realm can look them up by name. */
   public Set<String> keptRoles(String user) {
     return users.keptRoles(user);

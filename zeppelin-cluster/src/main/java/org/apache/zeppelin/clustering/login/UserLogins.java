@@ -111,6 +111,13 @@ final class UserLogins {
         .flatMap(prefix -> entries.knownUnder(prefix).stream());
   }
 
+  /** The users who have a login or a token, as far as this server has applied the log. */
+  Set<String> names() {
+    return knownLoginsAndTokens()
+        .map(entry -> userOf(principals(entry)))
+        .collect(Collectors.toSet());
+  }
+
   /** Returns the user's latest committed logins or tokens. */
   List<Entry> latestOf(String user, String prefix) {
     return entries.latestUnder(prefix).stream()

@@ -35,6 +35,9 @@ public final class DepartedUsers {
     /** Ends all logins and API tokens of the user, and returns their number. Blocks. */
     int endLogins(String user);
 
+    /** The users who have a login or an API token. Does not block. */
+    Set<String> loginUsers();
+
     /** The user of each schedule, by note id. Blocks. */
     Map<String, String> scheduleUsers();
 
@@ -56,12 +59,22 @@ public final class DepartedUsers {
   /** Succeeds also without a login: the removal of the account can have ended them all. Blocks. */
   Outcome lockOut(String user) {
     int ended = cluster.endLogins(user);
-    Set<String> notes =
-        new TreeSet<>(Maps.filterValues(cluster.scheduleUsers(), user::equals).keySet());
+    Map<String, String> schedules = cluster.scheduleUsers();
+    Set<String> notes = new TreeSet<>(Maps.filterValues(schedules, user::equals).keySet());
     String message = "User " + user + " had " + Words.count(ended, "login") + ".";
     if (!notes.isEmpty()) {
       LockedOutUsers.add(metadata, user);
       message += " " + scheduledNotes(notes.size()) + " as this user. " + END;
+    }
+    // A directory server accepts a name in any case, but shiro.ini can have two such users.
+    Set<String> namesakes = new TreeSet<>(cluster.loginUsers());
+    namesakes.addAll(schedules.values());
+    namesakes.removeIf(name -> name.equals(user) || !name.equalsIgnoreCase(user));
+    if (!namesakes.isEmpty()) {
+      message +=
+          " Logins or schedules remain for "
+              + Words.names(List.copyOf(namesakes), "and")
+              + ". If that is the same person, repeat this request with each spelling.";
     }
     return Outcome.done(message, Map.of("logins", ended, "schedules", notes));
   }

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -277,6 +278,11 @@ final class Gateways implements AutoCloseable {
           @Override
           public int endLogins(String user) {
             return logins.end(user);
+          }
+
+          @Override
+          public Set<String> loginUsers() {
+            return logins.userNames();
           }
 
           @Override

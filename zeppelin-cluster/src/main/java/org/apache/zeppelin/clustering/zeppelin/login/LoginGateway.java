@@ -290,6 +290,11 @@ public final class LoginGateway implements ClusterLogins, AutoCloseable {
     return logins.end(user);
   }
 
+  /** The users who have a login or an API token. Does not block. */
+  public Set<String> userNames() {
+    return logins.userNames();
+  }
+
   /**
    * The names that permissions can have for the user: the user name and the current roles, from
    * this server's Shiro configuration. Fast enough for each message. The caller may change the set.

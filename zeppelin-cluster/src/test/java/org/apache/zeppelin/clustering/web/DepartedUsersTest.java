@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.web;
+
+import static org.junit.Assert.assertEquals;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
+
+import java.util.Map;
+import java.util.Set;
+import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.junit.Test;
+
+public class DepartedUsersTest {
+
+  @Test
+  public void aLockOutNamesTheOtherSpellingsThatKeepTheirAccess() {
+    DepartedUsers.Cluster cluster = mock(DepartedUsers.Cluster.class);
+    when(cluster.loginUsers()).thenReturn(Set.of("Eve", "bob"));
+    when(cluster.scheduleUsers()).thenReturn(Map.of("note", "EVE"));
+    DepartedUsers users = new DepartedUsers(mock(Metadata.class), cluster);
+    assertEquals("User bob had 0 logins.", users.lockOut("bob").message);
+    assertEquals(
+        "User eve had 0 logins. Logins or schedules remain for EVE and Eve."
+            + " If that is the same person, repeat this request with each spelling.",
+        users.lockOut("eve").message);
+  }
+}
