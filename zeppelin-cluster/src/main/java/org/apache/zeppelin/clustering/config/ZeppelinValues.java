@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.config;
 
+import com.google.common.primitives.Ints;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -18,7 +20,7 @@ public final class ZeppelinValues {
   /**
    * Completes "use ..." if Zeppelin would fail with the value or misread it. Has no part of it.
    *
-   * @param type of the setting's default
+   * @param type as which Zeppelin reads the value
    */
   public static Optional<String> expected(String key, Class<?> type, String value) {
     if (key.endsWith(".encryptKey")) {
@@ -35,10 +37,20 @@ public final class ZeppelinValues {
       return unless(value.matches("(?i)true|false|yes|no|on|off"), "true or false");
     }
     if (type == Integer.class) {
-      return unless(value.matches("-?\\d{1,10}"), "a whole number without a unit");
+      Integer number = Ints.tryParse(value);
+      boolean port = key.endsWith(".port");
+      int most = port ? Types.LAST_PORT : Integer.MAX_VALUE;
+      return unless(
+          number != null && number <= most && !(port && number < 0),
+          "a whole number without a unit, at most " + most);
     }
     if (type == Long.class) {
-      return unless(value.matches("\\d+(ms)?|(?i)(\\d+[hms])+"), "milliseconds");
+      return unless(value.matches("-?\\d{1,18}"), "milliseconds without a unit");
+    }
+    if (type == Duration.class) {
+      return unless(
+          value.matches("-?\\d{1,18}(ms)?|(?i)(?=.)(\\d+h)?(\\d+m)?(\\d+s)?"),
+          "milliseconds, or a time such as 90s, 10m or 2h");
     }
     boolean path = key.matches(".*\\.(dir|path)");
     boolean plain =

@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.zeppelin.config;
 
 import com.google.common.collect.Sets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -150,16 +151,22 @@ public final class GivenSettings {
                     + " overrides it. Remove that, usually from zeppelin-env.sh.");
   }
 
+  /** Zeppelin declares its times as Integer, and some numbers as String. */
+  private static Class<?> type(ConfVars own) {
+    if (own.getLongValue() != -1) {
+      boolean units =
+          Stream.of(ZeppelinConfiguration.class.getMethods())
+              .anyMatch(method -> method.getName().equals("getTime"));
+      return units ? Duration.class : Long.class;
+    }
+    return String.valueOf(own.getStringValue()).matches("\\d+") ? Integer.class : own.getVarClass();
+  }
+
   private Optional<String> wrongForm(ConfVars own) {
     String key = own.getVarName();
-    boolean number = String.valueOf(own.getStringValue()).matches("\\d+");
     return Optional.ofNullable(System.getProperty(key))
         .flatMap(
-            any ->
-                ZeppelinValues.expected(
-                    key,
-                    number ? Integer.class : own.getVarClass(),
-                    zeppelin.getString(own.name(), key, "")))
+            any -> ZeppelinValues.expected(key, type(own), zeppelin.getString(own.name(), key, "")))
         .map(
             forms ->
                 key
