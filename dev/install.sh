@@ -35,6 +35,7 @@ source "$(dirname -- "${BASH_SOURCE[0]}")/installation.sh"
 
 jar=''
 conf_option=''
+conf_variable=${ZEPPELIN_CONF_DIR:-}
 verify=true
 set_options=()
 # Settings of Zeppelin from --set-from.
@@ -214,7 +215,8 @@ read_settings() {
     key=${option%%=*}
     [[ $option == *=* ]] || fail "$where: there is no '=': each line should be KEY=VALUE"
     [[ $key =~ $key_form ]] ||
-      fail "$where: the text before '=' is no setting of Zeppelin: each line should be KEY=VALUE"
+      fail "$where: the text before '=' is no setting of Zeppelin: each line should be KEY=VALUE," \
+        "with the dots and the case that the key has in zeppelin-site.xml"
     [[ $option != *[[:cntrl:]]* ]] || fail "$where: the value of $key contains a control character"
     case $key in
       # The module's own settings contain only names of secret files, no secrets.
@@ -455,17 +457,21 @@ finish() {
 
 # Only the user that runs Zeppelin may read the options file. This is the owner of the conf folder.
 # In a package, that belongs to root; then it is the owner of the place for the cluster's data.
+# If that is root too, the file keeps its owner.
 prepare_options() {
   local owned=$conf data
   (umask 077 && : >"$options$new")
   chmod 600 "$options$new"
   if ((EUID == 0)); then
     data=$(ours=$ours$new value_of zeppelin.cluster.dir)
-    if [[ -O $conf && $data == /* ]]; then
+    [[ $data == /* ]] || data=$home/${data:-cluster}
+    if [[ -O $conf ]]; then
       owned=$data
       while [[ ! -d $owned/ ]]; do owned=${owned%/*}; done
     fi
-    chown --reference="$owned/" "$options$new"
+    owned+=/
+    [[ ! -O $owned || ! -f $options ]] || owned=$options
+    chown --reference="$owned" "$options$new"
   fi
   hidden_settings >"$options$new"
 }
@@ -614,6 +620,9 @@ main() {
   [[ ! -f $conf/interpreter.json ]] ||
     say "If this server brings notes into a new cluster, their work is held on this machine, because" \
       "it may need its files and packages: see 'zeppelin-cluster homes --help'"
+  [[ ${conf_variable:-$conf} -ef $conf ]] ||
+    say "The settings are in $conf, but ZEPPELIN_CONF_DIR names another folder. If Zeppelin starts" \
+      "with that, run uninstall.sh, and install again with --conf $conf_variable"
   # Zeppelin's scripts do not quote paths.
   [[ $home != *[[:space:]]* ]] ||
     say "Zeppelin's own scripts fail in a path with a space: start Zeppelin through a link" \

@@ -65,7 +65,8 @@ drainSeconds: 600
 # they run in the pods of the servers.
 launcher:
   enabled: false
-  # Empty: the image of the servers.
+  # Empty: the image of the servers. Its Python is too old for %spark.pyspark: "The image" in
+  # docs/installation.md says how to add one.
   image: ""
 
 # For the Prometheus Operator. The chart refuses it with zeppelin.ssl, because Prometheus calls

@@ -29,7 +29,7 @@ app.kubernetes.io/managed-by: {{ .Release.Service }}
 {{- end }}
 
 {{- define "zeppelin-cluster.scheme" -}}
-{{ get .Values.settings "zeppelin.ssl" | toString | eq "true" | ternary "https" "http" }}
+{{ get .Values.settings "zeppelin.ssl" | toString | lower | eq "true" | ternary "https" "http" }}
 {{- end }}
 
 {{/* Takes a list of the root context, and liveness or readiness. */}}

@@ -97,6 +97,28 @@ public class InstallIT extends InstallScripts {
   }
 
   @Test
+  public void anUpgradeByRootLeavesTheSecretsToTheirOwner() throws Exception {
+    assumeTrue("needs root", Files.getOwner(home).getName().equals("root"));
+    Path data = Files.createDirectory(home.resolve("cluster"));
+    succeed(command("chown", "nobody", data));
+    Path secrets = Files.writeString(top.resolve("secrets"), "zeppelin.credentials.encryptKey=k");
+    Path options = home.resolve("conf/zeppelin-cluster.options");
+    install(module("1.0"), "--set-from", secrets.toString());
+    assertEquals("nobody", Files.getOwner(options).getName());
+    Files.delete(data);
+    install(module("2.0"));
+    assertEquals("nobody", Files.getOwner(options).getName());
+  }
+
+  @Test
+  public void anotherConfFolderInTheEnvironmentIsReported() throws Exception {
+    environment.put("ZEPPELIN_CONF_DIR", home + "/conf/");
+    assertEquals(0, count(install(module("1.0")), "--conf"));
+    environment.put("ZEPPELIN_CONF_DIR", top.toString());
+    assertEquals(1, count(install(module("1.0")), "--conf " + top));
+  }
+
+  @Test
   public void secretsCanBeReadFromStandardInput() throws Exception {
     String command =
         "printf 'zeppelin.ssl.keystore.password=%s\\n' secret | '"
