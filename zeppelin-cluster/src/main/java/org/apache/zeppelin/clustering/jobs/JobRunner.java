@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.jobs;
 
 import java.io.IOException;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -50,6 +51,9 @@ public abstract class JobRunner {
   /** Makes one attempt: finds the process, calls {@link #reaches} and {@link #send}, and waits. */
   protected abstract Answer execute();
 
+  /** Why this server must not send the code. Waits through a lapse of the lease. */
+  public abstract Optional<String> refusal();
+
   /** Asks the process whether it executes this job. */
   protected abstract boolean isRunning() throws IOException;
 
@@ -75,7 +79,7 @@ public abstract class JobRunner {
     return life.record();
   }
 
-  protected JobList list() {
+  public JobList list() {
     return list;
   }
 

@@ -24,14 +24,14 @@ public interface LocalRun {
   boolean lost();
 
   /** Runs the paragraph. Returns at its end, or when the run has left or gives up. */
-  Step execute(String paragraphId, RunControl control);
+  Step execute(String paragraphId, RunDriver control);
 
   /**
    * Like {@link #execute}, for the paragraph that a former driver may have sent.
    *
-   * @param mark as given to {@link RunControl#sends}
+   * @param mark as given to {@link RunDriver#sends}
    */
-  Step recover(String paragraphId, String mark, RunControl control);
+  Step recover(String paragraphId, String mark, RunDriver control);
 
   /** Shows an error as the result of the paragraph. */
   void report(String paragraphId, String error);

@@ -49,40 +49,26 @@ public final class Run {
 
   private final String id;
   private final String noteId;
-  private final String user;
-  private final Trigger trigger;
-  private final long dueMillis;
-  private final long startMillis;
-  private final long endMillis;
-  private final String server;
-  private final List<String> continuedOn;
-  private final int position;
-  private final int count;
-  private final Outcome outcome;
-  private final String failedParagraph;
-  private final String error;
-  private final int attempt;
+  private String user = "";
+  private Trigger trigger = Trigger.REST;
+  private long dueMillis;
+  private long startMillis;
+  private long endMillis;
+  private String server = "";
+  private List<String> continuedOn = List.of();
+  private int position;
+  private int count;
+  private Outcome outcome = Outcome.RUNNING;
+  private String failedParagraph = "";
+  private String error = "";
+  private int attempt = 1;
 
   /** Null if there is none, as in the records of earlier releases. */
-  private final String warning;
+  private String warning;
 
-  private Run(Builder builder) {
-    this.id = builder.id;
-    this.noteId = builder.noteId;
-    this.user = builder.user;
-    this.trigger = builder.trigger;
-    this.dueMillis = builder.dueMillis;
-    this.startMillis = builder.startMillis;
-    this.endMillis = builder.endMillis;
-    this.server = builder.server;
-    this.continuedOn = builder.continuedOn;
-    this.position = builder.position;
-    this.count = builder.count;
-    this.outcome = builder.outcome;
-    this.failedParagraph = builder.failedParagraph;
-    this.error = builder.error;
-    this.warning = builder.warning.isEmpty() ? null : builder.warning;
-    this.attempt = builder.attempt;
+  private Run(String id, String noteId) {
+    this.id = id;
+    this.noteId = noteId;
   }
 
   public static Builder builder(String id, String noteId) {
@@ -209,100 +195,85 @@ public final class Run {
 
   /** Collects the values of a run. For one thread. */
   public static final class Builder {
-    private final String id;
-    private final String noteId;
-    private String user = "";
-    private Trigger trigger = Trigger.REST;
-    private long dueMillis;
-    private long startMillis;
-    private long endMillis;
-    private String server = "";
-    private List<String> continuedOn = List.of();
-    private int position;
-    private int count;
-    private Outcome outcome = Outcome.RUNNING;
-    private String failedParagraph = "";
-    private String error = "";
-    private String warning = "";
-    private int attempt = 1;
+    private final Run run;
 
     private Builder(String id, String noteId) {
-      this.id = id;
-      this.noteId = noteId;
+      run = new Run(id, noteId);
     }
 
     public Builder user(String value) {
-      user = value;
+      run.user = value;
       return this;
     }
 
     public Builder trigger(Trigger value) {
-      trigger = value;
+      run.trigger = value;
       return this;
     }
 
     public Builder dueMillis(long value) {
-      dueMillis = value;
+      run.dueMillis = value;
       return this;
     }
 
     public Builder startMillis(long value) {
-      startMillis = value;
+      run.startMillis = value;
       return this;
     }
 
     public Builder endMillis(long value) {
-      endMillis = value;
+      run.endMillis = value;
       return this;
     }
 
     public Builder server(String value) {
-      server = value;
+      run.server = value;
       return this;
     }
 
     public Builder continuedOn(List<String> value) {
-      continuedOn = List.copyOf(value);
+      run.continuedOn = List.copyOf(value);
       return this;
     }
 
     public Builder position(int value) {
-      position = value;
+      run.position = value;
       return this;
     }
 
     public Builder count(int value) {
-      count = value;
+      run.count = value;
       return this;
     }
 
     public Builder outcome(Outcome value) {
-      outcome = value;
+      run.outcome = value;
       return this;
     }
 
     public Builder failedParagraph(String value) {
-      failedParagraph = value;
+      run.failedParagraph = value;
       return this;
     }
 
     public Builder error(String value) {
-      error = value;
+      run.error = value;
       return this;
     }
 
     public Builder warning(String value) {
-      warning = value;
+      run.warning = value.isEmpty() ? null : value;
       return this;
     }
 
     public Builder attempt(int value) {
-      attempt = value;
+      run.attempt = value;
       return this;
     }
 
+    /** Returns a copy, which later calls do not change. */
     public Run build() {
-      return new Run(this);
+      return run.toBuilder().run;
     }
   }
 }

@@ -656,15 +656,11 @@ public final class RunCoordinator implements Runs, AutoCloseable {
 
   @Override
   public boolean cancel(String noteId, String runId) throws IOException {
-    return cancel(noteId, runId::equals);
+    return cancelIf(noteId, runId::equals);
   }
 
-  /** Like {@link #cancel}, for whichever run the note has. */
-  public void cancelPresent(String noteId) throws IOException {
-    cancel(noteId, runId -> true);
-  }
-
-  private boolean cancel(String noteId, Predicate<String> meant) throws IOException {
+  /** Cancels the present run if its id is meant. */
+  public boolean cancelIf(String noteId, Predicate<String> meant) throws IOException {
     try {
       return metadata
           .update(

@@ -30,9 +30,9 @@ import org.slf4j.LoggerFactory;
  * is sent. A later driver changes the entry first, so an earlier one can send no further paragraph.
  * The entry names the job that may have been sent, which the next driver continues.
  *
- * <p>One thread calls {@link #drive}. The thread of the paragraph calls {@link #sends} meanwhile.
+ * <p>One thread calls {@link #drive}. Any thread may call the public methods meanwhile.
  */
-final class RunDriver implements RunControl {
+public final class RunDriver {
   private static final Logger LOGGER = LoggerFactory.getLogger(RunDriver.class);
   private static final long RETRY_MILLIS = 200;
 
@@ -240,7 +240,13 @@ final class RunDriver implements RunControl {
         });
   }
 
-  @Override
+  /**
+   * Commits the position of the run. Call this immediately before the paragraph is sent. Blocks.
+   *
+   * @param process null if the paragraph goes to no process
+   * @param mark names the job for {@link LocalRun#recover}; null if the process takes no ids
+   * @throws IOException if the paragraph must not be sent, with a message for the user
+   */
   public synchronized void sends(RunningProcess process, String mark) throws IOException {
     if (expired()) {
       throw new IOException(limits.error());
@@ -268,12 +274,15 @@ final class RunDriver implements RunControl {
     }
   }
 
-  @Override
+  /**
+   * The date at which the sent paragraph has started, as its note stores it. Only an owner of
+   * release 0.2.0 has one, and saves no outcome.
+   */
   public synchronized Optional<String> formerStart() {
     return Optional.ofNullable(state.started);
   }
 
-  @Override
+  /** Adds the text to {@link Run#warning}, once. The next commit includes it. */
   public synchronized void warn(String text) {
     String before = state.run.warning();
     if (!before.contains(text)) {
@@ -286,12 +295,12 @@ final class RunDriver implements RunControl {
     return metadata.local().session(managerSession).isPresent();
   }
 
-  @Override
+  /** True if a user has cancelled the run, or it has exceeded its time limit. */
   public boolean cancelled() {
     return cancelledByUser() || expired();
   }
 
-  @Override
+  /** True if the run must not wait any longer for a paragraph that its time limit has cancelled. */
   public boolean givesUp() {
     if (expired() && ageMillis.getAsLong() - expiredAt >= CANCEL_MILLIS) {
       gaveUp = true;
@@ -322,7 +331,7 @@ final class RunDriver implements RunControl {
     return RunEntries.state(entry).driver.equals(token);
   }
 
-  @Override
+  /** True if this server does not have the run any more. */
   public boolean left() {
     if (!left && (local.lost() || Thread.currentThread().isInterrupted())) {
       left = true;
@@ -368,7 +377,7 @@ final class RunDriver implements RunControl {
     return fenced;
   }
 
-  @Override
+  /** The log index of the last change of the run by this server. */
   public synchronized long version() {
     return version;
   }

@@ -37,10 +37,10 @@ final class RunState {
   /** The paragraph at the position if it may have been sent; otherwise empty. */
   String sent = "";
 
-  /** See {@link RunControl#formerStart}. Only release 0.2.0 writes it. */
+  /** See {@link RunDriver#formerStart}. Only release 0.2.0 writes it. */
   String started;
 
-  /** See {@link RunControl#sends}. */
+  /** See {@link RunDriver#sends}. */
   String mark;
 
   /** The epoch of each process that the run has used, by interpreter group. */

@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.idle.RunGate;
-import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
+import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.jobs.JobLife.Cancel;
 import org.apache.zeppelin.clustering.jobs.JobRecord;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
@@ -106,24 +106,19 @@ final class MemberJobs implements JobServer {
 
   @Override
   public Optional<String> lossOfProcess(JobRecord job) throws IOException {
-    InterpreterCluster cluster = member.get().processes();
-    return cluster.findExisting(job.group()).filter(found -> job.isFor(found.epoch())).isPresent()
+    String ended = "the process of interpreter group " + job.group() + " has ended";
+    return processOf(job).isPresent()
         ? Optional.empty()
-        : cluster
-            .losses()
-            .last(job.group())
-            .or(
-                () ->
-                    Optional.of("the process of interpreter group " + job.group() + " has ended"));
+        : Optional.of(member.get().processes().losses().last(job.group()).orElse(ended));
+  }
+
+  private Optional<RunningProcess> processOf(JobRecord job) throws IOException {
+    return member.get().processes().findExisting(job.group()).filter(p -> job.isFor(p.epoch()));
   }
 
   @Override
   public Cancel cancel(JobRecord job, JobCancel cancel) throws IOException {
-    return member
-        .get()
-        .processes()
-        .findExisting(job.group())
-        .filter(found -> job.isFor(found.epoch()))
+    return processOf(job)
         .map(found -> member.get().processCalls().cancel(found, cancel))
         .orElse(Cancel.WANTED);
   }

@@ -35,6 +35,7 @@ import org.apache.zeppelin.clustering.zeppelin.jobs.Jobs;
 import org.apache.zeppelin.clustering.zeppelin.jobs.ParagraphJob;
 import org.apache.zeppelin.clustering.zeppelin.notes.Recovery;
 import org.apache.zeppelin.clustering.zeppelin.release.DeadPython;
+import org.apache.zeppelin.clustering.zeppelin.runs.ZeppelinRun.Execution;
 import org.apache.zeppelin.clustering.zeppelin.runs.ZeppelinRuns;
 import org.apache.zeppelin.clustering.zeppelin.warm.LocalEffects;
 import org.apache.zeppelin.display.AngularObject;
@@ -81,8 +82,7 @@ final class ParagraphRuns implements ClusterRuns {
       Function<JobServer, Jobs> newJobs) {
     this.paragraph = paragraph;
     this.sends =
-        new ParagraphSends(
-            paragraph, client -> member.get().processCalls().prepare(client), this::requireAllowed);
+        new ParagraphSends(paragraph, client -> member.get().processCalls().prepare(client));
     this.jobs = newJobs.apply(new MemberJobs(member, sends));
     this.kept = kept;
     this.member = member;
@@ -237,7 +237,7 @@ final class ParagraphRuns implements ClusterRuns {
         if (process != null) {
           bind(job.get(), interpreter, process);
         }
-        OptionalLong committed = member.get().noteRuns().sends(job.get(), process);
+        OptionalLong committed = commitStep(process);
         (committed.isPresent() ? committed : job.get().credentialsIndex())
             .ifPresent(
                 index -> setCredentials(interpreter, context.getAuthenticationInfo(), index));
@@ -255,10 +255,7 @@ final class ParagraphRuns implements ClusterRuns {
   private void recordEffects(RemoteInterpreter interpreter) {
     LocalEffects effects = member.get().interpreters().effects();
     effects.record(started(), interpreter);
-    jobs.current()
-        .ifPresent(
-            job ->
-                member.get().noteRuns().warn(job, () -> effects.warning(started(), interpreter)));
+    step().ifPresent(step -> effects.warning(started(), interpreter).ifPresent(step::warn));
   }
 
   private void bind(ParagraphJob job, RemoteInterpreter interpreter, RunningProcess process)
@@ -297,7 +294,7 @@ final class ParagraphRuns implements ClusterRuns {
                 interpreter.getProperty(Constants.INJECT_CREDENTIALS));
     return !Boolean.parseBoolean(injects)
         && (DisplayOnly.is(interpreter)
-            || member.get().noteRuns().commitsFor(jobs.current().orElseThrow())
+            || step().filter(Execution::commits).isPresent()
             || jobs.current().orElseThrow().credentialsIndex().isPresent());
   }
 
@@ -315,11 +312,14 @@ final class ParagraphRuns implements ClusterRuns {
     }
   }
 
-  private void requireAllowed() throws InterpreterException {
-    Optional<ParagraphJob> job = jobs.current();
-    if (job.isPresent()) {
-      job.get().requireAllowed();
-    }
+  /** Empty unless the calling thread's job belongs to a run. */
+  private Optional<Execution> step() {
+    return jobs.current().flatMap(member.get().noteRuns()::executionOf);
+  }
+
+  private OptionalLong commitStep(RunningProcess process) throws InterpreterException {
+    Optional<Execution> step = step();
+    return step.isPresent() ? step.get().sends(process) : OptionalLong.empty();
   }
 
   @Override
@@ -380,8 +380,6 @@ final class ParagraphRuns implements ClusterRuns {
       RemoteInterpreter interpreter, boolean reached, InterpreterResult result, Throwable failure) {
     if (reached) {
       member.get().interpreters().provider().ran();
-    }
-    if (reached) {
       recordEffects(interpreter);
     }
     if (reached && result != null) {
@@ -405,8 +403,11 @@ final class ParagraphRuns implements ClusterRuns {
 
   @Override
   public void configures(ConfInterpreter interpreter) throws InterpreterException {
-    requireAllowed();
-    member.get().noteRuns().sends(jobs.current().orElse(null), null);
+    Optional<String> refusal = jobs.current().flatMap(ParagraphJob::refusal);
+    if (refusal.isPresent()) {
+      throw new InterpreterException(refusal.get());
+    }
+    commitStep(null);
     try {
       member.get().interpreters().conf().begins(interpreter);
     } catch (IOException | MetadataException e) {

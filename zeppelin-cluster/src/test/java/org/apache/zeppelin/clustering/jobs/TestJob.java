@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.jobs;
 import static org.junit.Assert.assertTrue;
 
 import com.google.common.util.concurrent.Uninterruptibles;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -17,6 +18,9 @@ import org.apache.zeppelin.clustering.metadata.Await;
 public final class TestJob extends JobRunner {
   /** What the process says to a cancel; {@code WANTED} while it is silent. */
   public volatile Cancel reply = Cancel.DELIVERED;
+
+  /** Null while the job may be sent. */
+  public volatile String refusal;
 
   public final AtomicInteger cancels = new AtomicInteger();
   private final BlockingQueue<Answer> answers = new LinkedBlockingQueue<>();
@@ -69,6 +73,11 @@ public final class TestJob extends JobRunner {
   @Override
   protected Answer execute() {
     return Uninterruptibles.takeUninterruptibly(answers);
+  }
+
+  @Override
+  public Optional<String> refusal() {
+    return life().obstacle().or(() -> Optional.ofNullable(refusal));
   }
 
   @Override

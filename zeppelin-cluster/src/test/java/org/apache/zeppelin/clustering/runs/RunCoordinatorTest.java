@@ -155,7 +155,7 @@ public class RunCoordinatorTest {
     }
 
     @Override
-    public Step execute(String paragraphId, RunControl control) {
+    public Step execute(String paragraphId, RunDriver control) {
       try {
         control.sends(process, "job of " + paragraphId);
         sent.add(paragraphId);
@@ -167,7 +167,7 @@ public class RunCoordinatorTest {
 
     /** The process answers at once, with a result that it has kept. */
     @Override
-    public Step recover(String paragraphId, String mark, RunControl control) {
+    public Step recover(String paragraphId, String mark, RunDriver control) {
       recovered.add(paragraphId + ": " + mark);
       return Step.DONE;
     }
@@ -206,7 +206,7 @@ public class RunCoordinatorTest {
     run(
         new Paragraphs(2) {
           @Override
-          public Step execute(String id, RunControl control) {
+          public Step execute(String id, RunDriver control) {
             List.of("away", "again", "away").forEach(control::warn);
             Step step = super.execute(id, control);
             lost = true;
@@ -418,14 +418,14 @@ public class RunCoordinatorTest {
           owner.newRun(note + i, Run.Trigger.REST, "ann").build(),
           new Paragraphs(1) {
             @Override
-            public Step execute(String id, RunControl control) {
+            public Step execute(String id, RunDriver control) {
               return busy.join();
             }
           });
     }
     try {
       owner.runInBackground(owner.newRun(note, Run.Trigger.REST, "ann").build(), new Paragraphs(1));
-      servers.get(1).cancelPresent(note);
+      servers.get(1).cancelIf(note, any -> true);
 
       TestNodes.await(
           "the end of the run",
@@ -684,7 +684,7 @@ public class RunCoordinatorTest {
     Paragraphs hanging =
         new Paragraphs(2) {
           @Override
-          public Step execute(String id, RunControl control) {
+          public Step execute(String id, RunDriver control) {
             super.execute(id, control);
             for (int second : List.of(0, 7_199, 7_200, 7_210)) {
               checkAt(second);

@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.simulation;
 
 import java.io.IOException;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.apache.zeppelin.clustering.jobs.JobLife;
 import org.apache.zeppelin.clustering.jobs.JobLife.Answer;
@@ -51,12 +52,18 @@ final class SimulatedParagraph extends JobRunner {
     return answer;
   }
 
-  private void requireOwner() throws IOException {
+  @Override
+  public Optional<String> refusal() {
     while (note.isKept() && !note.isOwned()) {
       Scheduler.current().await(() -> false, CHECK_NANOS);
     }
-    if (!note.isKept()) {
-      throw new IOException("The note has left");
+    return note.isKept() ? Optional.empty() : Optional.of("The note has left");
+  }
+
+  private void requireOwner() throws IOException {
+    Optional<String> refusal = refusal();
+    if (refusal.isPresent()) {
+      throw new IOException(refusal.get());
     }
   }
 

@@ -11,7 +11,7 @@ import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.runs.LocalRun;
 import org.apache.zeppelin.clustering.runs.LocalRuns;
 import org.apache.zeppelin.clustering.runs.Run;
-import org.apache.zeppelin.clustering.runs.RunControl;
+import org.apache.zeppelin.clustering.runs.RunDriver;
 import org.apache.zeppelin.clustering.runs.RunPlan;
 import org.apache.zeppelin.clustering.runs.Schedule;
 import org.apache.zeppelin.clustering.runs.Step;
@@ -109,7 +109,7 @@ final class SimulatedRuns implements LocalRuns {
     }
 
     @Override
-    public Step execute(String paragraph, RunControl control) {
+    public Step execute(String paragraph, RunDriver control) {
       // Some processes take no ids.
       String id = scheduler.random(4) == 0 ? null : promises.newId();
       try {
@@ -125,7 +125,7 @@ final class SimulatedRuns implements LocalRuns {
     }
 
     @Override
-    public Step recover(String paragraph, String id, RunControl control) {
+    public Step recover(String paragraph, String id, RunDriver control) {
       if (status(paragraph) > RUNNING) {
         return step(status(paragraph) == FAILED);
       }
@@ -137,7 +137,7 @@ final class SimulatedRuns implements LocalRuns {
           : new Step(Step.Kind.LOST, "It is not known whether the paragraph has run");
     }
 
-    private Step await(String paragraph, RunPromises.Job job, RunControl control) {
+    private Step await(String paragraph, RunPromises.Job job, RunDriver control) {
       while (scheduler.nowNanos() < job.endNanos) {
         if (control.left()) {
           return Step.DONE;

@@ -23,6 +23,7 @@ import java.util.Set;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.CurrentParagraph;
 import org.apache.zeppelin.clustering.zeppelin.jobs.Jobs;
 import org.apache.zeppelin.clustering.zeppelin.jobs.ParagraphJob;
+import org.apache.zeppelin.clustering.zeppelin.runs.ZeppelinRun.Execution;
 import org.apache.zeppelin.interpreter.Interpreter;
 import org.apache.zeppelin.interpreter.InterpreterContext;
 import org.apache.zeppelin.interpreter.InterpreterException;
@@ -40,12 +41,14 @@ public class ParagraphRunsTest {
   private final ClusterMember member = mock(ClusterMember.class, RETURNS_DEEP_STUBS);
   private final Jobs jobs = mock(Jobs.class);
   private final ParagraphJob job = mock(ParagraphJob.class, RETURNS_DEEP_STUBS);
+  private final Execution step = mock(Execution.class);
   private final InterpreterContext context = InterpreterContext.builder().build();
   private final ParagraphRuns runs =
       new ParagraphRuns(paragraph, null, () -> member, server -> jobs);
 
   private void begin() {
     when(jobs.current()).thenReturn(Optional.of(job));
+    when(member.noteRuns().executionOf(job)).thenReturn(Optional.of(step));
   }
 
   private void assertRefused(String reason) throws Exception {
@@ -82,7 +85,7 @@ public class ParagraphRunsTest {
     when(interpreter.getClassName()).thenReturn("org.apache.zeppelin.jdbc.JDBCInterpreter");
     assertFalse(runs.needsNoCredentialsNow());
 
-    when(member.noteRuns().commitsFor(job)).thenReturn(true);
+    when(step.commits()).thenReturn(true);
     assertTrue(runs.needsNoCredentialsNow());
     when(interpreter.getProperty("injectCredentials")).thenReturn("true");
     assertFalse("Zeppelin puts them into the code before the commit", runs.needsNoCredentialsNow());
@@ -95,7 +98,7 @@ public class ParagraphRunsTest {
     AuthenticationInfo user = new AuthenticationInfo("ann");
     UserCredentials own = new UserCredentials();
     user.setUserCredentials(own);
-    when(member.noteRuns().sends(any(), any())).thenReturn(OptionalLong.of(7));
+    when(step.sends(any())).thenReturn(OptionalLong.of(7));
     when(member.access().credentials()).thenReturn(null);
     runs.reaches(null, InterpreterContext.builder().setAuthenticationInfo(user).build());
     assertSame(own, user.getUserCredentials());
@@ -105,7 +108,7 @@ public class ParagraphRunsTest {
   public void aFormerOwnerDoesNotGoOnWithARunOfTheNote() throws Exception {
     begin();
     doThrow(new InterpreterException("owner: host2")).when(job).requireOwner();
-    doThrow(new InterpreterException("owner: host2")).when(job).requireAllowed();
+    when(job.refusal()).thenReturn(Optional.of("owner: host2"));
     assertRefused("owner: host2");
   }
 

@@ -223,7 +223,7 @@ final class ZeppelinCron implements LocalCron, StoredSchedules.Notes {
 
   @Override
   public void skipped(String noteId, long scheduledMillis) {
-    runs.skipped(noteId, scheduledMillis);
+    runs.coordinator().skipped(noteId, scheduledMillis);
     measure(noteId, "skipped", 0);
   }
 

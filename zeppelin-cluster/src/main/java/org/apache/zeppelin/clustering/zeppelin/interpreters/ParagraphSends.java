@@ -18,7 +18,6 @@ import org.apache.zeppelin.clustering.jobs.JobRunner;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.zeppelin.release.ReceivedParagraphs;
 import org.apache.zeppelin.clustering.zeppelin.release.ReceivedParagraphs.Reply;
-import org.apache.zeppelin.interpreter.InterpreterException;
 import org.apache.zeppelin.interpreter.InterpreterResult;
 import org.apache.zeppelin.interpreter.thrift.InterpreterRPCException;
 import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterContext;
@@ -63,23 +62,16 @@ public final class ParagraphSends {
     Optional<Reply> prepare(Client client) throws TException;
   }
 
-  /** Checks that this server may still run the paragraph of the calling thread. */
-  public interface Permission {
-    void require() throws InterpreterException;
-  }
-
   private final CurrentParagraph current;
   private final Preparation preparation;
-  private final Permission permission;
 
   /** The reply of each process to its preparation. A forgotten one is asked again. */
   private final Map<ProcessRef, Optional<Reply>> prepared =
       Collections.synchronizedMap(BoundedMap.lru(REMEMBERED_PROCESSES));
 
-  public ParagraphSends(CurrentParagraph current, Preparation preparation, Permission permission) {
+  public ParagraphSends(CurrentParagraph current, Preparation preparation) {
     this.current = current;
     this.preparation = preparation;
-    this.permission = permission;
   }
 
   /**
@@ -114,7 +106,7 @@ public final class ParagraphSends {
     Optional<String> id = job.record().idInProcess();
     if (life.isUnsent()) {
       // The connection may have waited for a silent machine.
-      Optional<String> refusal = refusal();
+      Optional<String> refusal = job.refusal();
       if (refusal.isPresent() || !job.send()) {
         return request.fail(Answer.NOT_RUN, refusal.orElse(DROPPED));
       }
@@ -148,7 +140,7 @@ public final class ParagraphSends {
   /** The process does not have the job, but an earlier request can still be on its way. */
   private RemoteInterpreterResult sendAgain(Request request, JobRunner job) throws TException {
     Optional<String> id = job.record().idInProcess();
-    Optional<String> refusal = refusal();
+    Optional<String> refusal = job.refusal();
     if (job.life().isCancelled() || job.life().outcome().isPresent()) {
       return request.lastCall(id, DROPPED);
     }
@@ -209,15 +201,6 @@ public final class ParagraphSends {
     return job.idInProcess()
         .filter(id -> Optional.of(Reply.TELLS_STATE).equals(reply))
         .orElse(job.paragraphId());
-  }
-
-  private Optional<String> refusal() {
-    try {
-      permission.require();
-      return Optional.empty();
-    } catch (InterpreterException e) {
-      return Optional.of(e.getMessage());
-    }
   }
 
   private static boolean hasNoResult(RemoteInterpreterResult answer) {

@@ -125,7 +125,7 @@ public final class Jobs {
         server.changed(recorded.shown().getNote());
       } else if (awaited != null) {
         awaited.requireOwnResult();
-        if (awaited.isSaved()) {
+        if (awaited.list().isSaved()) {
           context.afterSave(RequestContext.AfterSave.NOTHING);
         }
       }
@@ -257,7 +257,7 @@ public final class Jobs {
       RunCode run, JobLife life, Paragraph shown, AuthenticationInfo user) {
     ParagraphJob job = new ParagraphJob(this, life, shown, user);
     queues.add(job);
-    listOf(shown.getNote()).addStep(life, run);
+    job.list().addStep(life, run);
     return job;
   }
 
@@ -347,7 +347,7 @@ public final class Jobs {
     life.record().changeCode(code -> code.withVariables(variables));
     job.readCredentials();
     queues.add(job);
-    listOf(job.shown().getNote()).add(life);
+    job.list().add(life);
     return job;
   }
 

@@ -152,7 +152,7 @@ public final class ParagraphJob extends JobRunner {
     Optional<Interpreter> interpreter = interpreter();
     className = interpreter.map(Interpreter::getClassName).orElse(null);
     try {
-      if (hasParagraph()) {
+      if (list().isShown(life())) {
         interpreter.ifPresent(this::showPending);
       }
     } finally {
@@ -370,8 +370,8 @@ public final class ParagraphJob extends JobRunner {
     }
   }
 
-  /** Why this server must not send the code. Waits through a lapse of the lease. */
-  private Optional<String> refusal() {
+  @Override
+  public Optional<String> refusal() {
     boolean allowed;
     do {
       if (!awaitLease()) {
@@ -387,14 +387,6 @@ public final class ParagraphJob extends JobRunner {
                   + " may no longer run this note.");
     }
     return life().obstacle();
-  }
-
-  /** Call this immediately before the code takes effect. */
-  public void requireAllowed() throws InterpreterException {
-    Optional<String> refusal = refusal();
-    if (refusal.isPresent()) {
-      throw new InterpreterException(refusal.get());
-    }
   }
 
   @Override
@@ -454,15 +446,10 @@ public final class ParagraphJob extends JobRunner {
     shown.setStatus(Job.Status.RUNNING);
   }
 
-  /** True while the status and the result of the paragraph are those of this job. */
-  boolean hasParagraph() {
-    return list().isShown(life());
-  }
-
   @Override
   protected void setResult(Outcome outcome) {
 
-    withdrawn = !hasParagraph();
+    withdrawn = !list().isShown(life());
     if (withdrawn) {
       return;
     }
@@ -543,10 +530,6 @@ public final class ParagraphJob extends JobRunner {
     if (left || life().outcome().isEmpty()) {
       throw new IOException(Jobs.LEFT);
     }
-  }
-
-  boolean isSaved() {
-    return list().isSaved();
   }
 
   private static InterpreterResult error(String text) {

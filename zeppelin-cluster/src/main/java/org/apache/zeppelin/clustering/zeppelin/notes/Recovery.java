@@ -273,29 +273,21 @@ public final class Recovery {
   public InterpreterResult answered(
       RemoteInterpreter interpreter, InterpreterResult result, Throwable failure) {
     String group = interpreter.getInterpreterGroup().getId();
+    Optional<String> reason = Optional.empty();
     if (failure != null) {
-      return current
-          .process()
-          .flatMap(cluster.losses()::of)
-          .map(reason -> ended(group, reason, failure))
-          .orElse(null);
-    }
-    if (result.code() == InterpreterResult.Code.ERROR
+      reason = current.process().flatMap(cluster.losses()::of);
+    } else if (result.code() == InterpreterResult.Code.ERROR
         || result.code() == InterpreterResult.Code.INCOMPLETE) {
       // A process that is being stopped still answers, but its error does not name the reason.
-      Optional<String> reason = current.process().flatMap(cluster.processes()::endReason);
-      if (reason.isPresent()) {
-        return ended(group, reason.get(), null);
-      }
+      reason = current.process().flatMap(cluster.processes()::endReason);
     }
-    return null;
-  }
-
-  private InterpreterResult ended(String group, String reason, Throwable failure) {
+    if (reason.isEmpty()) {
+      return null;
+    }
     current.fails(JobLife.Answer.LOST);
-    LOGGER.warn("Run lost group={}: {}", group, reason, failure);
+    LOGGER.warn("Run lost group={}: {}", group, reason.get(), failure);
     return new InterpreterResult(
         InterpreterResult.Code.ERROR,
-        ParagraphJob.LOST + ": " + reason + ". Run the paragraph again.");
+        ParagraphJob.LOST + ": " + reason.get() + ". Run the paragraph again.");
   }
 }

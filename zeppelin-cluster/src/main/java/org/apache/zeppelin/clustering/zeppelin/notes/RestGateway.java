@@ -223,7 +223,7 @@ public final class RestGateway implements ClusterRest {
       }
       if (NoteRequests.stopsRun(call.method(), call.path())) {
         // Zeppelin aborts only paragraphs, and would miss a run between two of them.
-        runs.get().cancelPresent(noteId.get());
+        runs.get().cancelIf(noteId.get(), any -> true);
       }
       return null;
     } catch (RefusalException e) {

@@ -33,12 +33,13 @@ import org.apache.zeppelin.clustering.jobs.RunCode;
 import org.apache.zeppelin.clustering.runs.ErrorLine;
 import org.apache.zeppelin.clustering.runs.LocalRun;
 import org.apache.zeppelin.clustering.runs.Run;
-import org.apache.zeppelin.clustering.runs.RunControl;
+import org.apache.zeppelin.clustering.runs.RunDriver;
 import org.apache.zeppelin.clustering.runs.RunLimits;
 import org.apache.zeppelin.clustering.runs.RunPlan;
 import org.apache.zeppelin.clustering.runs.Step;
 import org.apache.zeppelin.clustering.zeppelin.jobs.Jobs;
 import org.apache.zeppelin.clustering.zeppelin.jobs.ParagraphJob;
+import org.apache.zeppelin.interpreter.InterpreterException;
 import org.apache.zeppelin.interpreter.InterpreterResult;
 import org.apache.zeppelin.interpreter.InterpreterResultMessage;
 import org.apache.zeppelin.interpreter.InterpreterSetting;
@@ -51,7 +52,7 @@ import org.slf4j.LoggerFactory;
 
 /** Executes the paragraphs of one run so that users see the same as with Zeppelin's own loops. */
 @TouchesZeppelin("run a whole note paragraph by paragraph")
-final class ZeppelinRun implements LocalRun {
+public final class ZeppelinRun implements LocalRun {
   private static final Logger LOGGER = LoggerFactory.getLogger(ZeppelinRun.class);
 
   /** A local property of any paragraph of a scheduled note. */
@@ -165,7 +166,7 @@ final class ZeppelinRun implements LocalRun {
     // In personalised mode, Zeppelin looks for the error in the wrong copy of the paragraph.
     boolean goesOn = setup.mode == RunSetup.Mode.CALL || isPersonal();
     return new RunPlan(
-        List.copyOf(paragraphIds), goesOn, restarts(), timeoutMillis(), runs.text(setup));
+        List.copyOf(paragraphIds), goesOn, restarts(), timeoutMillis(), ZeppelinRuns.GSON.toJson(setup));
   }
 
   /** Returns null if the note sets no time limit. */
@@ -265,7 +266,7 @@ final class ZeppelinRun implements LocalRun {
   }
 
   @Override
-  public Step execute(String paragraphId, RunControl control) {
+  public Step execute(String paragraphId, RunDriver control) {
     Paragraph paragraph = note.getParagraph(paragraphId);
     if (paragraph == null) {
       return new Step(Step.Kind.REFUSED, Run.NO_PARAGRAPH + paragraphId + " any more");
@@ -306,7 +307,7 @@ final class ZeppelinRun implements LocalRun {
    *
    * @return false if the run has left this server
    */
-  private boolean awaitLease(RunControl control) {
+  private boolean awaitLease(RunDriver control) {
     while (!runs.owns(note.getId())) {
       if (control.left()) {
         return false;
@@ -316,7 +317,7 @@ final class ZeppelinRun implements LocalRun {
     return true;
   }
 
-  private Optional<String> awaitRefusal(String paragraphId, RunControl control) {
+  private Optional<String> awaitRefusal(String paragraphId, RunDriver control) {
     Optional<String> refusal;
     do {
       if (!awaitLease(control)) {
@@ -371,7 +372,7 @@ final class ZeppelinRun implements LocalRun {
   }
 
   @Override
-  public Step recover(String paragraphId, String mark, RunControl control) {
+  public Step recover(String paragraphId, String mark, RunDriver control) {
     Paragraph paragraph = note.getParagraph(paragraphId);
     if (paragraph == null || NO_PROCESS.equals(mark) || hasEnd(paragraph)) {
       return execute(paragraphId, control);
@@ -533,13 +534,13 @@ final class ZeppelinRun implements LocalRun {
   }
 
   /** The job of one paragraph. Zeppelin's thread for the job calls it too. */
-  final class Execution {
+  public final class Execution {
 
     private final ParagraphJob job;
     private final Paragraph paragraph;
-    private final RunControl control;
+    private final RunDriver control;
 
-    private Execution(ParagraphJob job, RunControl control) {
+    private Execution(ParagraphJob job, RunDriver control) {
       this.job = job;
       this.paragraph = job.shown();
       this.control = control;
@@ -562,16 +563,16 @@ final class ZeppelinRun implements LocalRun {
     }
 
     /** True unless a former owner has sent the paragraph, and has committed that. */
-    boolean commits() {
+    public boolean commits() {
       return !job.life().isContinued();
     }
 
-    void warn(String text) {
+    public void warn(String text) {
       control.warn(text);
     }
 
-    /** See {@link RunControl#sends}. Returns the log index of the commit, if there is one. */
-    OptionalLong sends(RunningProcess process) throws IOException {
+    /** See {@link RunDriver#sends}. Returns the log index of the commit, if there is one. */
+    public OptionalLong sends(RunningProcess process) throws InterpreterException {
       if (!commits()) {
         return OptionalLong.empty();
       }
@@ -580,7 +581,7 @@ final class ZeppelinRun implements LocalRun {
         return OptionalLong.of(control.version());
       } catch (IOException e) {
         cancelWithRun();
-        throw e;
+        throw new InterpreterException(e.getMessage(), e);
       }
     }
 

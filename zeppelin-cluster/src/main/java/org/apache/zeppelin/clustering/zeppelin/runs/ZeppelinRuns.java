@@ -17,7 +17,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -27,7 +26,6 @@ import org.apache.zeppelin.clustering.access.Right;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
-import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.jobs.JobLife;
 import org.apache.zeppelin.clustering.jobs.JobList;
 import org.apache.zeppelin.clustering.jobs.RunCode;
@@ -58,7 +56,6 @@ import org.apache.zeppelin.clustering.zeppelin.pages.PageLinks;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
 import org.apache.zeppelin.common.Message;
-import org.apache.zeppelin.interpreter.InterpreterException;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Notebook;
 import org.apache.zeppelin.notebook.Paragraph;
@@ -76,7 +73,8 @@ import org.slf4j.LoggerFactory;
 @TouchesZeppelin("run a whole note as state of the cluster")
 public final class ZeppelinRuns implements LocalRuns {
   private static final Logger LOGGER = LoggerFactory.getLogger(ZeppelinRuns.class);
-  private static final Gson GSON = new GsonBuilder().serializeNulls().create();
+  static final Gson GSON = new GsonBuilder().serializeNulls().create();
+  private static final String ANONYMOUS = AuthenticationInfo.ANONYMOUS.getUser();
   private static final DateTimeFormatter START_TIME =
       DateTimeFormatter.ofPattern("yyyy-MM-dd_HH-mm-ss");
 
@@ -336,7 +334,7 @@ public final class ZeppelinRuns implements LocalRuns {
     Note note = note(noteId);
     List<Paragraph> paragraphs = paragraphs(note);
     paragraphs.removeIf(paragraph -> paragraph.getId().equals(caller));
-    String name = runner.orElse(paragraphs.isEmpty() ? anonymous() : userOf(paragraphs.get(0)));
+    String name = runner.orElse(paragraphs.isEmpty() ? ANONYMOUS : userOf(paragraphs.get(0)));
     Run run = coordinator.newRun(noteId, Run.Trigger.PARAGRAPH, name).build();
     RunSetup setup = new RunSetup(RunSetup.Mode.CALL);
     AuthenticationInfo user = withPresentRoles(name);
@@ -359,11 +357,7 @@ public final class ZeppelinRuns implements LocalRuns {
   }
 
   private static String userOf(Paragraph paragraph) {
-    return paragraph.getUser() == null ? anonymous() : paragraph.getUser();
-  }
-
-  private static String anonymous() {
-    return AuthenticationInfo.ANONYMOUS.getUser();
+    return paragraph.getUser() == null ? ANONYMOUS : paragraph.getUser();
   }
 
   /**
@@ -383,7 +377,7 @@ public final class ZeppelinRuns implements LocalRuns {
           .map(ended -> ended.outcome() == Run.Outcome.SUCCEEDED ? "succeeded" : "failed")
           .orElse("continued");
     } catch (AlreadyRunningException e) {
-      skipped(noteId, dueMillis);
+      coordinator.skipped(noteId, dueMillis);
       return "skipped";
     } catch (IOException | RuntimeException e) {
       LOGGER.warn("Scheduled note could not run note={}", noteId, e);
@@ -398,11 +392,6 @@ public final class ZeppelinRuns implements LocalRuns {
 
   private Run.Builder scheduled(String noteId, long dueMillis) {
     return coordinator.newRun(noteId, Run.Trigger.SCHEDULE, "").dueMillis(dueMillis);
-  }
-
-  /** Records a firing that was skipped. Does not block. */
-  public void skipped(String noteId, long dueMillis) {
-    coordinator.skipped(noteId, dueMillis);
   }
 
   /** The start time in the names of the warm processes for the run that is due at that time. */
@@ -426,7 +415,7 @@ public final class ZeppelinRuns implements LocalRuns {
     String name = (String) note.getConfig().get("cronExecutingUser");
     String names = (String) note.getConfig().get("cronExecutingRoles");
     return new AuthenticationInfo(
-        name == null ? anonymous() : name, names == null || names.isEmpty() ? null : names, null);
+        name == null ? ANONYMOUS : name, names == null || names.isEmpty() ? null : names, null);
   }
 
   private ZeppelinRun wholeNote(
@@ -485,7 +474,7 @@ public final class ZeppelinRuns implements LocalRuns {
               + ". Shorten them, or raise "
               + Settings.RUNS_PARAMETERS_MAX_BYTES);
     }
-    return text(setup);
+    return GSON.toJson(setup);
   }
 
   @Override
@@ -529,32 +518,6 @@ public final class ZeppelinRuns implements LocalRuns {
   }
 
   /**
-   * Called before the calling thread sends a paragraph.
-   *
-   * @param process null if the paragraph goes to no process
-   * @return the log index of the commit for a paragraph of a run; empty if there was none
-   * @throws InterpreterException if the paragraph belongs to a run that must not send it
-   */
-  public OptionalLong sends(ParagraphJob job, RunningProcess process) throws InterpreterException {
-    Optional<ZeppelinRun.Execution> execution = executionOf(job);
-    try {
-      return execution.isPresent() ? execution.get().sends(process) : OptionalLong.empty();
-    } catch (IOException e) {
-      throw new InterpreterException(e.getMessage(), e);
-    }
-  }
-
-  /** Gives the run of the paragraph a warning. Without a run, the text is not asked for. */
-  public void warn(ParagraphJob job, Supplier<Optional<String>> text) {
-    executionOf(job).ifPresent(execution -> text.get().ifPresent(execution::warn));
-  }
-
-  /** True if {@link #sends} is going to commit something for the paragraph. */
-  public boolean commitsFor(ParagraphJob job) {
-    return executionOf(job).filter(ZeppelinRun.Execution::commits).isPresent();
-  }
-
-  /**
    * True if a user's cancel of the paragraph ends the run of its note: the run waits for its job,
    * or has the paragraph before it and no job on this server yet.
    */
@@ -574,20 +537,13 @@ public final class ZeppelinRuns implements LocalRuns {
   /** Returns the commit that cancels the present run of the note, and no later one. */
   public OwnerAction cancelOfPresent(String noteId) {
     Optional<String> runId = coordinator.presentId(noteId);
-    return () -> {
-      if (runId.isPresent()) {
-        coordinator.cancel(noteId, runId.get());
-      } else {
-        // This server has not applied the start of the run yet.
-        coordinator.cancelPresent(noteId);
-      }
-    };
+    // Without an id, this server has not applied the start of the run yet.
+    return () -> coordinator.cancelIf(noteId, id -> runId.map(id::equals).orElse(true));
   }
 
-  private Optional<ZeppelinRun.Execution> executionOf(ParagraphJob job) {
-    return Optional.ofNullable(job)
-        .map(present -> executions.get(present.shown().getNote().getId()))
-        .filter(execution -> execution.isOf(job));
+  /** Empty unless a run waits for the job. */
+  public Optional<ZeppelinRun.Execution> executionOf(ParagraphJob job) {
+    return Optional.ofNullable(executions.get(job.noteId())).filter(step -> step.isOf(job));
   }
 
   Jobs jobs() {
@@ -646,10 +602,6 @@ public final class ZeppelinRuns implements LocalRuns {
 
   public AuthenticationInfo withPresentRoles(String user) {
     return new AuthenticationInfo(user, roles.apply(user), "");
-  }
-
-  String text(RunSetup setup) {
-    return GSON.toJson(setup);
   }
 
   void save(Note note, AuthenticationInfo user) throws IOException {

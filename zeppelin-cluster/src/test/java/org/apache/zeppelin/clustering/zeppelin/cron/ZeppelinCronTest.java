@@ -87,7 +87,8 @@ public class ZeppelinCronTest {
         .read(eq(Keys.permission("N")), any());
     NoteManager notes = mock(NoteManager.class);
     when(notes.getNotesInfo()).thenReturn(Map.of("N", "/Staff/Layoffs"));
-    return new ZeppelinCron(null, services, notes, null, null, null, mock(ZeppelinRuns.class));
+    ZeppelinRuns runs = mock(ZeppelinRuns.class, RETURNS_DEEP_STUBS);
+    return new ZeppelinCron(null, services, notes, null, null, null, runs);
   }
 
   private static String nameInMetric(Optional<List<String>> readers) {

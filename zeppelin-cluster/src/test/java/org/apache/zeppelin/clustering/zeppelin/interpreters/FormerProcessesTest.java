@@ -64,7 +64,6 @@ import org.apache.zeppelin.clustering.zeppelin.release.ReceivedParagraphs.Reply;
 import org.apache.zeppelin.display.AngularObject;
 import org.apache.zeppelin.interpreter.Interpreter;
 import org.apache.zeppelin.interpreter.InterpreterContext;
-import org.apache.zeppelin.interpreter.InterpreterException;
 import org.apache.zeppelin.interpreter.InterpreterResult;
 import org.apache.zeppelin.interpreter.thrift.InterpreterRPCException;
 import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterContext;
@@ -519,8 +518,7 @@ public class FormerProcessesTest {
     int port = FreePorts.one();
     interpreter(port);
     CurrentParagraph current = new CurrentParagraph(noteId -> null);
-    ParagraphSends.Permission permission = mock(ParagraphSends.Permission.class);
-    ParagraphSends sends = new ParagraphSends(current, former::prepare, permission);
+    ParagraphSends sends = new ParagraphSends(current, former::prepare);
     try (TSocket socket = new TSocket(HOST, port)) {
       Unreliable client = new Unreliable(socket);
       int runs = 0;
@@ -543,22 +541,13 @@ public class FormerProcessesTest {
 
       client.afterBreak = job -> job.cancel(Cause.USER);
       assertTrue(client.run(current, sends, Fate.LOST).contains("was not run"));
-      client.afterBreak =
-          job ->
-              doThrow(new InterpreterException("another owner"))
-                  .doNothing()
-                  .when(permission)
-                  .require();
+      client.afterBreak = job -> job.refusal = "another owner";
       assertEquals("another owner", client.run(current, sends, Fate.LOST));
       assertEquals("neither has run", ++runs + " {}", client.run(current, sends));
 
       client.afterBreak = job -> job.cancel(Cause.USER);
       assertTrue(client.run(current, sends, Fate.THREE_LATE).contains("was not run"));
-      client.afterBreak =
-          job -> {
-            job.life().forbid("no right");
-            doThrow(new InterpreterException("no right")).doNothing().when(permission).require();
-          };
+      client.afterBreak = job -> job.life().forbid("no right");
       assertEquals("no right", client.run(current, sends, Fate.THREE_LATE));
       for (int i = 0; i < 4; i++) {
         assertEquals("both have arrived too late", ++runs + " {}", client.run(current, sends));
@@ -586,7 +575,7 @@ public class FormerProcessesTest {
         boolean ownCancel = each.get(1);
         ParagraphSends sends =
             new ParagraphSends(
-                current, to -> ids ? former.prepare(to) : Optional.empty(), () -> {});
+                current, to -> ids ? former.prepare(to) : Optional.empty());
         ahead.send_interpret("session", type, "wait", context("ahead"));
         Await.until(
             "the process is busy", () -> user.getStatus("session", "ahead").equals("RUNNING"));
@@ -613,7 +602,7 @@ public class FormerProcessesTest {
     int port = FreePorts.one();
     Process process = interpreter(port);
     CurrentParagraph current = new CurrentParagraph(noteId -> null);
-    ParagraphSends sends = new ParagraphSends(current, former::prepare, () -> {});
+    ParagraphSends sends = new ParagraphSends(current, former::prepare);
     try (TSocket first = new TSocket(HOST, port);
         TSocket second = new TSocket(HOST, port);
         TSocket third = new TSocket(HOST, port)) {
@@ -658,7 +647,7 @@ public class FormerProcessesTest {
     int port = FreePorts.one();
     interpreter(port);
     String type = Counting.class.getName();
-    ParagraphSends sends = new ParagraphSends(null, former::prepare, () -> {});
+    ParagraphSends sends = new ParagraphSends(null, former::prepare);
     try (TSocket first = new TSocket(HOST, port);
         TSocket second = new TSocket(HOST, port);
         TSocket third = new TSocket(HOST, port)) {
@@ -729,8 +718,7 @@ public class FormerProcessesTest {
             current,
             client -> {
               throw new TTransportException("closed by the process");
-            },
-            () -> {});
+            });
     try (TSocket socket = new TSocket(HOST, port)) {
       Unreliable client = new Unreliable(socket);
       assertEquals("1 {}", client.run(current, sends));

@@ -15,7 +15,7 @@ import static org.mockito.Mockito.when;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.jobs.Outcome;
 import org.apache.zeppelin.clustering.runs.Run;
-import org.apache.zeppelin.clustering.runs.RunControl;
+import org.apache.zeppelin.clustering.runs.RunDriver;
 import org.apache.zeppelin.clustering.zeppelin.jobs.Jobs;
 import org.apache.zeppelin.clustering.zeppelin.jobs.ParagraphJob;
 import org.apache.zeppelin.clustering.zeppelin.notes.Recovery;
@@ -30,7 +30,7 @@ import org.junit.Test;
 public class LapsedLeaseTest {
   private final ZeppelinRuns runs = mock(ZeppelinRuns.class);
   private final Recovery recovery = mock(Recovery.class);
-  private final RunControl control = mock(RunControl.class);
+  private final RunDriver control = mock(RunDriver.class);
   private final Note note = mock(Note.class);
   private final AuthenticationInfo user = new AuthenticationInfo("ann");
   private final Jobs jobs = mock(Jobs.class);

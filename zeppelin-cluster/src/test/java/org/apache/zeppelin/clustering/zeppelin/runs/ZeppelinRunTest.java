@@ -33,7 +33,7 @@ import org.apache.zeppelin.clustering.jobs.JobList;
 import org.apache.zeppelin.clustering.jobs.Outcome;
 import org.apache.zeppelin.clustering.jobs.RunCode;
 import org.apache.zeppelin.clustering.runs.Run;
-import org.apache.zeppelin.clustering.runs.RunControl;
+import org.apache.zeppelin.clustering.runs.RunDriver;
 import org.apache.zeppelin.clustering.runs.Step;
 import org.apache.zeppelin.clustering.zeppelin.jobs.Jobs;
 import org.apache.zeppelin.clustering.zeppelin.jobs.ParagraphJob;
@@ -80,7 +80,7 @@ public class ZeppelinRunTest {
     when(runs.jobs()).thenReturn(jobs);
     when(runs.recovery()).thenReturn(recovery);
     when(runs.owns(any())).thenReturn(true);
-    RunControl control = mock(RunControl.class);
+    RunDriver control = mock(RunDriver.class);
     when(control.givesUp()).thenReturn(true);
     when(control.formerStart()).thenReturn(formerStart);
     continued.begin();
@@ -151,7 +151,7 @@ public class ZeppelinRunTest {
     Jobs jobs = mock(Jobs.class, call -> job);
     when(runs.jobs()).thenReturn(jobs);
     when(runs.owns(any())).thenReturn(true);
-    RunControl control = mock(RunControl.class);
+    RunDriver control = mock(RunDriver.class);
     when(control.givesUp()).thenReturn(true);
     ZeppelinRun run =
         new ZeppelinRun(
@@ -249,7 +249,7 @@ public class ZeppelinRunTest {
             new AuthenticationInfo("ann"),
             new RunSetup(RunSetup.Mode.PAGE),
             false)
-        .recover("p", MARK, mock(RunControl.class));
+        .recover("p", MARK, mock(RunDriver.class));
 
     assertEquals(List.of(true), savedWithLease);
   }
