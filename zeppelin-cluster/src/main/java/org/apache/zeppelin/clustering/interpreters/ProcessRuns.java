@@ -57,10 +57,15 @@ public final class ProcessRuns {
   }
 
   /** The notes that run or recently ran something in the process, the last one first. */
-  public synchronized List<String> notesOf(String interpreterGroupId) {
+  public List<String> notesOf(String interpreterGroupId) {
+    return notesOf(interpreterGroupId, WHOLE_NOTE);
+  }
+
+  /** The same for one paragraph, whose id the copies of a note share. */
+  public synchronized List<String> notesOf(String interpreterGroupId, String paragraphId) {
     List<String> notes = new ArrayList<>();
     for (List<String> run : runs(interpreterGroupId).keySet()) {
-      if (run.get(1).equals(WHOLE_NOTE)) {
+      if (run.get(1).equals(paragraphId)) {
         notes.add(0, run.get(0));
       }
     }

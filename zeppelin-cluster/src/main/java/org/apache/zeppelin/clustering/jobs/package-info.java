@@ -12,13 +12,13 @@
  *       the note. One save has the record and the receipt for the page ({@code Jobs}).
  *   <li>The list holds the job back while an earlier job of the note is in its way.
  *   <li>The job waits in the queue of its interpreter session, in {@link JobQueues}.
- *   <li>In its turn, {@link JobRunner} gets a thread. Zeppelin's own code fills in the forms and
- *       finds the process ({@code ParagraphJob}). The record is saved with the epoch of that
- *       process.
- *   <li>The job is sent with its id, which the process accepts once ({@code
- *       interpreters.ParagraphSends}). Another thread asks for its status until it runs.
- *   <li>{@link JobLife} turns the answer into an {@link Outcome}. One save adds the result to the
- *       paragraph and removes the record.
+ *   <li>In its turn, Zeppelin's own code fills in the forms and finds the process ({@code
+ *       ParagraphJob}).
+ *   <li>{@link JobRunner} saves the record with the epoch of that process.
+ *   <li>The job is sent with its id ({@code zeppelin.interpreters.ParagraphSends}).
+ *   <li>The process accepts that id once ({@code zeppelin.release.ReceivedParagraphs}).
+ *   <li>{@link JobLife} turns the answer into an {@link Outcome}.
+ *   <li>{@link JobRunner} ends the job. One save adds the result and removes the record.
  * </ol>
  *
  * <p>A cancel is a state of {@link JobLife}. It ends a job that no process can have. For any other,

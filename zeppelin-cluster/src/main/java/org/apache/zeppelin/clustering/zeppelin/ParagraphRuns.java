@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.thrift.TException;
@@ -18,6 +19,7 @@ import org.apache.zeppelin.clustering.hooks.ClusterRuns;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.ProcessEnds;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
+import org.apache.zeppelin.clustering.jobs.JobRecord.Kind;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.notes.saves.Change;
@@ -26,6 +28,7 @@ import org.apache.zeppelin.clustering.notes.saves.Requester;
 import org.apache.zeppelin.clustering.threads.ThreadFlag;
 import org.apache.zeppelin.clustering.zeppelin.access.CredentialGateway;
 import org.apache.zeppelin.clustering.zeppelin.browsers.ParagraphNotices;
+import org.apache.zeppelin.clustering.zeppelin.events.LostStarts;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.CurrentParagraph;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.DisplayOnly;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ParagraphSends;
@@ -50,6 +53,7 @@ import org.apache.zeppelin.interpreter.ManagedInterpreterGroup;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreter;
 import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterContext;
 import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterResult;
+import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterResultMessage;
 import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterService.Client;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
@@ -65,6 +69,9 @@ import org.slf4j.LoggerFactory;
 final class ParagraphRuns implements ClusterRuns {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(ParagraphRuns.class);
+  private static final String LOST_START =
+      "A z.run or z.runNote may not have started its paragraphs: it was refused, or a server was"
+          + " not reachable. Check them before you try again";
 
   private final CurrentParagraph paragraph;
   private final ParagraphSends sends;
@@ -356,12 +363,28 @@ final class ParagraphRuns implements ClusterRuns {
       String code,
       RemoteInterpreterContext context)
       throws TException {
+    BooleanSupplier lostStart = watchStarts(code);
     RemoteInterpreterResult answer = sends.interpret(client, sessionId, className, code, context);
+    if (InterpreterResult.Code.SUCCESS.name().equals(answer.getCode())
+        && lostStart.getAsBoolean()) {
+      answer.addToMsg(new RemoteInterpreterResultMessage("TEXT", LOST_START + "."));
+      step().ifPresent(step -> step.warn(LOST_START));
+    }
     DeadPython.explain(
         className,
         answer,
         () -> member.get().processCalls().replaceDeadPython(client, sessionId, className));
     return answer;
+  }
+
+  private BooleanSupplier watchStarts(String code) {
+    ParagraphJob job = jobs.current().orElse(null);
+    if (job == null || job.record().kind() != Kind.CODE || !sends.hidesLostStarts(job.record())) {
+      return () -> false;
+    }
+    LostStarts starts = member.get().interpreters().events().lostStarts();
+    boolean resumed = !job.life().isUnsent();
+    return starts.watch(job.record().group(), job.noteId(), job.shown().getId(), code, resumed);
   }
 
   /** Removes the user's ticket, because anyone who reads it can act as the user on every server. */

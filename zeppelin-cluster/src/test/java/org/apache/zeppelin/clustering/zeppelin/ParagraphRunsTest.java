@@ -8,6 +8,8 @@ import static org.junit.Assert.assertSame;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.anyBoolean;
+import static org.mockito.ArgumentMatchers.contains;
 import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
 import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.mock;
@@ -15,11 +17,15 @@ import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import org.apache.zeppelin.clustering.jobs.JobRecord;
+import org.apache.zeppelin.clustering.jobs.TestJob;
+import org.apache.zeppelin.clustering.zeppelin.events.LostStarts;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.CurrentParagraph;
 import org.apache.zeppelin.clustering.zeppelin.jobs.Jobs;
 import org.apache.zeppelin.clustering.zeppelin.jobs.ParagraphJob;
@@ -28,6 +34,8 @@ import org.apache.zeppelin.interpreter.Interpreter;
 import org.apache.zeppelin.interpreter.InterpreterContext;
 import org.apache.zeppelin.interpreter.InterpreterException;
 import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterContext;
+import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterResult;
+import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterService.Client;
 import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.user.AuthenticationInfo;
 import org.apache.zeppelin.user.UserCredentials;
@@ -110,6 +118,28 @@ public class ParagraphRunsTest {
     doThrow(new InterpreterException("owner: host2")).when(job).requireOwner();
     when(job.refusal()).thenReturn(Optional.of("owner: host2"));
     assertRefused("owner: host2");
+  }
+
+  private String resultAfterALostStart(boolean hasJar) throws Exception {
+    JobRecord record = TestJob.record("owner 1", "p", "group", "session");
+    record.bind(1, hasJar);
+    when(job.record()).thenReturn(record);
+    LostStarts starts = member.interpreters().events().lostStarts();
+    when(starts.watch(any(), any(), any(), any(), anyBoolean())).thenReturn(() -> true);
+    Client client = mock(Client.class);
+    when(client.recv_interpret())
+        .thenReturn(new RemoteInterpreterResult("SUCCESS", new ArrayList<>(), "", "", ""));
+    return runs.interpret(client, "session", "Shell", "", new RemoteInterpreterContext())
+        .getMsg()
+        .toString();
+  }
+
+  @Test
+  public void aLostStartIsShownUnlessTheProcessRaisesAnErrorForIt() throws Exception {
+    begin();
+    assertEquals("[]", resultAfterALostStart(true));
+    assertTrue(resultAfterALostStart(false).contains("may not have started"));
+    verify(step).warn(contains("may not have started"));
   }
 
   @Test

@@ -69,8 +69,7 @@ final class EventCalls {
     if (!method.equals(EventGateway.RUN)) {
       return deliver(server, call, method, arguments);
     }
-    EventCall check = new EventCall().setInterpreterGroupId(call.getInterpreterGroupId());
-    deliver(server, check, "checkpointOutput", new Object[] {WarmUps.RUN, ""});
+    signal(server, call.getInterpreterGroupId(), "");
     try {
       return deliver(server, call, method, arguments);
     } catch (InterpreterRPCException e) {
@@ -80,6 +79,15 @@ final class EventCalls {
       unknown.initCause(e.getCause());
       throw unknown;
     }
+  }
+
+  /**
+   * Makes a call that Zeppelin never sees, and that a server of 0.2.0 only answers.
+   *
+   * @param paragraphId empty, or the paragraph of the note {@code about} whose z.run has failed
+   */
+  void signal(String server, String about, String paragraphId) throws TException {
+    call(server, about, "checkpointOutput", new Object[] {WarmUps.RUN, paragraphId}, Set.of());
   }
 
   private Object deliver(String server, EventCall call, String method, Object[] arguments)

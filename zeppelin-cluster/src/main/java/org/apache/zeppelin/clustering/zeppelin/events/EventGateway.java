@@ -18,6 +18,7 @@ import org.apache.zeppelin.clustering.zeppelin.events.EventGuard.Verdict;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.AngularVariables;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.LiveOutput;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.SharedValues;
+import org.apache.zeppelin.clustering.zeppelin.release.CheckedEvents;
 import org.apache.zeppelin.display.AngularObject;
 import org.apache.zeppelin.interpreter.RemoteInterpreterEventServer;
 import org.apache.zeppelin.interpreter.remote.InvokeResourceMethodEventMessage;
@@ -53,6 +54,7 @@ public final class EventGateway {
 
   private final InterpreterCluster cluster;
   private final EventCalls calls;
+  private final LostStarts lostStarts;
   private final RemoteInterpreterEventServer eventServer;
   private final EventGuard guard;
   private final SharedValues values;
@@ -75,6 +77,7 @@ public final class EventGateway {
       AuditLog audit) {
     this.cluster = cluster;
     this.calls = new EventCalls(cluster);
+    this.lostStarts = new LostStarts(cluster, calls);
     this.eventServer = eventServer;
     this.guard = guard;
     this.values = values;
@@ -82,6 +85,10 @@ public final class EventGateway {
     this.output = output;
     this.owners = owners;
     this.audit = audit;
+  }
+
+  public LostStarts lostStarts() {
+    return lostStarts;
   }
 
   /** Finds the owner of a note. */
@@ -106,6 +113,9 @@ public final class EventGateway {
     EventCall relay = relayed.get();
     Optional<EventAddress> address = EventAddress.of(method, arguments);
     if (address.filter(a -> a.noteId().equals(WarmUps.RUN)).isPresent()) {
+      if (relay != null && !address.get().paragraphId().isEmpty()) {
+        lostStarts.add(relay.getInterpreterGroupId(), address.get().paragraphId());
+      }
       return new Object[] {null};
     }
     if (relay != null && relay.getUncheckedSize() == 0) {
@@ -122,8 +132,30 @@ public final class EventGateway {
         && registeredElsewhere(verdict.caller(), arguments)) {
       return new Object[] {null};
     }
+    try {
+      return route(method, arguments, address, verdict);
+    } catch (TException | RuntimeException e) {
+      if (relay == null && method.equals(RUN) && !isWrongId(e)) {
+        String paragraphId = ((RunParagraphsEvent) arguments[0]).getCurParagraphId();
+        verdict.caller().groups().forEach(group -> lostStarts.failed(group, paragraphId));
+      }
+      throw e;
+    }
+  }
+
+  private static boolean isWrongId(Exception e) {
+    return e instanceof InterpreterRPCException
+        && String.valueOf(((InterpreterRPCException) e).getErrorMessage())
+            .startsWith(CheckedEvents.MISTAKE);
+  }
+
+  private Object[] route(
+      String method, Object[] arguments, Optional<EventAddress> address, Verdict verdict)
+      throws TException {
     Optional<String> target =
-        relay == null && address.isPresent() ? target(method, address.get()) : Optional.empty();
+        relayed.get() == null && address.isPresent()
+            ? target(method, address.get())
+            : Optional.empty();
     boolean checkedThere =
         target.isPresent() && verdict.refusal().isPresent() && !verdict.caller().groups().isEmpty();
     if (method.equals(RUN) && !checkedThere) {

@@ -203,6 +203,12 @@ public final class ParagraphSends {
         .orElse(job.paragraphId());
   }
 
+  /** True if the process only logs a failed {@code z.run}: it has no jar, or that of 0.2.0. */
+  public boolean hidesLostStarts(JobRecord job) {
+    Optional<Reply> reply = prepared.get(new ProcessRef(job.group(), job.epoch()));
+    return job.idInProcess().isEmpty() || Optional.of(Reply.TAKES_IDS).equals(reply);
+  }
+
   private static boolean hasNoResult(RemoteInterpreterResult answer) {
     return InterpreterResult.Code.KEEP_PREVIOUS_RESULT.name().equals(answer.getCode())
         && answer.getMsgSize() == 0;

@@ -17,9 +17,9 @@ import org.apache.zeppelin.interpreter.thrift.RunParagraphsEvent;
  * process, and makes all calls through the present client there.
  */
 @TouchesZeppelin("fail a z.run that no server has confirmed")
-final class CheckedEvents extends RemoteInterpreterEventClient {
+public final class CheckedEvents extends RemoteInterpreterEventClient {
   /** Zeppelin's errors for a wrong id. Notes that have one succeed on a plain server. */
-  private static final String MISTAKE = "java.io.IOException: Not existed ";
+  public static final String MISTAKE = "java.io.IOException: Not existed ";
 
   private final Thread server;
 

@@ -3,14 +3,17 @@ package org.apache.zeppelin.clustering.zeppelin.events;
 
 import static org.junit.Assert.assertArrayEquals;
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertNotNull;
 import static org.junit.Assert.assertNull;
 import static org.junit.Assert.assertThrows;
+import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyBoolean;
 import static org.mockito.ArgumentMatchers.argThat;
 import static org.mockito.ArgumentMatchers.eq;
 import static org.mockito.Mockito.doAnswer;
+import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.times;
@@ -25,6 +28,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.thrift.TException;
@@ -37,6 +41,7 @@ import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
 import org.apache.zeppelin.clustering.interpreters.ProcessDirectory;
 import org.apache.zeppelin.clustering.interpreters.ProcessRuns;
 import org.apache.zeppelin.clustering.interpreters.RunRegistry;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.rpc.wire.EventCall;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.AngularVariables;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.Launches;
@@ -54,6 +59,7 @@ import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterEventService;
 import org.apache.zeppelin.interpreter.thrift.RunParagraphsEvent;
 import org.junit.Before;
 import org.junit.Test;
+import org.mockito.ArgumentCaptor;
 
 /** Process {@code md} sends output for paragraph {@code p}, which server {@code other} runs. */
 public class EventGatewayTest {
@@ -98,6 +104,7 @@ public class EventGatewayTest {
   public void noteOfAnotherServer() throws Exception {
     when(cluster.processes()).thenReturn(processes);
     when(cluster.runs()).thenReturn(registry);
+    when(registry.ofProcesses()).thenReturn(runs);
     when(cluster.events()).thenReturn(relay);
     when(registry.otherServerOf("note", "p")).thenReturn(Optional.of("other"));
     byte[] answer = process(mock(RemoteInterpreterEventService.Iface.class), request());
@@ -294,6 +301,62 @@ public class EventGatewayTest {
             "ann paragraph.run accepted z.run N [q] p md /a",
             "ann paragraph.run unknown z.run N [q] p md /a"),
         audit.take());
+  }
+
+  private BooleanSupplier watch(String noteId, String code, boolean resumed) {
+    return gateway.lostStarts().watch("md", noteId, "p", code, resumed);
+  }
+
+  @Test
+  public void theServerOfTheCallingJobLearnsOfARefusedRun() throws Exception {
+    when(runs.notesOf("md", "p")).thenReturn(List.of("here", "note"));
+    BooleanSupplier here = watch("here", "library()", false);
+    BooleanSupplier there = watch("note", "library()", false);
+    Object[] run = of(new RunParagraphsEvent("private", List.of(), List.of(), "p"));
+
+    assertThrows(InterpreterRPCException.class, () -> gateway.forward("runParagraphs", run));
+
+    assertTrue(here.getAsBoolean());
+    assertFalse("the next job", watch("here", "library()", false).getAsBoolean());
+    assertFalse(there.getAsBoolean());
+    ArgumentCaptor<EventCall> sent = ArgumentCaptor.forClass(EventCall.class);
+    verify(relay).deliver(eq("other"), sent.capture());
+    doAnswer(call -> gateway.forward("checkpointOutput", call.getArguments()))
+        .when(server)
+        .checkpointOutput(any(), any());
+    gateway.receive(sent.getValue());
+    assertTrue(there.getAsBoolean());
+  }
+
+  @Test
+  public void aFailedSaveIsALostStartButAWrongIdIsNot() throws Exception {
+    when(runs.notesOf("md", "p")).thenReturn(List.of("N"));
+    when(runs.ran("md", "N", "p")).thenReturn(true);
+    BooleanSupplier lost = watch("N", "z.run('q')", false);
+    Object[] run = of(new RunParagraphsEvent("N", List.of("q"), List.of(), "p"));
+    gateway.forward("runParagraphs", run);
+    for (String error : List.of("java.io.IOException: Not existed paragraphId: q", "not saved")) {
+      doThrow(new InterpreterRPCException(error)).when(server).runParagraphs(any());
+      assertThrows(InterpreterRPCException.class, () -> gateway.forward("runParagraphs", run));
+      assertEquals(error.equals("not saved"), lost.getAsBoolean());
+    }
+  }
+
+  @Test
+  public void codeWithARunIsInDoubtAfterTheLossOfAServer() throws Exception {
+    ProcessEntry process = new ProcessEntry().setManagerSession("first");
+    when(processes.running("md")).thenReturn(Optional.of(process));
+    when(processes.otherManagerOf("md")).thenReturn(Optional.of("manager"));
+    BooleanSupplier lost = watch("N", "z.runNote('M')", false);
+    assertFalse(lost.getAsBoolean());
+    assertTrue("another owner", watch("N", "z.run('q')", true).getAsBoolean());
+
+    process.setManagerSession("second");
+    assertTrue("another manager", lost.getAsBoolean());
+
+    when(relay.deliver(eq("manager"), any())).thenThrow(new IOException("it has left"));
+    assertTrue("before the takeover", watch("N", "z.run('q')", false).getAsBoolean());
+    assertFalse(watch("N", "print(1)", true).getAsBoolean());
   }
 
   private static Object[] of(Object argument) {

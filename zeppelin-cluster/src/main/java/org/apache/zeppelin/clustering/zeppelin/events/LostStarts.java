@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.zeppelin.events;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.apache.thrift.TException;
+import org.apache.zeppelin.clustering.interpreters.BoundedMap;
+import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
+
+/**
+ * Finds out whether a {@code z.run} or {@code z.runNote} of a job may have failed. A process
+ * without the module's jar only logs that. Thread-safe.
+ */
+public final class LostStarts {
+  private static final int REMEMBERED_PARAGRAPHS = 1_000;
+
+  private final InterpreterCluster cluster;
+  private final EventCalls calls;
+
+  /** By the ids of the calling note and paragraph. Guarded by this. */
+  private final Map<List<String>, Integer> failures = BoundedMap.lru(REMEMBERED_PARAGRAPHS);
+
+  LostStarts(InterpreterCluster cluster, EventCalls calls) {
+    this.cluster = cluster;
+    this.calls = calls;
+  }
+
+  /** Notifies the server of the calling job. A call does not name its note, so clones count too. */
+  void failed(String group, String paragraphId) {
+    for (String noteId : cluster.runs().ofProcesses().notesOf(group, paragraphId)) {
+      cluster
+          .runs()
+          .otherServerOf(noteId, paragraphId)
+          .ifPresentOrElse(
+              server -> reaches(server, noteId, paragraphId), () -> add(noteId, paragraphId));
+    }
+  }
+
+  synchronized void add(String noteId, String paragraphId) {
+    failures.merge(List.of(noteId, paragraphId), 1, Integer::sum);
+  }
+
+  private synchronized int count(String noteId, String paragraphId) {
+    return failures.getOrDefault(List.of(noteId, paragraphId), 0);
+  }
+
+  /**
+   * Call this before a job is sent, and the result after its answer. That call can block.
+   *
+   * @param resumed true if the job has lost its owner or its connection
+   */
+  public BooleanSupplier watch(
+      String group, String noteId, String paragraphId, String code, boolean resumed) {
+    int before = count(noteId, paragraphId);
+    Optional<String> manager = managerSession(group);
+    // A call that reaches no server leaves no trace, so only the text shows that there may be one.
+    return () ->
+        count(noteId, paragraphId) > before
+            || (code.contains("z.run") && (resumed || hasLost(group, manager)));
+  }
+
+  /** A short job ends before the cluster has replaced a lost manager. */
+  private boolean hasLost(String group, Optional<String> manager) {
+    return cluster.processes().otherManagerOf(group).filter(s -> !reaches(s, group, "")).isPresent()
+        || !manager.equals(managerSession(group));
+  }
+
+  private Optional<String> managerSession(String group) {
+    return cluster.processes().running(group).map(ProcessEntry::getManagerSession);
+  }
+
+  private boolean reaches(String server, String about, String paragraphId) {
+    try {
+      calls.signal(server, about, paragraphId);
+      return true;
+    } catch (TException e) {
+      return false;
+    }
+  }
+}
