@@ -25,8 +25,7 @@ public class HangingDirectoryCases {
   public void theServerWithdrawsUntilItsDirectoryAnswers() throws Exception {
     String note = cluster.note(3, "kept", "%md text");
     List<String> paragraphs = new ArrayList<>(cluster.paragraphIds(3, note));
-    Path check =
-        notes.resolve(".zeppelin-cluster/.disk-check-" + cluster.id(3).replace(':', '_'));
+    Path check = notes.resolve(".zeppelin-cluster/.disk-check-" + cluster.id(3).replace(':', '_'));
     cluster.await("the first check", () -> Files.exists(check), there -> there);
 
     // Whoever opens a pipe to write waits for a reader.

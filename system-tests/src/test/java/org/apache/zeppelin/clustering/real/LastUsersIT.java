@@ -95,8 +95,10 @@ public class LastUsersIT {
         } else {
           cluster.script("kill", "2");
         }
-        cluster.await("the end of the claim", () -> ann.owner(STAYS, child), now -> !now.equals(former));
-        cluster.await("the end of the claim", () -> ann.owner(STAYS, personal), now -> !now.equals(former));
+        cluster.await(
+            "the end of the claim", () -> ann.owner(STAYS, child), now -> !now.equals(former));
+        cluster.await(
+            "the end of the claim", () -> ann.owner(STAYS, personal), now -> !now.equals(former));
       }
       ann.awaitReadiness(STAYS, 200, "");
       assertEquals(before, paragraphs(ann, STAYS, child));

@@ -16,8 +16,7 @@ public class OneServerIT {
   public static final SharedServers SHARED =
       new SharedServers(
           // A warm start would add commits and launches.
-          Launcher.with(Unusual.NO_WARMING),
-          "zeppelin.metric.enable.prometheus=true") {
+          Launcher.with(Unusual.NO_WARMING), "zeppelin.metric.enable.prometheus=true") {
         @Override
         int servers() {
           return 1;

@@ -14,9 +14,9 @@ import org.junit.rules.ExternalResource;
 import org.junit.rules.TemporaryFolder;
 
 /**
- * Running servers, by default three without logins, that several test classes use, because their start takes
- * longer than most tests. Suites such as {@link SharedProcessesIT} keep them running between their
- * classes. A class that runs alone starts its own.
+ * Running servers, by default three without logins, that several test classes use, because their
+ * start takes longer than most tests. Suites such as {@link SharedProcessesIT} keep them running
+ * between their classes. A class that runs alone starts its own.
  *
  * <p>A class may kill and pause servers if it starts them again, or is the last of its suite. For
  * each class, all notes are removed, and the interpreter settings are as they were at the start.

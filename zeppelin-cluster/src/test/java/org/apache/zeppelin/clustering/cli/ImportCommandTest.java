@@ -142,7 +142,8 @@ public class ImportCommandTest {
     write("notebook/.copy-of", "");
     write("notebook/team/pay_A.zpln", "{}");
     Path conf = write("conf/notebook-authorization.json", "{'authInfo':{'A':{'owners':['bob']}}}");
-    for (String directory : List.of("", "/notebook", "/notebook/team", "/notebook/team/pay_A.zpln")) {
+    for (String directory :
+        List.of("", "/notebook", "/notebook/team", "/notebook/team/pay_A.zpln")) {
       assertEquals(ExitStatus.OK, run(directory));
       assertEquals("{\"owners\":[\"bob\"]}", last().get("backup").get("permissions").toString());
       assertTrue(last().get("text").isAbsent());

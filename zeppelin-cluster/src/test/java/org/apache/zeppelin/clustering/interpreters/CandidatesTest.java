@@ -167,7 +167,8 @@ public class CandidatesTest {
     when(view.servers())
         .thenReturn(
             List.of(
-                ServerView.offline("a", true), ServerView.present(entry, Optional.of(idle), false)));
+                ServerView.offline("a", true),
+                ServerView.present(entry, Optional.of(idle), false)));
     when(servers.id()).thenReturn("a");
 
     assertEquals(Optional.of("b"), nextAfterFailureOn("a", 3));

@@ -45,8 +45,7 @@ final class FactComparison {
     here.settings.forEach(this::setting);
     interpreters(here.interpreters, other.interpreters, other.server);
     interpreters(other.interpreters, here.interpreters, here.server);
-    if (Collections.disjoint(
-        List.of(here.trust.split("\\|")), List.of(other.trust.split("\\|")))) {
+    if (Collections.disjoint(List.of(here.trust.split("\\|")), List.of(other.trust.split("\\|")))) {
       findings.problem(
           "This server and " + other.server + " have different secrets or certificate authorities",
           "Copy the file in zeppelin.cluster.secret.file or zeppelin.cluster.tls.authority from one"

@@ -94,7 +94,8 @@ final class FactReader {
             keys.add(checksum(authority.getPublicKey().getEncoded()));
           }
         });
-    return String.join(settings.security().kind() == SecuritySettings.Kind.SECRET ? "|" : " ", keys);
+    return String.join(
+        settings.security().kind() == SecuritySettings.Kind.SECRET ? "|" : " ", keys);
   }
 
   /**

@@ -166,7 +166,11 @@ public final class ZeppelinRun implements LocalRun {
     // In personalised mode, Zeppelin looks for the error in the wrong copy of the paragraph.
     boolean goesOn = setup.mode == RunSetup.Mode.CALL || isPersonal();
     return new RunPlan(
-        List.copyOf(paragraphIds), goesOn, restarts(), timeoutMillis(), ZeppelinRuns.GSON.toJson(setup));
+        List.copyOf(paragraphIds),
+        goesOn,
+        restarts(),
+        timeoutMillis(),
+        ZeppelinRuns.GSON.toJson(setup));
   }
 
   /** Returns null if the note sets no time limit. */

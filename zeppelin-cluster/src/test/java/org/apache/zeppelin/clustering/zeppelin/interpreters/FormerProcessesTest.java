@@ -10,7 +10,6 @@ import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.contains;
 import static org.mockito.ArgumentMatchers.eq;
 import static org.mockito.Mockito.doNothing;
-import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.mockingDetails;
 import static org.mockito.Mockito.times;
@@ -574,8 +573,7 @@ public class FormerProcessesTest {
         // The cancel can also come from a clone of the note, whose paragraphs have the same ids.
         boolean ownCancel = each.get(1);
         ParagraphSends sends =
-            new ParagraphSends(
-                current, to -> ids ? former.prepare(to) : Optional.empty());
+            new ParagraphSends(current, to -> ids ? former.prepare(to) : Optional.empty());
         ahead.send_interpret("session", type, "wait", context("ahead"));
         Await.until(
             "the process is busy", () -> user.getStatus("session", "ahead").equals("RUNNING"));
