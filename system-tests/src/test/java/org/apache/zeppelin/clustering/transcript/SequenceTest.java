@@ -67,8 +67,7 @@ public class SequenceTest {
 
   @Test
   public void theDocumentationListsEachIntendedDifference() throws IOException {
-    String page = Files.readString(Path.of("../docs/run-modes.md"));
-    String list = page.substring(page.indexOf("## Differences from")).replaceAll("\\s+", " ");
+    String list = Files.readString(Path.of("../docs/differences.md")).replaceAll("\\s+", " ");
     for (Intended intended : Intended.values()) {
       assertTrue(intended.words, list.contains(intended.words));
     }

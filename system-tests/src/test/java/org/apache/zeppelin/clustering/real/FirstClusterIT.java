@@ -1,0 +1,198 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.real;
+
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertTrue;
+import static org.junit.Assume.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.metadata.Await;
+import org.junit.After;
+import org.junit.Before;
+import org.junit.Test;
+
+/**
+ * Types the commands of docs/first-cluster.md on four simulated machines, and compares their output
+ * with the page. The machines have no ssh, so the test itself copies the files of {@code scp}.
+ */
+public class FirstClusterIT extends InstallScripts {
+
+  private static final List<String> SERVERS = List.of("host1", "host2", "host3");
+  private static final List<String> MACHINES = List.of("host1", "host2", "host3", "proxy");
+  private static final String JAVA = System.getProperty("java.home");
+  private static final String ZEPPELIN =
+      System.getProperty("cluster.zeppelin", System.getProperty("zeppelin.home"));
+
+  /** The groups are the machine, the prompt, the command and the shown output. */
+  private static final Pattern STEP =
+      Pattern.compile("(?ms)^(\\w+)([$#]) (.*?[^\\\\])\n(.*?)(?=^\\w+[$#] |^```)");
+
+  private static final Pattern COPY = Pattern.compile("scp -pq (\\w+):(\\S+) (\\S+)");
+
+  private static final String NOTE =
+      "{'id':'2A94M5J2Z','name':'Sales','defaultInterpreterGroup':'md','paragraphs':"
+          + "[{'id':'p','jobName':'p','status':'READY','config':{},'text':'%md hello'}]}";
+
+  /** For the Zeppelin from the Maven repository, which has no scripts. */
+  private static final String DAEMON =
+      "cd /opt/zeppelin; ZEPPELIN_HOME=$PWD ZEPPELIN_WAR=$PWD/war bin/zeppelin.sh"
+          + " >>logs/zeppelin.out 2>&1 & echo $! >run/zeppelin-$USER-$HOSTNAME.pid";
+
+  private final List<String> booted = new ArrayList<>();
+  private String subnet;
+  private Path archive;
+  private Outcome last;
+
+  @Before
+  public void bootMachines() throws Exception {
+    assumeTrue("machines need root", RealCluster.hasMachines());
+    assumeTrue("needs HAProxy", Files.exists(Path.of("/usr/sbin/haproxy")));
+    try (DirectoryStream<Path> archives =
+        Files.newDirectoryStream(DEV.resolveSibling("distribution/target"), "*-bin.tar.gz")) {
+      archive = archives.iterator().next();
+    }
+    environment.put("JAVA_HOME", JAVA);
+    script(top.resolve("daemon"), "#!/bin/bash", DAEMON);
+    subnet = succeed(command(RealCluster.machineScript(), "add-subnet", top)).strip();
+    for (String host : MACHINES) {
+      boot(host);
+    }
+    String write = "cd /opt/zeppelin/notebook; mkdir Reports; echo '%s' >Reports/Sales_2A94M5J2Z.zpln";
+    succeed(shell("host1", "$", String.format(write, NOTE.replace('\'', '"'))));
+    StartedClusters.CLUSTERS.incrementAndGet();
+    StartedClusters.SERVERS.addAndGet(SERVERS.size());
+  }
+
+  private void boot(String host) throws Exception {
+    List<String> boot = machine("boot", host, host, address(host), "1000:1000");
+    boot.addAll(command("--layer", ZEPPELIN, "/opt/zeppelin"));
+    boot.addAll(command("--layer", "/usr/local/bin", "/usr/local/bin"));
+    boot.addAll(command("--bind", archive, "/tmp/" + archive.getFileName()));
+    if (!Files.exists(Path.of(ZEPPELIN, "bin/zeppelin-daemon.sh"))) {
+      boot.addAll(command("--bind", top.resolve("daemon"), "/opt/zeppelin/bin/zeppelin-daemon.sh"));
+      for (String name : List.of("bin/common.sh", "bin/zeppelin.sh")) {
+        boot.addAll(command("--bind", DEV.resolve("machine/" + name), "/opt/zeppelin/" + name));
+      }
+    }
+    succeed(boot);
+    booted.add(host);
+    for (String other : MACHINES) {
+      if (!other.equals(host)) {
+        succeed(shell(host, "#", "echo " + address(other) + " " + other + " >>/etc/hosts"));
+      }
+    }
+    succeed(
+        shell(
+            host,
+            "#",
+            "cd /opt/zeppelin; mkdir -p logs notebook run; chown zeppelin lib;"
+                + " chown -hR zeppelin conf logs notebook run"));
+  }
+
+  @After
+  public void removeMachines() throws Exception {
+    for (String host : booted) {
+      succeed(machine("remove", host));
+    }
+    if (subnet != null) {
+      succeed(command(RealCluster.machineScript(), "remove-subnet", top, subnet));
+    }
+  }
+
+  @Test
+  public void eachCommandPrintsWhatThePageShows() throws Exception {
+    String version =
+        archive.getFileName().toString().replaceAll("^zeppelin-cluster-|-bin\\.tar\\.gz$", "");
+    String page =
+        Files.readString(DEV.resolveSibling("docs/first-cluster.md")).replace("VERSION", version);
+    List<MatchResult> steps = STEP.matcher(page).results().collect(Collectors.toList());
+    assertFalse("the page has no commands", steps.isEmpty());
+    for (MatchResult step : steps) {
+      for (String host : step.group(1).equals("all") ? SERVERS : List.of(step.group(1))) {
+        try {
+          type(host, step.group(2), step.group(3), step.group(4));
+        } catch (AssertionError e) {
+          String logs = run(shell(host, "#", "tail -n 30 /opt/zeppelin/logs/*")).said;
+          throw new AssertionError(
+              step.group() + "but " + host + " printed:\n" + last.said + "Its logs:\n" + logs, e);
+        }
+      }
+    }
+  }
+
+  private void type(String host, String prompt, String line, String shown) throws Exception {
+    Matcher copy = COPY.matcher(line);
+    List<String> command = shell(host, prompt, copy.matches() ? withoutSsh(copy) : line);
+    if (line.startsWith("zeppelin-cluster status") || line.startsWith("curl")) {
+      // These only read, and a person repeats them while servers start or take over.
+      Await.until("the shown output", () -> prints(command, shown));
+    } else {
+      assertTrue(prints(command, shown));
+      assertEquals(0, last.status);
+    }
+  }
+
+  private boolean prints(List<String> command, String shown)
+      throws IOException, InterruptedException {
+    last = run(command);
+    return matches(shown, last.said);
+  }
+
+  private String withoutSsh(Matcher copy) throws Exception {
+    String content = succeed(shell(copy.group(1), "$", "base64 -w 0 " + copy.group(2)));
+    String mode = succeed(shell(copy.group(1), "$", "stat --printf %a " + copy.group(2)));
+    return String.format("base64 -d <<<%1$s >%3$s; chmod %2$s %3$s", content, mode, copy.group(3));
+  }
+
+  /** A line of three dots stands for any number of lines; within a line, they stand for any text. */
+  private static boolean matches(String shown, String printed) {
+    return printed.matches(
+        shown
+            .lines()
+            .map(
+                line ->
+                    line.equals("...")
+                        ? "(?:[^\n]*\n)*"
+                        : Pattern.quote(line).replace("...", "\\E.+\\Q") + "\n")
+            .collect(Collectors.joining()));
+  }
+
+  private List<String> shell(String host, String prompt, String line) {
+    return machine(
+        prompt.equals("#") ? "run-as-root" : "run",
+        host,
+        "env",
+        "-i",
+        "--chdir=/home/zeppelin",
+        "PATH=" + JAVA + "/bin:/usr/local/bin:/usr/bin:/bin:/usr/sbin",
+        "JAVA_HOME=" + JAVA,
+        "HOME=/home/zeppelin",
+        "USER=zeppelin",
+        "LANG=C.UTF-8",
+        "ZEPPELIN_MEM=-Xmx512m " + RealCluster.FAST_START,
+        "bash",
+        "--norc",
+        "-ec",
+        line);
+  }
+
+  private List<String> machine(String action, String host, String... arguments) {
+    List<String> command = command(RealCluster.machineScript(), action, top.resolve(host));
+    command.addAll(List.of(arguments));
+    return command;
+  }
+
+  private String address(String host) {
+    return "198.18." + subnet + "." + (MACHINES.indexOf(host) + 1);
+  }
+}
