@@ -31,7 +31,7 @@ scenario('the script shows a lasting notice, and leaves others to Zeppelin', (wo
 });
 
 scenario('in an interface with unknown editors, Zeppelin sends and shows the texts itself', (world, tab, colleague) => {
-  tab.exchange.page.editor = () => undefined;
+  world.unknownEditors = true;
   colleague.type('n2', 'theirs');
   colleague.blur();
   tab.type('n1', 'mine');
@@ -41,6 +41,17 @@ scenario('in an interface with unknown editors, Zeppelin sends and shows the tex
   world.settle();
   const texts = ['mine', 'theirs'];
   assert.deepEqual([world.texts(), tab.editors.map(({text}) => text), tab.told], [texts, texts, []]);
+});
+
+scenario('a new owner leaves unsent text in an unknown editor, and Zeppelin sends it later', (world, tab) => {
+  world.unknownEditors = true;
+  tab.type('n1', 'x draft');
+  world.owner.crash();
+  world.settle();
+  assert.deepEqual([tab.shown, tab.told, world.texts()], [[], [], ['x', 'x']]);
+  tab.blur();
+  world.settle();
+  assert.deepEqual(world.texts(), ['x draft', 'x']);
 });
 
 scenario('an idle page sends nothing', (world, tab) => {

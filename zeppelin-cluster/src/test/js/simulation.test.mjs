@@ -117,14 +117,19 @@ for (const fault of Object.keys(FAULTS)) {
     assert.deepEqual(told.filter((each) => !each.includes('was not run')), []);
   }));
 
-  test(`users who type at the same places lose nothing: ${fault}`, () => trials(6, (random) => {
+  test(`users who type at the same places lose nothing: ${fault}`, () => trials(9, (random) => {
     const world = new World(2 + random.below(2), 'one two\nthree');
+    world.unknownEditors = random.below(3) === 0;
     const keys = [];
     const told = simulate(world, random, fault, (tab, id) => {
       const {text} = tab.editor(id);
       const at = random.below(text.length + 1);
       keys.push(String.fromCharCode(0x4e00 + keys.length));
       tab.type(id, text.slice(0, at) + keys.at(-1) + text.slice(at));
+      if (world.unknownEditors) {
+        /* The script keeps only the text that Zeppelin has sent. */
+        tab.blur();
+      }
     });
     const found = world.texts().join('').match(/\p{Script=Han}/gu).sort();
     const overlap = told.some((each) => each.includes('both versions'));

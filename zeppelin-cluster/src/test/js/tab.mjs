@@ -44,7 +44,7 @@ export class Tab {
     this.afterStep = [];
     this.exchange = new (world.plain ? Direct : Exchange)(name, {
       show: (message) => this.show(structuredClone(message)),
-      editor: (id) => this.editor(id) && {
+      editor: (id) => world.unknownEditors ? undefined : this.editor(id) && {
         used: Boolean(this.editor(id).used),
         read: () => this.editor(id).text,
         write: (text) => {
@@ -101,7 +101,7 @@ export class Tab {
     } else if (editor) {
       const text = op === 'PARAGRAPH' ? data.paragraph.text : applyPatch(editor.text, data.patch);
       if (text !== editor.text) {
-        assert.ok(!editor.used || this.world.plain, 'Zeppelin replaces the text under the cursor');
+        assert.ok(!editor.used || this.world.plain || this.world.unknownEditors, 'Zeppelin replaces the text under the cursor');
         Object.assign(editor, {text, sent: text, history: []});
       }
       const {title, config, settings} = data.paragraph ?? editor;
