@@ -8,6 +8,8 @@ final class NoteHooks {
 
   private static final String STRING = "java.lang.String";
   private static final String SUBJECT = "org.apache.zeppelin.user.AuthenticationInfo";
+  private static final String CONTEXT = "org.apache.zeppelin.service.ServiceContext";
+  private static final String CALLBACK = "org.apache.zeppelin.service.ServiceCallback";
 
   private NoteHooks() {}
 
@@ -80,12 +82,7 @@ final class NoteHooks {
     hooks.add(
         Hook.forPurpose("run a whole note as state of the cluster (browser)")
             .in("service.NotebookService")
-            .method(
-                "runAllParagraphs",
-                STRING,
-                "java.util.List",
-                "org.apache.zeppelin.service.ServiceContext",
-                "org.apache.zeppelin.service.ServiceCallback")
+            .method("runAllParagraphs", STRING, "java.util.List", CONTEXT, CALLBACK)
             .advice("NotebookHooks$RunPage"));
     hooks.add(
         Hook.forPurpose("start the run of a page before its receipt")
@@ -165,10 +162,7 @@ final class NoteHooks {
     hooks.add(
         Hook.forPurpose("restart no interpreter for all users when a note is removed")
             .in("interpreter.InterpreterSettingManager")
-            .method(
-                "onNoteRemove",
-                "org.apache.zeppelin.notebook.Note",
-                "org.apache.zeppelin.user.AuthenticationInfo")
+            .method("onNoteRemove", "org.apache.zeppelin.notebook.Note", SUBJECT)
             .advice("SettingHooks$NoteRemoved"));
     hooks.add(
         Hook.forPurpose("list notes while another thread adds some")
@@ -209,11 +203,7 @@ final class NoteHooks {
     hooks.add(
         Hook.forPurpose("show the jobs of all servers")
             .in("service.JobManagerService")
-            .method(
-                "getNoteJobInfoByUnixTime",
-                "long",
-                "org.apache.zeppelin.service.ServiceContext",
-                "org.apache.zeppelin.service.ServiceCallback")
+            .method("getNoteJobInfoByUnixTime", "long", CONTEXT, CALLBACK)
             .advice("JobHooks$Jobs"));
     hooks.add(
         Hook.forPurpose("tell the job manager pages of all servers")

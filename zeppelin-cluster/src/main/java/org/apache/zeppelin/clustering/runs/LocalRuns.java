@@ -3,7 +3,6 @@
 package org.apache.zeppelin.clustering.runs;
 
 import java.io.IOException;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -34,7 +33,4 @@ public interface LocalRuns {
    * @param isolation see {@link LocalRun#isolation}
    */
   void stopProcesses(String noteId, String isolation);
-
-  /** See {@link Runs#schedules}. */
-  List<Schedule> schedules();
 }

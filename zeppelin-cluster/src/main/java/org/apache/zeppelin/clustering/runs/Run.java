@@ -3,6 +3,7 @@
 package org.apache.zeppelin.clustering.runs;
 
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
@@ -69,6 +70,11 @@ public final class Run {
   private Run(String id, String noteId) {
     this.id = id;
     this.noteId = noteId;
+  }
+
+  /** Returns an {@link #id}, also for a run that another server will start. */
+  public static String newId() {
+    return UUID.randomUUID().toString().replace("-", "");
   }
 
   public static Builder builder(String id, String noteId) {

@@ -52,7 +52,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Life cycle: new, {@link #start() started}, {@link #close closed}. Thread safe.
  */
-public final class RunCoordinator implements Runs, AutoCloseable {
+public final class RunCoordinator implements Runs, MetadataListener, AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(RunCoordinator.class);
   private static final long CHECK_MILLIS = 1_000;
 
@@ -73,6 +73,7 @@ public final class RunCoordinator implements Runs, AutoCloseable {
   private final Metadata metadata;
   private final Servers servers;
   private final LocalRuns local;
+  private final Supplier<List<Schedule>> schedules;
   private final RetryingWriter retryingWriter;
   private final RunEntries entries;
   private final RunLimits limits;
@@ -108,6 +109,7 @@ public final class RunCoordinator implements Runs, AutoCloseable {
       Metadata metadata,
       Servers servers,
       LocalRuns local,
+      Supplier<List<Schedule>> schedules,
       RetryingWriter retryingWriter,
       int kept,
       RunLimits limits,
@@ -115,6 +117,7 @@ public final class RunCoordinator implements Runs, AutoCloseable {
     this.metadata = metadata;
     this.servers = servers;
     this.local = local;
+    this.schedules = schedules;
     this.retryingWriter = retryingWriter;
     this.entries = new RunEntries(metadata, kept);
     this.limits = limits;
@@ -123,33 +126,25 @@ public final class RunCoordinator implements Runs, AutoCloseable {
 
   /** Starts to follow the log. Call this before this server's session is opened. */
   public void start() {
-    watch =
-        metadata.watch(
-            new MetadataListener() {
-              @Override
-              public void changed(
-                  long index, String key, Optional<Entry> before, Optional<Entry> after) {
-                if (key.startsWith(RunEntries.STATE)
-                    && (before.isEmpty() || after.filter(RunEntries::cancelled).isPresent())) {
-                  check(key.substring(RunEntries.STATE.length()), 0);
-                }
-              }
-            });
+    watch = metadata.watch(this);
     DaemonThreads.repeat(timer, this::checkAll, CHECK_MILLIS, CHECK_MILLIS, TimeUnit.MILLISECONDS);
     DaemonThreads.repeat(timer, this::sweep, SWEEP_MILLIS, SWEEP_MILLIS, TimeUnit.MILLISECONDS);
   }
 
+  @Override
+  public void changed(long index, String key, Optional<Entry> before, Optional<Entry> after) {
+    if (key.startsWith(RunEntries.STATE)
+        && (before.isEmpty() || after.filter(RunEntries::cancelled).isPresent())) {
+      check(key.substring(RunEntries.STATE.length()), 0);
+    }
+  }
+
   /** Returns a builder for a run that is requested now. */
   public Run.Builder newRun(String noteId, Run.Trigger trigger, String user) {
-    return newRun(newId(), noteId, trigger, user);
+    return newRun(Run.newId(), noteId, trigger, user);
   }
 
-  /** Returns an id for a run that another server will start. */
-  public static String newId() {
-    return RunEntries.newId();
-  }
-
-  /** Returns a builder for a run that is requested now, with a {@link #newId}. */
+  /** Returns a builder for a run that is requested now, with a {@link Run#newId}. */
   public Run.Builder newRun(String id, String noteId, Run.Trigger trigger, String user) {
     long now = System.currentTimeMillis();
     return Run.builder(id, noteId)
@@ -167,7 +162,7 @@ public final class RunCoordinator implements Runs, AutoCloseable {
    * @throws IOException if the run may not have started, with a message for the user
    */
   public Optional<Run> run(Run run, LocalRun execution) throws IOException {
-    return drive(run, execution, begin(run, execution), false);
+    return drive(run, execution, begin(run, execution));
   }
 
   /** The first half of {@link #run}. Any thread must then call the result, once. */
@@ -175,7 +170,7 @@ public final class RunCoordinator implements Runs, AutoCloseable {
     RunDriver driver = begin(run, execution);
     CompletableFuture<Optional<Run>> ended = new CompletableFuture<>();
     Runnable work =
-        () -> ended.completeAsync(() -> drive(run, execution, driver, false), Runnable::run);
+        () -> ended.completeAsync(() -> drive(run, execution, driver), Runnable::run);
     // A cancel does not wait for that thread.
     waiting.put(run.noteId(), work);
     return () -> {
@@ -193,7 +188,7 @@ public final class RunCoordinator implements Runs, AutoCloseable {
     } catch (IOException | RuntimeException e) {
       LOGGER.debug("Run not begun, its driver tries again {}", run, e);
     }
-    Runnable work = () -> drive(run, execution, driver, false);
+    Runnable work = () -> drive(run, execution, driver);
     waiting.put(run.noteId(), work);
     DaemonThreads.offer(background, () -> unlessBegun(run.noteId(), work));
   }
@@ -245,11 +240,11 @@ public final class RunCoordinator implements Runs, AutoCloseable {
         metadata, entries, session, execution, plan, state, limits, () -> ages.ageMillis(runId));
   }
 
-  private Optional<Run> drive(Run run, LocalRun execution, RunDriver driver, boolean continued) {
+  private Optional<Run> drive(Run run, LocalRun execution, RunDriver driver) {
     String noteId = run.noteId();
     Optional<Run> ended = Optional.empty();
     try {
-      ended = driver.drive(continued, this::handsOver);
+      ended = driver.drive(this::handsOver);
       awaitApplied(driver.version());
     } finally {
       ending.add(noteId);
@@ -458,7 +453,7 @@ public final class RunCoordinator implements Runs, AutoCloseable {
       return null;
     }
     LOGGER.info("Run {} {}", continued ? "continued" : "started", run);
-    return () -> drive(run, execution, driver, continued);
+    return () -> drive(run, execution, driver);
   }
 
   /** True while the run of the note is executed on this server. */
@@ -626,7 +621,7 @@ public final class RunCoordinator implements Runs, AutoCloseable {
 
   @Override
   public List<Schedule> schedules() {
-    return local.schedules();
+    return schedules.get();
   }
 
   /** Commits a run without a driver. The owner of the note finds it. */

@@ -47,7 +47,7 @@ public final class RunDriver {
   private final RunLimits limits;
   private final LongSupplier ageMillis;
   private final String noteId;
-  private final String token = RunEntries.newId();
+  private final String token = Run.newId();
 
   // Guarded by this.
   private final RunState state;
@@ -122,16 +122,17 @@ public final class RunDriver {
   /**
    * Runs the remaining paragraphs.
    *
-   * @param continued true if the run had another driver before
    * @param handsOver true while this server should leave its runs to other servers
    * @return the ended run; empty if the run has left this server
    */
-  Optional<Run> drive(boolean continued, BooleanSupplier handsOver) {
+  Optional<Run> drive(BooleanSupplier handsOver) {
     if (!state.hasEnded()) {
       try {
         local.begin();
         int first = position;
-        if (!continued || resume()) {
+        // First completes what a former driver has begun.
+        if (state.sent.isEmpty()
+            || goesOnAfter(local.recover(state.sent, state.mark, this), true)) {
           runParagraphs(handsOver, position > first);
         }
       } catch (IOException | RuntimeException e) {
@@ -140,11 +141,6 @@ public final class RunDriver {
       }
     }
     return !left() && finish() ? Optional.of(state.run) : Optional.empty();
-  }
-
-  /** Completes what the former driver has begun. Returns true if the run goes on. */
-  private boolean resume() {
-    return state.sent.isEmpty() || goesOnAfter(local.recover(state.sent, state.mark, this), true);
   }
 
   private void runParagraphs(BooleanSupplier handsOver, boolean recovered) {

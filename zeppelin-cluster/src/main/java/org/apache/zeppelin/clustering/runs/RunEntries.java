@@ -54,10 +54,6 @@ final class RunEntries {
     this.kept = kept;
   }
 
-  static String newId() {
-    return UUID.randomUUID().toString().replace("-", "");
-  }
-
   /** The same on all servers. */
   static String firingId(String noteId, long dueMillis) {
     byte[] firing = (noteId + " " + dueMillis).getBytes(StandardCharsets.UTF_8);
@@ -194,7 +190,7 @@ final class RunEntries {
     List<Command> commands = new ArrayList<>();
     commands.add(
         state.restarts
-            ? set(version, state.again(newId(), metadata.serverId()), false)
+            ? set(version, state.again(Run.newId(), metadata.serverId()), false)
             : EntryCommands.remove(STATE + noteId, version));
     commands.add(EntryCommands.remove(PLAN + noteId));
     commands.addAll(addToHistory(state.run));

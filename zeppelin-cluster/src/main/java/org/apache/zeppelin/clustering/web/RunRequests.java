@@ -25,7 +25,6 @@ import org.apache.zeppelin.clustering.runs.AlreadyRunningException;
 import org.apache.zeppelin.clustering.runs.Run;
 import org.apache.zeppelin.clustering.runs.Runs;
 import org.apache.zeppelin.clustering.runs.Schedule;
-import org.apache.zeppelin.clustering.runs.report.RunCounts;
 import org.apache.zeppelin.clustering.runs.report.RunJson;
 
 /**
@@ -349,7 +348,7 @@ public final class RunRequests {
       this.waiting = waiting;
       Set<String> present = this.running.stream().map(Run::id).collect(Collectors.toSet());
       this.overdue = overdue.filter(run -> present.contains(run.id()));
-      this.failure = RunCounts.failure(history);
+      this.failure = Run.failures(history).findFirst();
     }
   }
 }

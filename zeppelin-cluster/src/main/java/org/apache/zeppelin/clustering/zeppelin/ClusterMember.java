@@ -182,14 +182,10 @@ final class ClusterMember
         new Recovery(
             paragraphJobs,
             services.storage().isPresent(),
-            interpreters.cluster(),
             notebook,
             zeppelin,
-            gateways.paragraph,
             interpreters.variables(),
-            logins::roles,
             noteId -> SessionEntries.ofNote(noteId, services.metadata().local()),
-            this::notebookServer,
             noteId -> {
               wasRead(noteId);
               return search().claimed(noteId);
@@ -310,7 +306,7 @@ final class ClusterMember
                 own ->
                     new FileImport(
                         services.metadata(), zeppelin, settings.zeppelin(), known, own, this));
-    this.runCounts = RunCounts.of(runs());
+    this.runCounts = new RunCounts(runs());
     this.webhook =
         settings.webhookUrl().map(url -> new Webhook(settings.config(), url, tree.local()::path));
     webhook.ifPresent(hook -> runs().addListener(hook::report));

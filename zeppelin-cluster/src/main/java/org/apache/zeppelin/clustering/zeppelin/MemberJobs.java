@@ -17,7 +17,6 @@ import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
-import org.apache.zeppelin.clustering.zeppelin.interpreters.JobCancel;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ParagraphSends;
 import org.apache.zeppelin.clustering.zeppelin.jobs.JobServer;
 import org.apache.zeppelin.interpreter.Interpreter;
@@ -117,9 +116,9 @@ final class MemberJobs implements JobServer {
   }
 
   @Override
-  public Cancel cancel(JobRecord job, JobCancel cancel) throws IOException {
+  public Cancel cancel(JobRecord job, String className) throws IOException {
     return processOf(job)
-        .map(found -> member.get().processCalls().cancel(found, cancel))
+        .map(found -> member.get().processCalls().cancel(found, job, className))
         .orElse(Cancel.WANTED);
   }
 

@@ -19,9 +19,9 @@ import org.apache.zeppelin.clustering.hooks.ClusterRuns;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.ProcessEnds;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
+import org.apache.zeppelin.clustering.jobs.JobLife.Answer;
 import org.apache.zeppelin.clustering.jobs.JobRecord.Kind;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
-import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.notes.saves.Change;
 import org.apache.zeppelin.clustering.notes.saves.RequestContext;
 import org.apache.zeppelin.clustering.notes.saves.Requester;
@@ -36,6 +36,7 @@ import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinIdle;
 import org.apache.zeppelin.clustering.zeppelin.jobs.JobServer;
 import org.apache.zeppelin.clustering.zeppelin.jobs.Jobs;
 import org.apache.zeppelin.clustering.zeppelin.jobs.ParagraphJob;
+import org.apache.zeppelin.clustering.zeppelin.jobs.StartedParagraph;
 import org.apache.zeppelin.clustering.zeppelin.notes.Recovery;
 import org.apache.zeppelin.clustering.zeppelin.release.DeadPython;
 import org.apache.zeppelin.clustering.zeppelin.runs.ZeppelinRun.Execution;
@@ -48,6 +49,7 @@ import org.apache.zeppelin.interpreter.Interpreter;
 import org.apache.zeppelin.interpreter.InterpreterContext;
 import org.apache.zeppelin.interpreter.InterpreterException;
 import org.apache.zeppelin.interpreter.InterpreterResult;
+import org.apache.zeppelin.interpreter.InterpreterResult.Code;
 import org.apache.zeppelin.interpreter.InterpreterSettingManager;
 import org.apache.zeppelin.interpreter.ManagedInterpreterGroup;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreter;
@@ -189,10 +191,8 @@ final class ParagraphRuns implements ClusterRuns {
 
   @Override
   public boolean isSilent(Paragraph asking) {
-    return Optional.ofNullable(ZeppelinIdle.groupOf(asking))
-        .flatMap(member.get().interpreters().cluster().processes()::running)
-        .filter(ProcessEntry::isSilent)
-        .isPresent();
+    String group = ZeppelinIdle.groupOf(asking);
+    return group != null && jobs.server().isSilent(group);
   }
 
   @Override
@@ -219,7 +219,9 @@ final class ParagraphRuns implements ClusterRuns {
 
   @Override
   public String fillIn(Paragraph started, String script, Set<String> forms) {
-    return Jobs.fillIn(started, script, forms);
+    return started instanceof StartedParagraph
+        ? ((StartedParagraph) started).fillIn(script, forms)
+        : script;
   }
 
   /** The paragraph with the code that the calling thread executes; null if there is none. */
@@ -404,15 +406,33 @@ final class ParagraphRuns implements ClusterRuns {
     if (reached) {
       member.get().interpreters().provider().ran();
       recordEffects(interpreter);
-    }
-    if (reached && result != null) {
       tellAboutProcess(interpreter, result);
     }
-    return member.get().recovery().answered(interpreter, result, failure);
+    Optional<String> loss = paragraph.process().flatMap(used -> lossOf(used, result, failure));
+    if (loss.isEmpty()) {
+      return null;
+    }
+    paragraph.fails(Answer.LOST);
+    String group = interpreter.getInterpreterGroup().getId();
+    LOGGER.warn("Run lost group={}: {}", group, loss.get(), failure);
+    return new InterpreterResult(
+        Code.ERROR, ParagraphJob.LOST + ": " + loss.get() + ". Run the paragraph again.");
+  }
+
+  /** The reason if the job was lost with its process. */
+  private Optional<String> lossOf(
+      RunningProcess process, InterpreterResult result, Throwable failure) {
+    if (failure != null) {
+      return member.get().processes().losses().of(process);
+    }
+    // A process that is being stopped still answers, but its error does not name the reason.
+    return result.code() == Code.ERROR || result.code() == Code.INCOMPLETE
+        ? member.get().processes().processes().endReason(process)
+        : Optional.empty();
   }
 
   private void tellAboutProcess(RemoteInterpreter interpreter, InterpreterResult result) {
-    if (paragraph.note().isEmpty() || paragraph.process().isEmpty()) {
+    if (result == null || paragraph.note().isEmpty() || paragraph.process().isEmpty()) {
       return;
     }
     String noteId = paragraph.note().get().getId();

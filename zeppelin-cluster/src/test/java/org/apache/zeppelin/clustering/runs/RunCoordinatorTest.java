@@ -45,7 +45,6 @@ import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.FiringEntry;
 import org.apache.zeppelin.clustering.metadata.wire.NoteEntry;
 import org.apache.zeppelin.clustering.metadata.wire.StoreEntry;
-import org.apache.zeppelin.clustering.runs.report.RunCounts;
 import org.apache.zeppelin.clustering.runs.report.RunJson;
 import org.junit.After;
 import org.junit.AfterClass;
@@ -64,7 +63,7 @@ public class RunCoordinatorTest {
 
   private static final List<TestNode> NODES = new ArrayList<>();
 
-  private final String note = RunEntries.newId();
+  private final String note = Run.newId();
   private final List<RunCoordinator> servers = new ArrayList<>();
   private final List<String> sent = new CopyOnWriteArrayList<>();
   private final List<Run> ended = new CopyOnWriteArrayList<>();
@@ -110,6 +109,7 @@ public class RunCoordinatorTest {
               node.metadata,
               node.servers,
               local,
+              List::of,
               (key, commands) -> node.metadata.commit(commands),
               KEPT,
               LIMITS,
@@ -296,7 +296,7 @@ public class RunCoordinatorTest {
   }
 
   private static Run scheduled(String noteId, long dueMillis, Run.Outcome outcome) {
-    return Run.builder(RunEntries.newId(), noteId)
+    return Run.builder(Run.newId(), noteId)
         .trigger(Run.Trigger.SCHEDULE)
         .dueMillis(dueMillis)
         .outcome(outcome)
@@ -327,7 +327,7 @@ public class RunCoordinatorTest {
   public void anEarlierRunHidesNoMissedFiringInAnyOrderOfTheRecords() {
     RunEntries entries = new RunEntries(NODES.get(0).metadata, KEPT);
     for (List<Integer> order : Collections2.permutations(List.of(0, 1, 2))) {
-      String noteId = RunEntries.newId();
+      String noteId = Run.newId();
       List<Run.Outcome> outcomes =
           List.of(Run.Outcome.SUCCEEDED, Run.Outcome.MISSED, Run.Outcome.SKIPPED);
       for (int due : order) {
@@ -336,9 +336,10 @@ public class RunCoordinatorTest {
       assertEquals(
           order.toString(),
           Optional.of(1L),
-          RunCounts.failure(entries.history(noteId)).map(Run::dueMillis));
+          Run.failures(entries.history(noteId)).findFirst().map(Run::dueMillis));
       commit(entries.addToHistory(scheduled(noteId, 3, Run.Outcome.SUCCEEDED)));
-      assertEquals(order.toString(), Optional.empty(), RunCounts.failure(entries.history(noteId)));
+      assertEquals(
+          order.toString(), Optional.empty(), Run.failures(entries.history(noteId)).findFirst());
       commit(entries.removeAll(noteId));
     }
   }
@@ -497,6 +498,7 @@ public class RunCoordinatorTest {
                           metadata,
                           node.servers,
                           mock(LocalRuns.class),
+                          List::of,
                           (key, commands) -> metadata.commit(commands),
                           KEPT,
                           LIMITS,
@@ -648,7 +650,7 @@ public class RunCoordinatorTest {
             () -> 0);
 
     assertTrue(driver.take(entry));
-    assertEquals(Optional.empty(), driver.drive(true, () -> true));
+    assertEquals(Optional.empty(), driver.drive(() -> true));
     assertEquals(List.of("p0"), sent);
   }
 

@@ -3,7 +3,6 @@
 package org.apache.zeppelin.clustering.simulation;
 
 import java.io.IOException;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -13,7 +12,6 @@ import org.apache.zeppelin.clustering.runs.LocalRuns;
 import org.apache.zeppelin.clustering.runs.Run;
 import org.apache.zeppelin.clustering.runs.RunDriver;
 import org.apache.zeppelin.clustering.runs.RunPlan;
-import org.apache.zeppelin.clustering.runs.Schedule;
 import org.apache.zeppelin.clustering.runs.Step;
 import org.apache.zeppelin.clustering.simulation.schedule.Scheduler;
 import org.apache.zeppelin.clustering.simulation.schedule.Trace;
@@ -64,11 +62,6 @@ final class SimulatedRuns implements LocalRuns {
 
   @Override
   public void stopProcesses(String noteId, String isolation) {}
-
-  @Override
-  public List<Schedule> schedules() {
-    return List.of();
-  }
 
   private final class Execution implements LocalRun {
     private final Run run;

@@ -59,6 +59,7 @@ final class SimulatedServer extends Member {
             metadata,
             servers,
             new SimulatedRuns(zeppelin, openNotes.owners(), promises.runs),
+            List::of,
             retries::submit,
             Integer.MAX_VALUE,
             new RunLimits(0, 0),

@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.runs.report;
 
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.zeppelin.clustering.runs.Run;
 import org.apache.zeppelin.clustering.runs.Run.Outcome;
@@ -16,16 +14,10 @@ public final class RunCounts {
   private final Runs runs;
   private final Map<Map.Entry<Trigger, Outcome>, Long> ended = new ConcurrentHashMap<>();
 
-  private RunCounts(Runs runs) {
-    this.runs = runs;
-  }
-
   /** Counts the runs that end after this call. */
-  public static RunCounts of(Runs runs) {
-    RunCounts counts = new RunCounts(runs);
-    runs.addListener(
-        run -> counts.ended.merge(Map.entry(run.trigger(), run.outcome()), 1L, Long::sum));
-    return counts;
+  public RunCounts(Runs runs) {
+    this.runs = runs;
+    runs.addListener(run -> ended.merge(Map.entry(run.trigger(), run.outcome()), 1L, Long::sum));
   }
 
   /** The runs whose end this server has recorded. No other server counts them. */
@@ -56,15 +48,5 @@ public final class RunCounts {
                     .limit(1))
         .filter(run -> run.outcome() == outcome)
         .count();
-  }
-
-  /**
-   * Returns the newest failed or missed run after which no run has succeeded. A skipped or
-   * cancelled run does not hide it.
-   *
-   * @param history the newest first
-   */
-  public static Optional<Run> failure(List<Run> history) {
-    return Run.failures(history).findFirst();
   }
 }

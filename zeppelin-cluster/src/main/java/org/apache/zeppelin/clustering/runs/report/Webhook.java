@@ -52,7 +52,6 @@ public final class Webhook implements AutoCloseable {
   /** Can hold a secret: it belongs in no log line and no message. */
   private final URI url;
 
-  private final String cluster;
   private final Function<String, Optional<String>> paths;
   private final HttpClient http;
   private final Semaphore room;
@@ -66,7 +65,6 @@ public final class Webhook implements AutoCloseable {
   public Webhook(Config settings, URI url, Function<String, Optional<String>> paths) {
     this.settings = settings;
     this.url = url;
-    this.cluster = settings.get(Settings.NAME);
     this.paths = paths;
     this.room = new Semaphore(settings.get(Settings.RUNS_WEBHOOK_QUEUE_MAX));
     this.http =
@@ -180,7 +178,7 @@ public final class Webhook implements AutoCloseable {
       // Receivers drop a repeated id, but must get the end of this run too.
       json.addProperty("id", run.id() + "-" + RunJson.word(run.outcome()));
     }
-    json.addProperty("cluster", cluster);
+    json.addProperty("cluster", settings.get(Settings.NAME));
     Optional<String> path = paths.apply(run.noteId());
     path.ifPresent(known -> json.addProperty("path", known));
     json.addProperty("text", text(run, path.orElse(run.noteId())));
@@ -207,7 +205,7 @@ public final class Webhook implements AutoCloseable {
         + ": note "
         + literal(note)
         + " in cluster "
-        + literal(cluster)
+        + literal(settings.get(Settings.NAME))
         + (run.error().isEmpty() ? "" : ": " + literal(run.error()));
   }
 

@@ -3,7 +3,6 @@ package org.apache.zeppelin.clustering.zeppelin.interpreters;
 
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,6 +11,7 @@ import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.BoundedMap;
 import org.apache.zeppelin.clustering.jobs.JobLife;
 import org.apache.zeppelin.clustering.jobs.JobLife.Answer;
+import org.apache.zeppelin.clustering.jobs.JobLife.Cancel;
 import org.apache.zeppelin.clustering.jobs.JobLife.Phase;
 import org.apache.zeppelin.clustering.jobs.JobRecord;
 import org.apache.zeppelin.clustering.jobs.JobRunner;
@@ -19,6 +19,7 @@ import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.zeppelin.release.ReceivedParagraphs;
 import org.apache.zeppelin.clustering.zeppelin.release.ReceivedParagraphs.Reply;
 import org.apache.zeppelin.interpreter.InterpreterResult;
+import org.apache.zeppelin.interpreter.InterpreterResult.Code;
 import org.apache.zeppelin.interpreter.thrift.InterpreterRPCException;
 import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterContext;
 import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterResult;
@@ -54,7 +55,7 @@ public final class ParagraphSends {
   private static final int REMEMBERED_PROCESSES = 10_000;
 
   /** The local property with which Zeppelin asks a process for a job that it has already. */
-  static final String RECOVER = "isRecover";
+  private static final String RECOVER = "isRecover";
 
   /** Prepares a process for ids. */
   public interface Preparation {
@@ -92,7 +93,7 @@ public final class ParagraphSends {
       return request.run(Optional.empty());
     }
     RemoteInterpreterResult answer = attempt(request, job.get());
-    if (says(answer, InterpreterResult.Code.KEEP_PREVIOUS_RESULT, Reply.DROPPED)) {
+    if (says(answer, Code.KEEP_PREVIOUS_RESULT, Reply.DROPPED)) {
       return request.fail(Answer.NOT_RUN, DROPPED);
     }
     // Zeppelin would call it a success. A cancel by the paragraph's id can also come from a clone.
@@ -209,26 +210,43 @@ public final class ParagraphSends {
     return job.idInProcess().isEmpty() || Optional.of(Reply.TAKES_IDS).equals(reply);
   }
 
+  /**
+   * Cancels one job. Zeppelin's own call names only the paragraph, whose id clones share. The
+   * process needs the session and the class of any interpreter that it has.
+   *
+   * @return {@code WANTED}, without any effect, if the process lacks the jar of 0.2.0 or later
+   */
+  public static Cancel cancel(
+      Client client, Optional<String> id, String sessionId, String className) throws TException {
+    if (id.isEmpty()) {
+      return Cancel.WANTED;
+    }
+    String request = ReceivedParagraphs.Question.CANCEL.about(id.get());
+    Map<String, String> recover = Map.of(RECOVER, "true");
+    client.send_interpret(
+        sessionId,
+        className,
+        "",
+        new RemoteInterpreterContext("", "", request, "", "", "", "{}", "{}", "{}", "{}", recover));
+    RemoteInterpreterResult reply = client.recv_interpret();
+    if (says(reply, Code.SUCCESS, Reply.ENDED)) {
+      return Cancel.MISSED;
+    }
+    return Code.SUCCESS.name().equals(reply.getCode()) ? Cancel.DELIVERED : Cancel.WANTED;
+  }
+
   private static boolean hasNoResult(RemoteInterpreterResult answer) {
-    return InterpreterResult.Code.KEEP_PREVIOUS_RESULT.name().equals(answer.getCode())
-        && answer.getMsgSize() == 0;
+    return Code.KEEP_PREVIOUS_RESULT.name().equals(answer.getCode()) && answer.getMsgSize() == 0;
   }
 
   private static boolean isUnknown(RemoteInterpreterResult answer) {
-    return says(answer, InterpreterResult.Code.ERROR, Reply.UNKNOWN);
+    return says(answer, Code.ERROR, Reply.UNKNOWN);
   }
 
-  static boolean says(RemoteInterpreterResult answer, InterpreterResult.Code code, Reply reply) {
+  private static boolean says(RemoteInterpreterResult answer, Code code, Reply reply) {
     return code.name().equals(answer.getCode())
         && answer.getMsgSize() == 1
         && reply.is(answer.getMsg().get(0).getData());
-  }
-
-  /** Sets a local property of a request, which shares its map with the paragraph. */
-  private static void setProperty(RemoteInterpreterContext context, String name, String value) {
-    Map<String, String> properties = new HashMap<>(context.getLocalProperties());
-    properties.put(name, value);
-    context.setLocalProperties(properties);
   }
 
   /** The calls for one paragraph on one connection. */
@@ -254,7 +272,7 @@ public final class ParagraphSends {
 
     RemoteInterpreterResult run(Optional<String> id) throws TException {
       RemoteInterpreterContext run = context.deepCopy();
-      id.ifPresent(value -> setProperty(run, ReceivedParagraphs.RUN_ID, value));
+      id.ifPresent(value -> run.putToLocalProperties(ReceivedParagraphs.RUN_ID, value));
       try {
         return finalAnswer(call(code, run), id);
       } catch (InterpreterRPCException e) {
@@ -283,7 +301,7 @@ public final class ParagraphSends {
     RemoteInterpreterResult fail(Answer meaning, String text) {
       current.fails(meaning);
       return new RemoteInterpreterResult(
-          InterpreterResult.Code.ERROR.name(),
+          Code.ERROR.name(),
           new ArrayList<>(
               List.of(
                   new RemoteInterpreterResultMessage(InterpreterResult.Type.TEXT.name(), text))),
@@ -318,7 +336,7 @@ public final class ParagraphSends {
 
     private RemoteInterpreterResult ask(Optional<String> id) throws TException {
       RemoteInterpreterContext question = context.deepCopy();
-      setProperty(question, RECOVER, "true");
+      question.putToLocalProperties(RECOVER, "true");
       id.ifPresent(question::setParagraphId);
       return call("", question);
     }

@@ -25,6 +25,7 @@ import org.apache.zeppelin.clustering.interpreters.LocalProcess;
 import org.apache.zeppelin.clustering.interpreters.PropertyDiffs;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.jobs.JobLife.Cancel;
+import org.apache.zeppelin.clustering.jobs.JobRecord;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.probe.Probe;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
@@ -179,8 +180,9 @@ public final class ZeppelinProcesses implements LocalInterpreters {
   }
 
   /** Cancels a job on a connection of its own. */
-  public Cancel cancel(RunningProcess process, JobCancel cancel) {
-    return links.call(process, cancel::send);
+  public Cancel cancel(RunningProcess process, JobRecord job, String className) {
+    return links.call(
+        process, to -> ParagraphSends.cancel(to, job.idInProcess(), job.session(), className));
   }
 
   /** See {@link ParagraphSends.Preparation}. */

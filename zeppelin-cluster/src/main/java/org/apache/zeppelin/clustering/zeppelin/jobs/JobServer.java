@@ -8,7 +8,6 @@ import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.jobs.JobLife.Cancel;
 import org.apache.zeppelin.clustering.jobs.JobRecord;
-import org.apache.zeppelin.clustering.zeppelin.interpreters.JobCancel;
 import org.apache.zeppelin.interpreter.Interpreter;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreter;
 import org.apache.zeppelin.notebook.Note;
@@ -55,7 +54,7 @@ public interface JobServer {
   Optional<String> lossOfProcess(JobRecord job) throws IOException;
 
   /** Cancels a continued job if its process lives. Blocks, and starts no process. */
-  Cancel cancel(JobRecord job, JobCancel cancel) throws IOException;
+  Cancel cancel(JobRecord job, String className) throws IOException;
 
   /** Asks the process of a sent job. */
   Job.Status status(JobRecord job, RemoteInterpreter interpreter) throws IOException;

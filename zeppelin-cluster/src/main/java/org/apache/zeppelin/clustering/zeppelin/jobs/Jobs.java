@@ -10,7 +10,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -82,7 +81,7 @@ public final class Jobs {
   /** The name in a form, for which Zeppelin takes an angular variable if there is one. */
   private static final Pattern FORM = Pattern.compile("[$][{]\\s*([^=}\\s]+)");
 
-  final JobServer server;
+  private final JobServer server;
   final JobQueues queues;
   final CurrentParagraph current;
   private final String sender = UUID.randomUUID().toString();
@@ -143,6 +142,10 @@ public final class Jobs {
     this.server = server;
     this.queues = queues;
     this.current = current;
+  }
+
+  public JobServer server() {
+    return server;
   }
 
   public JobList listOf(Note note) {
@@ -367,13 +370,6 @@ public final class Jobs {
       }
     }
     return values;
-  }
-
-  /** Fills in the variables of the start, if the paragraph is the copy that executes a job. */
-  public static String fillIn(Paragraph paragraph, String script, Set<String> forms) {
-    return paragraph instanceof StartedParagraph
-        ? ((StartedParagraph) paragraph).fillIn(script, forms)
-        : script;
   }
 
   /**

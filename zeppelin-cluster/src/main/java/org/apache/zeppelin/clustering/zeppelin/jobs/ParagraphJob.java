@@ -21,7 +21,7 @@ import org.apache.zeppelin.clustering.jobs.Outcome;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.CurrentParagraph;
-import org.apache.zeppelin.clustering.zeppelin.interpreters.JobCancel;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.ParagraphSends;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinGroups;
 import org.apache.zeppelin.display.Input;
 import org.apache.zeppelin.interpreter.Interpreter;
@@ -99,7 +99,7 @@ public final class ParagraphJob extends JobRunner {
 
   ParagraphJob(Jobs jobs, JobLife life, Paragraph shown, AuthenticationInfo user) {
     super(jobs.queues, jobs.listOf(shown.getNote()), life, shown.getNote().getId());
-    this.server = jobs.server;
+    this.server = jobs.server();
     this.current = jobs.current;
     this.shown = shown;
     this.note = shown.getNote();
@@ -415,12 +415,13 @@ public final class ParagraphJob extends JobRunner {
     Optional<String> id = record().idInProcess();
     if (!life().wasSent()) {
       // A continued job cannot wait for its turn: the job ahead of it may wait for this one's code.
-      return id.isEmpty() || className == null
-          ? Cancel.WANTED
-          : server.cancel(record(), new JobCancel(id, record().session(), className));
+      return id.isEmpty() || className == null ? Cancel.WANTED : server.cancel(record(), className);
     }
-    JobCancel cancel = new JobCancel(id, remote().getSessionId(), remote().getClassName());
-    Cancel reply = remote().getOrCreateInterpreterProcess().callRemoteFunction(cancel::send);
+    RemoteInterpreter used = remote();
+    Cancel reply =
+        used.getOrCreateInterpreterProcess()
+            .callRemoteFunction(
+                to -> ParagraphSends.cancel(to, id, used.getSessionId(), used.getClassName()));
     if (reply != Cancel.WANTED || !isInProcess()) {
       return reply;
     }
@@ -448,7 +449,6 @@ public final class ParagraphJob extends JobRunner {
 
   @Override
   protected void setResult(Outcome outcome) {
-
     withdrawn = !list().isShown(life());
     if (withdrawn) {
       return;

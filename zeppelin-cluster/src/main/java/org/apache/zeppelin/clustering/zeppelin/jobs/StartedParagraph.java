@@ -23,7 +23,7 @@ import org.apache.zeppelin.user.Credentials;
  * then. That paragraph keeps status and result. Used by one thread at a time.
  */
 @TouchesZeppelin("execute the code that was started")
-final class StartedParagraph extends Paragraph {
+public final class StartedParagraph extends Paragraph {
 
   private final transient Paragraph shown;
   private final transient Code code;
@@ -124,7 +124,7 @@ final class StartedParagraph extends Paragraph {
   }
 
   /** Does what Zeppelin does with its present angular variables, for those of the start. */
-  String fillIn(String script, Set<String> forms) {
+  public String fillIn(String script, Set<String> forms) {
     String filled = script;
     for (Map.Entry<String, String> variable : code.variables().entrySet()) {
       if (forms.remove(variable.getKey())) {

@@ -8,31 +8,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
-import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
-import org.apache.zeppelin.clustering.jobs.JobLife;
 import org.apache.zeppelin.clustering.jobs.JobList;
 import org.apache.zeppelin.clustering.jobs.JobRecord;
 import org.apache.zeppelin.clustering.jobs.RunCode;
 import org.apache.zeppelin.clustering.runs.RunCoordinator;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.AngularVariables;
-import org.apache.zeppelin.clustering.zeppelin.interpreters.CurrentParagraph;
 import org.apache.zeppelin.clustering.zeppelin.jobs.Jobs;
-import org.apache.zeppelin.clustering.zeppelin.jobs.ParagraphJob;
 import org.apache.zeppelin.clustering.zeppelin.release.StoredJobs;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.interpreter.InterpreterResult;
-import org.apache.zeppelin.interpreter.remote.RemoteInterpreter;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Notebook;
 import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.scheduler.Job;
-import org.apache.zeppelin.socket.NotebookServer;
 import org.apache.zeppelin.user.AuthenticationInfo;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,49 +42,35 @@ public final class Recovery {
   private final Jobs jobs;
   private final boolean ownStorage;
   private final Consumer<Note> startPromised;
-  private final InterpreterCluster cluster;
   private final Notebook notebook;
   private final ZeppelinRelease zeppelin;
-  private final CurrentParagraph current;
   private final AngularVariables variables;
-  private final Function<String, Set<String>> roles;
   private final Function<String, Optional<String>> clientSessions;
-  private final Supplier<Optional<NotebookServer>> listener;
   private final Predicate<String> takenOver;
   private final RunCoordinator runs;
 
   /**
-   * @param roles returns the current roles of a user, as a new set
    * @param clientSessions returns the client session that runs its statements in a note
-   * @param listener saves and shows the output and status of a run
    * @param takenOver whether another server may have owned a note since this server last did
    * @param startPromised starts a run that a former owner has saved in the note, but not committed
    */
   public Recovery(
       Jobs jobs,
       boolean ownStorage,
-      InterpreterCluster cluster,
       Notebook notebook,
       ZeppelinRelease zeppelin,
-      CurrentParagraph current,
       AngularVariables variables,
-      Function<String, Set<String>> roles,
       Function<String, Optional<String>> clientSessions,
-      Supplier<Optional<NotebookServer>> listener,
       Predicate<String> takenOver,
       RunCoordinator runs,
       Consumer<Note> startPromised) {
     this.jobs = jobs;
     this.ownStorage = ownStorage;
     this.startPromised = startPromised;
-    this.cluster = cluster;
     this.notebook = notebook;
     this.zeppelin = zeppelin;
-    this.current = current;
     this.variables = variables;
-    this.roles = roles;
     this.clientSessions = clientSessions;
-    this.listener = listener;
     this.takenOver = takenOver;
     this.runs = runs;
   }
@@ -234,7 +212,7 @@ public final class Recovery {
   private void recover(String noteId, Paragraph paragraph) {
     LOGGER.info("Continue run paragraph={} note={}", paragraph.getId(), noteId);
     String name = Objects.toString(paragraph.getUser(), AuthenticationInfo.ANONYMOUS.getUser());
-    AuthenticationInfo user = new AuthenticationInfo(name, roles.apply(name), "");
+    AuthenticationInfo user = jobs.server().withPresentRoles(name);
     // A client session has its own process, which the stored paragraph does not name.
     String group = clientSessions.apply(noteId).orElse(null);
     jobs.continued(
@@ -254,40 +232,12 @@ public final class Recovery {
   }
 
   private void end(Paragraph paragraph, InterpreterResult result, Job.Status status) {
-    listener.get().ifPresent(paragraph::setListener);
+    Optional.ofNullable(jobs.server().listener()).ifPresent(paragraph::setListener);
     paragraph.setReturn(result, null);
 
     paragraph.setDateFinished(new Date());
     // Zeppelin saves and shows only a change of the status.
     paragraph.setStatusWithoutNotification(Job.Status.READY);
     paragraph.setStatus(status);
-  }
-
-  /**
-   * Returns the result to show when a run was lost with its process.
-   *
-   * @param result null when the call failed
-   * @param failure null when the call succeeded
-   * @return null when Zeppelin's own result must be shown
-   */
-  public InterpreterResult answered(
-      RemoteInterpreter interpreter, InterpreterResult result, Throwable failure) {
-    String group = interpreter.getInterpreterGroup().getId();
-    Optional<String> reason = Optional.empty();
-    if (failure != null) {
-      reason = current.process().flatMap(cluster.losses()::of);
-    } else if (result.code() == InterpreterResult.Code.ERROR
-        || result.code() == InterpreterResult.Code.INCOMPLETE) {
-      // A process that is being stopped still answers, but its error does not name the reason.
-      reason = current.process().flatMap(cluster.processes()::endReason);
-    }
-    if (reason.isEmpty()) {
-      return null;
-    }
-    current.fails(JobLife.Answer.LOST);
-    LOGGER.warn("Run lost group={}: {}", group, reason.get(), failure);
-    return new InterpreterResult(
-        InterpreterResult.Code.ERROR,
-        ParagraphJob.LOST + ": " + reason.get() + ". Run the paragraph again.");
   }
 }

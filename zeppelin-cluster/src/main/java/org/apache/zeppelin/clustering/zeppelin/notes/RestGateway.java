@@ -289,7 +289,7 @@ public final class RestGateway implements ClusterRest {
       }
       RestCall sent = wire(noteId.get(), call);
       return NoteRequests.awaitsRun(call.method(), call.path())
-          ? runToEnd(sent.setRunId(RunCoordinator.newId()))
+          ? runToEnd(sent.setRunId(Run.newId()))
           : toOwner(sent);
     } catch (IOException | RuntimeException e) {
       LOGGER.warn("REST call failed method={} path={}", call.method(), call.path(), e);

@@ -141,7 +141,6 @@ public final class ZeppelinRun implements LocalRun {
    */
   void continues(String reason) {
     continued = true;
-
     obstacle = reason;
     for (Paragraph paragraph : ZeppelinRuns.paragraphs(note)) {
       // The note was saved while a paragraph had the parameters of the run.
@@ -487,7 +486,6 @@ public final class ZeppelinRun implements LocalRun {
   public void report(String paragraphId, String error) {
     Paragraph paragraph = note.getParagraph(paragraphId);
     if (paragraph != null) {
-
       runs.recovery().fail(shown(paragraph), error);
     }
   }
@@ -540,7 +538,7 @@ public final class ZeppelinRun implements LocalRun {
   /** The job of one paragraph. Zeppelin's thread for the job calls it too. */
   public final class Execution {
 
-    private final ParagraphJob job;
+    final ParagraphJob job;
     private final Paragraph paragraph;
     private final RunDriver control;
 
@@ -548,10 +546,6 @@ public final class ZeppelinRun implements LocalRun {
       this.job = job;
       this.paragraph = job.shown();
       this.control = control;
-    }
-
-    boolean isOf(ParagraphJob other) {
-      return job.equals(other);
     }
 
     @SuppressWarnings("ReferenceEquality") // A reloaded note is equal.
@@ -620,24 +614,11 @@ public final class ZeppelinRun implements LocalRun {
 
       job.hold();
       try {
-        Optional<Step> early = awaitJob();
-        if (early.isPresent()) {
-          return early.get();
-        }
-        if (awaitLease(control)) {
-          // The save of the result can have failed for want of the lease.
-          runs.flush(note);
-        }
-        Outcome outcome = job.life().outcome().orElseThrow();
-        if (job.life().isCancelledByUser()
-            && outcome != Outcome.LOST
-            && endsWith(List.of(job.life()))) {
-          // Also if the cancel came too late for this paragraph.
-          return CANCELLED;
-        }
-        return passed
-            ? new Step(Step.Kind.PASSED, recordedError(paragraph))
-            : step(outcome, paragraph);
+        return awaitJob(passed);
+      } catch (InterruptedException e) {
+        // The run then leaves this server.
+        Thread.currentThread().interrupt();
+        return Step.DONE;
       } finally {
         // Without its execution, the job would be sent without a commit.
         job.life().forbid("The paragraph was not run: its run has ended or left this server.");
@@ -656,29 +637,34 @@ public final class ZeppelinRun implements LocalRun {
       setValues(paragraph, Code.join(ofRun, former, paragraph.settings.getParams()));
     }
 
-    /** Returns a step if the run does not wait for the end of the job. */
-    private Optional<Step> awaitJob() {
+    /** Returns before the end of the job if the run leaves or gives up. */
+    private Step awaitJob(boolean passed) throws InterruptedException {
       cancelWithRun();
       job.start();
-
-      try {
-        while (!job.awaitEnd(CHECK_MILLIS)) {
-          if (control.left()) {
-            return Optional.of(Step.DONE);
-          }
-
-          cancelWithRun();
-          if (control.givesUp()) {
-            gaveUp = true;
-            return Optional.of(new Step(Step.Kind.ABORTED, ""));
-          }
+      while (!job.awaitEnd(CHECK_MILLIS)) {
+        if (control.left()) {
+          return Step.DONE;
         }
-        return Optional.empty();
-      } catch (InterruptedException e) {
-        // The run then leaves this server.
-        Thread.currentThread().interrupt();
-        return Optional.of(Step.DONE);
+        cancelWithRun();
+        if (control.givesUp()) {
+          gaveUp = true;
+          return new Step(Step.Kind.ABORTED, "");
+        }
       }
+      if (awaitLease(control)) {
+        // The save of the result can have failed for want of the lease.
+        runs.flush(note);
+      }
+      Outcome outcome = job.life().outcome().orElseThrow();
+      if (job.life().isCancelledByUser()
+          && outcome != Outcome.LOST
+          && endsWith(List.of(job.life()))) {
+        // Also if the cancel came too late for this paragraph.
+        return CANCELLED;
+      }
+      return passed
+          ? new Step(Step.Kind.PASSED, recordedError(paragraph))
+          : step(outcome, paragraph);
     }
   }
 }

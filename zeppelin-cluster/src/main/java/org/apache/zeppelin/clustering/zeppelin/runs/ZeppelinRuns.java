@@ -148,6 +148,7 @@ public final class ZeppelinRuns implements LocalRuns {
             services.metadata(),
             services.servers(),
             this,
+            member::schedules,
             services.retries()::submit,
             services.config().get(Settings.RUNS_HISTORY_COUNT),
             new RunLimits(
@@ -171,7 +172,7 @@ public final class ZeppelinRuns implements LocalRuns {
       boolean isolated,
       Map<String, Object> parameters)
       throws IOException {
-    String id = member.awaitedRun().orElseGet(RunCoordinator::newId);
+    String id = member.awaitedRun().orElseGet(Run::newId);
     Run run = coordinator.newRun(id, note.getId(), Run.Trigger.REST, user.getUser()).build();
     ZeppelinRun execution = wholeNote(note, run, user, isolated, parameters);
     if (!blocking) {
@@ -464,7 +465,6 @@ public final class ZeppelinRuns implements LocalRuns {
 
   @Override
   public String seal(Map<String, Object> parameters) throws IOException {
-
     RunSetup setup = new RunSetup(RunSetup.Mode.NOTE);
     store(new RunSetup.Parameters(parameters), setup);
     if (setup.tooLarge) {
@@ -543,7 +543,7 @@ public final class ZeppelinRuns implements LocalRuns {
 
   /** Empty unless a run waits for the job. */
   public Optional<ZeppelinRun.Execution> executionOf(ParagraphJob job) {
-    return Optional.ofNullable(executions.get(job.noteId())).filter(step -> step.isOf(job));
+    return Optional.ofNullable(executions.get(job.noteId())).filter(step -> job.equals(step.job));
   }
 
   Jobs jobs() {
@@ -558,11 +558,6 @@ public final class ZeppelinRuns implements LocalRuns {
   @Override
   public boolean owns(String noteId) {
     return member.openNotes().owners().owns(noteId);
-  }
-
-  @Override
-  public List<Schedule> schedules() {
-    return member.schedules();
   }
 
   public Note note(String noteId) throws IOException {

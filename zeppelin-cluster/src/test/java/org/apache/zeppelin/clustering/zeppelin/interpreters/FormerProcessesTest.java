@@ -697,7 +697,7 @@ public class FormerProcessesTest {
   private static Cancel cancel(Unreliable user, int number) throws TException {
     JobRecord job = record(number);
     job.bind(1, true);
-    return new JobCancel(job.idInProcess(), "session", Counting.class.getName()).send(user);
+    return ParagraphSends.cancel(user, job.idInProcess(), "session", Counting.class.getName());
   }
 
   private static RemoteInterpreterContext context(String paragraphId) {

@@ -78,7 +78,7 @@ public class ClusterMetricsTest {
             new BackupReport("b:1", 1_000, 60_000, "", "/my backups"),
             new BackupReport("c:1", 80_000, 3_600_000, "", "/my backups"));
     metrics.backups(() -> backups, () -> 200_000);
-    metrics.runs(RunCounts.of(runs), () -> 2);
+    metrics.runs(new RunCounts(runs), () -> 2);
     registry.add(prometheus);
   }
 
