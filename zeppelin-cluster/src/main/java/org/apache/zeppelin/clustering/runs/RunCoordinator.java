@@ -169,8 +169,7 @@ public final class RunCoordinator implements Runs, MetadataListener, AutoCloseab
   public Supplier<Optional<Run>> commit(Run run, LocalRun execution) throws IOException {
     RunDriver driver = begin(run, execution);
     CompletableFuture<Optional<Run>> ended = new CompletableFuture<>();
-    Runnable work =
-        () -> ended.completeAsync(() -> drive(run, execution, driver), Runnable::run);
+    Runnable work = () -> ended.completeAsync(() -> drive(run, execution, driver), Runnable::run);
     // A cancel does not wait for that thread.
     waiting.put(run.noteId(), work);
     return () -> {

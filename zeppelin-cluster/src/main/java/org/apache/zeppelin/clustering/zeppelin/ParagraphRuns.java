@@ -6,17 +6,20 @@ import com.google.gson.JsonParser;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.thrift.TException;
 import org.apache.zeppelin.clustering.hooks.ClusterRuns;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.interpreters.BoundedMap;
 import org.apache.zeppelin.clustering.interpreters.ProcessEnds;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.jobs.JobLife.Answer;
@@ -74,12 +77,18 @@ final class ParagraphRuns implements ClusterRuns {
   private static final String LOST_START =
       "A z.run or z.runNote may not have started its paragraphs: it was refused, or a server was"
           + " not reachable. Check them before you try again";
+  private static final String OUTAGE =
+      "A server was not reachable while code of this note ran. If that code calls z.run or"
+          + " z.runNote, check that those paragraphs have started";
 
   private final CurrentParagraph paragraph;
   private final ParagraphSends sends;
   private final Jobs jobs;
   private final ThreadFlag kept;
   private final Supplier<ClusterMember> member;
+
+  /** The notices of an outage that no page has shown yet, by note and user. */
+  private final Map<String, String> untold = Collections.synchronizedMap(BoundedMap.lru(1_000));
 
   /**
    * @param member waits until this server has joined the cluster
@@ -365,13 +374,9 @@ final class ParagraphRuns implements ClusterRuns {
       String code,
       RemoteInterpreterContext context)
       throws TException {
-    BooleanSupplier lostStart = watchStarts(code);
+    Consumer<RemoteInterpreterResult> warn = watchStarts(client);
     RemoteInterpreterResult answer = sends.interpret(client, sessionId, className, code, context);
-    if (InterpreterResult.Code.SUCCESS.name().equals(answer.getCode())
-        && lostStart.getAsBoolean()) {
-      answer.addToMsg(new RemoteInterpreterResultMessage("TEXT", LOST_START + "."));
-      step().ifPresent(step -> step.warn(LOST_START));
-    }
+    warn.accept(answer);
     DeadPython.explain(
         className,
         answer,
@@ -379,14 +384,30 @@ final class ParagraphRuns implements ClusterRuns {
     return answer;
   }
 
-  private BooleanSupplier watchStarts(String code) {
-    ParagraphJob job = jobs.current().orElse(null);
-    if (job == null || job.record().kind() != Kind.CODE || !sends.hidesLostStarts(job.record())) {
-      return () -> false;
+  private Consumer<RemoteInterpreterResult> watchStarts(Client client) {
+    ParagraphJob job = jobs.current().filter(own -> own.record().kind() == Kind.CODE).orElse(null);
+    if (job == null) {
+      return answer -> {};
     }
     LostStarts starts = member.get().interpreters().events().lostStarts();
+    int failures = starts.count(job.noteId(), job.shown().getId());
     boolean resumed = !job.life().isUnsent();
-    return starts.watch(job.record().group(), job.noteId(), job.shown().getId(), code, resumed);
+    BooleanSupplier lostManager = paragraph.process().map(starts::watchManager).orElse(() -> false);
+    return answer -> {
+      boolean success = Code.SUCCESS.name().equals(answer.getCode());
+      if (!success || !sends.hidesLostStarts(client, job.record())) {
+        return;
+      }
+      if (starts.count(job.noteId(), job.shown().getId()) > failures) {
+        answer.addToMsg(new RemoteInterpreterResultMessage("TEXT", LOST_START + "."));
+        step().ifPresent(step -> step.warn(LOST_START));
+      } else if (resumed || lostManager.getAsBoolean()) {
+        // A call that reaches no server leaves no trace. Most code makes none, so its result stays.
+        LOGGER.warn("Calls of a job to its server may be lost {}", job);
+        untold.put(job.noteId() + " " + started().getUser(), OUTAGE + ".");
+        step().ifPresent(step -> step.warn(OUTAGE));
+      }
+    };
   }
 
   /** Removes the user's ticket, because anyone who reads it can act as the user on every server. */
@@ -442,6 +463,10 @@ final class ParagraphRuns implements ClusterRuns {
     LocalEffects effects = member.get().interpreters().effects();
     notices.tell(started(), result, () -> effects.explain(started(), interpreter, result));
     notices.tell(started(), result, () -> ends.takeReason(process.ref(), noteId));
+    if (result.code() == Code.SUCCESS) {
+      String reader = noteId + " " + started().getUser();
+      notices.tell(started(), result, () -> Optional.ofNullable(untold.remove(reader)));
+    }
   }
 
   @Override

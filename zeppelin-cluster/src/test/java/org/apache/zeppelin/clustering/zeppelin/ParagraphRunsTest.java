@@ -8,9 +8,9 @@ import static org.junit.Assert.assertSame;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
-import static org.mockito.ArgumentMatchers.anyBoolean;
 import static org.mockito.ArgumentMatchers.contains;
 import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
+import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
@@ -23,19 +23,25 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Supplier;
+import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.jobs.JobRecord;
 import org.apache.zeppelin.clustering.jobs.TestJob;
+import org.apache.zeppelin.clustering.zeppelin.browsers.ParagraphNotices;
 import org.apache.zeppelin.clustering.zeppelin.events.LostStarts;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.CurrentParagraph;
 import org.apache.zeppelin.clustering.zeppelin.jobs.Jobs;
 import org.apache.zeppelin.clustering.zeppelin.jobs.ParagraphJob;
+import org.apache.zeppelin.clustering.zeppelin.release.ReceivedParagraphs.Reply;
 import org.apache.zeppelin.clustering.zeppelin.runs.ZeppelinRun.Execution;
 import org.apache.zeppelin.interpreter.Interpreter;
 import org.apache.zeppelin.interpreter.InterpreterContext;
 import org.apache.zeppelin.interpreter.InterpreterException;
+import org.apache.zeppelin.interpreter.InterpreterResult;
 import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterContext;
 import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterResult;
 import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterService.Client;
+import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.user.AuthenticationInfo;
 import org.apache.zeppelin.user.UserCredentials;
@@ -45,7 +51,7 @@ import org.junit.function.ThrowingRunnable;
 
 public class ParagraphRunsTest {
 
-  private final CurrentParagraph paragraph = new CurrentParagraph(noteId -> null);
+  private final CurrentParagraph paragraph = mock(CurrentParagraph.class);
   private final ClusterMember member = mock(ClusterMember.class, RETURNS_DEEP_STUBS);
   private final Jobs jobs = mock(Jobs.class);
   private final ParagraphJob job = mock(ParagraphJob.class, RETURNS_DEEP_STUBS);
@@ -120,12 +126,14 @@ public class ParagraphRunsTest {
     assertRefused("owner: host2");
   }
 
-  private String resultAfterALostStart(boolean hasJar) throws Exception {
-    JobRecord record = TestJob.record("owner 1", "p", "group", "session");
-    record.bind(1, hasJar);
+  /** The reply is that of a process which this server has not used; null without the jar. */
+  private String resultIn(Reply reply, int failedStarts) throws Exception {
+    JobRecord record = TestJob.record("owner 1", "p", "group of " + reply, "session");
+    record.bind(1, reply != null);
     when(job.record()).thenReturn(record);
+    when(member.processCalls().prepare(any())).thenReturn(Optional.ofNullable(reply));
     LostStarts starts = member.interpreters().events().lostStarts();
-    when(starts.watch(any(), any(), any(), any(), anyBoolean())).thenReturn(() -> true);
+    when(starts.count(any(), any())).thenReturn(5, 5 + failedStarts);
     Client client = mock(Client.class);
     when(client.recv_interpret())
         .thenReturn(new RemoteInterpreterResult("SUCCESS", new ArrayList<>(), "", "", ""));
@@ -137,9 +145,46 @@ public class ParagraphRunsTest {
   @Test
   public void aLostStartIsShownUnlessTheProcessRaisesAnErrorForIt() throws Exception {
     begin();
-    assertEquals("[]", resultAfterALostStart(true));
-    assertTrue(resultAfterALostStart(false).contains("may not have started"));
+    assertEquals("[]", resultIn(Reply.TELLS_STATE, 1));
+    assertTrue(resultIn(null, 1).contains("may not have started"));
     verify(step).warn(contains("may not have started"));
+  }
+
+  @Test
+  public void theNextOwnerWarnsTheRunOfAnyCodeInAnOlderProcess() throws Exception {
+    begin();
+    when(job.life().isUnsent()).thenReturn(false);
+    assertEquals("[]", resultIn(Reply.TELLS_STATE, 0));
+    verify(step, never()).warn(any());
+    assertEquals("[]", resultIn(Reply.TAKES_IDS, 0));
+    verify(step).warn(contains("not reachable while"));
+  }
+
+  @Test
+  public void theNoticeOfALostManagerWaitsForAPageAndIsShownOnce() throws Exception {
+    begin();
+    Note note = new Note();
+    when(job.noteId()).thenReturn(note.getId());
+    when(job.life().isUnsent()).thenReturn(true);
+    when(paragraph.note()).thenReturn(Optional.of(note));
+    when(paragraph.process()).thenReturn(Optional.of(mock(RunningProcess.class)));
+    LostStarts starts = member.interpreters().events().lostStarts();
+    when(starts.watchManager(any())).thenReturn(() -> false).thenReturn(() -> true);
+    resultIn(null, 0);
+    verify(step, never()).warn(any());
+    assertEquals("[]", resultIn(null, 0));
+    InterpreterResult success = new InterpreterResult(InterpreterResult.Code.SUCCESS);
+    runs.answered(null, true, success, null);
+
+    List<String> shown = new ArrayList<>();
+    ParagraphNotices notices = member.paragraphNotices();
+    doAnswer(call -> call.<Supplier<Optional<String>>>getArgument(2).get().map(shown::add))
+        .when(notices)
+        .tell(any(), any(), any());
+    runs.answered(null, true, success, null);
+    runs.answered(null, true, success, null);
+    assertEquals(1, shown.size());
+    assertTrue(shown.get(0), shown.get(0).contains("not reachable while"));
   }
 
   @Test

@@ -8,6 +8,7 @@ import java.util.function.BooleanSupplier;
 import org.apache.thrift.TException;
 import org.apache.zeppelin.clustering.interpreters.BoundedMap;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
+import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 
 /**
@@ -43,29 +44,26 @@ public final class LostStarts {
     failures.merge(List.of(noteId, paragraphId), 1, Integer::sum);
   }
 
-  private synchronized int count(String noteId, String paragraphId) {
+  /** How many calls of the paragraph have failed at a server. */
+  public synchronized int count(String noteId, String paragraphId) {
     return failures.getOrDefault(List.of(noteId, paragraphId), 0);
   }
 
   /**
-   * Call this before a job is sent, and the result after its answer. That call can block.
-   *
-   * @param resumed true if the job has lost its owner or its connection
+   * Call this before a job is sent, and the result after its answer. That call can block. It is
+   * true if the process has lost its manager, to which it sends all its calls.
    */
-  public BooleanSupplier watch(
-      String group, String noteId, String paragraphId, String code, boolean resumed) {
-    int before = count(noteId, paragraphId);
-    Optional<String> manager = managerSession(group);
-    // A call that reaches no server leaves no trace, so only the text shows that there may be one.
-    return () ->
-        count(noteId, paragraphId) > before
-            || (code.contains("z.run") && (resumed || hasLost(group, manager)));
+  public BooleanSupplier watchManager(RunningProcess process) {
+    String group = process.interpreterGroupId();
+    // The local state may lack a new process.
+    String before = managerSession(group).orElse(process.managerSession());
+    return () -> isUnreachable(group) || !managerSession(group).orElse(before).equals(before);
   }
 
   /** A short job ends before the cluster has replaced a lost manager. */
-  private boolean hasLost(String group, Optional<String> manager) {
-    return cluster.processes().otherManagerOf(group).filter(s -> !reaches(s, group, "")).isPresent()
-        || !manager.equals(managerSession(group));
+  private boolean isUnreachable(String group) {
+    Optional<String> manager = cluster.processes().otherManagerOf(group);
+    return manager.isPresent() && !reaches(manager.get(), group, "");
   }
 
   private Optional<String> managerSession(String group) {

@@ -205,9 +205,14 @@ public final class ParagraphSends {
   }
 
   /** True if the process only logs a failed {@code z.run}: it has no jar, or that of 0.2.0. */
-  public boolean hidesLostStarts(JobRecord job) {
-    Optional<Reply> reply = prepared.get(new ProcessRef(job.group(), job.epoch()));
-    return job.idInProcess().isEmpty() || Optional.of(Reply.TAKES_IDS).equals(reply);
+  public boolean hidesLostStarts(Client client, JobRecord job) {
+    ProcessRef process = new ProcessRef(job.group(), job.epoch());
+    try {
+      return job.idInProcess().isEmpty()
+          || !prepare(client, process).equals(Optional.of(Reply.TELLS_STATE));
+    } catch (TException e) {
+      return true;
+    }
   }
 
   /**

@@ -41,6 +41,7 @@ import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
 import org.apache.zeppelin.clustering.interpreters.ProcessDirectory;
 import org.apache.zeppelin.clustering.interpreters.ProcessRuns;
 import org.apache.zeppelin.clustering.interpreters.RunRegistry;
+import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.rpc.wire.EventCall;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.AngularVariables;
@@ -303,21 +304,21 @@ public class EventGatewayTest {
         audit.take());
   }
 
-  private BooleanSupplier watch(String noteId, String code, boolean resumed) {
-    return gateway.lostStarts().watch("md", noteId, "p", code, resumed);
+  private BooleanSupplier watch(String noteId) {
+    int before = gateway.lostStarts().count(noteId, "p");
+    return () -> gateway.lostStarts().count(noteId, "p") > before;
   }
 
   @Test
   public void theServerOfTheCallingJobLearnsOfARefusedRun() throws Exception {
     when(runs.notesOf("md", "p")).thenReturn(List.of("here", "note"));
-    BooleanSupplier here = watch("here", "library()", false);
-    BooleanSupplier there = watch("note", "library()", false);
+    BooleanSupplier here = watch("here");
+    BooleanSupplier there = watch("note");
     Object[] run = of(new RunParagraphsEvent("private", List.of(), List.of(), "p"));
 
     assertThrows(InterpreterRPCException.class, () -> gateway.forward("runParagraphs", run));
 
     assertTrue(here.getAsBoolean());
-    assertFalse("the next job", watch("here", "library()", false).getAsBoolean());
     assertFalse(there.getAsBoolean());
     ArgumentCaptor<EventCall> sent = ArgumentCaptor.forClass(EventCall.class);
     verify(relay).deliver(eq("other"), sent.capture());
@@ -332,7 +333,7 @@ public class EventGatewayTest {
   public void aFailedSaveIsALostStartButAWrongIdIsNot() throws Exception {
     when(runs.notesOf("md", "p")).thenReturn(List.of("N"));
     when(runs.ran("md", "N", "p")).thenReturn(true);
-    BooleanSupplier lost = watch("N", "z.run('q')", false);
+    BooleanSupplier lost = watch("N");
     Object[] run = of(new RunParagraphsEvent("N", List.of("q"), List.of(), "p"));
     gateway.forward("runParagraphs", run);
     for (String error : List.of("java.io.IOException: Not existed paragraphId: q", "not saved")) {
@@ -343,20 +344,21 @@ public class EventGatewayTest {
   }
 
   @Test
-  public void codeWithARunIsInDoubtAfterTheLossOfAServer() throws Exception {
+  public void aJobLearnsOfTheLossOfItsManager() throws Exception {
+    RunningProcess used = new RunningProcess("md", 1, "manager", "first", "host", 1, null);
+    BooleanSupplier lost = gateway.lostStarts().watchManager(used);
     ProcessEntry process = new ProcessEntry().setManagerSession("first");
     when(processes.running("md")).thenReturn(Optional.of(process));
     when(processes.otherManagerOf("md")).thenReturn(Optional.of("manager"));
-    BooleanSupplier lost = watch("N", "z.runNote('M')", false);
-    assertFalse(lost.getAsBoolean());
-    assertTrue("another owner", watch("N", "z.run('q')", true).getAsBoolean());
+    assertFalse("the entry of a new process has arrived", lost.getAsBoolean());
 
     process.setManagerSession("second");
     assertTrue("another manager", lost.getAsBoolean());
+    BooleanSupplier next = gateway.lostStarts().watchManager(used);
+    assertFalse("the next job", next.getAsBoolean());
 
     when(relay.deliver(eq("manager"), any())).thenThrow(new IOException("it has left"));
-    assertTrue("before the takeover", watch("N", "z.run('q')", false).getAsBoolean());
-    assertFalse(watch("N", "print(1)", true).getAsBoolean());
+    assertTrue("before the takeover", next.getAsBoolean());
   }
 
   private static Object[] of(Object argument) {

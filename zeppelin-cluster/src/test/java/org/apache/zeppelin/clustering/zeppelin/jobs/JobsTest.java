@@ -491,7 +491,7 @@ public class JobsTest {
     changeOwner(true);
     ParagraphJob next = step("p", true);
 
-    verify(server, timeout(60_000).atLeastOnce()).cancel(same(next.record()), any());
+    verify(server, timeout(60_000).atLeastOnce()).cancel(same(next.record()), eq("Shell"));
     assertFalse(step("q", false).life().isCancelled());
     former.abandon();
     next.abandon();
