@@ -130,9 +130,7 @@ public final class RunDriver {
       try {
         local.begin();
         int first = position;
-        // First completes what a former driver has begun.
-        if (state.sent.isEmpty()
-            || goesOnAfter(local.recover(state.sent, state.mark, this), true)) {
+        if (resume()) {
           runParagraphs(handsOver, position > first);
         }
       } catch (IOException | RuntimeException e) {
@@ -141,6 +139,11 @@ public final class RunDriver {
       }
     }
     return !left() && finish() ? Optional.of(state.run) : Optional.empty();
+  }
+
+  /** Completes what a former driver has begun. Returns true if the run goes on. */
+  private boolean resume() {
+    return state.sent.isEmpty() || goesOnAfter(local.recover(state.sent, state.mark, this), true);
   }
 
   private void runParagraphs(BooleanSupplier handsOver, boolean recovered) {
