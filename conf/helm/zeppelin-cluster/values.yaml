@@ -66,7 +66,7 @@ drainSeconds: 600
 launcher:
   enabled: false
   # Empty: the image of the servers. Its Python is too old for %spark.pyspark: "The image" in
-  # docs/installation.md says how to add one.
+  # docs/docker.md says how to add one.
   image: ""
 
 # For the Prometheus Operator. The chart refuses it with zeppelin.ssl, because Prometheus calls
