@@ -302,7 +302,7 @@ public final class Warming implements MetadataListener, AutoCloseable {
             .filter(process -> process.getInterpreterGroupId().contains("-isolated-"))
             .map(ProcessEntry::getNoteId)
             .collect(Collectors.toSet());
-    runs.schedules().stream()
+    runs.coordinator().schedules().stream()
         .filter(schedule -> schedule.nextMillis() - scannedMillis > LATEST_MILLIS)
         .filter(
             schedule ->
