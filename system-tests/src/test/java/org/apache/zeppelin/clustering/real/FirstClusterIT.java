@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -67,7 +68,8 @@ public class FirstClusterIT extends InstallScripts {
     for (String host : MACHINES) {
       boot(host);
     }
-    String write = "cd /opt/zeppelin/notebook; mkdir Reports; echo '%s' >Reports/Sales_2A94M5J2Z.zpln";
+    String write =
+        "cd /opt/zeppelin/notebook; mkdir Reports; echo '%s' >Reports/Sales_2A94M5J2Z.zpln";
     succeed(shell("host1", "$", String.format(write, NOTE.replace('\'', '"'))));
     StartedClusters.CLUSTERS.incrementAndGet();
     StartedClusters.SERVERS.addAndGet(SERVERS.size());
@@ -118,14 +120,28 @@ public class FirstClusterIT extends InstallScripts {
     List<MatchResult> steps = STEP.matcher(page).results().collect(Collectors.toList());
     assertFalse("the page has no commands", steps.isEmpty());
     for (MatchResult step : steps) {
-      for (String host : step.group(1).equals("all") ? SERVERS : List.of(step.group(1))) {
-        try {
-          type(host, step.group(2), step.group(3), step.group(4));
-        } catch (AssertionError e) {
-          String logs = run(shell(host, "#", "tail -n 30 /opt/zeppelin/logs/*")).said;
-          throw new AssertionError(
-              step.group() + "but " + host + " printed:\n" + last.said + "Its logs:\n" + logs, e);
-        }
+      if (step.group(3).endsWith("zeppelin-daemon.sh start")) {
+        Turns.inTurn(() -> start(step));
+      } else {
+        play(step);
+      }
+    }
+  }
+
+  /** Waits without the command line, whose JVMs would take the processors from the servers. */
+  private void start(MatchResult step) throws IOException, InterruptedException {
+    play(step);
+    Launcher.USUAL.at(top, server -> address("host1"), 8080, Map.of()).awaitOnline(1);
+  }
+
+  private void play(MatchResult step) throws IOException, InterruptedException {
+    for (String host : step.group(1).equals("all") ? SERVERS : List.of(step.group(1))) {
+      try {
+        type(host, step.group(2), step.group(3), step.group(4));
+      } catch (Exception | AssertionError e) {
+        String logs = run(shell(host, "#", "tail -n 30 /opt/zeppelin/logs/*")).said;
+        throw new AssertionError(
+            step.group() + "but " + host + " printed:\n" + last.said + "Its logs:\n" + logs, e);
       }
     }
   }
@@ -154,7 +170,9 @@ public class FirstClusterIT extends InstallScripts {
     return String.format("base64 -d <<<%1$s >%3$s; chmod %2$s %3$s", content, mode, copy.group(3));
   }
 
-  /** A line of three dots stands for any number of lines; within a line, they stand for any text. */
+  /**
+   * A line of three dots stands for any number of lines; within a line, they stand for any text.
+   */
   private static boolean matches(String shown, String printed) {
     return printed.matches(
         shown

@@ -10,6 +10,7 @@ import java.util.Set;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.junit.Test;
 
+/** What a lock-out tells the administrator. */
 public class DepartedUsersTest {
 
   @Test

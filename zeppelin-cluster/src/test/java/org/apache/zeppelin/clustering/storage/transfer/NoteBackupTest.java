@@ -33,6 +33,7 @@ import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
 
+/** The progress that a backup reports. */
 public class NoteBackupTest {
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
