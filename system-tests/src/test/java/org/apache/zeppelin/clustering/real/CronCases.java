@@ -514,11 +514,14 @@ public class CronCases {
     int leader = 2;
     String id = ann.server(1, leader).get("id").getAsString();
     ann.post(1, "/cluster/leader", Map.of("server", id));
+    ann.awaitHealth(1, "the time zone");
+    Scheduled noon = new Scheduled(1);
+    noon.schedule(1, "0 0 12 1 1 ? 2098");
     for (int server : new int[] {1, 3}) {
       cluster.await(
           "the time zone of the leader",
-          () -> ann.log(server),
-          log -> log.contains("leader=GMT+0" + leader + ":00"));
+          () -> ann.get(server, "/cluster/runs/" + noon.id).toString(),
+          runs -> runs.contains("2098-01-01T" + (12 - leader)));
     }
     cluster.await("time before the next hour", () -> LocalTime.now().getMinute(), m -> m < 59);
     List<Scheduled> notes = new ArrayList<>();
