@@ -92,9 +92,11 @@ public final class SegmentStore {
       Files.delete(file);
     }
     // If the last process was killed, some names may not be on disk yet. Each rename has also
-    // changed the first of these directories, and each new note the second.
+    // changed the first of these directories, each new note the second, and the first start the
+    // third.
     disk.flushNames(unfinished);
     disk.flushNames(directory);
+    disk.flushNames(directory.toAbsolutePath().getParent());
   }
 
   /** Returns a store for reading only. It creates no directory, and renames no damaged file. */

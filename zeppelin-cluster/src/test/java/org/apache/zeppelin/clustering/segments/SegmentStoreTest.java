@@ -93,6 +93,16 @@ public class SegmentStoreTest {
   }
 
   @Test
+  public void aStartFlushesTheNamesThatAKilledProcessHasCreated() throws IOException {
+    Files.createDirectories(notes.resolve(".unfinished"));
+    Disk disk = new Disk();
+    new SegmentStore(notes, 0, disk);
+    assertEquals(
+        List.of(".unfinished before the name", " before the name", ".. before the name"),
+        disk.calls);
+  }
+
+  @Test
   public void afterAFailedFsyncThereIsNoSegment() throws IOException {
     for (int good = 0; good < 3; good++) {
       Disk disk = new Disk();
