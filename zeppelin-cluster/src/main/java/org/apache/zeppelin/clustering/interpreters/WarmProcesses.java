@@ -149,7 +149,7 @@ public final class WarmProcesses {
       mark = Blocking.await(metadata.get(PREFIX + group));
     }
     // The copy of a manager that lags can still lack the claim.
-    return isUsable(process) || metadata.local().version(ProcessCommands.key(group)) == 0;
+    return metadata.local().index() < process.getEpoch() || isUsable(process);
   }
 
   /** False if the process has ended or is being stopped, according to the local view. */
