@@ -407,7 +407,10 @@ public class ImportAndMirrorIT {
         awaitText(() -> ann.get(server, "/cluster/status"), "The last attempt has failed");
         assertFalse(metrics(server).contains("mirror_failures 0.0"));
       }
-      assertFalse(bob.get(1, "/cluster/status").toString().contains("mirror"));
+      // The servers have different URLs, and health names that setting to all users.
+      String shown = bob.get(1, "/cluster/status").toString();
+      assertFalse(
+          shown, shown.replace("differ in zeppelin.cluster.mirror.url", "").contains("mirror"));
     } finally {
       Files.move(away, remote);
     }
