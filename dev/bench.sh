@@ -83,6 +83,7 @@ usage: dev/bench.sh BENCHMARK [OPTION]...
   --windows A,B  with team: third (minute), settled (JIT), idle (default: all three)
   --fsync N,N    with team: the milliseconds that are added to each fsync (default: 0,5)
   --warm-up N    with team: the longest warm-up before "settled", in seconds (default: 900)
+  --md           with team: run %md instead of %python
   --module JAR   with run: also compare with three servers that have this build of the module;
                  with start, team and tree: the cluster has this build
   --rows A,B     with start: measure only these rows
@@ -113,6 +114,7 @@ module=''
 rows=''
 notes=''
 tls=false
+md=false
 shared=false
 processes=''
 servers=1,3,5
@@ -224,6 +226,7 @@ while (($#)); do
       esac
       shift
       ;;
+    --md) md=true ;;
     --tls) tls=true ;;
     --shared-storage) shared=true ;;
     --json) form=json ;;
@@ -233,6 +236,7 @@ while (($#)); do
 done
 [[ -z $rows || $what == start ]] || fail "--rows can be used only with start"
 $tls && [[ ! $what =~ ^(metadata|team)$ ]] && fail "--tls can be used only with metadata and team"
+$md && [[ $what != team ]] && fail "--md can be used only with team"
 $shared && [[ $what != notes ]] && fail "--shared-storage can be used only with notes"
 [[ $dir == /* ]] || dir=$PWD/$dir
 
@@ -264,6 +268,6 @@ fi
 [[ -z $notes ]] || option=("$notes")
 exec "$java" "-Dcluster.script=$root/dev/cluster.sh" "-Dcluster.jar=$jar" \
   "-Dcluster.zeppelin=$zeppelin" "-Dbench.secret=$dir/secret" "-Dbench.module=$module" \
-  "-Dbench.servers=$servers" \
+  "-Dbench.servers=$servers" "-Dbench.md=$md" \
   -cp "$classes:$helpers:$jar:$root/dev/home/target/zeppelin/lib/*" \
   "$main" "$what" "$dir" "$rounds" "$form" ${option[@]+"${option[@]}"}

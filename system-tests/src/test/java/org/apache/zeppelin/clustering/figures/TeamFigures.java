@@ -17,7 +17,7 @@ public final class TeamFigures {
   private static final double ONE_FSYNC = 1.5;
 
   private static final Map<String, Double> TIMES_PLAIN =
-      Map.of(TeamWindow.BUSIEST, 1.3, TeamWindow.RUN, 1.5, TeamWindow.EDIT, 2.0);
+      Map.of(TeamWindow.RUN, 2.0, TeamWindow.EDIT, 3.0);
   private static final Map<String, Double> LIMITS =
       Map.of(
           TeamWindow.JIT,

@@ -39,10 +39,10 @@ public class TeamFiguresTest {
     figures.add(servers, TeamFigures.SETTLED, delay, window);
   }
 
-  private void assertReports(String... parts) {
+  private void assertReports(String part) {
     String text =
         report.text().replaceAll("\\s+", " ").replaceAll(" \\(\\S+ to \\S+\\)| ?, n=1", "");
-    assertTrue(text, text.contains(String.join(" ", parts)));
+    assertTrue(text, text.contains(part));
     assertFalse(text, text.contains("NaN") || text.contains("Infinity"));
   }
 
@@ -62,17 +62,15 @@ public class TeamFiguresTest {
   @Test
   public void comparesWithPlainThreeServersAndAFastDisk() {
     settled(1, 0, 4, 2);
-    settled(3, 0, 8, 6);
-    settled(3, 5, 8, 21);
-    settled(5, 0, 6, 6);
-    assertReports(
-        "busiest server 40 ms an action 2 times a plain Zeppelin: 20",
-        "goal, at most 1.30 times baseline: MISSED");
-    assertReports("6 ms 3 times a plain Zeppelin: 2 goal, at most 2 times baseline: MISSED");
-    assertReports("9 ms 1 times a plain Zeppelin: 9 goal, at most 1.50 times baseline: met");
+    settled(3, 0, 8, 8);
+    settled(3, 5, 8, 23);
+    settled(5, 0, 6, 8);
+    assertReports("busiest server 40 ms an action 2 times a plain Zeppelin: 20");
+    assertReports("8 ms 4 times a plain Zeppelin: 2 goal, at most 3 times baseline: MISSED");
+    assertReports("9 ms 1 times a plain Zeppelin: 9 goal, at most 2 times baseline: met");
     assertReports("an edit, median, waits for 3 fsync times goal, at most 1.50: MISSED");
     assertReports("0.75 times 3 servers: 40");
-    assertFalse(report.text().replaceAll("\\s+", " ").contains("at most 1.30 times baseline: met"));
+    assertFalse(report.text().replaceAll("\\s+", " ").contains("at most 3 times baseline: met"));
   }
 
   @Test

@@ -9,8 +9,9 @@ enum ShortText {
   SAMPLE("sample", "echo WORD", "WORD\n"),
   MD("md", "WORD", "<p>WORD</p>");
 
-  /** Python, if the release has it. */
-  static final ShortText CODE = EffectCluster.releaseHas("python") ? PYTHON : SAMPLE;
+  /** Markdown with {@code bench.sh --md}; otherwise Python, if the release has it. */
+  static final ShortText CODE =
+      Boolean.getBoolean("bench.md") ? MD : EffectCluster.releaseHas("python") ? PYTHON : SAMPLE;
 
   private static final Gson GSON = new Gson();
 
