@@ -24,6 +24,8 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.interpreters.FakeWorld;
+import org.apache.zeppelin.clustering.interpreters.NodesOfCase;
+import org.apache.zeppelin.clustering.interpreters.NodesOfCase.OnRaft;
 import org.apache.zeppelin.clustering.interpreters.TestNode;
 import org.apache.zeppelin.clustering.interpreters.TestNodes;
 import org.apache.zeppelin.clustering.metadata.Blocking;
@@ -45,9 +47,8 @@ import org.junit.Before;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.experimental.categories.Category;
-import org.junit.rules.TemporaryFolder;
 
-/** Three servers with real Raft and scheduled notes. Each executes one run at a time. */
+/** Three servers with scheduled notes. Each executes one run at a time. */
 @Category(Slow.class)
 public class CronCoordinatorTest {
 
@@ -58,7 +59,7 @@ public class CronCoordinatorTest {
 
   private static final long WAIT_MILLIS = 200;
 
-  @Rule public final TemporaryFolder folder = new TemporaryFolder();
+  @Rule public final NodesOfCase ofCase = new NodesOfCase();
 
   private final List<TestNode> nodes = new ArrayList<>();
   private final List<Local> locals = new ArrayList<>();
@@ -263,7 +264,7 @@ public class CronCoordinatorTest {
 
   @Before
   public void up() throws Exception {
-    nodes.addAll(TestNodes.three(folder, new FakeWorld(), message -> message));
+    nodes.addAll(ofCase.three(new FakeWorld(), message -> message));
     for (TestNode node : nodes) {
       locals.add(new Local(node));
     }
@@ -297,6 +298,7 @@ public class CronCoordinatorTest {
   }
 
   @Test
+  @OnRaft
   public void eachFiringRunsOnceWhenAllServersFireTogether() throws Exception {
     ExecutorService clocks = Executors.newFixedThreadPool(nodes.size());
     try {
@@ -447,6 +449,7 @@ public class CronCoordinatorTest {
   }
 
   @Test
+  @OnRaft
   public void anotherServerRunsTheNoteAfterItsOwnerHasCrashed() throws Exception {
     local(0).onFiring(1);
     crash(0);
@@ -459,6 +462,7 @@ public class CronCoordinatorTest {
   }
 
   @Test
+  @OnRaft
   public void theNextOwnerRunsAFiringThatWasTakenButNotBegun() throws Exception {
     local(0).hold(NOTE, 1);
     for (int server = 1; server < nodes.size(); server++) {

@@ -15,6 +15,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.zeppelin.clustering.Slow;
+import org.apache.zeppelin.clustering.interpreters.NodesOfCase.OnRaft;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.rpc.wire.StaleException;
@@ -61,6 +62,7 @@ public class DrainedProcessesTest extends ProcessServers {
   }
 
   @Test
+  @OnRaft
   public void callsSucceedWhileTheProcessIsHandedOver() throws Exception {
     RunningProcess process = find(0);
     AtomicBoolean using = new AtomicBoolean(true);

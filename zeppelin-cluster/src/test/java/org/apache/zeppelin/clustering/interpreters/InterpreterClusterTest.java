@@ -20,6 +20,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.Slow;
+import org.apache.zeppelin.clustering.interpreters.NodesOfCase.OnRaft;
 import org.apache.zeppelin.clustering.metadata.MetadataUnavailableException;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
@@ -35,6 +36,7 @@ import org.junit.experimental.categories.Category;
 public class InterpreterClusterTest extends ProcessServers {
 
   @Test
+  @OnRaft
   public void serversThatLaunchAtOnceGetOneProcess() throws Exception {
     ExecutorService threads = Executors.newFixedThreadPool(30);
     try {
@@ -156,6 +158,7 @@ public class InterpreterClusterTest extends ProcessServers {
   }
 
   @Test
+  @OnRaft
   public void withoutAMajorityTheErrorNamesTheMissingServers() {
     nodes.get(1).crash();
     nodes.get(2).crash();
@@ -177,6 +180,7 @@ public class InterpreterClusterTest extends ProcessServers {
   }
 
   @Test
+  @OnRaft
   public void requestDuringAStopGetsTheNextProcess() throws Exception {
     RunningProcess first = find(0);
     String forgotten = GROUP + "@" + first.epoch();

@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.zeppelin.clustering.Slow;
+import org.apache.zeppelin.clustering.interpreters.NodesOfCase.OnRaft;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
@@ -144,6 +145,7 @@ public class ProcessControlTest extends ProcessServers {
   }
 
   @Test
+  @OnRaft
   public void aProcessIsNotMovedToAServerThatHasJustCrashed() throws Exception {
     find(0);
     nodes.get(2).crash();
@@ -157,6 +159,7 @@ public class ProcessControlTest extends ProcessServers {
 
   /** The administrator and the drain can select different servers at the same time. */
   @Test
+  @OnRaft
   public void aMoveDuringADrainLeavesOneManager() throws Exception {
     RunningProcess process = find(0);
     nodes.get(1).servers.drain(nodes.get(0).id, Drain.STAY);

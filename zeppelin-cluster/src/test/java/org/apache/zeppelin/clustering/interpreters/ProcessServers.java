@@ -10,14 +10,13 @@ import org.apache.zeppelin.clustering.rpc.wire.InterpreterParam;
 import org.junit.After;
 import org.junit.Before;
 import org.junit.Rule;
-import org.junit.rules.TemporaryFolder;
 
-/** Three servers with real Raft and real calls that share simulated interpreter processes. */
+/** Three servers with real calls that share simulated interpreter processes. */
 abstract class ProcessServers {
 
   static final String GROUP = "sample-shared_process";
 
-  @Rule public final TemporaryFolder folder = new TemporaryFolder();
+  @Rule public final NodesOfCase ofCase = new NodesOfCase();
 
   final FakeWorld world = new FakeWorld();
   final List<TestNode> nodes = new ArrayList<>();
@@ -28,8 +27,7 @@ abstract class ProcessServers {
   @Before
   public void up() throws Exception {
     nodes.addAll(
-        TestNodes.three(
-            folder,
+        ofCase.three(
             world,
             message -> {
               events.add(new String(message));

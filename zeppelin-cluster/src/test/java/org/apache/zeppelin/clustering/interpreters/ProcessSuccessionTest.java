@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.Slow;
+import org.apache.zeppelin.clustering.interpreters.NodesOfCase.OnRaft;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.servers.Drain;
 import org.junit.Test;
@@ -21,6 +22,7 @@ import org.junit.experimental.categories.Category;
 public class ProcessSuccessionTest extends ProcessServers {
 
   @Test
+  @OnRaft
   public void processOfALostManagerIsTakenOverByOneServer() throws Exception {
     RunningProcess process = find(0);
     create(0, process, "session", "a.Class");
@@ -61,6 +63,7 @@ public class ProcessSuccessionTest extends ProcessServers {
   }
 
   @Test
+  @OnRaft
   public void callsSucceedAfterTheLostManagerHasRestarted() throws Exception {
     RunningProcess process = find(0);
     create(1, process, "session", "a.Class");
@@ -164,6 +167,7 @@ public class ProcessSuccessionTest extends ProcessServers {
 
   /** As a pod, which returns with another address. */
   @Test
+  @OnRaft
   public void aServerThatReturnsWithoutItsProcessEndsTheWait() throws Exception {
     silenced("ann");
     world.all().get(0).die();

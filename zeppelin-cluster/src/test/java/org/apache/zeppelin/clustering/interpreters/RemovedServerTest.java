@@ -8,6 +8,7 @@ import static org.junit.Assert.assertTrue;
 import java.util.HashSet;
 import java.util.Set;
 import org.apache.zeppelin.clustering.Slow;
+import org.apache.zeppelin.clustering.interpreters.NodesOfCase.OnRaft;
 import org.apache.zeppelin.clustering.metadata.MetadataUnavailableException;
 import org.apache.zeppelin.clustering.metadata.wire.ServerState;
 import org.apache.zeppelin.clustering.servers.Drain;
@@ -37,6 +38,7 @@ public class RemovedServerTest extends ProcessServers {
   }
 
   @Test
+  @OnRaft
   public void serverCanBeRemovedOnlyAfterItWasDrained() throws Exception {
     TestNode first = nodes.get(0);
     assertTrue(refusal(() -> control(1).remove(first.id)).contains("drain it first"));
@@ -63,6 +65,7 @@ public class RemovedServerTest extends ProcessServers {
   }
 
   @Test
+  @OnRaft
   public void removalThatLeavesNoMajorityOrLosesNotesIsRejected() throws Exception {
     nodes.get(2).crash();
     TestNodes.await("the crashed server is offline", () -> online() == 2);
@@ -86,6 +89,7 @@ public class RemovedServerTest extends ProcessServers {
   }
 
   @Test
+  @OnRaft
   public void errorNamesTheServerThatCannotBeChanged() {
     assertTrue(refusal(() -> control(0).remove("nobody:1")).contains("nobody:1"));
     assertTrue(refusal(() -> control(0).lead("nobody:1")).contains("nobody:1"));

@@ -26,15 +26,13 @@ import org.apache.zeppelin.clustering.rpc.RpcSockets;
 import org.apache.zeppelin.clustering.rpc.SegmentCalls;
 import org.apache.zeppelin.clustering.rpc.TestLimits;
 import org.apache.zeppelin.clustering.servers.LeaderSessions;
+import org.apache.zeppelin.clustering.servers.MemoryCluster;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.servers.ResourceSampler;
 import org.apache.zeppelin.clustering.servers.ServerIdentity;
 import org.apache.zeppelin.clustering.servers.Servers;
 
-/**
- * A server without Zeppelin. Raft, sessions and calls are real; interpreter processes are
- * simulated.
- */
+/** A server without Zeppelin. Sessions and calls are real; interpreter processes are simulated. */
 public final class TestNode {
 
   static final String RELEASE = "test";
@@ -47,7 +45,11 @@ public final class TestNode {
           .with(Settings.REQUEST_TIMEOUT_MS, 5_000);
 
   public final String id;
+
+  // Exactly one of these two is null.
   final MetadataServer metadataServer;
+  private final MemoryCluster memory;
+
   public final Metadata metadata;
   final LeaderSessions leader;
   public final Servers servers;
@@ -74,22 +76,23 @@ public final class TestNode {
       int servicePort,
       Path dir,
       FakeWorld world,
-      UnaryOperator<byte[]> events) {
+      UnaryOperator<byte[]> events,
+      MemoryCluster memory) {
     this.id = id;
-    this.nextLife = () -> new TestNode(id, all, servicePort, dir, world, events);
+    this.nextLife = () -> new TestNode(id, all, servicePort, dir, world, events, memory);
     this.local = world.new Local(id);
-    this.metadataServer =
-        new MetadataServer(
-            Config.DEFAULTS
-                .with(Settings.SERVER, id)
-                .with(Settings.ADDR, all)
-                .with(Settings.BIND, "localhost")
-                .with(Settings.DIR, dir)
-                .with(Settings.NAME, "test")
-                .with(Settings.REQUEST_TIMEOUT_MS, 5_000),
-            Optional.empty());
-    this.metadata = metadataServer.metadata();
+    this.memory = memory;
+    Config raft =
+        Config.DEFAULTS
+            .with(Settings.SERVER, id)
+            .with(Settings.ADDR, all)
+            .with(Settings.BIND, "localhost")
+            .with(Settings.DIR, dir)
+            .with(Settings.NAME, "test")
+            .with(Settings.REQUEST_TIMEOUT_MS, 5_000);
+    this.metadataServer = memory == null ? new MetadataServer(raft, Optional.empty()) : null;
     this.leader = new LeaderSessions(SERVER_SETTINGS, new ConnectProbe(500));
+    this.metadata = memory == null ? metadataServer.metadata() : memory.join(id, leader);
     this.servers =
         new Servers(
             metadata,
@@ -144,7 +147,11 @@ public final class TestNode {
   }
 
   public void start() throws Exception {
-    metadataServer.start(leader);
+    if (memory == null) {
+      metadataServer.start(leader);
+    } else {
+      memory.start(id);
+    }
     leader.start(metadata);
     service.serve(cluster.rpc(), notes, cron, null, null);
     rpc.start();
@@ -172,7 +179,11 @@ public final class TestNode {
    */
   public void cutOff() {
     leader.close();
-    metadataServer.close();
+    if (memory == null) {
+      metadataServer.close();
+    } else {
+      memory.stop(id);
+    }
   }
 
   private long nanoTime() {
@@ -206,8 +217,7 @@ public final class TestNode {
     rpc.close();
     cluster.close();
     Optional.ofNullable(idle).ifPresent(IdleProcesses::close);
-    leader.close();
-    metadataServer.close();
+    cutOff();
     // Last, so that the end of the session cannot be committed.
     servers.close();
     clients.close();

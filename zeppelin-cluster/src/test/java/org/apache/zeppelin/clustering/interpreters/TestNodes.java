@@ -4,15 +4,18 @@ package org.apache.zeppelin.clustering.interpreters;
 import static org.junit.Assert.assertTrue;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.MetadataUnavailableException;
 import org.apache.zeppelin.clustering.ports.FreePorts;
+import org.apache.zeppelin.clustering.servers.MemoryCluster;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.junit.rules.TemporaryFolder;
 
@@ -24,17 +27,26 @@ public final class TestNodes {
 
   private TestNodes() {}
 
-  /** Returns three servers, not started. */
+  /** Returns three servers with real Raft, not started. */
   public static List<TestNode> three(
       TemporaryFolder folder, FakeWorld world, UnaryOperator<byte[]> events) throws IOException {
+    return three(folder, world, events, ids -> null);
+  }
+
+  static List<TestNode> three(
+      TemporaryFolder folder,
+      FakeWorld world,
+      UnaryOperator<byte[]> events,
+      Function<List<String>, MemoryCluster> insteadOfRaft)
+      throws IOException {
     List<Integer> ports = FreePorts.some(6);
     List<String> ids =
         ports.subList(0, 3).stream().map(p -> "localhost:" + p).collect(Collectors.toList());
+    MemoryCluster memory = insteadOfRaft.apply(ids);
     List<TestNode> nodes = new ArrayList<>();
     for (int i = 0; i < 3; i++) {
-      nodes.add(
-          new TestNode(
-              ids.get(i), ids, ports.get(3 + i), folder.newFolder().toPath(), world, events));
+      Path dir = folder.newFolder().toPath();
+      nodes.add(new TestNode(ids.get(i), ids, ports.get(3 + i), dir, world, events, memory));
     }
     return nodes;
   }

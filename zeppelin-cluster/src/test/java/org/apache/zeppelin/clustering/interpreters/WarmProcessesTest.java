@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import org.apache.zeppelin.clustering.Slow;
+import org.apache.zeppelin.clustering.interpreters.NodesOfCase.OnRaft;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
@@ -78,6 +79,7 @@ public class WarmProcessesTest extends ProcessServers {
   }
 
   @Test
+  @OnRaft
   public void aProcessIsEitherUsedOrEnded() throws Exception {
     RunningProcess unused = warm();
     assertEquals(Optional.empty(), cluster(2).startWarm(REQUEST, nodes.get(2).id, 7));
@@ -111,6 +113,7 @@ public class WarmProcessesTest extends ProcessServers {
   }
 
   @Test
+  @OnRaft
   public void aRunNeverGetsAProcessThatEndsAsUnused() throws Exception {
     for (int round = 0; round < 5; round++) {
       RunningProcess process = warm();
@@ -235,6 +238,7 @@ public class WarmProcessesTest extends ProcessServers {
   }
 
   @Test
+  @OnRaft
   public void theMarkIsPassedOnWhileTheProcessIsExpectedAgain() throws Exception {
     warm();
     Metadata real = nodes.get(2).metadata;

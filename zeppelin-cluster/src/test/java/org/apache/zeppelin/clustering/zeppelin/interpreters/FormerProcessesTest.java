@@ -76,6 +76,7 @@ import org.junit.After;
 import org.junit.Before;
 import org.junit.Test;
 import org.junit.experimental.categories.Category;
+import org.junit.function.ThrowingRunnable;
 
 /** Tests with real interpreter processes and with other processes of this host. */
 @Category(Slow.class)
@@ -136,9 +137,12 @@ public class FormerProcessesTest {
    * Before that, it opens the port only for a moment, to check that the port is free.
    */
   private Process interpreter(int port) throws Exception {
+    long before = registrations();
     Process process =
         start(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-XX:TieredStopAtLevel=1",
+            "-XX:+UseSerialGC",
             "-cp",
             System.getProperty("java.class.path"),
             "org.apache.zeppelin.interpreter.remote.RemoteInterpreterServer",
@@ -146,14 +150,15 @@ public class FormerProcessesTest {
             String.valueOf(eventPort),
             GROUP,
             port + ":" + port);
-    Await.until("the process has registered", this::hasRegistered);
+    Await.until("the process has registered", () -> registrations() > before);
     assertTrue(former.answers(entry(HOST, port, 0)));
     return process;
   }
 
-  private boolean hasRegistered() {
+  private long registrations() {
     return mockingDetails(service).getInvocations().stream()
-        .anyMatch(call -> call.getMethod().getName().equals("registerInterpreterProcess"));
+        .filter(call -> call.getMethod().getName().equals("registerInterpreterProcess"))
+        .count();
   }
 
   /**
@@ -198,23 +203,33 @@ public class FormerProcessesTest {
     assertFalse(former.answers(entry(HOST, port, 0)));
   }
 
+  /** In one case, so that the timeouts of the three calls pass at the same time. */
   @Test
-  public void hungProcessIsKilled() throws Exception {
+  public void aHungProcessCannotBeReconnectedAndIsKilledIfItsPidIsKnown() throws Exception {
+    int knownPort = FreePorts.one();
+    Process known = interpreter(knownPort);
     int port = FreePorts.one();
-    Process process = interpreter(port);
-    pause(process);
-    former.end(entry(HOST, port, process.pid()));
-    assertEquals("ended by SIGKILL", 128 + 9, awaitEnd(process));
+    Process unknown = interpreter(port);
+    pause(known);
+    pause(unknown);
+    ProcessEntry withoutPid = entry(HOST, port, 0);
+
+    FutureTask<IOException> end = failure(() -> former.end(withoutPid));
+    FutureTask<IOException> reconnect =
+        failure(() -> former.reconnect(withoutPid, HOST, eventPort, true));
+    former.end(entry(HOST, knownPort, known.pid()));
+
+    assertEquals("ended by SIGKILL", 128 + 9, awaitEnd(known));
+    for (IOException e : List.of(end.get(), reconnect.get())) {
+      assertTrue(e.getMessage(), e.getMessage().contains(HOST + ":" + port));
+    }
+    assertTrue(unknown.isAlive());
   }
 
-  @Test
-  public void errorNamesAHungProcessWithUnknownPid() throws Exception {
-    int port = FreePorts.one();
-    Process process = interpreter(port);
-    pause(process);
-    IOException e = assertThrows(IOException.class, () -> former.end(entry(HOST, port, 0)));
-    assertTrue(e.getMessage(), e.getMessage().contains(HOST + ":" + port));
-    assertTrue(process.isAlive());
+  private static FutureTask<IOException> failure(ThrowingRunnable call) {
+    FutureTask<IOException> task = new FutureTask<>(() -> assertThrows(IOException.class, call));
+    new Thread(task).start();
+    return task;
   }
 
   /** The queue of the port is full, because the process accepts no connections. */
@@ -263,16 +278,6 @@ public class FormerProcessesTest {
     assertTrue(other.isAlive());
     assertFalse(former.isThisHost("gone.invalid"));
     assertTrue(former.isThisHost("localhost"));
-  }
-
-  @Test
-  public void hungProcessCannotBeReconnected() throws Exception {
-    int port = FreePorts.one();
-    Process process = interpreter(port);
-    pause(process);
-    assertThrows(
-        IOException.class,
-        () -> former.reconnect(entry(HOST, port, process.pid()), HOST, FreePorts.one(), true));
   }
 
   /** Writes and reads shared values, as the code of users does. */
