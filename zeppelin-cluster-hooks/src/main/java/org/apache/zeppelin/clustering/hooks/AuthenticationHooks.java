@@ -14,8 +14,6 @@ final class AuthenticationHooks {
   private AuthenticationHooks() {}
 
   static final class Principal {
-    private Principal() {}
-
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static Caller enter() {
       Cluster cluster = ClusterHooks.cluster();
@@ -32,8 +30,6 @@ final class AuthenticationHooks {
   }
 
   static final class Roles {
-    private Roles() {}
-
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static Caller enter() {
       Cluster cluster = ClusterHooks.cluster();
@@ -51,8 +47,6 @@ final class AuthenticationHooks {
   }
 
   static final class Authenticated {
-    private Authenticated() {}
-
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static Caller enter() {
       Cluster cluster = ClusterHooks.cluster();

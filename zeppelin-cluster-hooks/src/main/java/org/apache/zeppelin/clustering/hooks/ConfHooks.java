@@ -12,8 +12,6 @@ final class ConfHooks {
   private ConfHooks() {}
 
   static final class Configure {
-    private Configure() {}
-
     @Advice.OnMethodEnter
     static void enter(@Advice.This ConfInterpreter interpreter) throws InterpreterException {
       Cluster cluster = ClusterHooks.cluster();

@@ -17,8 +17,6 @@ final class ConfigurationHooks {
   private ConfigurationHooks() {}
 
   static final class ClusterMode {
-    private ClusterMode() {}
-
     @Advice.OnMethodExit(suppress = NoClassDefFoundError.class)
     static void exit(@Advice.Return(readOnly = false) boolean clusterMode) {
       if (ClusterHooks.cluster() != null) {
@@ -28,8 +26,6 @@ final class ConfigurationHooks {
   }
 
   static final class ForProcesses {
-    private ForProcesses() {}
-
     @Advice.OnMethodExit(suppress = NoClassDefFoundError.class)
     static void exit(@Advice.Return Map<String, String> configuration) {
       if (ClusterHooks.cluster() != null && configuration != null) {
@@ -47,8 +43,6 @@ final class ConfigurationHooks {
   }
 
   static final class RecoveryEnabled {
-    private RecoveryEnabled() {}
-
     /**
      * Zeppelin calls this when it reads a note. If the result is false, it marks the running
      * paragraphs of the note as ended. Zeppelin's recovery storage is not used, because the
@@ -63,8 +57,6 @@ final class ConfigurationHooks {
   }
 
   static final class RecoveryStorage {
-    private RecoveryStorage() {}
-
     @Advice.OnMethodExit(suppress = NoClassDefFoundError.class)
     static void exit(@Advice.Return(readOnly = false) String className) {
       if (ClusterHooks.cluster() != null) {
@@ -74,8 +66,6 @@ final class ConfigurationHooks {
   }
 
   static final class Environment {
-    private Environment() {}
-
     /**
      * In an interpreter process, the environment overrides the configuration that {@code init}
      * passes.

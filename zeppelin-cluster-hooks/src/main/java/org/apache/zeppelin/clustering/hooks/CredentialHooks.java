@@ -13,8 +13,6 @@ final class CredentialHooks {
   private CredentialHooks() {}
 
   static final class Loaded {
-    private Loaded() {}
-
     @Advice.OnMethodExit
     static void exit(
         @Advice.This Credentials credentials,
@@ -27,8 +25,6 @@ final class CredentialHooks {
   }
 
   static final class Get {
-    private Get() {}
-
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static UserCredentials enter(@Advice.Argument(0) String user) throws IOException {
       ClusterAccess access = ClusterHooks.access();
@@ -46,8 +42,6 @@ final class CredentialHooks {
   }
 
   static final class Put {
-    private Put() {}
-
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static boolean enter(
         @Advice.Argument(0) String user, @Advice.Argument(1) UserCredentials credentials)
@@ -58,8 +52,6 @@ final class CredentialHooks {
   }
 
   static final class RemoveAll {
-    private RemoveAll() {}
-
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static UserCredentials[] enter(@Advice.Argument(0) String user) throws IOException {
       ClusterAccess access = ClusterHooks.access();
@@ -77,8 +69,6 @@ final class CredentialHooks {
   }
 
   static final class Remove {
-    private Remove() {}
-
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static Boolean enter(@Advice.Argument(0) String user, @Advice.Argument(1) String entity)
         throws IOException {

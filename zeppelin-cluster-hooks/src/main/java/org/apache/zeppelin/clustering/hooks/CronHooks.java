@@ -18,8 +18,6 @@ final class CronHooks {
   private CronHooks() {}
 
   static final class Started {
-    private Started() {}
-
     @Advice.OnMethodExit
     static void exit(@Advice.FieldValue("scheduler") Scheduler scheduler) {
       Cluster cluster = ClusterHooks.cluster();
@@ -30,8 +28,6 @@ final class CronHooks {
   }
 
   static final class Refreshed {
-    private Refreshed() {}
-
     /** Zeppelin calls the method for each note at its start, and would parse all of them. */
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static boolean enter(@Advice.Argument(0) String noteId) {
@@ -63,8 +59,6 @@ final class CronHooks {
   }
 
   static final class Configured {
-    private Configured() {}
-
     /** A firing must not see the user that a request has named before it is checked. */
     @Advice.OnMethodEnter
     static void enter(@Advice.This Note note, @Advice.Argument(0) Map<String, Object> config) {
@@ -80,8 +74,6 @@ final class CronHooks {
   }
 
   static final class Fires {
-    private Fires() {}
-
     /** Skips a job that fires before the module has put the scheduler on standby. */
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static boolean enter(@Advice.Argument(0) JobExecutionContext context) {
@@ -95,8 +87,6 @@ final class CronHooks {
   }
 
   static final class Veto {
-    private Veto() {}
-
     /**
      * Skips Zeppelin's check of the note. The note's owner makes this check, and here it would only
      * load the note.

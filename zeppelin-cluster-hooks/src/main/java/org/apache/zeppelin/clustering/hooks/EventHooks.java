@@ -12,8 +12,6 @@ final class EventHooks {
   private EventHooks() {}
 
   static final class Started {
-    private Started() {}
-
     @Advice.OnMethodExit
     static void exit(
         @Advice.FieldValue("thriftServer") TServer server,
@@ -25,8 +23,6 @@ final class EventHooks {
   }
 
   static final class Call {
-    private Call() {}
-
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static Object[] enter(
         @Advice.Origin("#m") String method, @Advice.AllArguments Object[] arguments)

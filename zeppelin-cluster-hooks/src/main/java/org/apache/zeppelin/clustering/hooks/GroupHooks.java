@@ -16,8 +16,6 @@ final class GroupHooks {
   private GroupHooks() {}
 
   static final class GetOrCreate {
-    private GetOrCreate() {}
-
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static RemoteInterpreterProcess enter(
         @Advice.This ManagedInterpreterGroup group,
@@ -42,8 +40,6 @@ final class GroupHooks {
   }
 
   static final class CloseSession {
-    private CloseSession() {}
-
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static boolean enter(
         @Advice.This ManagedInterpreterGroup group, @Advice.Argument(0) String sessionId) {
@@ -56,8 +52,6 @@ final class GroupHooks {
   }
 
   static final class Close {
-    private Close() {}
-
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static boolean enter(@Advice.This ManagedInterpreterGroup group) {
       Cluster cluster = ClusterHooks.cluster();
@@ -69,8 +63,6 @@ final class GroupHooks {
   }
 
   static final class Reclaim {
-    private Reclaim() {}
-
     /**
      * Zeppelin 0.13 would stop each process that this server has not used for some time, although
      * other servers may use it. The process itself has the same timeout, and receives the calls of

@@ -12,8 +12,6 @@ final class HeliumHooks {
   private HeliumHooks() {}
 
   static final class Made {
-    private Made() {}
-
     @Advice.OnMethodExit
     static void exit(
         @Advice.This Helium helium, @Advice.FieldValue("heliumConf") HeliumConf configuration) {
@@ -25,8 +23,6 @@ final class HeliumHooks {
   }
 
   static final class Saved {
-    private Saved() {}
-
     @Advice.OnMethodExit
     static void exit(@Advice.FieldValue("heliumConf") HeliumConf configuration) throws IOException {
       Cluster cluster = ClusterHooks.cluster();

@@ -11,6 +11,13 @@ import java.util.stream.Collectors;
 public final class Hooks {
 
   private static final String STRING = "java.lang.String";
+  private static final String PROPERTIES = "java.util.Properties";
+  private static final String GROUP = "interpreter.ManagedInterpreterGroup";
+  private static final String SETTING = "interpreter.InterpreterSetting";
+  private static final String INTERPRETER = "interpreter.remote.RemoteInterpreter";
+  private static final String SUBJECT = "org.apache.zeppelin.user.AuthenticationInfo";
+  private static final String CONTEXT = "org.apache.zeppelin.service.ServiceContext";
+  private static final String CALLBACK = "org.apache.zeppelin.service.ServiceCallback";
   private static final String LAUNCH_CONTEXT =
       "org.apache.zeppelin.interpreter.launcher.InterpreterLaunchContext";
 
@@ -33,12 +40,20 @@ public final class Hooks {
     server(hooks);
     oldMode(hooks);
     recovery(hooks);
-    InterpreterHooks.addTo(hooks);
-    NoteHooks.addTo(hooks);
+    interpreters(hooks);
+    launches(hooks);
+    events(hooks);
+    notes(hooks);
+    storages(hooks);
+    helium(hooks);
+    jobs(hooks);
+    search(hooks);
     browsers(hooks);
     browserLocks(hooks);
     rest(hooks);
-    AccessHooks.addTo(hooks);
+    permissions(hooks);
+    listings(hooks);
+    credentials(hooks);
     logins(hooks);
     cron(hooks);
     settings(hooks);
@@ -272,5 +287,549 @@ public final class Hooks {
             .in("notebook.scheduler.ZeppelinCronJobTriggerListerner")
             .method("vetoJobExecution", "org.quartz.Trigger", context)
             .advice("CronHooks$Veto"));
+  }
+
+  private static void interpreters(List<Hook> hooks) {
+    hooks.add(
+        Hook.forPurpose("give a group the one process that it has in the cluster")
+            .in(GROUP)
+            .method("getOrCreateInterpreterProcess", STRING, PROPERTIES)
+            .advice("GroupHooks$GetOrCreate"));
+    hooks.add(
+        Hook.forPurpose("close a session on every server")
+            .in(GROUP)
+            .method("close", STRING)
+            .advice("GroupHooks$CloseSession"));
+    hooks.add(
+        Hook.forPurpose("stop a process wherever it is")
+            .in(GROUP)
+            .method("close", new String[0])
+            .advice("GroupHooks$Close"));
+    hooks.add(
+        Hook.forPurpose("stop no idle process that other servers use")
+            .whereThere()
+            .in("interpreter.lifecycle.IdleInterpreterReclaimer")
+            .method("start", new String[0])
+            .advice("GroupHooks$Reclaim"));
+    hooks.add(
+        Hook.forPurpose("stop the processes of a setting wherever they are")
+            .in(SETTING)
+            .method("close", new String[0])
+            .advice("SettingHooks$Close"));
+    hooks.add(
+        Hook.forPurpose("stop what this server does not use itself")
+            .in(SETTING)
+            .method("closeInterpreters", "org.apache.zeppelin.interpreter.ExecutionContext")
+            .advice("SettingHooks$CloseInterpreters"));
+    hooks.add(
+        Hook.forPurpose("create an interpreter once for all servers")
+            .in(INTERPRETER)
+            .method("internal_create", new String[0])
+            .advice("RemoteInterpreterHooks$Create"));
+    hooks.add(
+        Hook.forPurpose("send a paragraph's output to the server that runs it")
+            .in(INTERPRETER)
+            .method("interpret", STRING, "org.apache.zeppelin.interpreter.InterpreterContext")
+            .advice("RemoteInterpreterHooks$Interpret"));
+    hooks.add(
+        Hook.forPurpose("show the progress of its own job in a clone")
+            .in(INTERPRETER)
+            .method("getProgress", "org.apache.zeppelin.interpreter.InterpreterContext")
+            .advice("RemoteInterpreterHooks$Progress"));
+    hooks.add(
+        Hook.forPurpose("keep the angular variables of a process that other servers use")
+            .in(INTERPRETER)
+            .method("pushAngularObjectRegistryToRemote")
+            .advice("RemoteInterpreterHooks$Push"));
+    hooks.add(
+        Hook.forPurpose("tell all servers of a variable of all notes that a browser has changed")
+            .in("interpreter.remote.RemoteAngularObject")
+            .method("set", "java.lang.Object", "boolean", "boolean")
+            .advice("RemoteInterpreterHooks$Change"));
+    hooks.add(
+        Hook.forPurpose("send a paragraph with its mark and without the ticket of its user")
+            .in(INTERPRETER)
+            .method("convert", "org.apache.zeppelin.interpreter.InterpreterContext")
+            .advice("RemoteInterpreterHooks$Send"));
+    hooks.add(
+        Hook.forPurpose("count no job as ended while it starts")
+            .in("scheduler.Job")
+            .method("isTerminated", new String[0])
+            .advice("SchedulerHooks$Terminated"));
+    hooks.add(
+        Hook.forPurpose("not run a paragraph twice when a connection to its process breaks")
+            .in("interpreter.thrift.RemoteInterpreterService$Client")
+            .method("interpret")
+            .advice("RemoteInterpreterHooks$Answer"));
+    for (String conf : List.of("ConfInterpreter", "SessionConfInterpreter")) {
+      hooks.add(
+          Hook.forPurpose("have what a %conf paragraph sets count on every server (" + conf + ")")
+              .in("interpreter." + conf)
+              .method("interpret", STRING, "org.apache.zeppelin.interpreter.InterpreterContext")
+              .advice("ConfHooks$Configure"));
+    }
+  }
+
+  private static void launches(List<Hook> hooks) {
+    hooks.add(
+        Hook.forPurpose("know Spark's Scala version without a JVM")
+            .whereThere()
+            .in("interpreter.launcher.SparkInterpreterLauncher")
+            .methodFrom("detectSparkScalaVersion", STRING)
+            .returning(STRING)
+            .advice("LaunchHooks$Scala"));
+    hooks.add(
+        Hook.forPurpose("download no libraries that a process already has")
+            .whereThere()
+            .in("interpreter.remote.ExecRemoteInterpreterProcess")
+            .method("start", STRING)
+            .advice("LaunchHooks$Script"));
+    hooks.add(
+        Hook.forPurpose("give processes that start together different ports")
+            .whereThere()
+            .in("interpreter.remote.RemoteInterpreterManagedProcess")
+            .method("getInterpreterPortRange")
+            .advice("LaunchHooks$Ports"));
+  }
+
+  private static void events(List<Hook> hooks) {
+    String server = "interpreter.RemoteInterpreterEventServer";
+    hooks.add(
+        Hook.forPurpose("know which process calls the event server")
+            .in(server)
+            .method("start", new String[0])
+            .advice("EventHooks$Started"));
+    // This includes new methods of later releases. They are refused until a rule allows them.
+    hooks.add(
+        Hook.forPurpose("refuse what a process may not tell or ask, and pass on the rest")
+            .in(server)
+            .methodsThrowing("org.apache.thrift.TException")
+            .advice("EventHooks$Call"));
+  }
+
+  private static void notes(List<Hook> hooks) {
+    hooks.add(
+        Hook.forPurpose("save a job before it begins")
+            .in("service.NotebookService")
+            .method("runParagraph")
+            .advice("NotebookHooks$Request"));
+
+    hooks.add(
+        Hook.forPurpose("show the status of its own job in the personalised copy of a paragraph")
+            .in("notebook.Paragraph")
+            .method("setStatusToUserParagraph")
+            .advice("NotebookHooks$UserStatus"));
+    hooks.add(
+        Hook.forPurpose("know what ran and waited in a note whose owner was lost")
+            .in("notebook.Note")
+            .method("postProcessParagraphs", new String[0])
+            .advice("NotebookHooks$Read"));
+    hooks.add(
+        Hook.forPurpose("execute each change of a page once")
+            .in("notebook.Note")
+            .method("toJson", new String[0])
+            .advice("NotebookHooks$Serialize"));
+    hooks.add(
+        Hook.forPurpose("give a clone no receipts of pages")
+            .in("notebook.Note")
+            .method("setInfo", "java.util.Map")
+            .advice("NotebookHooks$CloneInfo"));
+    for (String parser : List.of("notebook.Note", "notebook.GsonNoteParser")) {
+      hooks.add(
+          Hook.forPurpose("keep the personalised paragraphs of a note for its next owner")
+              .in(parser)
+              .method("fromJson", STRING, STRING)
+              .advice("NotebookHooks$Parse"));
+    }
+    hooks.add(
+        Hook.forPurpose("complete code without changing its paragraph")
+            .in("notebook.Note")
+            .method("completion", STRING, STRING, "int", SUBJECT)
+            .advice("NotebookHooks$Complete"));
+    hooks.add(
+        Hook.forPurpose("queue the jobs of a note in their order")
+            .in("notebook.Paragraph")
+            .method("execute", STRING, "boolean")
+            .advice("NotebookHooks$Submit"));
+    hooks.add(
+        Hook.forPurpose("run a job with the angular variables of its start")
+            .in("notebook.Paragraph")
+            .method("extractVariablesFromAngularRegistry")
+            .advice("NotebookHooks$Variables"));
+    hooks.add(
+        Hook.forPurpose("cancel the jobs of a paragraph, and the run that waits for them")
+            .in("notebook.Paragraph")
+            .method("jobAbort", new String[0])
+            .advice("NotebookHooks$Abort"));
+    hooks.add(
+        Hook.forPurpose("run a whole note as state of the cluster (REST)")
+            .in("notebook.Note")
+            .method("runAll", SUBJECT, "boolean", "boolean", "java.util.Map")
+            .advice("NotebookHooks$RunAll"));
+    hooks.add(
+        Hook.forPurpose("run a whole note as state of the cluster (browser)")
+            .in("service.NotebookService")
+            .method("runAllParagraphs", STRING, "java.util.List", CONTEXT, CALLBACK)
+            .advice("NotebookHooks$RunPage"));
+    hooks.add(
+        Hook.forPurpose("start the run of a page before its receipt")
+            .in("socket.NotebookServer")
+            .method("runAllParagraphs")
+            .advice("NotebookHooks$StartPage"));
+    hooks.add(
+        Hook.forPurpose("save what z.run and z.runNote start before they return")
+            .in("socket.NotebookServer")
+            .method("runParagraphs", STRING, "java.util.List", "java.util.List", STRING)
+            .advice("NotebookHooks$RunCalled"));
+    hooks.add(
+        Hook.forPurpose("find a note that another server has just added")
+            .in("notebook.NoteManager")
+            .methodFrom("getNote", STRING)
+            .advice("TreeHooks$Find"));
+    hooks.add(
+        Hook.forPurpose("find a note that another server has just added")
+            .in("notebook.NoteManager")
+            .methodFrom("processNote", STRING, "boolean")
+            .advice("TreeHooks$Find"));
+    for (String read : List.of("getNote", "processNote")) {
+      hooks.add(
+          Hook.forPurpose("do not replace a note in memory while something uses it")
+              .in("notebook.NoteManager")
+              .methodFrom(read, STRING, "boolean")
+              .advice("NotebookHooks$ReadAgain"));
+    }
+    hooks.add(
+        Hook.forPurpose("know a note that another server has just added")
+            .whereThere()
+            .in("notebook.Notebook")
+            .method("containsNoteById", STRING)
+            .advice("TreeHooks$Find"));
+    for (String change : List.of("AddNote", "MoveNote", "RemoveNote", "RemoveFolder")) {
+      String method = Character.toLowerCase(change.charAt(0)) + change.substring(1);
+      hooks.add(
+          Hook.forPurpose("commit a change of the tree of notes (" + method + ")")
+              .in("notebook.NoteManager")
+              .method(method)
+              .advice("TreeHooks$" + change));
+    }
+    hooks.add(
+        Hook.forPurpose("commit the new name of a note")
+            .in("notebook.Note")
+            .method("setName", STRING)
+            .advice("TreeHooks$Rename"));
+    hooks.add(
+        Hook.forPurpose("restore all notes in one change")
+            .in("notebook.Notebook")
+            .method("restoreAll", SUBJECT)
+            .advice("TreeHooks$RestoreAll"));
+    for (String filter : List.of("Function", "Predicate")) {
+      hooks.add(
+          Hook.forPurpose("list paths and permissions of one moment (" + filter + ")")
+              .whereThere()
+              .in("notebook.Notebook")
+              .method("getNotesInfo", "java.util.function." + filter)
+              .advice("TreeHooks$ListNotes"));
+    }
+    hooks.add(
+        Hook.forPurpose("keep the notes of a folder when another one gets its path")
+            .in("notebook.Notebook")
+            .method("moveFolder", STRING, STRING, SUBJECT)
+            .advice("TreeHooks$MoveFolder"));
+    hooks.add(
+        Hook.forPurpose("remove a folder before the permissions of its notes")
+            .whereThere()
+            .in("notebook.NoteManager")
+            .method("getNoteInfoRecursively", STRING)
+            .advice("TreeHooks$Doomed"));
+    hooks.add(
+        Hook.forPurpose("save a note at its present path")
+            .in("notebook.NoteManager")
+            .method("saveNote", "org.apache.zeppelin.notebook.Note", SUBJECT)
+            .advice("TreeHooks$SaveNote"));
+    hooks.add(
+        Hook.forPurpose("restart no interpreter for all users when a note is removed")
+            .in("interpreter.InterpreterSettingManager")
+            .method("onNoteRemove", "org.apache.zeppelin.notebook.Note", SUBJECT)
+            .advice("SettingHooks$NoteRemoved"));
+    hooks.add(
+        Hook.forPurpose("list notes while another thread adds some")
+            .whereThere()
+            .in("notebook.NoteManager")
+            .method("init", new String[0])
+            .advice("NotebookHooks$Listed"));
+    hooks.add(
+        Hook.forPurpose("list a folder while another thread adds to it")
+            .in("notebook.NoteManager$Folder")
+            .method(Hook.CONSTRUCTOR)
+            .advice("NotebookHooks$InFolder"));
+
+    hooks.add(
+        Hook.forPurpose("let nobody but its owner write a note")
+            .in("notebook.repo.NotebookRepoSync")
+            .methodFrom("save", "org.apache.zeppelin.notebook.Note")
+            .returning("void")
+            .advice("NotebookHooks$Save"));
+    hooks.add(
+        Hook.forPurpose("keep a note in memory that this server owns")
+            .in("notebook.Note")
+            .method("unLoad", new String[0])
+            .advice("NotebookHooks$Unload"));
+    hooks.add(
+        Hook.forPurpose("keep a note in memory that this server owns")
+            .in("notebook.NoteManager$NoteCache$LRUCache")
+            .method("removeEldestEntry", "java.util.Map$Entry")
+            .advice("StorageHooks$Evict"));
+    hooks.add(
+        Hook.forPurpose("leave the file of a removed note to its owner")
+            .in("notebook.repo.NotebookRepoSync")
+            .method("remove", STRING, STRING, SUBJECT)
+            .advice("TreeHooks$RemoveFile"));
+  }
+
+  private static void jobs(List<Hook> hooks) {
+    hooks.add(
+        Hook.forPurpose("show the jobs of all servers")
+            .in("service.JobManagerService")
+            .method("getNoteJobInfoByUnixTime", "long", CONTEXT, CALLBACK)
+            .advice("JobHooks$Jobs"));
+    hooks.add(
+        Hook.forPurpose("tell the job manager pages of all servers")
+            .in("socket.ConnectionManager")
+            .method("broadcast", STRING, "org.apache.zeppelin.common.Message")
+            .advice("JobHooks$Broadcast"));
+  }
+
+  private static void search(List<Hook> hooks) {
+    for (String index : List.of("search.LuceneSearch", "search.EmbeddingSearch")) {
+      boolean semantic = index.endsWith("EmbeddingSearch");
+      String which = semantic ? " (semantic search)" : "";
+      Hook.Builder made = Hook.forPurpose("know the search index of this server" + which);
+      Hook.Builder query = Hook.forPurpose("search the notes of all servers" + which);
+      if (semantic) {
+        made.whereThere();
+        query.whereThere();
+      }
+      hooks.add(
+          made.in(index)
+              .methodFrom(Hook.CONSTRUCTOR, "org.apache.zeppelin.conf.ZeppelinConfiguration")
+              .advice("SearchHooks$Made"));
+      hooks.add(query.in(index).methodFrom("query", STRING).advice("SearchHooks$Query"));
+    }
+    hooks.add(
+        Hook.forPurpose("commit several changes of the search index together")
+            .in("search.LuceneSearch")
+            .method("updateDoc", STRING, STRING, "org.apache.zeppelin.notebook.Paragraph")
+            .advice("SearchHooks$Update"));
+  }
+
+  private static void storages(List<Hook> hooks) {
+    String both = "notebook.repo.NotebookRepoSync";
+    String repo = "org.apache.zeppelin.notebook.repo.NotebookRepo";
+    hooks.add(
+        Hook.forPurpose("make the Git repository of notes once")
+            .in("notebook.repo.VFSNotebookRepo")
+            .method("setNotebookDirectory", STRING)
+            .advice("StorageHooks$Folder"));
+    hooks.add(
+        Hook.forPurpose("keep a copy of the configuration, and share its directory")
+            .in("storage.ConfigStorage")
+            .method("createConfigStorage")
+            .advice("StorageHooks$Configuration"));
+    hooks.add(
+        Hook.forPurpose("keep notes on the disks of the servers")
+            .in(both)
+            .methodFrom("init", "org.apache.zeppelin.conf.ZeppelinConfiguration")
+            .advice("StorageHooks$Opened"));
+    hooks.add(
+        Hook.forPurpose("close the file of a note after reading")
+            .in("notebook.repo.VFSNotebookRepo")
+            .method("get", STRING, STRING, SUBJECT)
+            .advice("StorageHooks$Read"));
+    hooks.add(
+        Hook.forPurpose("have the storage refuse notes from a server that was replaced")
+            .in("notebook.repo.VFSNotebookRepo")
+            .method("save", "org.apache.zeppelin.notebook.Note", SUBJECT)
+            .advice("StorageHooks$Write"));
+    hooks.add(
+        Hook.forPurpose("read an old revision without touching the files of notes")
+            .in("notebook.repo.GitNotebookRepo")
+            .method("get", STRING, STRING, STRING, SUBJECT)
+            .advice("StorageHooks$Revision"));
+    hooks.add(
+        Hook.forPurpose("commit a note to Git without comparing all other notes")
+            .in("notebook.repo.GitNotebookRepo")
+            .method("checkpoint", STRING, STRING, STRING, SUBJECT)
+            .advice("StorageHooks$Checkpoint"));
+    hooks.add(
+        Hook.forPurpose("save a restored revision once, like any other text")
+            .in("notebook.repo.GitNotebookRepo")
+            .method("setNoteRevision", STRING, STRING, STRING, SUBJECT)
+            .advice("StorageHooks$Revert"));
+    for (String method : List.of("get", "revisionHistory", "setNoteRevision", "checkpoint")) {
+      hooks.add(
+          Hook.forPurpose("find a file that has not followed its note yet (" + method + ")")
+              .in(both)
+              .methodFrom(method, STRING, STRING)
+              .advice("StorageHooks$Place"));
+    }
+    hooks.add(
+        Hook.forPurpose("give a note the id under which it is stored")
+            .in(both)
+            .method("get", STRING, STRING, SUBJECT)
+            .advice("StorageHooks$Identity"));
+
+    hooks.add(
+        Hook.forPurpose("compare two storages as a member only")
+            .in(both)
+            .method("sync", "int", "int", SUBJECT)
+            .advice("StorageHooks$Sync"));
+    hooks.add(
+        Hook.forPurpose("copy no note between two storages that a server has open")
+            .in(both)
+            .method("pushNotes", SUBJECT, "java.util.List", repo, repo)
+            .advice("StorageHooks$Copy"));
+    hooks.add(
+        Hook.forPurpose("remove no new note from the second storage")
+            .in(both)
+            .method("deleteNotes", SUBJECT, "java.util.List", repo)
+            .advice("StorageHooks$Remove"));
+  }
+
+  private static void helium(List<Hook> hooks) {
+    hooks.add(
+        Hook.forPurpose("know the Helium packages of this server")
+            .in("helium.Helium")
+            .method(Hook.CONSTRUCTOR)
+            .advice("HeliumHooks$Made"));
+    hooks.add(
+        Hook.forPurpose("change Helium packages on every server")
+            .in("helium.Helium")
+            .method("saveConfig", new String[0])
+            .advice("HeliumHooks$Saved"));
+  }
+
+  private static void permissions(List<Hook> hooks) {
+    String service = "notebook.AuthorizationService";
+    String names = "java.util.Set";
+    hooks.add(
+        Hook.forPurpose("take over the permissions that a Zeppelin without cluster has left")
+            .in(service)
+            .method(Hook.CONSTRUCTOR)
+            .advice("PermissionHooks$Loaded"));
+    for (String kind : List.of("Owners", "Readers", "Writers", "Runners")) {
+      hooks.add(
+          Hook.forPurpose("decide by what is committed (" + kind + ")")
+              .in(service)
+              .method("get" + kind, STRING)
+              .advice("PermissionHooks$Get"));
+      hooks.add(
+          Hook.forPurpose("commit a change of permissions (" + kind + ")")
+              .in(service)
+              .method("set" + kind, STRING, names, "boolean")
+              .advice("PermissionHooks$Change"));
+    }
+    for (String question :
+        List.of("isOwner", "hasReadPermission", "hasWritePermission", "hasRunPermission")) {
+      hooks.add(
+          Hook.forPurpose("deny what cannot be known where nobody logs in (" + question + ")")
+              .in(service)
+              .method(question, names, STRING)
+              .advice("PermissionHooks$Allow"));
+    }
+    for (String method : List.of("createNoteAuth", "cloneNoteMeta")) {
+      Hook.Builder hook =
+          Hook.forPurpose("commit a note's first permissions before others see it: " + method);
+      hooks.add(
+          (method.equals("cloneNoteMeta") ? hook.whereThere() : hook)
+              .in(service)
+              .method(method)
+              .advice("PermissionHooks$Create"));
+    }
+    hooks.add(
+        Hook.forPurpose("commit that nobody is named any more")
+            .in(service)
+            .method("clearPermission", STRING, "boolean")
+            .advice("PermissionHooks$Clear"));
+    hooks.add(
+        Hook.forPurpose("forget the permissions of a note that is gone")
+            .in(service)
+            .method("removeNoteAuth", STRING)
+            .advice("PermissionHooks$Remove"));
+
+    hooks.add(
+        Hook.forPurpose("commit what a user changes at once, before he is told")
+            .in(service)
+            .method("saveNoteAuth")
+            .advice("PermissionHooks$Save"));
+    hooks.add(
+        Hook.forPurpose("let what a user changes at once be one change")
+            .in("rest.NotebookRestApi")
+            .method("putNotePermissions", STRING, STRING)
+            .advice("PermissionHooks$Together"));
+  }
+
+  private static void listings(List<Hook> hooks) {
+    String notebook = "service.NotebookService";
+    for (String method : List.of("listNotesInfo", "removeFolder", "renameFolder")) {
+      hooks.add(
+          Hook.forPurpose("list notes by what is committed by then (" + method + ")")
+              .in(notebook)
+              .method(method)
+              .advice("PermissionHooks$Listing"));
+    }
+    hooks.add(
+        Hook.forPurpose("list notes by what is committed by then (search)")
+            .in("rest.NotebookRestApi")
+            .method("search", STRING)
+            .advice("PermissionHooks$Listing"));
+    hooks.add(
+        Hook.forPurpose("list notes by what is committed by then (jobs)")
+            .in("service.JobManagerService")
+            .method("getNoteJobInfoByUnixTime")
+            .advice("PermissionHooks$Jobs"));
+    hooks.add(
+        Hook.forPurpose("show notes by what is committed by then")
+            .in("socket.NotebookServer")
+            .method("broadcastNoteListUpdate", new String[0])
+            .advice("PermissionHooks$Show"));
+    hooks.add(
+        Hook.forPurpose("take over notes that somebody put into the storage")
+            .in("notebook.Notebook")
+            .method("reloadAllNotes")
+            .advice("PermissionHooks$Reloaded"));
+    hooks.add(
+        Hook.forPurpose("keep the notes that are open when a user reloads the list")
+            .in("notebook.NoteManager")
+            .method("reloadNotes", new String[0])
+            .advice("PermissionHooks$Reload"));
+  }
+
+  private static void credentials(List<Hook> hooks) {
+    String credentials = "user.Credentials";
+    hooks.add(
+        Hook.forPurpose("take over the credentials that a Zeppelin without cluster has left")
+            .in(credentials)
+            .methodFrom(Hook.CONSTRUCTOR, "org.apache.zeppelin.conf.ZeppelinConfiguration")
+            .advice("CredentialHooks$Loaded"));
+    hooks.add(
+        Hook.forPurpose("use the credentials that are committed")
+            .in(credentials)
+            .method("getUserCredentials", STRING)
+            .advice("CredentialHooks$Get"));
+    hooks.add(
+        Hook.forPurpose("commit a change of credentials")
+            .in(credentials)
+            .method("putUserCredentials", STRING, "org.apache.zeppelin.user.UserCredentials")
+            .advice("CredentialHooks$Put"));
+    hooks.add(
+        Hook.forPurpose("commit that a user has no credentials any more")
+            .in(credentials)
+            .method("removeUserCredentials", STRING)
+            .advice("CredentialHooks$RemoveAll"));
+    hooks.add(
+        Hook.forPurpose("commit that a user has no credentials for a data source any more")
+            .in(credentials)
+            .method("removeCredentialEntity", STRING, STRING)
+            .advice("CredentialHooks$Remove"));
   }
 }

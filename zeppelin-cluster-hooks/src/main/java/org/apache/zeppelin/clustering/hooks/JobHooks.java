@@ -15,8 +15,6 @@ final class JobHooks {
   private JobHooks() {}
 
   static final class Jobs {
-    private Jobs() {}
-
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static List<NoteJobInfo> enter(
         @Advice.FieldValue("authorizationService") AuthorizationService permissions,
@@ -39,8 +37,6 @@ final class JobHooks {
   }
 
   static final class Broadcast {
-    private Broadcast() {}
-
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static boolean enter(
         @Advice.Argument(0) String noteId,

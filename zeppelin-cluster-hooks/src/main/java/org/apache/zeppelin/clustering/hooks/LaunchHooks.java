@@ -11,8 +11,6 @@ final class LaunchHooks {
   private LaunchHooks() {}
 
   static final class Scala {
-    private Scala() {}
-
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static String enter(@Advice.Argument(0) String sparkHome) {
       Cluster cluster = ClusterHooks.cluster();
@@ -28,8 +26,6 @@ final class LaunchHooks {
   }
 
   static final class Script {
-    private Script() {}
-
     @Advice.OnMethodEnter
     static void enter(@Advice.This ExecRemoteInterpreterProcess process) {
       Cluster cluster = ClusterHooks.cluster();
@@ -40,8 +36,6 @@ final class LaunchHooks {
   }
 
   static final class Ports {
-    private Ports() {}
-
     @Advice.OnMethodExit
     static void exit(
         @Advice.This RemoteInterpreterManagedProcess process,

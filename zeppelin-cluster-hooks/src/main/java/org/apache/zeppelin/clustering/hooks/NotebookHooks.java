@@ -27,8 +27,6 @@ final class NotebookHooks {
   private NotebookHooks() {}
 
   static final class Serialize {
-    private Serialize() {}
-
     @Advice.OnMethodEnter
     static Runnable enter(@Advice.This Note note) {
       Cluster cluster = ClusterHooks.cluster();
@@ -55,8 +53,6 @@ final class NotebookHooks {
 
   /** Zeppelin sets the map only for a clone, to a copy of that of the original. */
   static final class CloneInfo {
-    private CloneInfo() {}
-
     @Advice.OnMethodEnter
     static void enter(@Advice.Argument(0) Map<String, Object> info) {
       if (ClusterHooks.cluster() != null && info != null) {
@@ -66,8 +62,6 @@ final class NotebookHooks {
   }
 
   static final class Parse {
-    private Parse() {}
-
     @Advice.OnMethodExit(onThrowable = Throwable.class)
     static void exit(
         @Advice.Argument(0) String noteId,
@@ -93,8 +87,6 @@ final class NotebookHooks {
    * merge it with itself, like the edit of a colleague.
    */
   static final class Complete {
-    private Complete() {}
-
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static boolean enter() {
       Cluster cluster = ClusterHooks.cluster();
@@ -123,8 +115,6 @@ final class NotebookHooks {
   }
 
   static final class Ready {
-    private Ready() {}
-
     /** Zeppelin calls this method at the end of its start. */
     @Advice.OnMethodEnter
     static void enter(
@@ -140,8 +130,6 @@ final class NotebookHooks {
    * note meanwhile, all edits since then would be lost (0.10.0 to 0.12.1).
    */
   static final class ReadAgain {
-    private ReadAgain() {}
-
     @Advice.OnMethodEnter
     static void enter(
         @Advice.Argument(0) String noteId,
@@ -155,8 +143,6 @@ final class NotebookHooks {
 
   /** Zeppelin resets the status of waiting paragraphs, and the user of all paragraphs. */
   static final class Read {
-    private Read() {}
-
     @Advice.OnMethodEnter
     static Runnable enter(@Advice.This Note note) {
       Cluster cluster = ClusterHooks.cluster();
@@ -172,8 +158,6 @@ final class NotebookHooks {
   }
 
   static final class Variables {
-    private Variables() {}
-
     @Advice.OnMethodEnter
     static void enter(
         @Advice.This Paragraph paragraph,
@@ -187,8 +171,6 @@ final class NotebookHooks {
   }
 
   static final class UserStatus {
-    private UserStatus() {}
-
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static boolean enter(@Advice.This Paragraph paragraph) {
       Cluster cluster = ClusterHooks.cluster();
@@ -197,8 +179,6 @@ final class NotebookHooks {
   }
 
   static final class Abort {
-    private Abort() {}
-
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static boolean enter(@Advice.This Paragraph paragraph) {
       Cluster cluster = ClusterHooks.cluster();
@@ -207,8 +187,6 @@ final class NotebookHooks {
   }
 
   static final class Request {
-    private Request() {}
-
     @Advice.OnMethodEnter
     static Closeable enter(
         @Advice.Argument(1) String paragraphId,
@@ -231,8 +209,6 @@ final class NotebookHooks {
   }
 
   static final class Submit {
-    private Submit() {}
-
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static Cluster enter() {
       return ClusterHooks.cluster();
@@ -252,8 +228,6 @@ final class NotebookHooks {
   }
 
   static final class RunAll {
-    private RunAll() {}
-
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static boolean enter(
         @Advice.This Note note,
@@ -274,8 +248,6 @@ final class NotebookHooks {
 
   /** Zeppelin passes the message to another thread, which calls the method of {@link RunPage}. */
   static final class StartPage {
-    private StartPage() {}
-
     @Advice.OnMethodEnter
     static void enter(
         @Advice.Argument(1) ServiceContext context, @Advice.Argument(2) Message message)
@@ -291,8 +263,6 @@ final class NotebookHooks {
   }
 
   static final class RunPage {
-    private RunPage() {}
-
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static Boolean enter(
         @Advice.Argument(2) ServiceContext context,
@@ -312,8 +282,6 @@ final class NotebookHooks {
   }
 
   static final class RunCalled {
-    private RunCalled() {}
-
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static boolean enter(
         @Advice.Argument(0) String noteId,
@@ -327,8 +295,6 @@ final class NotebookHooks {
   }
 
   static final class Listed {
-    private Listed() {}
-
     @Advice.OnMethodExit
     static void exit(
         @Advice.FieldValue(value = "notesInfo", readOnly = false) Map<String, String> paths) {
@@ -339,8 +305,6 @@ final class NotebookHooks {
   }
 
   static final class InFolder {
-    private InFolder() {}
-
     @Advice.OnMethodExit
     static void exit(
         @Advice.FieldValue(value = "notes", readOnly = false) Map<Object, Object> notes,
@@ -353,8 +317,6 @@ final class NotebookHooks {
   }
 
   static final class Save {
-    private Save() {}
-
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static boolean enter(@Advice.Argument(0) Note note) throws IOException {
       Cluster cluster = ClusterHooks.cluster();
@@ -370,8 +332,6 @@ final class NotebookHooks {
   }
 
   static final class Unload {
-    private Unload() {}
-
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static boolean enter(@Advice.This Note note) {
       Cluster cluster = ClusterHooks.cluster();

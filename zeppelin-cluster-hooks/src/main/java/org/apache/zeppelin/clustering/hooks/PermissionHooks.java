@@ -18,8 +18,6 @@ final class PermissionHooks {
   private PermissionHooks() {}
 
   static final class Loaded {
-    private Loaded() {}
-
     @Advice.OnMethodExit
     static void exit(
         @Advice.This AuthorizationService service,
@@ -33,8 +31,6 @@ final class PermissionHooks {
 
   /** Owners, readers, writers or runners of a note. */
   static final class Get {
-    private Get() {}
-
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static Set<String> enter(
         @Advice.Origin("#m") String method, @Advice.Argument(0) String noteId) {
@@ -53,8 +49,6 @@ final class PermissionHooks {
 
   /** Checks that Zeppelin always passes when it runs without logins. */
   static final class Allow {
-    private Allow() {}
-
     @Advice.OnMethodExit
     static void exit(
         @Advice.Argument(1) String noteId, @Advice.Return(readOnly = false) boolean allowed) {
@@ -66,8 +60,6 @@ final class PermissionHooks {
   }
 
   static final class Create {
-    private Create() {}
-
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static boolean enter(@Advice.Argument(0) String noteId, @Advice.AllArguments Object[] arguments)
         throws IOException {
@@ -78,8 +70,6 @@ final class PermissionHooks {
   }
 
   static final class Change {
-    private Change() {}
-
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static boolean enter(
         @Advice.Origin("#m") String method,
@@ -92,8 +82,6 @@ final class PermissionHooks {
   }
 
   static final class Clear {
-    private Clear() {}
-
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static boolean enter(@Advice.Argument(0) String noteId) throws IOException {
       ClusterAccess access = ClusterHooks.access();
@@ -102,8 +90,6 @@ final class PermissionHooks {
   }
 
   static final class Remove {
-    private Remove() {}
-
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static boolean enter(@Advice.Argument(0) String noteId) {
       ClusterAccess access = ClusterHooks.access();
@@ -112,8 +98,6 @@ final class PermissionHooks {
   }
 
   static final class Save {
-    private Save() {}
-
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static boolean enter() throws IOException {
       ClusterAccess access = ClusterHooks.access();
@@ -123,8 +107,6 @@ final class PermissionHooks {
 
   /** Several changes that the user makes in one step. */
   static final class Together {
-    private Together() {}
-
     @Advice.OnMethodEnter
     static void enter() {
       ClusterAccess access = ClusterHooks.access();
@@ -144,8 +126,6 @@ final class PermissionHooks {
 
   /** Reads the permissions of all notes for a waiting user. */
   static final class Listing {
-    private Listing() {}
-
     @Advice.OnMethodEnter
     static boolean enter() throws IOException {
       ClusterAccess access = ClusterHooks.access();
@@ -166,8 +146,6 @@ final class PermissionHooks {
 
   /** May read the permissions of all notes, but usually reads none. */
   static final class Jobs {
-    private Jobs() {}
-
     @Advice.OnMethodEnter
     static boolean enter() {
       ClusterAccess access = ClusterHooks.access();
@@ -190,8 +168,6 @@ final class PermissionHooks {
    * Reads the permissions of all notes to update browsers. Nothing is sent if they cannot be read.
    */
   static final class Show {
-    private Show() {}
-
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static boolean enter() {
       ClusterAccess access = ClusterHooks.access();
@@ -211,8 +187,6 @@ final class PermissionHooks {
    * Zeppelin 0.10 would replace all notes in memory, including notes that run or are being saved.
    */
   static final class Reload {
-    private Reload() {}
-
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static boolean enter() {
       return ClusterHooks.access() != null;
@@ -221,8 +195,6 @@ final class PermissionHooks {
 
   /** New notes may have been added to the storage, outside of Zeppelin. */
   static final class Reloaded {
-    private Reloaded() {}
-
     @Advice.OnMethodExit
     static void exit() throws IOException {
       ClusterAccess access = ClusterHooks.access();

@@ -22,8 +22,6 @@ final class RemoteInterpreterHooks {
   private RemoteInterpreterHooks() {}
 
   static final class Create {
-    private Create() {}
-
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static boolean enter(
         @Advice.This RemoteInterpreter interpreter,
@@ -45,8 +43,6 @@ final class RemoteInterpreterHooks {
   }
 
   static final class Interpret {
-    private Interpret() {}
-
     @Advice.OnMethodEnter
     static boolean enter(
         @Advice.This RemoteInterpreter interpreter, @Advice.Argument(1) InterpreterContext context)
@@ -74,8 +70,6 @@ final class RemoteInterpreterHooks {
 
   /** {@code RemoteInterpreterService.Client}: a run's request to a process, and its answer. */
   static final class Answer {
-    private Answer() {}
-
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static RemoteInterpreterResult enter(
         @Advice.This RemoteInterpreterService.Client client,
@@ -101,8 +95,6 @@ final class RemoteInterpreterHooks {
   }
 
   static final class Progress {
-    private Progress() {}
-
     @Advice.OnMethodEnter
     static void enter(@Advice.Argument(0) InterpreterContext context) {
       Cluster cluster = ClusterHooks.cluster();
@@ -113,8 +105,6 @@ final class RemoteInterpreterHooks {
   }
 
   static final class Push {
-    private Push() {}
-
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static boolean enter(
         @Advice.This RemoteInterpreter interpreter,
@@ -126,8 +116,6 @@ final class RemoteInterpreterHooks {
 
   /** {@code RemoteAngularObject}: an angular variable on the server. */
   static final class Change {
-    private Change() {}
-
     @Advice.OnMethodExit
     static void exit(
         @Advice.This AngularObject<?> variable,
@@ -142,8 +130,6 @@ final class RemoteInterpreterHooks {
 
   /** Zeppelin builds the context again for each attempt of a request. */
   static final class Send {
-    private Send() {}
-
     @Advice.OnMethodExit
     static void exit(@Advice.Return RemoteInterpreterContext context) {
       Cluster cluster = ClusterHooks.cluster();

@@ -15,8 +15,6 @@ final class SchedulerHooks {
    * {@code -Pcluster} also puts it into interpreter processes.
    */
   static final class Terminated {
-    private Terminated() {}
-
     @Advice.OnMethodExit
     static void exit(@Advice.This Job<?> job, @Advice.Return(readOnly = false) boolean terminated) {
       if (terminated) {

@@ -16,8 +16,6 @@ final class SearchHooks {
   private SearchHooks() {}
 
   static final class Made {
-    private Made() {}
-
     @Advice.OnMethodExit
     static void exit(@Advice.This SearchService index) {
       Cluster cluster = ClusterHooks.cluster();
@@ -28,8 +26,6 @@ final class SearchHooks {
   }
 
   static final class Update {
-    private Update() {}
-
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static boolean enter(
         @Advice.This SearchService index,
@@ -46,8 +42,6 @@ final class SearchHooks {
   }
 
   static final class Query {
-    private Query() {}
-
     @Advice.OnMethodEnter
     static void enter() {
       Cluster cluster = ClusterHooks.cluster();

@@ -12,8 +12,6 @@ final class ServerHooks {
   private ServerHooks() {}
 
   static final class Main {
-    private Main() {}
-
     @Advice.OnMethodEnter
     static void enter() {
       Startup.begin();
@@ -21,8 +19,6 @@ final class ServerHooks {
   }
 
   static final class Rest {
-    private Rest() {}
-
     @Advice.OnMethodExit
     static void exit(@Advice.This ResourceConfig server) {
       Cluster cluster = ClusterHooks.cluster();
@@ -33,8 +29,6 @@ final class ServerHooks {
   }
 
   static final class RestClasses {
-    private RestClasses() {}
-
     @Advice.OnMethodExit
     static void exit(@Advice.Return Set<Class<?>> classes) {
       Cluster cluster = ClusterHooks.cluster();
@@ -45,8 +39,6 @@ final class ServerHooks {
   }
 
   static final class RestEagerly {
-    private RestEagerly() {}
-
     @Advice.OnMethodExit
     static void exit(@Advice.Argument(0) WebAppContext webApp) {
       if (ClusterHooks.cluster() != null) {

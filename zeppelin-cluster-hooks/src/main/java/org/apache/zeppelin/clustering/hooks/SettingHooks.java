@@ -20,8 +20,6 @@ final class SettingHooks {
   private SettingHooks() {}
 
   static final class Close {
-    private Close() {}
-
     @Advice.OnMethodEnter
     static void enter(@Advice.This InterpreterSetting setting) {
       Cluster cluster = ClusterHooks.cluster();
@@ -32,8 +30,6 @@ final class SettingHooks {
   }
 
   static final class CloseInterpreters {
-    private CloseInterpreters() {}
-
     /**
      * Zeppelin closes only groups that exist on this server. This creates the group, so that
      * Zeppelin continues and closes it.
@@ -48,8 +44,6 @@ final class SettingHooks {
   }
 
   static final class NoteRemoved {
-    private NoteRemoved() {}
-
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static boolean enter(
         @Advice.This InterpreterSettingManager interpreters,
@@ -61,8 +55,6 @@ final class SettingHooks {
   }
 
   static final class Change {
-    private Change() {}
-
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static Object[] enter(
         @Advice.Origin("#m") String method, @Advice.AllArguments Object[] arguments)
@@ -82,8 +74,6 @@ final class SettingHooks {
   }
 
   static final class Installed {
-    private Installed() {}
-
     @Advice.OnMethodExit
     static void exit() {
       Cluster cluster = ClusterHooks.cluster();
@@ -94,8 +84,6 @@ final class SettingHooks {
   }
 
   static final class CloseAll {
-    private CloseAll() {}
-
     @Advice.OnMethodEnter
     static void enter() {
       Cluster cluster = ClusterHooks.cluster();

@@ -17,8 +17,6 @@ final class SocketHooks {
   private SocketHooks() {}
 
   static final class Message {
-    private Message() {}
-
     @Advice.OnMethodEnter(skipOn = Advice.OnDefaultValue.class)
     static String enter(
         @Advice.This NotebookServer server,
@@ -43,8 +41,6 @@ final class SocketHooks {
 
   /** Zeppelin reports errors and refusals only to the browser, on the thread of its message. */
   static final class Answer {
-    private Answer() {}
-
     @Advice.OnMethodEnter
     static void enter(@Advice.Argument(0) org.apache.zeppelin.common.Message message) {
       Cluster cluster = ClusterHooks.cluster();
@@ -59,8 +55,6 @@ final class SocketHooks {
    * show the note of the next owner, where these runs go on.
    */
   static final class Changed {
-    private Changed() {}
-
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static boolean enter(@Advice.Argument(0) Note note) {
       Cluster cluster = ClusterHooks.cluster();
@@ -70,8 +64,6 @@ final class SocketHooks {
   }
 
   static final class Broken {
-    private Broken() {}
-
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static boolean enter(
         @Advice.This NotebookSocket socket,
@@ -87,8 +79,6 @@ final class SocketHooks {
   }
 
   static final class Held {
-    private Held() {}
-
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static boolean enter(@Advice.This Object socket, @Advice.Argument(0) String text) {
       Cluster cluster = ClusterHooks.cluster();
@@ -97,8 +87,6 @@ final class SocketHooks {
   }
 
   static final class Send {
-    private Send() {}
-
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static boolean enter(
         @Advice.This Object socket,
@@ -122,8 +110,6 @@ final class SocketHooks {
    * then gets an error, and the connection of a closed browser is never removed (0.10.0 to 0.12.1).
    */
   static final class Tables {
-    private Tables() {}
-
     @Advice.OnMethodExit
     static void exit(
         @Advice.FieldValue(value = "noteSocketMap", readOnly = false) Map<String, Object> notes,
@@ -138,8 +124,6 @@ final class SocketHooks {
    * then receive no output (0.10.0 to 0.12.1).
    */
   static final class Removed {
-    private Removed() {}
-
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static boolean enter(@Advice.Argument(0) String noteId) {
       Cluster cluster = ClusterHooks.cluster();
@@ -148,8 +132,6 @@ final class SocketHooks {
   }
 
   static final class Disconnected {
-    private Disconnected() {}
-
     @Advice.OnMethodExit
     static void exit(@Advice.Argument(0) NotebookSocket socket) {
       Cluster cluster = ClusterHooks.cluster();

@@ -22,8 +22,6 @@ final class StorageHooks {
   private StorageHooks() {}
 
   static final class Folder {
-    private Folder() {}
-
     /** After this, Zeppelin creates a Git repository in the folder if there is none. */
     @Advice.OnMethodExit
     static void exit(
@@ -39,8 +37,6 @@ final class StorageHooks {
   }
 
   static final class Configuration {
-    private Configuration() {}
-
     @Advice.OnMethodExit
     static void exit(@Advice.Return(readOnly = false) ConfigStorage storage) {
       Cluster cluster = ClusterHooks.cluster();
@@ -51,8 +47,6 @@ final class StorageHooks {
   }
 
   static final class Opened {
-    private Opened() {}
-
     @Advice.OnMethodExit
     static void exit(@Advice.FieldValue("repos") List<NotebookRepo> storages) {
       Cluster cluster = ClusterHooks.cluster();
@@ -63,8 +57,6 @@ final class StorageHooks {
   }
 
   static final class Read {
-    private Read() {}
-
     /** Zeppelin's method does not close the file until the thread ends. */
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static Note[] enter(
@@ -88,8 +80,6 @@ final class StorageHooks {
   }
 
   static final class Place {
-    private Place() {}
-
     @Advice.OnMethodEnter
     static String enter(
         @Advice.Argument(0) String noteId,
@@ -112,8 +102,6 @@ final class StorageHooks {
   }
 
   static final class Identity {
-    private Identity() {}
-
     /**
      * Zeppelin would save a copied note under the id in its text, which is that of another note.
      */
@@ -126,8 +114,6 @@ final class StorageHooks {
   }
 
   static final class Evict {
-    private Evict() {}
-
     /** Zeppelin would remove the least recently used note, even while its paragraphs run. */
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static boolean enter(@Advice.This Map<String, Note> inMemory) {
@@ -141,8 +127,6 @@ final class StorageHooks {
   }
 
   static final class Write {
-    private Write() {}
-
     /** Zeppelin would write the file even if another server has become the owner of the note. */
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static boolean enter(
@@ -156,8 +140,6 @@ final class StorageHooks {
   }
 
   static final class Revision {
-    private Revision() {}
-
     /** Zeppelin would check out the revision over the files that other servers read and write. */
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static Note[] enter(
@@ -182,8 +164,6 @@ final class StorageHooks {
   }
 
   static final class Revert {
-    private Revert() {}
-
     /** Zeppelin would write the file while it moves. {@code Notebook} saves the note afterwards. */
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static Note[] enter(
@@ -207,8 +187,6 @@ final class StorageHooks {
   }
 
   static final class Checkpoint {
-    private Checkpoint() {}
-
     /** Zeppelin would compare all files that were changed, and commit those of other servers. */
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static NotebookRepoWithVersionControl.Revision enter(
@@ -235,8 +213,6 @@ final class StorageHooks {
   }
 
   static final class Sync {
-    private Sync() {}
-
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static boolean enter() {
       Cluster cluster = ClusterHooks.cluster();
@@ -245,8 +221,6 @@ final class StorageHooks {
   }
 
   static final class Copy {
-    private Copy() {}
-
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static boolean enter(
         @Advice.Argument(0) AuthenticationInfo subject,
@@ -263,8 +237,6 @@ final class StorageHooks {
   }
 
   static final class Remove {
-    private Remove() {}
-
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static boolean enter(
         @Advice.Argument(0) AuthenticationInfo subject,

@@ -14,8 +14,6 @@ final class TicketHooks {
   private TicketHooks() {}
 
   static final class Find {
-    private Find() {}
-
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static TicketContainer.Entry enter(@Advice.Argument(0) String principal) {
       Cluster cluster = ClusterHooks.cluster();
@@ -35,8 +33,6 @@ final class TicketHooks {
   }
 
   static final class Obtain {
-    private Obtain() {}
-
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static TicketContainer.Entry enter(
         @Advice.Argument(0) String principal, @Advice.Argument(1) Set<String> roles) {
@@ -57,8 +53,6 @@ final class TicketHooks {
   }
 
   static final class ObtainText {
-    private ObtainText() {}
-
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static String enter(
         @Advice.Argument(0) String principal, @Advice.Argument(1) Set<String> roles) {
@@ -78,8 +72,6 @@ final class TicketHooks {
   }
 
   static final class Remove {
-    private Remove() {}
-
     @Advice.OnMethodEnter
     static void enter(@Advice.Argument(0) String principal) {
       Cluster cluster = ClusterHooks.cluster();
@@ -90,8 +82,6 @@ final class TicketHooks {
   }
 
   static final class Roles {
-    private Roles() {}
-
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static Set<String> enter(@Advice.Argument(0) String user) {
       Cluster cluster = ClusterHooks.cluster();

@@ -18,8 +18,6 @@ final class TreeHooks {
 
   /** Another server may have added the note a moment ago. */
   static final class Find {
-    private Find() {}
-
     @Advice.OnMethodEnter
     static void enter(@Advice.Argument(0) String noteId) {
       Cluster cluster = ClusterHooks.cluster();
@@ -31,8 +29,6 @@ final class TreeHooks {
 
   /** Zeppelin would check the path against the list of this server only. */
   static final class AddNote {
-    private AddNote() {}
-
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static boolean enter(
         @Advice.Argument(0) Note note, @Advice.Argument(1) AuthenticationInfo subject)
@@ -48,8 +44,6 @@ final class TreeHooks {
 
   /** Zeppelin would list the note at its path in memory, which can be out of date. */
   static final class SaveNote {
-    private SaveNote() {}
-
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static boolean enter(
         @Advice.Argument(0) Note note, @Advice.Argument(1) AuthenticationInfo subject)
@@ -65,8 +59,6 @@ final class TreeHooks {
 
   /** Zeppelin would move the file while the note is written. */
   static final class MoveNote {
-    private MoveNote() {}
-
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static boolean enter(
         @Advice.Argument(0) String noteId,
@@ -84,8 +76,6 @@ final class TreeHooks {
 
   /** Zeppelin would remove the note and its permissions one after the other. */
   static final class RemoveNote {
-    private RemoveNote() {}
-
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static boolean enter(@Advice.Argument(0) String noteId) throws IOException {
       Cluster cluster = ClusterHooks.cluster();
@@ -99,8 +89,6 @@ final class TreeHooks {
 
   /** If the new path exists, Zeppelin would delete the notes of the folder there. */
   static final class MoveFolder {
-    private MoveFolder() {}
-
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static boolean enter(
         @Advice.Argument(0) String from,
@@ -118,8 +106,6 @@ final class TreeHooks {
 
   /** Zeppelin would restore the notes one by one, and stop at a path that is taken. */
   static final class RestoreAll {
-    private RestoreAll() {}
-
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static boolean enter(@Advice.Argument(0) AuthenticationInfo subject) throws IOException {
       Cluster cluster = ClusterHooks.cluster();
@@ -133,8 +119,6 @@ final class TreeHooks {
 
   /** Zeppelin would save the note under its new name, and leave the former file. */
   static final class Rename {
-    private Rename() {}
-
     @Advice.OnMethodEnter
     static void enter(@Advice.This Note note, @Advice.Argument(0) String name) throws IOException {
       Cluster cluster = ClusterHooks.cluster();
@@ -146,8 +130,6 @@ final class TreeHooks {
 
   /** Zeppelin would check no rights, and leave the permissions and schedules of the notes. */
   static final class RemoveFolder {
-    private RemoveFolder() {}
-
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static List<?> enter(
         @Advice.Argument(0) String folder, @Advice.Argument(1) AuthenticationInfo subject)
@@ -167,8 +149,6 @@ final class TreeHooks {
 
   /** The notes that Zeppelin 0.13 cleans up before it removes their folder. */
   static final class Doomed {
-    private Doomed() {}
-
     /**
      * Zeppelin would mark the notes as removed and delete their permissions first. If the folder
      * then cannot be removed, its notes would stay without permissions, and could no longer be
@@ -190,8 +170,6 @@ final class TreeHooks {
 
   /** The file of a removed note is deleted by its owner. */
   static final class RemoveFile {
-    private RemoveFile() {}
-
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static boolean enter() {
       Cluster cluster = ClusterHooks.cluster();
@@ -201,8 +179,6 @@ final class TreeHooks {
 
   /** Zeppelin would combine paths and permissions of different moments. */
   static final class ListNotes {
-    private ListNotes() {}
-
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static List<NoteInfo> enter(@Advice.Argument(0) Object filter) throws IOException {
       ClusterAccess access = ClusterHooks.access();
