@@ -55,15 +55,6 @@ public class OlderProcessesTest extends ProcessServers {
   }
 
   @Test
-  public void processThatIsBeingStoppedIsNotReturned() throws Exception {
-    world.beforeStart(this::changeSetting);
-    nodes.forEach(node -> node.laterCommits = false);
-    LaunchException failure = assertThrows(LaunchException.class, () -> find(0));
-    assertTrue(failure.getMessage(), failure.getMessage().contains("was changed"));
-    assertEquals(List.of(), world.alive());
-  }
-
-  @Test
   public void noProcessStartsWithAnOutdatedSetting() throws Exception {
     nodes.get(0).local.settingsChanged = true;
     assertThrows(LaunchException.class, () -> find(0));

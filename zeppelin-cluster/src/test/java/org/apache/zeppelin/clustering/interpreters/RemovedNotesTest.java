@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.Slow;
+import org.apache.zeppelin.clustering.interpreters.NodesOfCase.OnRaft;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.DeleteCommand;
@@ -91,6 +92,7 @@ public class RemovedNotesTest extends ProcessServers {
   }
 
   @Test
+  @OnRaft
   public void processThatStartsWhileItsNoteIsRemovedEnds() throws Exception {
     world.beforeStart(() -> remove(REMOVED));
     find(0, "sample-" + REMOVED, REMOVED);

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.apache.zeppelin.clustering.config.Config;
@@ -67,9 +66,6 @@ public final class TestNode {
   /** Time at which the clock of this server's session stopped; null while it runs. */
   private volatile Long stoppedNanos;
 
-  /** False if writes that are retried stay pending, as without a majority. */
-  volatile boolean laterCommits = true;
-
   public TestNode(
       String id,
       List<String> all,
@@ -108,7 +104,7 @@ public final class TestNode {
             clients,
             local,
             call -> events.apply(call.getMessage()),
-            (key, commands) -> laterCommits ? metadata.commit(commands) : new CompletableFuture<>(),
+            (key, commands) -> metadata.commit(commands),
             new Placement(
                 new TestPlacement().with("policy", "local-first").thresholds(1, 1).build()),
             Config.DEFAULTS

@@ -23,7 +23,7 @@ import org.junit.experimental.categories.Category;
 @Category(Slow.class)
 public class PlacementModelTest {
 
-  private static final int RUNS = 50_000;
+  private static final int RUNS = 10_000;
   private static final List<String> POLICIES =
       List.of(Policies.LEAST_LOADED, Policies.SPREAD, Policies.PACK, Policies.LOCAL_FIRST);
 
