@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  * The record of one run of a whole note. Immutable; no value is null. Times are milliseconds since
  * 1970 by the clock of the server that wrote them.
  */
-public final class Run {
+public final class Run implements Cloneable {
   /** What started a run. */
   public enum Trigger {
     BROWSER,
@@ -78,26 +78,16 @@ public final class Run {
   }
 
   public static Builder builder(String id, String noteId) {
-    return new Builder(id, noteId);
+    return new Builder(new Run(id, noteId));
   }
 
   /** Returns a builder with the values of this run. */
   public Builder toBuilder() {
-    return new Builder(id, noteId)
-        .user(user)
-        .trigger(trigger)
-        .dueMillis(dueMillis)
-        .startMillis(startMillis)
-        .endMillis(endMillis)
-        .server(server)
-        .continuedOn(continuedOn)
-        .position(position)
-        .count(count)
-        .outcome(outcome)
-        .failedParagraph(failedParagraph)
-        .error(error)
-        .warning(warning())
-        .attempt(attempt);
+    try {
+      return new Builder((Run) clone());
+    } catch (CloneNotSupportedException e) {
+      throw new AssertionError(e);
+    }
   }
 
   /** Unique in the cluster; letters and digits. */
@@ -203,8 +193,8 @@ public final class Run {
   public static final class Builder {
     private final Run run;
 
-    private Builder(String id, String noteId) {
-      run = new Run(id, noteId);
+    private Builder(Run run) {
+      this.run = run;
     }
 
     public Builder user(String value) {

@@ -42,6 +42,7 @@ import org.apache.zeppelin.clustering.servers.Drain;
 import org.apache.zeppelin.clustering.servers.RendezvousHash;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
+import org.apache.zeppelin.clustering.threads.Pause;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -692,12 +693,7 @@ public final class RunCoordinator implements Runs, MetadataListener, AutoCloseab
       if (now.get().outcome() != Run.Outcome.RUNNING) {
         break;
       }
-      try {
-        TimeUnit.MILLISECONDS.sleep(END_CHECK_MILLIS);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        throw new IOException("This server is stopping. Another server continues the run", e);
-      }
+      Pause.of(END_CHECK_MILLIS, "This server is stopping. Another server continues the run");
     }
     return last;
   }
