@@ -103,10 +103,7 @@ final class Homecoming {
   /** Requests the process if a server on another machine manages it. */
   private boolean isHome(ProcessRef ref) {
     MetadataView view = metadata.local();
-    Optional<RunningProcess> process =
-        view.get(Keys.process(ref.getInterpreterGroupId()))
-            .filter(entry -> entry.getEpoch() == ref.getEpoch())
-            .map(RunningProcess::of);
+    Optional<RunningProcess> process = ProcessCommands.entry(view, ref).map(RunningProcess::of);
     if (process.isEmpty()) {
       return true;
     }
@@ -115,10 +112,7 @@ final class Homecoming {
       return view.session(process.get().managerSession()).isPresent();
     }
     if (checks < FIRST_CHECKS
-        && view.read(
-                Keys.process(ref.getInterpreterGroupId()),
-                entry -> entry.getValue().getProcess().isSilent())
-            .orElse(false)) {
+        && ProcessCommands.entry(view, ref).orElseThrow().getValue().getProcess().isSilent()) {
       return false;
     }
     try {

@@ -6,7 +6,6 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.rpc.wire.ClusterInterpreterParam;
@@ -20,6 +19,7 @@ import org.apache.zeppelin.clustering.rpc.wire.RefusedException;
 import org.apache.zeppelin.clustering.rpc.wire.RunParam;
 import org.apache.zeppelin.clustering.rpc.wire.UnavailableException;
 import org.apache.zeppelin.clustering.shaded.thrift.TException;
+import org.apache.zeppelin.clustering.threads.Action;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -118,11 +118,7 @@ final class InterpreterRpc implements ClusterManagerService.Iface {
 
   @Override
   public void closeSession(ProcessRef process, String sessionId) throws TException {
-    try {
-      use.closeSessionHere(process, sessionId);
-    } catch (MetadataException e) {
-      throw new UnavailableException(e.getMessage());
-    }
+    withMetadata(() -> use.closeSessionHere(process, sessionId));
   }
 
   @Override
@@ -137,17 +133,17 @@ final class InterpreterRpc implements ClusterManagerService.Iface {
 
   @Override
   public void moveProcess(ProcessRef process, String server) throws TException {
-    try {
-      control.moveHere(process, server);
-    } catch (MetadataException e) {
-      throw new UnavailableException(e.getMessage());
-    }
+    withMetadata(() -> control.moveHere(process, server));
   }
 
   @Override
   public void takeProcess(ProcessRef process, long version) throws TException {
+    withMetadata(() -> control.take(process, version));
+  }
+
+  private static void withMetadata(Action<TException> step) throws TException {
     try {
-      control.take(process, version);
+      step.run();
     } catch (MetadataException e) {
       throw new UnavailableException(e.getMessage());
     }
@@ -165,14 +161,10 @@ final class InterpreterRpc implements ClusterManagerService.Iface {
     }
   }
 
-  private void cancelRuns(ProcessRef process) throws UnavailableException {
+  private void cancelRuns(ProcessRef process) throws TException {
     String group = process.getInterpreterGroupId();
-    try {
-      // The cancelled runs show the reason of the stop, which is in the entry.
-      Blocking.await(metadata.get(ProcessCommands.key(group)));
-    } catch (MetadataException e) {
-      throw new UnavailableException(e.getMessage());
-    }
+    // The cancelled runs show the reason of the stop, which is in the entry.
+    withMetadata(metadata::latest);
     groups.stopping(group, process.getEpoch());
     groups.awaitCancellations(group);
   }

@@ -71,8 +71,7 @@ public final class LossDiagnosis {
               : Optional.of(
                   "the interpreter process has ended. Its log file is on host " + process.host());
         }
-        Optional<Entry> entry =
-            metadata.local().get(key).filter(e -> e.getEpoch() == process.epoch());
+        Optional<Entry> entry = ProcessCommands.entry(metadata.local(), process.ref());
         boolean alive =
             entry.isPresent() && finder.verify(entry.get()) == ProcessFinder.Verdict.ALIVE;
         Optional<ProcessEntry> stopping =

@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.interpreters;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
@@ -50,6 +51,12 @@ public final class ProcessCommands {
 
   static ProcessRef ref(Entry entry) {
     return new ProcessRef(entry.getValue().getProcess().getInterpreterGroupId(), entry.getEpoch());
+  }
+
+  /** The entry of this process, and not that of an earlier or later one of its group. */
+  static Optional<Entry> entry(MetadataView view, ProcessRef process) {
+    return view.get(key(process.getInterpreterGroupId()))
+        .filter(entry -> entry.getEpoch() == process.getEpoch());
   }
 
   /** The change that turns a claim into the entry of a running process. */

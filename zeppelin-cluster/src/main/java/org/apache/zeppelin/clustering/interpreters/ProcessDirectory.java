@@ -62,8 +62,7 @@ public final class ProcessDirectory {
 
   /** The entry of the process if it runs; empty from the beginning of its stop. */
   public Optional<ProcessEntry> entryOf(ProcessRef process) {
-    return entry(process.getInterpreterGroupId())
-        .filter(entry -> entry.getEpoch() == process.getEpoch())
+    return ProcessCommands.entry(metadata.local(), process)
         .map(entry -> entry.getValue().getProcess())
         .filter(entry -> entry.getState() == ProcessState.RUNNING);
   }
@@ -100,15 +99,13 @@ public final class ProcessDirectory {
 
   /** Address of the web page that the process serves, if the process has reported one. */
   public Optional<String> webUrlOf(RunningProcess process) {
-    return entry(process.interpreterGroupId())
-        .filter(entry -> entry.getEpoch() == process.epoch())
+    return ProcessCommands.entry(metadata.local(), process.ref())
         .map(entry -> entry.getValue().getProcess().getWebUrl());
   }
 
   /** Why the process is being ended; empty if it is not, or if there is no special reason. */
   public Optional<String> endReason(RunningProcess process) {
-    return entry(process.interpreterGroupId())
-        .filter(entry -> entry.getEpoch() == process.epoch())
+    return ProcessCommands.entry(metadata.local(), process.ref())
         .map(entry -> entry.getValue().getProcess().getLost());
   }
 

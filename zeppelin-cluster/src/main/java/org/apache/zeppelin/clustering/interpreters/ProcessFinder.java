@@ -385,8 +385,7 @@ final class ProcessFinder {
   void awaitSilent(ProcessRef ref) throws IOException {
     String key = ProcessCommands.key(ref.getInterpreterGroupId());
     CompletableFuture<Void> change = changes.next(key);
-    Optional<Entry> silent =
-        metadata.local().get(key).filter(entry -> entry.getEpoch() == ref.getEpoch());
+    Optional<Entry> silent = ProcessCommands.entry(metadata.local(), ref);
     silent.ifPresent(this::verify);
     await(change, RECHECK_MILLIS);
     // A user can make a process of their own hang.

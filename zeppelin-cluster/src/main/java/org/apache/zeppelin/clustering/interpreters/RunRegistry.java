@@ -129,10 +129,7 @@ public final class RunRegistry {
 
   /** True for a process of that epoch that an administrator started and another server manages. */
   private boolean existingElsewhere(ProcessRef ref) {
-    return metadata
-        .local()
-        .get(ProcessCommands.key(ref.getInterpreterGroupId()))
-        .filter(entry -> entry.getEpoch() == ref.getEpoch())
+    return ProcessCommands.entry(metadata.local(), ref)
         .map(entry -> entry.getValue().getProcess())
         .filter(ProcessEntry::isExisting)
         .filter(process -> !process.getManager().equals(serverId))

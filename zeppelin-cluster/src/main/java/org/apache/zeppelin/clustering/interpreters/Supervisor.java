@@ -363,10 +363,7 @@ public final class Supervisor {
                 life.stop(cause, detail)
                     ? life.settled()
                     : CompletableFuture.failedFuture(life.refusal().orElseThrow())));
-    if (metadata
-        .local()
-        .get(Keys.process(ref.getInterpreterGroupId()))
-        .filter(entry -> entry.getEpoch() == ref.getEpoch())
+    if (ProcessCommands.entry(metadata.local(), ref)
         .filter(entry -> entry.getValue().getProcess().getState() == ProcessState.RUNNING)
         .isPresent()) {
       throw new UnavailableException("another server has taken over " + ref + " before its stop");

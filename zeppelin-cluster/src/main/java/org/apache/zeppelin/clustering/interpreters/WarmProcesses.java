@@ -135,10 +135,8 @@ public final class WarmProcesses {
     while (mark.filter(m -> m.getEpoch() == process.getEpoch()).isPresent()) {
       List<Command> commands = new ArrayList<>();
       commands.add(EntryCommands.remove(PREFIX + group, mark.get().getVersion()));
-      metadata
-          .local()
-          .get(ProcessCommands.key(group))
-          .filter(entry -> entry.getEpoch() == process.getEpoch() && !user.isEmpty())
+      ProcessCommands.entry(metadata.local(), process)
+          .filter(any -> !user.isEmpty())
           .ifPresent(entry -> commands.add(ProcessCommands.firstUse(entry, user, noteId)));
       if (commit(commands)) {
         LOGGER.info("Warm process used group={} epoch={}", group, process.getEpoch());

@@ -15,45 +15,21 @@ import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.LastUsedEntry;
 import org.apache.zeppelin.clustering.metadata.wire.UsedInterpreter;
 
-/** An interpreter that a user has used lately. The entry {@code last-used/<user>} lists them. */
+/** The interpreters that a user has used lately, in the entry {@code last-used/<user>}. */
 public final class LastUsed {
 
   static final int KEPT = 4;
   private static final String PREFIX = Keys.LAST_USED_PREFIX;
 
-  private final String settingId;
-  private final String className;
-  private final String noteId;
-
-  /**
-   * @param noteId empty if the setting has the same session for all notes
-   */
-  public LastUsed(String settingId, String className, String noteId) {
-    this.settingId = settingId;
-    this.className = className;
-    this.noteId = noteId;
-  }
-
-  public String settingId() {
-    return settingId;
-  }
-
-  public String className() {
-    return className;
-  }
-
-  public String noteId() {
-    return noteId;
-  }
+  private LastUsed() {}
 
   public static Set<String> users(MetadataView view) {
     return view.versions(PREFIX).keySet();
   }
 
-  public static List<LastUsed> of(MetadataView view, String user) {
-    return listed(view.get(PREFIX + user))
-        .map(used -> new LastUsed(used.getSettingId(), used.getClassName(), used.getNoteId()))
-        .collect(Collectors.toList());
+  /** The id of the note is empty if the setting has the same session for all notes. */
+  public static List<UsedInterpreter> of(MetadataView view, String user) {
+    return listed(view.get(PREFIX + user)).collect(Collectors.toList());
   }
 
   private static Stream<UsedInterpreter> listed(Optional<Entry> entry) {
@@ -61,12 +37,11 @@ public final class LastUsed {
   }
 
   /**
-   * The commands that put this first in the user's list, which drops its oldest. None if it is in
+   * The commands that put it first in the user's list, which drops its oldest. None if it is in
    * the newer half, so that a note with two interpreters does not commit for each paragraph.
    */
-  public List<Command> addTo(MetadataView view, String user) {
+  public static List<Command> add(MetadataView view, String user, UsedInterpreter used) {
     Optional<Entry> entry = view.get(PREFIX + user);
-    UsedInterpreter used = new UsedInterpreter(settingId, className, noteId);
     if (listed(entry).limit(KEPT / 2).anyMatch(used::equals)) {
       return List.of();
     }

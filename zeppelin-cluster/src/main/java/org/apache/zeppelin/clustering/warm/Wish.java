@@ -17,6 +17,7 @@ public final class Wish {
   private final List<String> classes;
   private final List<WarmUpStep> steps;
   private final long keepMillis;
+  private final long bytes;
 
   /**
    * @param roles of the user
@@ -36,6 +37,7 @@ public final class Wish {
     this.classes = List.copyOf(classes);
     this.steps = List.copyOf(steps);
     this.keepMillis = keepMillis;
+    this.bytes = ExpectedMemory.bytes(request.properties());
   }
 
   /** This wish, with the interpreters and the time that an earlier one for its process adds. */
@@ -81,6 +83,6 @@ public final class Wish {
 
   /** The expected memory of the process. */
   public long bytes() {
-    return ExpectedMemory.bytes(request.properties());
+    return bytes;
   }
 }

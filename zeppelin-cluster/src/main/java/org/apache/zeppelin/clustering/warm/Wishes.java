@@ -29,13 +29,11 @@ public final class Wishes {
   private static final class Waiting {
     private final Wish wish;
     private final long until;
-    private final long bytes;
     private long from;
     private int refusals;
 
     Waiting(Wish wish, long from, long until) {
       this.wish = wish;
-      this.bytes = wish.bytes();
       this.from = from;
       this.until = until;
     }
@@ -70,8 +68,8 @@ public final class Wishes {
     byGroup.values().removeIf(waiting -> now - waiting.until >= 0 || isPaused(waiting.wish, now));
     return byGroup.values().stream()
         .filter(waiting -> now - waiting.from >= 0)
-        .sorted(Comparator.comparingLong(waiting -> waiting.bytes))
         .map(waiting -> waiting.wish)
+        .sorted(Comparator.comparingLong(Wish::bytes))
         .collect(Collectors.toList());
   }
 

@@ -18,6 +18,7 @@ import org.apache.zeppelin.clustering.interpreters.GroupRequest;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.UsedInterpreter;
 import org.junit.Test;
 
 /** Tests which settings are warmed, and in which order their interpreters are opened. */
@@ -118,7 +119,7 @@ public class WarmRulesTest {
     MetadataView view = mock(MetadataView.class);
     int commits = 0;
     for (String name : "a b a b c d a e f".split(" ")) {
-      for (Command command : new LastUsed(name, "class", "").addTo(view, "ann")) {
+      for (Command command : LastUsed.add(view, "ann", new UsedInterpreter(name, "class", ""))) {
         commits++;
         when(view.get(any()))
             .thenReturn(Optional.of(new Entry().setValue(command.getCompareAndSet().getValue())));
@@ -126,7 +127,9 @@ public class WarmRulesTest {
     }
     assertEquals(
         "fead",
-        LastUsed.of(view, "ann").stream().map(LastUsed::settingId).collect(Collectors.joining()));
+        LastUsed.of(view, "ann").stream()
+            .map(UsedInterpreter::getSettingId)
+            .collect(Collectors.joining()));
     assertEquals(7, commits);
   }
 }

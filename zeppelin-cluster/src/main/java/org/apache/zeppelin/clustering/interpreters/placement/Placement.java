@@ -24,12 +24,10 @@ public final class Placement {
   private static final int PERCENT = 100;
 
   private final Config settings;
-  private final PlacementPolicy policy;
 
   /** Uses the policy that the settings name. */
   public Placement(Config settings) {
     this.settings = settings;
-    this.policy = Policies.named(settings);
   }
 
   /**
@@ -100,10 +98,7 @@ public final class Placement {
         }
       }
     }
-    return PlacementDecision.place(
-            policy.rank(request, admitted).stream()
-                .map(Candidate::server)
-                .collect(Collectors.toList()))
+    return PlacementDecision.place(Policies.rank(settings, request, admitted))
         .lacking(shortages(atHome));
   }
 

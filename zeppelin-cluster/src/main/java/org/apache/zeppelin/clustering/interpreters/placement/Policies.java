@@ -4,7 +4,6 @@ package org.apache.zeppelin.clustering.interpreters.placement;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.config.Config;
@@ -30,12 +29,6 @@ public final class Policies {
   /** The requesting server, then the one with the lowest load. */
   public static final String LOCAL_FIRST = "local-first";
 
-  private static final Comparator<Candidate> BY_ID = Comparator.comparing(Candidate::server);
-
-  private interface Order {
-    Comparator<Candidate> of(PlacementRequest request, List<Candidate> all);
-  }
-
   private Policies() {}
 
   /** True if the policy starts processes at their homes. */
@@ -43,30 +36,36 @@ public final class Policies {
     return settings.get(Settings.PLACEMENT_POLICY).equals(TOGETHER);
   }
 
-  /** Returns the policy that the settings name. */
-  public static PlacementPolicy named(Config settings) {
-    Map<String, Order> policies = new TreeMap<>();
+  /**
+   * Returns the ids of the servers, best first, ties broken by id. Pure: the same arguments must
+   * give the same result on every server.
+   */
+  static List<String> rank(Config settings, PlacementRequest request, List<Candidate> all) {
+    return all.stream()
+        .sorted(order(settings, request, all).thenComparing(Candidate::server))
+        .map(Candidate::server)
+        .collect(Collectors.toList());
+  }
+
+  private static Comparator<Candidate> order(
+      Config settings, PlacementRequest request, List<Candidate> all) {
     Comparator<Candidate> leastLoaded =
         Comparator.comparingDouble(server -> load(settings, server) / server.weight());
-    policies.put(LEAST_LOADED, (request, all) -> leastLoaded);
-    policies.put(TOGETHER, (request, all) -> together(settings, request, all));
-    policies.put(
-        SPREAD,
-        (request, all) ->
-            Comparator.comparingDouble(server -> server.processes() / server.weight()));
-    policies.put(
-        PACK, (request, all) -> Comparator.comparingDouble(server -> -load(settings, server)));
-    policies.put(
-        LOCAL_FIRST,
-        (request, all) ->
-            Comparator.<Candidate, Boolean>comparing(
-                    server -> !server.server().equals(request.localServer()))
-                .thenComparing(leastLoaded));
-    Order policy = policies.get(settings.get(Settings.PLACEMENT_POLICY));
-    return (request, candidates) ->
-        candidates.stream()
-            .sorted(policy.of(request, candidates).thenComparing(BY_ID))
-            .collect(Collectors.toList());
+    switch (settings.get(Settings.PLACEMENT_POLICY)) {
+      case LEAST_LOADED:
+        return leastLoaded;
+      case SPREAD:
+        return Comparator.comparingDouble(server -> server.processes() / server.weight());
+      case PACK:
+        return Comparator.comparingDouble(server -> -load(settings, server));
+      case LOCAL_FIRST:
+        return Comparator.<Candidate, Boolean>comparing(
+                server -> !server.server().equals(request.localServer()))
+            .thenComparing(leastLoaded);
+      case TOGETHER:
+      default:
+        return together(settings, request, all);
+    }
   }
 
   private static Comparator<Candidate> together(

@@ -9,7 +9,6 @@ import java.net.NetworkInterface;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
-import java.net.UnknownHostException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +21,7 @@ import org.apache.thrift.TException;
 import org.apache.thrift.protocol.TBinaryProtocol;
 import org.apache.thrift.transport.TSocket;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.interpreters.Machine;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.probe.ConnectProbe;
 import org.apache.zeppelin.clustering.probe.Probe;
@@ -63,17 +63,8 @@ public final class FormerProcesses {
   }
 
   /** True when the host name or address belongs to this machine. */
-  public boolean isThisHost(String host) {
-    return isLocal(host);
-  }
-
-  static boolean isLocal(String host) {
-    try {
-      return isThisHost(InetAddress.getByName(host));
-    } catch (UnknownHostException e) {
-      LOGGER.debug("Host not resolved host={}", host, e);
-      return false;
-    }
+  static boolean isThisHost(String host) {
+    return Machine.resolve(host).filter(FormerProcesses::isThisHost).isPresent();
   }
 
   public static boolean isThisHost(InetAddress address) {
@@ -195,7 +186,8 @@ public final class FormerProcesses {
   private void keepValues(
       ProcessEntry process, RemoteInterpreterService.Client client, boolean lost) {
     String cause = lost ? ReconnectedProcess.LOST : "";
-    Map<String, String> failures = load(client, ReconnectedProcess.class, APPLICATION, "", cause);
+    Map<String, String> failures =
+        load(client, ReconnectedProcess.class, APPLICATION, "", cause, answer -> {});
     if (!failures.isEmpty()) {
       LOGGER.warn(
           "Shared values of a process lost process={}: the process cannot load the module ({})."
@@ -214,7 +206,7 @@ public final class FormerProcesses {
       RemoteInterpreterService.Client client, String noteId, String paragraphId) {
     // A process does not load an id that is loaded, and requests can overlap.
     String id = APPLICATION + "-" + UUID.randomUUID();
-    return load(client, ResentOutput.class, id, noteId, paragraphId);
+    return load(client, ResentOutput.class, id, noteId, paragraphId, answer -> {});
   }
 
   /**
@@ -249,22 +241,14 @@ public final class FormerProcesses {
     return answer.toString();
   }
 
-  private Map<String, String> load(
-      RemoteInterpreterService.Client client,
-      Class<?> type,
-      String id,
-      String noteId,
-      String paragraphId) {
-    return load(client, type, id, noteId, paragraphId, message -> {});
-  }
-
   /**
    * Asks a process for Spark's jobs and streaming queries.
    *
    * @return what it has answered, or why it has not; empty if it has none
    */
   Map<String, String> backgroundWork(RemoteInterpreterService.Client client) {
-    return load(client, BackgroundWork.class, APPLICATION + "-" + UUID.randomUUID(), "", "");
+    String id = APPLICATION + "-" + UUID.randomUUID();
+    return load(client, BackgroundWork.class, id, "", "", answer -> {});
   }
 
   /**

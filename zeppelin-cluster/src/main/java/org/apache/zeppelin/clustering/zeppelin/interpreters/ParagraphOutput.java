@@ -28,9 +28,7 @@ final class ParagraphOutput {
   private static final String GAP = ResentOutput.GAP;
 
   /** Receives the output of the paragraph. A type is a name such as TEXT or HTML. */
-  interface Pages {
-    void update(int index, String type, String text);
-
+  interface Pages extends Page {
     void append(int index, String text);
 
     void clear();

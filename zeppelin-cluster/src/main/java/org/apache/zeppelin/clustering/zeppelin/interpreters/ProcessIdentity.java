@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -39,7 +38,7 @@ public final class ProcessIdentity {
   /** Pids of the group's processes, whichever server has launched them. */
   public static Set<Long> all(String interpreterGroupId) {
     return ProcessHandle.allProcesses()
-        .filter(handle -> argument(commandLine(handle), 2).equals(Optional.of(interpreterGroupId)))
+        .filter(handle -> isOf(handle, interpreterGroupId))
         .map(ProcessHandle::pid)
         .collect(Collectors.toSet());
   }
@@ -64,8 +63,14 @@ public final class ProcessIdentity {
   }
 
   private static Stream<ProcessHandle> handles(String interpreterGroupId, int eventPort) {
+    Optional<String> port = Optional.of(String.valueOf(eventPort));
     return ProcessHandle.allProcesses()
-        .filter(handle -> names(handle, interpreterGroupId, String.valueOf(eventPort)));
+        .filter(handle -> isOf(handle, interpreterGroupId))
+        .filter(handle -> argument(commandLine(handle), 1).equals(port));
+  }
+
+  private static boolean isOf(ProcessHandle handle, String interpreterGroupId) {
+    return argument(commandLine(handle), 2).equals(Optional.of(interpreterGroupId));
   }
 
   /**
@@ -79,20 +84,9 @@ public final class ProcessIdentity {
         .forEach(
             handle ->
                 argument(commandLine(handle), 2)
-                    .filter(group -> says(handle.pid(), mark))
+                    .filter(group -> texts(handle, "environ").contains(mark))
                     .ifPresent(group -> launched.add(new LaunchedProcess(handle.pid(), group))));
     return launched;
-  }
-
-  private static boolean says(long pid, String mark) {
-    Path file = Path.of("/proc", String.valueOf(pid), "environ");
-    try {
-      String variables = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
-      return Arrays.asList(variables.split("\0")).contains(mark);
-    } catch (IOException e) {
-      LOGGER.debug("Environment not readable pid={}", pid, e);
-      return false;
-    }
   }
 
   /**
@@ -109,8 +103,7 @@ public final class ProcessIdentity {
 
   /** The process with this pid, if its command line proves that it is one of the group. */
   static Optional<ProcessHandle> of(long pid, String interpreterGroupId) {
-    return ProcessHandle.of(pid)
-        .filter(handle -> argument(commandLine(handle), 2).equals(Optional.of(interpreterGroupId)));
+    return ProcessHandle.of(pid).filter(handle -> isOf(handle, interpreterGroupId));
   }
 
   /**
@@ -154,12 +147,6 @@ public final class ProcessIdentity {
     return command.contains(MAIN_CLASS) && command.get(0).endsWith("java");
   }
 
-  private static boolean names(ProcessHandle handle, String interpreterGroupId, String eventPort) {
-    List<String> command = commandLine(handle);
-    return argument(command, 2).equals(Optional.of(interpreterGroupId))
-        && argument(command, 1).equals(Optional.of(eventPort));
-  }
-
   /**
    * Returns an argument of the main class. These arguments are the last ones of the command line:
    * spark-submit inserts its own options before them.
@@ -172,16 +159,20 @@ public final class ProcessIdentity {
 
   /** Reads /proc if it exists, because the JDK truncates a command line with a long class path. */
   private static List<String> commandLine(ProcessHandle handle) {
-    Path file = Path.of("/proc", String.valueOf(handle.pid()), "cmdline");
-    if (Files.exists(file)) {
-      try {
-        String line = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
-        return line.isEmpty() ? Collections.emptyList() : Arrays.asList(line.split("\0"));
-      } catch (IOException e) {
-        LOGGER.debug("Command line not readable pid={}", handle.pid(), e);
-        return Collections.emptyList();
-      }
+    return Files.exists(Path.of("/proc", String.valueOf(handle.pid()), "cmdline"))
+        ? texts(handle, "cmdline")
+        : handle.info().arguments().map(Arrays::asList).orElse(List.of());
+  }
+
+  /** Reads a file of /proc whose texts end with a zero. */
+  private static List<String> texts(ProcessHandle handle, String name) {
+    Path file = Path.of("/proc", String.valueOf(handle.pid()), name);
+    try {
+      String all = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+      return all.isEmpty() ? List.of() : Arrays.asList(all.split("\0"));
+    } catch (IOException e) {
+      LOGGER.debug("File of a process not readable file={}", file, e);
+      return List.of();
     }
-    return handle.info().arguments().map(Arrays::asList).orElse(Collections.emptyList());
   }
 }

@@ -137,7 +137,7 @@ public final class ProcessLinks {
     if (throughServers(host)) {
       return Optional.of(wanted -> connector.get().connect(interpreterGroupId, host, port, wanted));
     }
-    return FormerProcesses.isLocal(host)
+    return FormerProcesses.isThisHost(host)
         ? Optional.empty()
         : Optional.of(wanted -> ProcessConnector.inClear(host, port));
   }

@@ -3,7 +3,6 @@ package org.apache.zeppelin.clustering.zeppelin.interpreters;
 
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
@@ -22,10 +21,12 @@ import org.apache.zeppelin.clustering.interpreters.LaunchedProcess;
 import org.apache.zeppelin.clustering.interpreters.LocalGroups;
 import org.apache.zeppelin.clustering.interpreters.LocalInterpreters;
 import org.apache.zeppelin.clustering.interpreters.LocalProcess;
+import org.apache.zeppelin.clustering.interpreters.Machine;
 import org.apache.zeppelin.clustering.interpreters.PropertyDiffs;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.jobs.JobLife.Cancel;
 import org.apache.zeppelin.clustering.jobs.JobRecord;
+import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.probe.Probe;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
@@ -166,7 +167,7 @@ public final class ZeppelinProcesses implements LocalInterpreters {
     RemoteInterpreterProcess link =
         links.to(process.getSettingName(), group, process.getHost(), process.getPort(), true);
     Optional<ProcessHandle> handle =
-        former.isThisHost(process.getHost()) && process.getPid() > 0
+        FormerProcesses.isThisHost(process.getHost()) && process.getPid() > 0
             ? ProcessHandle.of(process.getPid())
             : Optional.empty();
     return new ZeppelinProcess(
@@ -253,25 +254,11 @@ public final class ZeppelinProcesses implements LocalInterpreters {
   @Override
   public boolean plausible(ProcessEntry process) {
     boolean here =
-        former.isThisHost(process.getHost())
+        FormerProcesses.isThisHost(process.getHost())
             // A process that is registered at a loopback address is on its manager's machine.
-            && (!isLoopback(process.getHost())
-                || host(process.getManager()).equals(host(serverId)));
-    return !here
-        || process.getPid() == 0
-        || ProcessIdentity.mayBe(process.getPid(), process.getInterpreterGroupId());
-  }
-
-  private static boolean isLoopback(String host) {
-    try {
-      return InetAddress.getByName(host).isLoopbackAddress();
-    } catch (UnknownHostException e) {
-      return false;
-    }
-  }
-
-  private static String host(String server) {
-    return server.substring(0, Math.max(0, server.lastIndexOf(':')));
+            && (Machine.resolve(process.getHost()).filter(InetAddress::isLoopbackAddress).isEmpty()
+                || Membership.host(process.getManager()).equals(Membership.host(serverId)));
+    return !here || process.getPid() == 0 || runsHere(process);
   }
 
   @Override

@@ -76,15 +76,6 @@ public final class Forecast {
         List<String> classes,
         AuthenticationInfo user,
         String noteId,
-        String startTime) {
-      this(settingId, classes, user, noteId, startTime, Map.of());
-    }
-
-    Use(
-        String settingId,
-        List<String> classes,
-        AuthenticationInfo user,
-        String noteId,
         String startTime,
         Map<String, String> neighbours) {
       this.neighbours = neighbours;

@@ -31,6 +31,7 @@ import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
+import org.apache.zeppelin.clustering.metadata.wire.UsedInterpreter;
 import org.apache.zeppelin.clustering.runs.Schedule;
 import org.apache.zeppelin.clustering.threads.Action;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
@@ -182,14 +183,14 @@ public final class Warming implements MetadataListener, AutoCloseable {
     ManagedInterpreterGroup group = interpreter.getInterpreterGroup();
     InterpreterSetting setting = group.getInterpreterSetting();
     String noteId = Forecast.isPerNote(setting) ? note.getId() : "";
-    LastUsed used = new LastUsed(setting.getId(), interpreter.getClassName(), noteId);
+    UsedInterpreter used = new UsedInterpreter(setting.getId(), interpreter.getClassName(), noteId);
     // Not for scheduled runs and client sessions, which have groups of their own.
     if (group.getId().equals(Forecast.groupId(setting, user.getUser(), noteId, ""))
-        && !used.addTo(metadata.local(), user.getUser()).isEmpty()) {
+        && !LastUsed.add(metadata.local(), user.getUser(), used).isEmpty()) {
       later(
           0,
           () -> {
-            List<Command> commands = used.addTo(metadata.local(), user.getUser());
+            List<Command> commands = LastUsed.add(metadata.local(), user.getUser(), used);
             if (!commands.isEmpty()
                 && forecast.wish(use(used, user), 0).isPresent()
                 && forecast.named(note).containsKey(setting.getId())) {
@@ -221,18 +222,19 @@ public final class Warming implements MetadataListener, AutoCloseable {
   }
 
   private void lastUsed(String name, Predicate<String> setting, long millis, long keepMillis) {
-    for (LastUsed used : LastUsed.of(metadata.local(), name)) {
-      if (setting.test(used.settingId())) {
+    for (UsedInterpreter used : LastUsed.of(metadata.local(), name)) {
+      if (setting.test(used.getSettingId())) {
         AuthenticationInfo user = user(name);
-        if (used.noteId().isEmpty() || mayRun(user, used.noteId())) {
+        if (used.getNoteId().isEmpty() || mayRun(user, used.getNoteId())) {
           wish(use(used, user), millis, keepMillis);
         }
       }
     }
   }
 
-  private static Forecast.Use use(LastUsed used, AuthenticationInfo user) {
-    return new Forecast.Use(used.settingId(), List.of(used.className()), user, used.noteId(), "");
+  private static Forecast.Use use(UsedInterpreter used, AuthenticationInfo user) {
+    return new Forecast.Use(
+        used.getSettingId(), List.of(used.getClassName()), user, used.getNoteId(), "", Map.of());
   }
 
   /** Repeats the recent wishes for a setting that has changed, which ends its processes. */
@@ -282,7 +284,8 @@ public final class Warming implements MetadataListener, AutoCloseable {
     String id = setting.getId();
     if (!Forecast.isPerUser(setting)) {
       AuthenticationInfo nobody = user(AuthenticationInfo.ANONYMOUS.getUser());
-      wish(new Forecast.Use(id, List.of(), nobody, "", ""), SET_TIME_MILLIS, SET_TIME_MILLIS);
+      Forecast.Use use = new Forecast.Use(id, List.of(), nobody, "", "", Map.of());
+      wish(use, SET_TIME_MILLIS, SET_TIME_MILLIS);
     }
     if (Forecast.isPerUser(setting)
         || Forecast.isPerNote(setting)

@@ -209,9 +209,7 @@ public class PlacementTest {
           "b:1",
           "c:1");
       List<Candidate> unsorted = List.of(idle("c:1").build(), idle("a:1").build());
-      assertEquals(
-          List.of(unsorted.get(1), unsorted.get(0)),
-          Policies.named(settings(policy).build()).rank(ANY, unsorted));
+      assertEquals(List.of("a:1", "c:1"), Policies.rank(settings(policy).build(), ANY, unsorted));
     }
   }
 

@@ -276,8 +276,8 @@ public class FormerProcessesTest {
     Process other = start("sleep", "600");
     former.end(entry("gone.invalid", FreePorts.one(), other.pid()));
     assertTrue(other.isAlive());
-    assertFalse(former.isThisHost("gone.invalid"));
-    assertTrue(former.isThisHost("localhost"));
+    assertFalse(FormerProcesses.isThisHost("gone.invalid"));
+    assertTrue(FormerProcesses.isThisHost("localhost"));
   }
 
   /** Writes and reads shared values, as the code of users does. */
