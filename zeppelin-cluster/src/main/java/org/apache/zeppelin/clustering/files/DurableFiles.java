@@ -70,6 +70,20 @@ public class DurableFiles {
   }
 
   /**
+   * Writes the name of a directory to disk, and those of all directories above it. Skips a parent
+   * that cannot be flushed.
+   */
+  public void flushPath(Path directory) {
+    for (Path at = directory.toAbsolutePath().getParent(); at != null; at = at.getParent()) {
+      try {
+        flushNames(at);
+      } catch (IOException e) {
+        // A parent can be unreadable for this user, or on a file system without fsync.
+      }
+    }
+  }
+
+  /**
    * Renames a file within its file system and writes the new name to disk. Replaces an existing
    * file. After a crash, there is either the former file or the new one.
    *

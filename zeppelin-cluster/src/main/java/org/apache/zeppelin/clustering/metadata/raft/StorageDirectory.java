@@ -211,6 +211,8 @@ final class StorageDirectory {
       Files.createDirectories(home);
       PrivateFiles.make(home);
     }
+    // Also if it exists: an installation or an interrupted start can have created it.
+    disk.flushPath(home);
   }
 
   /** Records that this server waits for the leader of an existing cluster, also after a restart. */
@@ -240,6 +242,7 @@ final class StorageDirectory {
       throw new MetadataException("Cannot set the permissions in " + raftDir() + ": " + e, e);
     }
     if (!Files.exists(home.resolve(MARKER))) {
+      disk.flushPath(logDir());
       writeMarker();
     }
   }

@@ -128,7 +128,7 @@ public final class BackupRestore {
     }
     Optional<byte[]> metadata = metadata(backup, credentials);
     Path staged = places.notebook().resolve(aside.replace(NoteFiles.ASIDE, ".restoring-"));
-    Files.createDirectories(places.notebook());
+    disk.flushPath(Files.createDirectories(places.notebook()));
     disk.createDirectory(staged);
     int notes = copyNotes(backup, staged);
     moveAside(List.copyOf(conf.keySet()), List.of(staged, backup.toRealPath()));
@@ -139,7 +139,7 @@ public final class BackupRestore {
                 RestoredMetadata.FILE, logins ? content : BackupMetadata.withoutLogins(content)));
     // Before the notes, which would be public without their permissions.
     for (Map.Entry<String, byte[]> file : conf.entrySet()) {
-      Files.createDirectories(confFile(file.getKey()).getParent());
+      disk.flushPath(Files.createDirectories(confFile(file.getKey()).getParent()));
       disk.replace(confFile(file.getKey()), file.getValue());
     }
     for (Path entry : entries(staged)) {

@@ -93,6 +93,7 @@ public final class ExportDirectory {
       Files.createDirectories(directory);
       PrivateFiles.make(directory);
     }
+    disk.flushPath(directory);
     Path marker = directory.resolve(MARKER);
     List<Path> present = files(directory);
     present.removeAll(removed());
@@ -210,12 +211,20 @@ public final class ExportDirectory {
     try {
       Files.write(unfinished, text);
       setTime(unfinished, committedMillis);
-      Files.createDirectories(file.getParent());
+      createFolder(file.getParent());
       disk.move(unfinished, file);
     } finally {
       Files.deleteIfExists(unfinished);
     }
     copies.put(noteId, new Copy(file, committedMillis));
+  }
+
+  private void createFolder(Path folder) throws IOException {
+    if (!Files.isDirectory(folder)) {
+      createFolder(folder.getParent());
+      Files.createDirectories(folder);
+      disk.flushNames(folder.getParent());
+    }
   }
 
   private void setTime(Path file, long millis) throws IOException {
@@ -251,7 +260,7 @@ public final class ExportDirectory {
   }
 
   private void move(Path from, Path to) throws IOException {
-    Files.createDirectories(to.getParent());
+    createFolder(to.getParent());
     disk.move(from, to);
     // Otherwise the file can have both names after a power loss, on Btrfs.
     disk.flushNames(from.getParent());

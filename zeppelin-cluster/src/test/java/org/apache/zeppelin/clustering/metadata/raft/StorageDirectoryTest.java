@@ -5,11 +5,14 @@ import static org.junit.Assert.assertThrows;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.spy;
 import static org.mockito.Mockito.times;
 import static org.mockito.Mockito.verify;
 
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Settings;
@@ -25,14 +28,18 @@ public class StorageDirectoryTest {
   private final DurableFiles disk = mock(DurableFiles.class);
   private StorageDirectory storage;
 
-  @Before
-  public void vote() throws IOException {
+  private static StorageDirectory storage(Path home, DurableFiles disk) {
     Config settings =
         Config.DEFAULTS
             .with(Settings.SERVER, "a:1")
             .with(Settings.ADDR, List.of("a:1", "b:1"))
-            .with(Settings.DIR, folder.getRoot().toPath());
-    storage = new StorageDirectory(settings, RaftOptions.groupId("zeppelin"), disk);
+            .with(Settings.DIR, home);
+    return new StorageDirectory(settings, RaftOptions.groupId("zeppelin"), disk);
+  }
+
+  @Before
+  public void vote() throws IOException {
+    storage = storage(folder.getRoot().toPath(), disk);
     Files.createDirectories(storage.logDir());
     vote(1);
   }
@@ -58,5 +65,23 @@ public class StorageDirectoryTest {
     assertThrows(IOException.class, storage::flushVote);
     storage.flushVote();
     verify(disk, times(2)).flushNames(storage.logDir());
+  }
+
+  @Test
+  public void aStartFlushesTheNamesAboveTheLogAlthoughAParentIsUnreadable() throws IOException {
+    Path top = folder.newFolder().toPath();
+    Path home = top.resolve("unreadable/new/cluster");
+    DurableFiles real = spy(new DurableFiles());
+    doThrow(new AccessDeniedException("")).when(real).flushNames(top.resolve("unreadable"));
+    StorageDirectory first = storage(home, real);
+
+    first.startupOption();
+    verify(real).flushNames(home.getParent());
+    verify(real).flushNames(top);
+
+    Files.createDirectories(first.logDir());
+    first.markUsed();
+    verify(real).flushNames(first.raftDir());
+    verify(real).flushNames(first.logDir().getParent());
   }
 }

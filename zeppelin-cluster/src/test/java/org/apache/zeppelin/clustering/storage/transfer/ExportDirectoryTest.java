@@ -3,11 +3,14 @@ package org.apache.zeppelin.clustering.storage.transfer;
 
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
+import static org.mockito.Mockito.spy;
+import static org.mockito.Mockito.verify;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.apache.zeppelin.clustering.files.DurableFiles;
 import org.junit.Rule;
@@ -48,5 +51,17 @@ public class ExportDirectoryTest {
     Path unfinished = Files.createFile(directory.resolve(".unfinished-1"));
     write(new ExportDirectory(directory, 0, FileNames.PORTABLE, new DurableFiles()), "n");
     assertFalse(Files.exists(unfinished));
+  }
+
+  @Test
+  public void theNamesOfNewFoldersAreFlushed() throws IOException {
+    Path top = folder.newFolder().toPath();
+    DurableFiles disk = spy(new DurableFiles());
+    ExportDirectory copy = new ExportDirectory(top.resolve("a/copy"), 0, FileNames.PORTABLE, disk);
+    copy.open("store");
+    copy.write("n", "/b/c/note", new byte[1], 1_000);
+    for (String parent : List.of("", "a", "a/copy", "a/copy/b")) {
+      verify(disk).flushNames(top.resolve(parent));
+    }
   }
 }
