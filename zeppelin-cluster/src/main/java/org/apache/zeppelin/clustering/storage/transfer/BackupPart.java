@@ -12,11 +12,15 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
 /** One note or one folder of a backup. */
 public final class BackupPart {
+
+  /** Scheduled backups are in SERVER/NUMBER. */
+  private static final int SCHEDULED_DEPTH = 2;
 
   private final Path backup;
   private final Map<String, String> paths = new TreeMap<>();
@@ -101,10 +105,18 @@ public final class BackupPart {
     return parts;
   }
 
+  /** Returns the finished backup below a directory that has ended last. */
+  static Optional<Path> newestBelow(Path directory) throws IOException {
+    Map<Path, Long> finished = new TreeMap<>();
+    collect(directory, SCHEDULED_DEPTH, finished);
+    return finished.keySet().stream()
+        .filter(backup -> !backup.equals(directory) && finished.get(backup) > 0)
+        .max(Comparator.comparing(finished::get));
+  }
+
   private static List<Path> newestFirst(Path directory) throws IOException {
     Map<Path, Long> finished = new TreeMap<>();
-    // Scheduled backups are in SERVER/NUMBER.
-    collect(directory, 2, finished);
+    collect(directory, SCHEDULED_DEPTH, finished);
     for (Path at = directory; finished.isEmpty() && at != null; at = at.getParent()) {
       if (at.endsWith(NoteBackup.NOTES)) {
         collect(at.getParent(), 0, finished);

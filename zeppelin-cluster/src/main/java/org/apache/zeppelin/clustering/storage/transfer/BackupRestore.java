@@ -84,7 +84,10 @@ public final class BackupRestore {
       throw new IOException(
           backup
               + " is not a backup: it needs the directory notebook and an intact conf/"
-              + BackupConf.PERMISSIONS);
+              + BackupConf.PERMISSIONS
+              + BackupPart.newestBelow(backup)
+                  .map(newest -> ". To restore the newest backup in this directory, name " + newest)
+                  .orElse(""));
     }
     List<String> faults = new ArrayList<>();
     Optional<BackupManifest> manifest = BackupManifest.read(backup);

@@ -619,4 +619,21 @@ public class BackupRestoreTest {
     Files.delete(revision);
     assertTrue(opened("A").get(0).contains("No earlier state is left"));
   }
+
+  @Test
+  public void theRefusalOfADirectoryOfBackupsNamesTheNewestFinishedOne() throws IOException {
+    disk.save("A", "/a", note("a"));
+    for (var each : Map.of("a/1", 20, "a/2", 30, "b/1", 10, "c/1", 0).entrySet()) {
+      Path numbered = backup.resolve(each.getKey());
+      disk.export().write(numbered, CLEAR, List.of());
+      new BackupManifest(each.getValue(), List.of(), Map.of()).write(numbered);
+    }
+    assertTrue(refusal(backup), refusal(backup).endsWith(" name " + backup.resolve("a/2")));
+    assertTrue(refusal(backup.resolve("b")).endsWith(" name " + backup.resolve("b/1")));
+    assertTrue(refusal(backup.resolve("c")).endsWith(BackupConf.PERMISSIONS));
+  }
+
+  private static String refusal(Path directory) {
+    return assertThrows(IOException.class, () -> BackupRestore.faults(directory)).getMessage();
+  }
 }
