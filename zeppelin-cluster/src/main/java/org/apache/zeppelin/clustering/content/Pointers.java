@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.content;
 
+import com.google.common.hash.HashCode;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -12,7 +13,6 @@ import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevisions;
 import org.apache.zeppelin.clustering.segments.SegmentId;
 import org.apache.zeppelin.clustering.segments.SegmentRef;
-import org.apache.zeppelin.clustering.segments.Sha256;
 
 /** Converts references to segments between the metadata and the files. */
 public final class Pointers {
@@ -24,7 +24,7 @@ public final class Pointers {
         segment.id().claim(),
         segment.id().number(),
         segment.length(),
-        ByteBuffer.wrap(segment.sum().toBytes()));
+        ByteBuffer.wrap(segment.sum().asBytes()));
   }
 
   /**
@@ -34,7 +34,7 @@ public final class Pointers {
     return new SegmentRef(
         new SegmentId(pointer.getClaim(), pointer.getNumber()),
         pointer.getLength(),
-        Sha256.of(pointer.getDigest()));
+        HashCode.fromBytes(pointer.getDigest()));
   }
 
   /**

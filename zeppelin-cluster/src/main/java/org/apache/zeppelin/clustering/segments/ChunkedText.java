@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.segments;
 
-import java.security.MessageDigest;
+import com.google.common.hash.HashCode;
+import com.google.common.hash.Hashing;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -19,9 +20,9 @@ final class ChunkedText {
   /** The offset of each chunk, followed by the length of the text. */
   private final int[] starts;
 
-  private final List<Sha256> sums;
+  private final List<HashCode> sums;
 
-  private ChunkedText(byte[] bytes, int[] starts, List<Sha256> sums) {
+  private ChunkedText(byte[] bytes, int[] starts, List<HashCode> sums) {
     this.bytes = bytes;
     this.starts = starts;
     this.sums = sums;
@@ -31,7 +32,7 @@ final class ChunkedText {
   static final class Builder {
     private final byte[] bytes;
     private final int[] starts;
-    private final List<Sha256> sums;
+    private final List<HashCode> sums;
 
     Builder(byte[] bytes, int maxChunks) {
       this.bytes = bytes;
@@ -43,7 +44,7 @@ final class ChunkedText {
       return starts[sums.size()];
     }
 
-    void add(int length, Sha256 sum) {
+    void add(int length, HashCode sum) {
       int end = end() + length;
       sums.add(sum);
       starts[sums.size()] = end;
@@ -60,11 +61,10 @@ final class ChunkedText {
    * have are not cut and hashed again, so this is fast after an edit.
    */
   ChunkedText edited(byte[] now) {
-    Map<Sha256, Integer> places = new HashMap<>();
+    Map<HashCode, Integer> places = new HashMap<>();
     for (int i = 0; i < count(); i++) {
       places.put(sum(i), i);
     }
-    MessageDigest digest = Sha256.digest();
     Builder edited = new Builder(now, maxChunks(now.length));
     int next = 0;
     while (edited.end() < now.length) {
@@ -75,8 +75,7 @@ final class ChunkedText {
       int start = edited.end();
       if (start < now.length) {
         int length = Chunker.end(now, start) - start;
-        digest.update(now, start, length);
-        Sha256 sum = Sha256.finish(digest);
+        HashCode sum = Hashing.sha256().hashBytes(now, start, length);
         edited.add(length, sum);
         // The bytes after a chunk of both texts are probably equal, too.
         next = places.getOrDefault(sum, count() - 1) + 1;
@@ -121,11 +120,11 @@ final class ChunkedText {
     return starts[chunk + 1] - starts[chunk];
   }
 
-  Sha256 sum(int chunk) {
+  HashCode sum(int chunk) {
     return sums.get(chunk);
   }
 
-  List<Sha256> sums() {
+  List<HashCode> sums() {
     return sums;
   }
 }

@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.segments;
 
 import static java.util.Comparator.comparingLong;
 
+import com.google.common.hash.HashCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -27,7 +28,7 @@ final class Compaction {
    *
    * @param text the chunks of the text
    */
-  static List<StoredSegment> kept(List<StoredSegment> segments, Set<Sha256> text) {
+  static List<StoredSegment> kept(List<StoredSegment> segments, Set<HashCode> text) {
     List<StoredSegment> kept = new ArrayList<>();
     for (StoredSegment segment : segments) {
       long needed = neededBytes(segment, text);
@@ -46,7 +47,7 @@ final class Compaction {
     return kept;
   }
 
-  private static long neededBytes(StoredSegment segment, Set<Sha256> text) {
+  private static long neededBytes(StoredSegment segment, Set<HashCode> text) {
     return segment.chunks().stream()
         .filter(chunk -> text.contains(chunk.sum()))
         .mapToLong(StoredChunk::storedLength)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.segments;
 
-import java.security.MessageDigest;
+import com.google.common.hash.Hashing;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -45,9 +45,7 @@ public final class NewSegment {
       builder.add(chunked);
       Manifest manifest = builder.manifest(noteId, id, text.length);
       byte[] content = builder.file(manifest);
-      MessageDigest digest = Sha256.digest();
-      digest.update(content);
-      SegmentRef ref = new SegmentRef(id, content.length, Sha256.finish(digest));
+      SegmentRef ref = new SegmentRef(id, content.length, Hashing.sha256().hashBytes(content));
       List<StoredSegment> segments = new ArrayList<>();
       segments.add(new StoredSegment(ref, manifest.chunks()));
       segments.addAll(older);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.segments;
 
+import com.google.common.hash.HashCode;
 import java.io.Closeable;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -14,19 +15,11 @@ import java.util.zip.Deflater;
 /** Builds the segment for a text: finds each chunk in older segments, or compresses it. */
 final class SegmentBuilder implements Closeable {
 
-  /** The position of a chunk. */
-  private static final class Place {
-    private final int segment;
-    private final int chunk;
-
-    Place(int segment, int chunk) {
-      this.segment = segment;
-      this.chunk = chunk;
-    }
-  }
-
   private final List<StoredSegment> older;
-  private final Map<Sha256, Place> places = new HashMap<>();
+
+  /** The position of each chunk, as a run of this one chunk. */
+  private final Map<HashCode, Run> places = new HashMap<>();
+
   private final List<Run> runs = new ArrayList<>();
   private final List<StoredChunk> chunks = new ArrayList<>();
   private final List<ByteBuffer> stored = new ArrayList<>();
@@ -41,7 +34,8 @@ final class SegmentBuilder implements Closeable {
     for (int segment = 0; segment < older.size(); segment++) {
       List<StoredChunk> theirs = older.get(segment).chunks();
       for (int chunk = 0; chunk < theirs.size(); chunk++) {
-        places.put(theirs.get(chunk).sum(), new Place(segment + 1, chunk));
+        StoredChunk each = theirs.get(chunk);
+        places.put(each.sum(), new Run(segment + 1, chunk, 1, each.length()));
       }
     }
   }
@@ -50,25 +44,24 @@ final class SegmentBuilder implements Closeable {
     for (int i = 0; i < text.count(); i++) {
       int start = text.start(i);
       int length = text.length(i);
-      Place place =
-          places.computeIfAbsent(text.sum(i), sum -> store(text.bytes(), start, length, sum));
-      append(place, length);
+      append(places.computeIfAbsent(text.sum(i), sum -> store(text.bytes(), start, length, sum)));
     }
   }
 
-  private void append(Place place, int length) {
+  private void append(Run chunk) {
     int last = runs.size() - 1;
     if (last >= 0) {
       Run run = runs.get(last);
-      if (run.segment() == place.segment && run.first() + run.count() == place.chunk) {
-        runs.set(last, new Run(place.segment, run.first(), run.count() + 1, run.length() + length));
+      if (run.segment() == chunk.segment() && run.first() + run.count() == chunk.first()) {
+        int length = run.length() + chunk.length();
+        runs.set(last, new Run(run.segment(), run.first(), run.count() + 1, length));
         return;
       }
     }
-    runs.add(new Run(place.segment, place.chunk, 1, length));
+    runs.add(chunk);
   }
 
-  private Place store(byte[] text, int start, int length, Sha256 sum) {
+  private Run store(byte[] text, int start, int length, HashCode sum) {
     deflater.reset();
     deflater.setInput(text, start, length);
     deflater.finish();
@@ -79,7 +72,7 @@ final class SegmentBuilder implements Closeable {
             ? ByteBuffer.wrap(Arrays.copyOf(compressed, size))
             : ByteBuffer.wrap(text, start, length));
     chunks.add(new StoredChunk(length, stored.get(chunks.size()).remaining(), sum));
-    return new Place(0, chunks.size() - 1);
+    return new Run(0, chunks.size() - 1, 1, length);
   }
 
   Manifest manifest(String noteId, SegmentId id, int length) {

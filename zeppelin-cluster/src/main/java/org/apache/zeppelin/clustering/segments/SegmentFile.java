@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.segments;
 
+import com.google.common.hash.HashCode;
+import com.google.common.hash.Hashing;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.security.MessageDigest;
+import java.util.Arrays;
 import java.util.List;
 import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;
@@ -27,6 +29,9 @@ import java.util.zip.Inflater;
  */
 final class SegmentFile implements Closeable {
 
+  /** The length of a SHA-256. */
+  static final int SUM_BYTES = 32;
+
   /** ZCNOTE, CR, LF. */
   private static final long MAGIC = 0x5a434e4f54450d0aL;
 
@@ -38,8 +43,6 @@ final class SegmentFile implements Closeable {
 
   /** The offset of each chunk, followed by the length of the file. */
   private final long[] starts;
-
-  private final MessageDigest digest = Sha256.digest();
 
   // Null until a compressed chunk is read. Most readers need only the manifest.
   private Inflater inflater;
@@ -65,12 +68,16 @@ final class SegmentFile implements Closeable {
   /** The file up to the first chunk. */
   static ByteBuffer head(Manifest manifest) {
     ByteBuffer bytes = manifest.toBytes();
-    ByteBuffer head = ByteBuffer.allocate(HEAD_BYTES + bytes.remaining() + Sha256.BYTES);
+    ByteBuffer head = ByteBuffer.allocate(HEAD_BYTES + bytes.remaining() + SUM_BYTES);
     head.putLong(MAGIC).putInt(FORMAT).putInt(bytes.remaining()).put(bytes);
-    MessageDigest digest = Sha256.digest();
-    digest.update(head.array(), 0, head.position());
-    Sha256.finish(digest).write(head);
+    head.put(Hashing.sha256().hashBytes(head.array(), 0, head.position()).asBytes());
     return head.flip();
+  }
+
+  static HashCode readSum(ByteBuffer in) {
+    byte[] sum = new byte[SUM_BYTES];
+    in.get(sum);
+    return HashCode.fromBytes(sum);
   }
 
   private Manifest readManifest(long fileLength) throws IOException {
@@ -82,13 +89,11 @@ final class SegmentFile implements Closeable {
     require(
         length >= 0
             && length <= Manifest.MAX_BYTES
-            && length <= fileLength - HEAD_BYTES - Sha256.BYTES,
+            && length <= fileLength - HEAD_BYTES - SUM_BYTES,
         "its manifest has " + length + " bytes");
     byte[] bytes = read(length);
-    digest.update(head);
-    digest.update(bytes);
-    Sha256 sum = Sha256.finish(digest);
-    require(sum.equals(Sha256.of(read(Sha256.BYTES))), "the checksum of its manifest is wrong");
+    HashCode sum = Hashing.sha256().newHasher().putBytes(head).putBytes(bytes).hash();
+    require(Arrays.equals(sum.asBytes(), read(SUM_BYTES)), "the checksum of its manifest is wrong");
     require(format == FORMAT, "it has format " + format + " of a later release");
     try {
       return Manifest.read(ByteBuffer.wrap(bytes));
@@ -166,8 +171,8 @@ final class SegmentFile implements Closeable {
     } else {
       read(into, at, chunk.length());
     }
-    digest.update(into, at, chunk.length());
-    require(Sha256.finish(digest).equals(chunk.sum()), "the checksum of a chunk is wrong");
+    HashCode sum = Hashing.sha256().hashBytes(into, at, chunk.length());
+    require(sum.equals(chunk.sum()), "the checksum of a chunk is wrong");
   }
 
   @Override

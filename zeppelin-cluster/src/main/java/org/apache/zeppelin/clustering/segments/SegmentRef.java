@@ -1,25 +1,29 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.segments;
 
+import com.google.common.hash.HashCode;
 import java.nio.ByteBuffer;
 import java.util.Objects;
 
 /** Identifies a segment of a note, and the length and checksum of its file. Immutable. */
 public final class SegmentRef {
 
-  static final int BYTES = 3 * Long.BYTES + Sha256.BYTES;
+  static final int BYTES = 3 * Long.BYTES + SegmentFile.SUM_BYTES;
 
   private final SegmentId id;
   private final long length;
-  private final Sha256 sum;
+  private final HashCode sum;
 
   /**
    * @param length of the file, in bytes: less than 2 GiB
    * @param sum checksum of the file
    */
-  public SegmentRef(SegmentId id, long length, Sha256 sum) {
+  public SegmentRef(SegmentId id, long length, HashCode sum) {
     if (length < 1 || length > Integer.MAX_VALUE) {
       throw new IllegalArgumentException("segment " + id + " has " + length + " bytes");
+    }
+    if (sum.bits() != Byte.SIZE * SegmentFile.SUM_BYTES) {
+      throw new IllegalArgumentException("a SHA-256 has 32 bytes, not " + sum.bits() / Byte.SIZE);
     }
     this.id = id;
     this.length = length;
@@ -27,12 +31,13 @@ public final class SegmentRef {
   }
 
   static SegmentRef read(ByteBuffer in) {
-    return new SegmentRef(new SegmentId(in.getLong(), in.getLong()), in.getLong(), Sha256.read(in));
+    return new SegmentRef(
+        new SegmentId(in.getLong(), in.getLong()), in.getLong(), SegmentFile.readSum(in));
   }
 
   void write(ByteBuffer out) {
     out.putLong(id.claim()).putLong(id.number()).putLong(length);
-    sum.write(out);
+    out.put(sum.asBytes());
   }
 
   public SegmentId id() {
@@ -43,7 +48,7 @@ public final class SegmentRef {
     return length;
   }
 
-  public Sha256 sum() {
+  public HashCode sum() {
     return sum;
   }
 

@@ -1,9 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.segments;
 
+import com.google.common.hash.Funnels;
+import com.google.common.hash.HashCode;
+import com.google.common.hash.Hasher;
+import com.google.common.hash.Hashing;
 import com.google.common.io.Closer;
+import java.io.FileInputStream;
 import java.io.FileNotFoundException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
@@ -162,7 +168,7 @@ public final class SegmentStore {
       Path file = file(noteId, id);
       synchronized (locks.of(noteId)) {
         if (file.toFile().length() > 0 && Files.isReadable(file)) {
-          present.add(new SegmentRef(id, Files.size(file), Sha256.of(file)));
+          present.add(new SegmentRef(id, Files.size(file), sum(file)));
         }
       }
     }
@@ -382,9 +388,18 @@ public final class SegmentStore {
     return damagedFiles.get();
   }
 
+  private static HashCode sum(Path file) throws IOException {
+    Hasher digest = Hashing.sha256().newHasher();
+    // Not Files.newInputStream, which fails if the thread is interrupted.
+    try (InputStream in = new FileInputStream(file.toFile())) {
+      in.transferTo(Funnels.asOutputStream(digest));
+    }
+    return digest.hash();
+  }
+
   private static boolean matches(Path file, SegmentRef segment) throws IOException {
     try {
-      return Sha256.of(file).equals(segment.sum());
+      return sum(file).equals(segment.sum());
     } catch (FileNotFoundException e) {
       throw e;
     } catch (IOException e) {

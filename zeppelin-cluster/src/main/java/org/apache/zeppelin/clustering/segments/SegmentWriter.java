@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.segments;
 
+import com.google.common.hash.Hasher;
+import com.google.common.hash.Hashing;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.zeppelin.clustering.files.DurableFiles;
 import org.apache.zeppelin.clustering.files.PrivateFiles;
@@ -31,7 +32,7 @@ public final class SegmentWriter implements Closeable {
   private final DurableFiles disk;
   private final Path file;
   private final FileChannel channel;
-  private final MessageDigest digest = Sha256.digest();
+  private final Hasher digest = Hashing.sha256().newHasher();
   private long length;
   private boolean closed;
 
@@ -70,7 +71,7 @@ public final class SegmentWriter implements Closeable {
     if (count > segment.length() - length) {
       throw damaged("it has more than " + segment.length() + " bytes");
     }
-    digest.update(bytes, start, count);
+    digest.putBytes(bytes, start, count);
     ByteBuffer left = ByteBuffer.wrap(bytes, start, count);
     try {
       while (left.hasRemaining()) {
@@ -97,7 +98,7 @@ public final class SegmentWriter implements Closeable {
     if (length < segment.length()) {
       throw damaged("it has " + length + " of " + segment.length() + " bytes");
     }
-    if (!Sha256.finish(digest).equals(segment.sum())) {
+    if (!digest.hash().equals(segment.sum())) {
       throw damaged("its checksum is wrong");
     }
     try {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.segments;
 
+import com.google.common.hash.HashCode;
 import java.nio.ByteBuffer;
 
 /** Length and checksum of a chunk in a segment file. Immutable. */
@@ -9,21 +10,21 @@ final class StoredChunk {
   /** The longest chunk that the format allows. Texts are cut into shorter ones. */
   static final int MAX_LENGTH = 64 * 1024;
 
-  static final int BYTES = 2 * Integer.BYTES + Byte.BYTES + Sha256.BYTES;
+  static final int BYTES = 2 * Integer.BYTES + Byte.BYTES + SegmentFile.SUM_BYTES;
 
   private static final byte PLAIN = 0;
   private static final byte DEFLATE = 1;
 
   private final int length;
   private final int storedLength;
-  private final Sha256 sum;
+  private final HashCode sum;
 
   /**
    * @param length of the chunk
    * @param storedLength in the file: less than the length if it is compressed, otherwise the same
    * @param sum checksum of the uncompressed chunk
    */
-  StoredChunk(int length, int storedLength, Sha256 sum) {
+  StoredChunk(int length, int storedLength, HashCode sum) {
     if (length < 1 || length > MAX_LENGTH || storedLength < 1 || storedLength > length) {
       throw new IllegalArgumentException(
           "a chunk has " + length + " bytes, and " + storedLength + " in the file");
@@ -37,7 +38,7 @@ final class StoredChunk {
     int length = in.getInt();
     int storedLength = in.getInt();
     byte codec = in.get();
-    StoredChunk chunk = new StoredChunk(length, storedLength, Sha256.read(in));
+    StoredChunk chunk = new StoredChunk(length, storedLength, SegmentFile.readSum(in));
     if (codec != chunk.codec()) {
       throw new IllegalArgumentException("a chunk has the unknown codec " + codec);
     }
@@ -46,7 +47,7 @@ final class StoredChunk {
 
   void write(ByteBuffer out) {
     out.putInt(length).putInt(storedLength).put(codec());
-    sum.write(out);
+    out.put(sum.asBytes());
   }
 
   private byte codec() {
@@ -65,7 +66,7 @@ final class StoredChunk {
     return storedLength;
   }
 
-  Sha256 sum() {
+  HashCode sum() {
     return sum;
   }
 }

@@ -5,6 +5,7 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 
+import com.google.common.hash.HashCode;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +20,6 @@ import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
 import org.apache.zeppelin.clustering.metadata.wire.SegmentPointer;
 import org.apache.zeppelin.clustering.segments.SegmentId;
 import org.apache.zeppelin.clustering.segments.SegmentRef;
-import org.apache.zeppelin.clustering.segments.Sha256;
 import org.junit.Test;
 
 public class NoteSegmentsTest {
@@ -28,7 +28,7 @@ public class NoteSegmentsTest {
   private final AppliedLog log = new AppliedLog();
 
   private static SegmentRef segment(long claim, int number) {
-    return new SegmentRef(new SegmentId(claim, number), 1, Sha256.of(new byte[32]));
+    return new SegmentRef(new SegmentId(claim, number), 1, HashCode.fromBytes(new byte[32]));
   }
 
   private static SegmentPointer pointer(long claim, int number) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.content;
 
+import com.google.common.hash.HashCode;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -20,7 +21,6 @@ import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.segments.SegmentId;
 import org.apache.zeppelin.clustering.segments.SegmentRef;
-import org.apache.zeppelin.clustering.segments.Sha256;
 
 /**
  * The note in the memory of a server that has claimed it. Each call of {@link #turn} is one step.
@@ -137,7 +137,7 @@ final class SimulatedOwner {
       return false;
     }
     ContentEntry content = base.map(ContentEntry::new).orElseGet(ContentEntry::new);
-    SegmentRef ref = new SegmentRef(new SegmentId(claim, ++number), 1, Sha256.of(new byte[32]));
+    SegmentRef ref = new SegmentRef(new SegmentId(claim, ++number), 1, HashCode.fromBytes(new byte[32]));
     if (checkpoint) {
       saving = Set.of();
       segment = new SimulatedSegment(ref, revisions(base.get(), older), Set.of(), base, turn);

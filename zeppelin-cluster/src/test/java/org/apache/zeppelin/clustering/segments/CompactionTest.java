@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.segments;
 
 import static org.junit.Assert.assertEquals;
 
+import com.google.common.hash.HashCode;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -12,11 +13,11 @@ import org.junit.Test;
 
 public class CompactionTest {
 
-  private final Set<Sha256> text = new HashSet<>();
+  private final Set<HashCode> text = new HashSet<>();
   private int sums;
 
-  private Sha256 sum() {
-    return Sha256.of(ByteBuffer.allocate(Sha256.BYTES).putInt(sums++).array());
+  private HashCode sum() {
+    return HashCode.fromBytes(ByteBuffer.allocate(SegmentFile.SUM_BYTES).putInt(sums++).array());
   }
 
   private StoredSegment segment(int neededBytes, int otherBytes) {

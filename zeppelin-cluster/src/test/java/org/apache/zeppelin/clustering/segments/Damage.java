@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.segments;
 
+import com.google.common.hash.HashCode;
+import com.google.common.hash.Hashing;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
 
 /** Gives changed segments the right checksums, as an attacker can do. */
 final class Damage {
@@ -20,16 +21,14 @@ final class Damage {
   static byte[] withSum(byte[] content) {
     if (content.length >= HEAD_BYTES) {
       int end = HEAD_BYTES + ByteBuffer.wrap(content).getInt(LENGTH_AT);
-      if (end >= HEAD_BYTES && end <= content.length - Sha256.BYTES) {
-        sum(content, end).write(ByteBuffer.wrap(content, end, Sha256.BYTES));
+      if (end >= HEAD_BYTES && end <= content.length - SegmentFile.SUM_BYTES) {
+        sum(content, end).writeBytesTo(content, end, SegmentFile.SUM_BYTES);
       }
     }
     return content;
   }
 
-  private static Sha256 sum(byte[] content, int end) {
-    MessageDigest digest = Sha256.digest();
-    digest.update(content, 0, end);
-    return Sha256.finish(digest);
+  private static HashCode sum(byte[] content, int end) {
+    return Hashing.sha256().hashBytes(content, 0, end);
   }
 }

@@ -6,12 +6,12 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 
+import com.google.common.hash.Hashing;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.List;
 import org.apache.zeppelin.clustering.Slow;
@@ -76,9 +76,7 @@ public class SegmentFileTest {
   @Test
   public void chunksThatAreLongerThanTheirPartOfTheTextAreRefused() throws IOException {
     byte[] bytes = new byte[10];
-    MessageDigest digest = Sha256.digest();
-    digest.update(bytes);
-    StoredChunk chunk = new StoredChunk(10, 10, Sha256.finish(digest));
+    StoredChunk chunk = new StoredChunk(10, 10, Hashing.sha256().hashBytes(bytes));
     Manifest manifest =
         new Manifest(NOTE, ID, 5, List.of(), List.of(new Run(0, 0, 1, 5)), List.of(chunk));
     ByteBuffer head = SegmentFile.head(manifest);
