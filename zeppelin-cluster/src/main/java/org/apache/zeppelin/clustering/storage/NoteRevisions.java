@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.storage;
 
+import com.google.common.collect.Lists;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -99,9 +99,7 @@ final class NoteRevisions {
    * @throws IOException if there is no such revision
    */
   byte[] read(String noteId, String revision) throws IOException {
-    List<StoredRevision> newestFirst = new ArrayList<>(list(noteId));
-    Collections.reverse(newestFirst);
-    for (StoredRevision each : newestFirst) {
+    for (StoredRevision each : Lists.reverse(list(noteId))) {
       if (each.getId().equals(revision) || revision.equals("HEAD")) {
         return texts.read(noteId, Pointers.target(each.getNote())).bytes();
       }

@@ -77,6 +77,7 @@ public final class OwnStorage implements AutoCloseable {
   private final Config settings;
   private final Path directory;
   private final Optional<Path> formerDirectory;
+  private final NoteDisk disk;
   private final SegmentTransfer transfer;
   private final SegmentService service;
   private final SegmentReplication replication;
@@ -130,7 +131,7 @@ public final class OwnStorage implements AutoCloseable {
     this.formerDirectory = formerDirectory;
     this.metadata = metadata;
     this.settings = settings;
-    NoteDisk disk =
+    this.disk =
         new NoteDisk(
             directory, settings.get(Settings.NOTES_FREE_MIN_BYTES), System::currentTimeMillis);
     this.transfer =
@@ -156,7 +157,7 @@ public final class OwnStorage implements AutoCloseable {
     this.duties =
         new StorageDuties(
             metadata, disk, peers, transfer, repair, settings.get(Settings.CALL_TIMEOUT_MS));
-    this.source = new Source(disk);
+    this.source = new Source();
     this.scrub = new SegmentScrub(metadata::local, disk, repair, System::currentTimeMillis);
     this.copies =
         settings
@@ -476,11 +477,6 @@ public final class OwnStorage implements AutoCloseable {
 
   /** The notes on this disk and those of the other servers. */
   private final class Source implements NoteSource {
-    private final NoteDisk disk;
-
-    private Source(NoteDisk disk) {
-      this.disk = disk;
-    }
 
     @Override
     public MetadataView latest() {

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
@@ -27,6 +26,7 @@ import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.shaded.thrift.TException;
+import org.apache.zeppelin.clustering.threads.Pause;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,6 +45,7 @@ public final class ClusterTree {
   private static final long POLL_MILLIS = 50;
   private static final long SESSION_WAIT_MILLIS = 4_000;
   private static final long CALL_MILLIS = 1_000;
+  private static final String UNCHANGEABLE = "The list of notes cannot be changed now: ";
 
   private final Metadata metadata;
   private final Servers servers;
@@ -208,32 +209,20 @@ public final class ClusterTree {
     try {
       String session = servers.requireSession(SESSION_WAIT_MILLIS);
 
-      await(
-          () -> follower.hasTree(metadata.local()),
-          LISTING_WAIT_MILLIS,
-          "the cluster is still listing the storage of notes. Try again in a moment");
+      for (long waited = 0; !follower.hasTree(metadata.local()); waited += POLL_MILLIS) {
+        if (waited >= LISTING_WAIT_MILLIS) {
+          throw unchangeable(
+              "the cluster is still listing the storage of notes. Try again in a moment");
+        }
+        Pause.of(POLL_MILLIS, UNCHANGEABLE + "the request was interrupted. Try again");
+      }
       return session;
     } catch (MetadataException e) {
       throw unchangeable(e.getMessage());
     }
   }
 
-  private static void await(BooleanSupplier ready, long millis, String otherwise)
-      throws IOException {
-    try {
-      for (long waited = 0; !ready.getAsBoolean(); waited += POLL_MILLIS) {
-        if (waited >= millis) {
-          throw unchangeable(otherwise);
-        }
-        TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw unchangeable("the request was interrupted. Try again");
-    }
-  }
-
   private static IOException unchangeable(String reason) {
-    return new IOException("The list of notes cannot be changed now: " + reason);
+    return new IOException(UNCHANGEABLE + reason);
   }
 }

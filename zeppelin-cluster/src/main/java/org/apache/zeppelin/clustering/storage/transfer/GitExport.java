@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.zip.DeflaterOutputStream;
 import org.apache.zeppelin.clustering.files.DurableFiles;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
@@ -180,14 +179,7 @@ final class GitExport {
         } else {
           changed.addTree(commit.getParent(0).getTree());
         }
-        StoredRevision name =
-            RevisionHeader.read(commit)
-                .orElseGet(
-                    () ->
-                        new StoredRevision()
-                            .setId(commit.name())
-                            .setMessage(commit.getFullMessage())
-                            .setTimeMillis(TimeUnit.SECONDS.toMillis(commit.getCommitTime())));
+        StoredRevision name = RevisionHeader.read(commit, commit.getFullMessage());
         while (changed.next()) {
           String file = changed.getPathString();
           try (InputStream text = from.open(changed.getObjectId(0)).openStream()) {

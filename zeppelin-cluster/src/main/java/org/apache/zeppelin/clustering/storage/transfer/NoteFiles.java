@@ -112,11 +112,11 @@ public final class NoteFiles {
     return ascii(new Gson().toJson(value).getBytes(UTF_8));
   }
 
-  static boolean isNote(String file) {
+  public static boolean isNote(String file) {
     return file.endsWith(SUFFIX);
   }
 
-  static String noteId(String file) {
+  public static String noteId(String file) {
     return file.substring(file.lastIndexOf('_') + 1, file.length() - SUFFIX.length());
   }
 

@@ -3,7 +3,7 @@ package org.apache.zeppelin.clustering.storage.transfer;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
@@ -29,20 +29,20 @@ public final class RevisionHeader {
   }
 
   /**
-   * Returns the id, message and time of the revision; empty if the commit has no valid header.
+   * Returns the id, message and time of the revision. Without a valid header, id and time are those
+   * of the commit.
    *
    * @param commit parsed with its body
+   * @param message for a commit without a valid header
    */
-  public static Optional<StoredRevision> read(RevCommit commit) {
+  public static StoredRevision read(RevCommit commit, String message) {
     String text = new String(commit.getRawBuffer(), ISO_8859_1);
     Matcher line = LINE.matcher(text).region(0, text.indexOf(END_OF_HEADERS) + 1);
-    if (!line.find()) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        new StoredRevision()
-            .setId(line.group(1))
-            .setMessage(commit.getFullMessage())
-            .setTimeMillis(Long.parseLong(line.group(2))));
+    boolean found = line.find();
+    long commitMillis = TimeUnit.SECONDS.toMillis(commit.getCommitTime());
+    return new StoredRevision()
+        .setId(found ? line.group(1) : commit.name())
+        .setMessage(found ? commit.getFullMessage() : message)
+        .setTimeMillis(found ? Long.parseLong(line.group(2)) : commitMillis);
   }
 }

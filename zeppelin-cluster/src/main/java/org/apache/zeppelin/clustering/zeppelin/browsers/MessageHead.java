@@ -21,15 +21,7 @@ import org.apache.zeppelin.clustering.web.JsonDepth;
 public final class MessageHead {
 
   private static final Set<String> PARTS =
-      Set.of(
-          "op",
-          "principal",
-          "ticket",
-          "roles",
-          "clusterBeats",
-          "clusterSeen",
-          "cluster",
-          "clusterRun");
+      Set.of("op", "principal", "ticket", "roles", "clusterBeats", "clusterSeen", "cluster");
   private static final String DATA = "data";
   private static final Set<String> DATA_PARTS = Set.of("id", "noteId", "known");
 
@@ -131,9 +123,7 @@ public final class MessageHead {
 
   /** Empty unless the script of a page has sent the message. */
   Optional<Mark> mark() {
-    // In a field of its own, because a server ignores a mark that it cannot read.
-    String run = part("clusterRun").map(text -> " @" + text).orElse("");
-    return part("cluster").flatMap(mark -> Mark.parse(mark + run));
+    return part("cluster").flatMap(Mark::parse);
   }
 
   /** Returns the field {@code id}, {@code noteId} or {@code known} of the message's data. */

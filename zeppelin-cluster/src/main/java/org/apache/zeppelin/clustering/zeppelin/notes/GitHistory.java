@@ -24,11 +24,11 @@ import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
 import org.apache.zeppelin.clustering.segments.StoredText;
+import org.apache.zeppelin.clustering.storage.transfer.NoteFiles;
 import org.apache.zeppelin.clustering.storage.transfer.RevisionHeader;
 import org.eclipse.jgit.errors.CorruptObjectException;
 import org.eclipse.jgit.errors.IncorrectObjectTypeException;
@@ -59,7 +59,6 @@ import org.slf4j.LoggerFactory;
 public final class GitHistory implements AutoCloseable {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(GitHistory.class);
-  private static final String NOTE_FILE = ".zpln";
 
   /** Zeppelin stashes a note while it shows a revision, and Git keeps these commits for a time. */
   private static final Pattern STASH = Pattern.compile("(WIP|index) on \\S.*: .*");
@@ -365,8 +364,8 @@ public final class GitHistory implements AutoCloseable {
         }
         if (changed && files.getFileMode(0) == FileMode.TREE) {
           addChanges(objects, commit, files.getObjectId(0), folders);
-        } else if (changed && files.getNameString().endsWith(NOTE_FILE)) {
-          String id = RevisionHeader.read(commit).map(StoredRevision::getId).orElse(commit.name());
+        } else if (changed && NoteFiles.isNote(files.getNameString())) {
+          String id = RevisionHeader.read(commit, "").getId();
           addVersion(files.getNameString(), new Version(id, commit.copy(), files.getObjectId(0)));
         }
       }
@@ -387,7 +386,7 @@ public final class GitHistory implements AutoCloseable {
   }
 
   private void addVersion(String file, Version version) {
-    String noteId = file.substring(file.lastIndexOf('_') + 1, file.length() - NOTE_FILE.length());
+    String noteId = NoteFiles.noteId(file);
     List<Version> versions = notes.computeIfAbsent(noteId, id -> new ArrayList<>());
     int last = versions.size() - 1;
     if (last >= 0 && versions.get(last).text.equals(version.text)) {
@@ -402,13 +401,7 @@ public final class GitHistory implements AutoCloseable {
   StoredRevision revision(Version version) throws IOException {
     try (RevWalk commits = new RevWalk(repository)) {
       RevCommit commit = commits.parseCommit(version.commit);
-      return RevisionHeader.read(commit)
-          .orElseGet(
-              () ->
-                  new StoredRevision()
-                      .setId(version.id())
-                      .setMessage(commit.getShortMessage())
-                      .setTimeMillis(TimeUnit.SECONDS.toMillis(commit.getCommitTime())));
+      return RevisionHeader.read(commit, commit.getShortMessage());
     }
   }
 

@@ -22,6 +22,7 @@ import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.rpc.JobCalls;
+import org.apache.zeppelin.clustering.rpc.RpcCall;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.zeppelin.access.NoteRights;
@@ -203,10 +204,7 @@ public final class JobPages implements JobCalls, AutoCloseable {
           peers.callOthers(
               services.servers().id(),
               callMillis(),
-              client -> {
-                client.jobsChanged(text);
-                return null;
-              },
+              RpcCall.of(client -> client.jobsChanged(text)),
               (other, e) -> LOGGER.debug("Changed jobs not sent server={}", other, e));
         });
     return true;
