@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 
 /** The part of a note's configuration that says when and as whom the note runs. Immutable. */
 public final class NoteSchedule {
+  private static final Gson GSON = new Gson();
   private static final String CRON = "cron";
   private static final String USER = "cronExecutingUser";
   private static final String ROLES = "cronExecutingRoles";
@@ -57,7 +58,7 @@ public final class NoteSchedule {
 
   List<String> roles() {
     try {
-      String[] roles = new Gson().fromJson(text(ROLES), String[].class);
+      String[] roles = GSON.fromJson(text(ROLES), String[].class);
       return roles == null
           ? List.of()
           : Stream.of(roles).filter(Objects::nonNull).collect(Collectors.toList());

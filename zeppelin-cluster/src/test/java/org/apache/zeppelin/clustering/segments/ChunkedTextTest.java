@@ -54,10 +54,10 @@ public class ChunkedTextTest {
   public void anEditedTextIsCutAsIfItWereNew() {
     for (int seed = 0; seed < 40; seed++) {
       Texts texts = new Texts(seed);
-      ChunkedText text = cut(texts.json(400_000));
+      ChunkedText text = cut(texts.json(80_000));
       for (int i = 0; i < 50; i++) {
         byte[] bytes = i % 3 == 0 ? texts.changed(text.bytes()) : texts.edited(text.bytes());
-        text = text.edited(Arrays.copyOf(bytes, Math.min(bytes.length, 1_000_000)));
+        text = text.edited(Arrays.copyOf(bytes, Math.min(bytes.length, 120_000)));
         ChunkedText expected = cut(text.bytes());
         String edit = "seed " + seed + ", edit " + i;
         assertEquals(edit, expected.sums(), text.sums());

@@ -34,9 +34,12 @@ public class SegmentFuzzTest {
   @Before
   public void save() throws Exception {
     store = new SegmentStore(folder.getRoot().toPath().resolve("notes"), 0);
-    Texts texts = new Texts(1);
-    older = NewSegment.of(NOTE, new SegmentId(7, 1), StoredText.NONE, texts.json(60_000)).get();
-    byte[] edited = texts.edited(older.text().bytes());
+    // Three chunks, of which the second is edited. Each input is hashed, so more only cost time.
+    byte[] text = new Texts(1).json(17_000);
+    older = NewSegment.of(NOTE, new SegmentId(7, 1), StoredText.NONE, text).get();
+    assertEquals(3, older.text().text().count());
+    byte[] edited = text.clone();
+    edited[older.text().text().start(1)]++;
     newest = NewSegment.of(NOTE, new SegmentId(7, 2), older.text(), edited).get();
     store.write(NOTE, older);
     store.write(NOTE, newest);
@@ -83,9 +86,9 @@ public class SegmentFuzzTest {
   @Category(Slow.class)
   @Test
   public void aDamagedSegmentWithCorrectChecksumsIsReadOrRefused() throws Exception {
-    // Without its first chunk, the text needs no new one, and the segment is only a manifest.
+    // Without its last chunk, the text needs no new one, and the segment is only a manifest.
     byte[] text = older.text().bytes();
-    byte[] shorter = Arrays.copyOfRange(text, older.text().text().length(0), text.length);
+    byte[] shorter = Arrays.copyOf(text, older.text().text().start(2));
     NewSegment manifest = NewSegment.of(NOTE, newest.ref().id(), older.text(), shorter).get();
     Inputs inputs = new Inputs(List.of(newest.content(), manifest.content()));
     Heap heap = new Heap();

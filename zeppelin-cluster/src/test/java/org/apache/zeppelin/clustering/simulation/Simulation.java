@@ -24,13 +24,16 @@ final class Simulation {
   private static final int AT_ONCE = 2 * Runtime.getRuntime().availableProcessors();
 
   private final Constructor<?> scenario;
+  private final long faultSteps;
 
   /**
+   * @param faultSteps the faults of each seed end after this number of steps
    * @param without methods of production classes to disable, see {@link WovenClasses}
    */
-  Simulation(Class<? extends LongConsumer> type, String... without)
+  Simulation(Class<? extends LongConsumer> type, long faultSteps, String... without)
       throws ReflectiveOperationException {
     scenario = new WovenClasses(without).loadClass(type.getName()).getConstructor();
+    this.faultSteps = faultSteps;
   }
 
   /** Result of one seed. Immutable. */
@@ -101,7 +104,7 @@ final class Simulation {
 
   private void play() {
     try {
-      ((LongConsumer) scenario.newInstance()).accept(STEPS_OF_A_SEED);
+      ((LongConsumer) scenario.newInstance()).accept(faultSteps);
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException(e);
     }

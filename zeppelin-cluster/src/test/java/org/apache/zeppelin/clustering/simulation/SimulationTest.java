@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.simulation;
 
+import static org.apache.zeppelin.clustering.simulation.Simulation.STEPS_OF_A_SEED;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertTrue;
 
@@ -19,14 +20,18 @@ public class SimulationTest {
   private static final long SEED = Long.getLong("simulation.seed", 1);
   private static final long STEPS = Long.getLong("simulation.steps", 1_000_000);
 
+  /** For a defect that shows before the first fault, or only after the last one. */
+  private static final long FEW_STEPS = 5_000;
+
   private static long seeds(long steps) {
-    return Math.max(1, steps / Simulation.STEPS_OF_A_SEED);
+    return Math.max(1, steps / STEPS_OF_A_SEED);
   }
 
   private static List<Outcome> run(
       Class<? extends LongConsumer> scenario, long total, String... without) throws Exception {
     long start = System.nanoTime();
-    List<Outcome> outcomes = new Simulation(scenario, without).run(SEED, seeds(total));
+    List<Outcome> outcomes =
+        new Simulation(scenario, STEPS_OF_A_SEED, without).run(SEED, seeds(total));
     long steps = outcomes.stream().mapToLong(outcome -> outcome.steps).sum();
     System.out.printf(
         "Simulated %d steps of %s, %.0f/s, disabled methods %s; %s%n",
@@ -44,7 +49,13 @@ public class SimulationTest {
 
   private static void assertFinds(
       Class<? extends LongConsumer> scenario, String defect, String... without) throws Exception {
-    Simulation simulation = new Simulation(scenario, without);
+    assertFinds(scenario, STEPS_OF_A_SEED, defect, without);
+  }
+
+  private static void assertFinds(
+      Class<? extends LongConsumer> scenario, long faultSteps, String defect, String... without)
+      throws Exception {
+    Simulation simulation = new Simulation(scenario, faultSteps, without);
     List<Outcome> others = new ArrayList<>();
     // In some seeds, another check is the first to notice the defect.
     for (long seed = SEED; seed < SEED + seeds(STEPS); seed++) {
@@ -91,7 +102,7 @@ public class SimulationTest {
 
   @Test
   public void ownStorageHoldsInTwoSeeds() throws Exception {
-    assertHolds(StorageScenario.class, 2 * Simulation.STEPS_OF_A_SEED);
+    assertHolds(StorageScenario.class, 2 * STEPS_OF_A_SEED);
   }
 
   @Test
@@ -124,7 +135,7 @@ public class SimulationTest {
   @Test
   public void ownStorageShowsAFoldThatLosesANewerPatch() throws Exception {
     assertFinds(
-        StorageScenario.class, " has lost the changes ", "PlantedDefects.foldsUnconditionally");
+        StorageScenario.class, FEW_STEPS, " has lost the changes ", "PlantedDefects.foldsUnconditionally");
   }
 
   @Category(Slow.class)
@@ -159,7 +170,7 @@ public class SimulationTest {
   @Category(Slow.class)
   @Test
   public void ownStorageShowsADroppedCancel() throws Exception {
-    assertFinds(StorageScenario.class, " a job has not ended", "JobRunner.deliverCancel");
+    assertFinds(StorageScenario.class, FEW_STEPS, " a job has not ended", "JobRunner.deliverCancel");
   }
 
   @Category(Slow.class)
@@ -177,7 +188,7 @@ public class SimulationTest {
   @Category(Slow.class)
   @Test
   public void ownStorageShowsAMissingRepair() throws Exception {
-    assertFinds(StorageScenario.class, " a disk is not repaired", "NoteRepair.settle");
+    assertFinds(StorageScenario.class, FEW_STEPS, " a disk is not repaired", "NoteRepair.settle");
   }
 
   @Test
@@ -226,8 +237,8 @@ public class SimulationTest {
   @Test
   public void theSameSeedGivesTheSameRun() throws Exception {
     for (Class<? extends LongConsumer> scenario : List.of(Scenario.class, StorageScenario.class)) {
-      Outcome first = new Simulation(scenario).run(SEED);
-      assertEquals(first.fingerprint, new Simulation(scenario).run(SEED).fingerprint);
+      Outcome first = new Simulation(scenario, STEPS_OF_A_SEED).run(SEED);
+      assertEquals(first.fingerprint, new Simulation(scenario, STEPS_OF_A_SEED).run(SEED).fingerprint);
     }
   }
 }

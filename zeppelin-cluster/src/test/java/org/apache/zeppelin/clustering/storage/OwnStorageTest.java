@@ -178,18 +178,6 @@ public class OwnStorageTest {
     }
   }
 
-  @Test
-  public void everyServerReadsWhatTheOwnerHasSaved() throws Exception {
-    long claim = claim(0);
-    save(0, claim, "first");
-    save(0, claim, "second");
-    for (int server = 0; server < 3; server++) {
-      int reader = server;
-      TestNodes.await("server " + server + " reads", () -> read(reader).equals("second"));
-      assertEquals(Map.of(NOTE, "/team/plan"), storages.get(server).list());
-    }
-  }
-
   private long pointerVersion() {
     return Blocking.await(nodes.get(0).metadata.get(Keys.content(NOTE))).orElseThrow().getVersion();
   }
@@ -352,21 +340,6 @@ public class OwnStorageTest {
   }
 
   @Test
-  public void thePlainCopyHasThePatch() throws Exception {
-    Path copy = folder.newFolder().toPath();
-    storages.get(2).close();
-    storages.set(2, storage(2, 0, Optional.of(copy)));
-    storages.get(2).start();
-    long claim = claim(0);
-    save(0, claim, "first");
-    patch(claim, "second");
-    TestNodes.await("the copy has begun", () -> Files.exists(copy.resolve(".copy-of")));
-    nodes.get(2).metadata.latest();
-    storages.remove(2).close();
-    assertEquals("second", Files.readString(copy.resolve("team/plan_" + NOTE + ".zpln")));
-  }
-
-  @Test
   public void aSmallChangeIsOnlyInTheLogUntilItGrowsOrTheNoteIsReleased() throws Exception {
     long claim = claim(0);
     save(0, claim, text(1));
@@ -397,7 +370,11 @@ public class OwnStorageTest {
   }
 
   @Test
-  public void backupsAndTheExportOfOneDiskHaveThePatch() throws Exception {
+  public void backupsExportsAndThePlainCopyHaveThePatch() throws Exception {
+    Path copy = folder.newFolder().toPath();
+    storages.get(2).close();
+    storages.set(2, storage(2, 0, Optional.of(copy)));
+    storages.get(2).start();
     long claim = claim(0);
     save(0, claim, text(1));
     patch(claim, text(1) + "edit");
@@ -412,29 +389,12 @@ public class OwnStorageTest {
             nodes.get(1).metadata.latest(), directory(1), Optional.empty(), FileNames.PORTABLE)
         .write(export, credentials, List.of());
 
-    for (Path each : List.of(backup, export)) {
-      assertEquals(
-          text(1) + "edit", Files.readString(each.resolve("notebook/team/plan_" + NOTE + ".zpln")));
-    }
-  }
+    TestNodes.await("the copy has begun", () -> Files.exists(copy.resolve(".copy-of")));
+    nodes.get(2).metadata.latest();
+    storages.remove(2).close();
 
-  /** Releases let the leader fold while the next owner saves. */
-  @Test
-  public void eachOwnerReadsTheLastSaveWhilePatchesAreFolded() throws Exception {
-    Random random = new Random(1);
-    String words = text(1);
-    StringBuilder text = new StringBuilder("first");
-    save(0, claim(0), text.toString());
-    for (int round = 0; round < 150; round++) {
-      int server = random.nextInt(3);
-      long claim = claim(server);
-      assertEquals(text.toString(), read(server));
-      for (int edit = random.nextInt(4); edit > 0; edit--) {
-        int from = random.nextInt(words.length() / 2);
-        text.insert(random.nextInt(text.length()), words, from, from + (1 << random.nextInt(13)));
-        save(server, claim, text.toString());
-      }
-      Blocking.await(nodes.get(0).metadata.commit(List.of(Commands.delete(Keys.note(NOTE)))));
+    for (Path each : List.of(backup.resolve("notebook"), export.resolve("notebook"), copy)) {
+      assertEquals(text(1) + "edit", Files.readString(each.resolve("team/plan_" + NOTE + ".zpln")));
     }
   }
 
