@@ -29,6 +29,8 @@ import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.content.ImportOrder;
 import org.apache.zeppelin.clustering.content.Pointers;
 import org.apache.zeppelin.clustering.interpreters.FakeWorld;
+import org.apache.zeppelin.clustering.interpreters.NodesOfCase;
+import org.apache.zeppelin.clustering.interpreters.NodesOfCase.OnRaft;
 import org.apache.zeppelin.clustering.interpreters.TestNode;
 import org.apache.zeppelin.clustering.interpreters.TestNodes;
 import org.apache.zeppelin.clustering.metadata.Blocking;
@@ -54,24 +56,23 @@ import org.junit.Before;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.experimental.categories.Category;
-import org.junit.rules.TemporaryFolder;
 import org.mockito.AdditionalAnswers;
 
-/** Three servers with real Raft, real calls and a directory for each. */
+/** Three servers with real calls and a directory for each. */
 @Category(Slow.class)
 public class OwnStorageTest {
 
   private static final String NOTE = "2AAAAAAAA";
   private static final int CALL_MILLIS = 3_000;
 
-  @Rule public final TemporaryFolder folder = new TemporaryFolder();
+  @Rule public final NodesOfCase folder = new NodesOfCase();
 
   private final List<TestNode> nodes = new ArrayList<>();
   private final List<OwnStorage> storages = new ArrayList<>();
 
   @Before
   public void up() throws Exception {
-    nodes.addAll(TestNodes.three(folder, new FakeWorld(), message -> message));
+    nodes.addAll(folder.three(new FakeWorld(), message -> message));
     for (int i = 0; i < nodes.size(); i++) {
       storages.add(storage(i, 0));
     }
@@ -183,6 +184,7 @@ public class OwnStorageTest {
   }
 
   /** Two of the servers are followers, which apply a save later than it is committed. */
+  @OnRaft
   @Test
   public void anOwnerReadsItsLastSaveAndCommitsNoNoteThatWasOnlyRead() throws Exception {
     save(0, claim(0), "first");
@@ -264,6 +266,7 @@ public class OwnStorageTest {
    * The outcome of a save can be unknown for a while. If it is committed after all, the servers
    * delete the segments of the text before.
    */
+  @OnRaft
   @Test
   public void aSaveSucceedsAfterAnEarlierOneWasCommittedLate() throws Exception {
     long earlier = claim(1);
@@ -339,6 +342,7 @@ public class OwnStorageTest {
     assertTrue(pointer().isSetPatch());
   }
 
+  @OnRaft
   @Test
   public void aSmallChangeIsOnlyInTheLogUntilItGrowsOrTheNoteIsReleased() throws Exception {
     long claim = claim(0);
@@ -420,6 +424,7 @@ public class OwnStorageTest {
     }
   }
 
+  @OnRaft
   @Test
   public void anEmptiedDiskRefillsAndALostServerLosesNothing() throws Exception {
     long claim = claim(0);

@@ -30,16 +30,6 @@ public class AbandonedRunsTest extends NoteServers {
   }
 
   @Test
-  public void oneServerContinuesARunInANoteThatNoBrowserShows() throws Exception {
-    browsers.get(0).say(NOTE, false, "open");
-    browsers.get(0).leave();
-    running.add(NOTE);
-    nodes.get(0).crash();
-    await("one server has recovered the note", () -> recovered() == 1);
-    assertEquals(Set.of(), running);
-  }
-
-  @Test
   public void aNoteWithoutARunIsNotClaimedAfterTheLossOfItsOwner() throws Exception {
     storage.put("other", List.of());
     browsers.get(0).say(NOTE, false, "open");
@@ -49,6 +39,7 @@ public class AbandonedRunsTest extends NoteServers {
     nodes.get(0).crash();
     // The servers check both notes at the same time.
     await("one server has recovered the other note", () -> recovered() == 1);
+    assertEquals(Set.of(), running);
     assertEquals(0, owners());
   }
 

@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.drain.Draining;
+import org.apache.zeppelin.clustering.interpreters.NodesOfCase.OnRaft;
 import org.apache.zeppelin.clustering.interpreters.TestNodes;
 import org.apache.zeppelin.clustering.servers.Drain;
 import org.apache.zeppelin.clustering.servers.ServerChangeException;
@@ -69,6 +70,7 @@ public class DrainedNotesTest extends NoteServers {
         .map(entry -> entry.getValue().getNote().getOwner());
   }
 
+  @OnRaft
   @Test
   public void concurrentEditsAreSavedOnceWhileTheOwnerIsDrained() throws Exception {
     openAll();

@@ -7,19 +7,19 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.zeppelin.clustering.interpreters.FakeWorld;
+import org.apache.zeppelin.clustering.interpreters.NodesOfCase;
 import org.apache.zeppelin.clustering.interpreters.TestNode;
 import org.apache.zeppelin.clustering.interpreters.TestNodes;
 import org.junit.After;
 import org.junit.Before;
 import org.junit.Rule;
-import org.junit.rules.TemporaryFolder;
 
-/** Three servers whose users share one note, with real Raft and real calls. */
+/** Three servers whose users share one note, with real calls. */
 abstract class NoteServers {
 
   static final String NOTE = "n";
 
-  @Rule public final TemporaryFolder folder = new TemporaryFolder();
+  @Rule public final NodesOfCase folder = new NodesOfCase();
 
   StoredEdits storage;
 
@@ -36,7 +36,7 @@ abstract class NoteServers {
   public void up() throws Exception {
     storage = new StoredEdits(folder.newFolder().toPath());
     storage.put(NOTE, List.of());
-    nodes.addAll(TestNodes.three(folder, new FakeWorld(), message -> message));
+    nodes.addAll(folder.three(new FakeWorld(), message -> message));
     for (TestNode node : nodes) {
       // Each server has another release, as during an upgrade.
       servers.add(new FakeZeppelin(node, storage, running, "0." + servers.size()));

@@ -14,6 +14,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.zeppelin.clustering.Slow;
+import org.apache.zeppelin.clustering.interpreters.NodesOfCase.OnRaft;
 import org.junit.Test;
 import org.junit.experimental.categories.Category;
 
@@ -72,6 +73,7 @@ public class OpenNotesTest extends NoteServers {
     assertEquals(List.of("copied", "edit"), storage.get(NOTE));
   }
 
+  @OnRaft
   @Test
   public void theNextOwnerHasAllAcknowledgedEdits() throws Exception {
     openAll();
@@ -144,6 +146,7 @@ public class OpenNotesTest extends NoteServers {
     assertEquals(List.of(), servers.get(0).notes.owners().owned());
   }
 
+  @OnRaft
   @Test
   public void editsWithoutAMajorityFailAndNameAMissingServer() throws Exception {
     openAll();

@@ -11,6 +11,7 @@ import static org.mockito.Mockito.when;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.zeppelin.clustering.Slow;
+import org.apache.zeppelin.clustering.interpreters.NodesOfCase.OnRaft;
 import org.apache.zeppelin.clustering.servers.Drain;
 import org.junit.Before;
 import org.junit.Test;
@@ -56,6 +57,7 @@ public class PageMovesTest extends NoteServers {
     assertTrue(servers.get(0).notes.owners().owns(NOTE));
   }
 
+  @OnRaft
   @Test
   public void pageGetsOnlyItsEditsWhileTheNoteMoves() throws Exception {
     await("the move", this::edit);

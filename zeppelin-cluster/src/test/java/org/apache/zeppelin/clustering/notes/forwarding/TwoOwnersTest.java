@@ -5,11 +5,13 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertTrue;
 
 import java.util.List;
+import org.apache.zeppelin.clustering.interpreters.NodesOfCase.OnRaft;
 import org.junit.Test;
 
 /** The former owner of a note still runs after the other servers have ended its session. */
 public class TwoOwnersTest extends NoteServers {
 
+  @OnRaft
   @Test
   public void theFormerOwnerDoesNotOverwriteTheEditsOfTheNewOne() throws Exception {
     FakeZeppelin.Browser former = servers.get(0).browser();
