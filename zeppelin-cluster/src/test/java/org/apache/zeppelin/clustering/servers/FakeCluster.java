@@ -151,6 +151,7 @@ final class FakeCluster implements AutoCloseable {
     ApplyResult applied = state.apply(new LogRecord(request, 0), term, index);
     state = applied.state();
     applied.changes().forEach(this::tell);
+    listeners.forEach(listener -> telling.execute(() -> listener.completed(index)));
     Result result = applied.results().get(0);
     commits += result.getCode() == ResultCode.OK ? 1 : 0;
     return result;

@@ -373,6 +373,7 @@ public class OwnStorageTest {
     assertEquals(grown + "next", read(1));
   }
 
+  @OnRaft
   @Test
   public void backupsExportsAndThePlainCopyHaveThePatch() throws Exception {
     Path copy = folder.newFolder().toPath();
