@@ -170,7 +170,7 @@ public class SimulationTest {
   @Category(Slow.class)
   @Test
   public void ownStorageShowsADroppedCancel() throws Exception {
-    assertFinds(StorageScenario.class, FEW_STEPS, " a job has not ended", "JobRunner.deliverCancel");
+    assertFinds(StorageScenario.class, " a job has not ended", "JobRunner.deliverCancel");
   }
 
   @Category(Slow.class)
