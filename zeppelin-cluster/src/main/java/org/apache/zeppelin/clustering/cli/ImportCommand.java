@@ -42,7 +42,7 @@ final class ImportCommand extends ClusterCommand {
   @Option(names = "--dry-run", description = "only show what would change")
   private boolean dryRun;
 
-  @Option(names = "--replace", description = "let the files of a backup replace changed notes")
+  @Option(names = "--replace", description = "let a FILE or a backup replace changed notes")
   private boolean replace;
 
   private ImportFiles found;
@@ -131,11 +131,17 @@ final class ImportCommand extends ClusterCommand {
   private Json send(ClusterClient client, NoteFile note)
       throws CommandException, InterruptedException {
     String text = read(note);
-    if (note.copy && !replace) {
+    if ((note.copy || note.lacksFolder()) && !replace) {
       Json plan = post(client, note, text, true);
       String result = plan.get("result").text();
       if (result.equals("updated")) {
-        throw refused("The note has changed since the backup. Use --replace to reset it");
+        throw refused(
+            note.copy
+                ? "The note has changed since the backup. Use --replace to reset it"
+                : "A single file has no folder, so it would replace the note "
+                    + plan.get("path").text()
+                    + ". Use --replace for that. For a note in a folder, import the directory"
+                    + " that contains the folder");
       }
       if (dryRun || result.equals("unchanged")) {
         return plan;

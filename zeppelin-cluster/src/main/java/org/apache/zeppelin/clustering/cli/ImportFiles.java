@@ -110,6 +110,13 @@ final class ImportFiles {
               : "/" + (hasId ? note.substring(0, mark) : note);
     }
 
+    /** True for a file that was named alone, and can belong to a note in any folder. */
+    boolean lacksFolder() {
+      return file.equals(start)
+          && id.isEmpty()
+          && !Files.exists(directory.resolve(NoteFiles.PATHS));
+    }
+
     /** True for a format that a directory of notes can also have by chance. */
     boolean isFound() {
       return !endsIn(name, SUFFIX);

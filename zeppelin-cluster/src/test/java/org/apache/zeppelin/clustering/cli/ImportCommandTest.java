@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.cli.client.ExitStatus;
 import org.apache.zeppelin.clustering.cli.client.FakeServer;
 import org.apache.zeppelin.clustering.cli.client.Json;
@@ -50,11 +51,12 @@ public class ImportCommandTest {
     return Files.writeString(file, text);
   }
 
-  private int run(String directory) {
+  private int run(String directory, String... options) {
+    String[] command = {"import", folder.getRoot() + directory, "--url", server.url()};
     return Main.commandLine()
         .setOut(new PrintWriter(out))
         .setErr(new PrintWriter(out))
-        .execute("import", folder.getRoot() + directory, "--url", server.url());
+        .execute(Stream.concat(Stream.of(command), Stream.of(options)).toArray(String[]::new));
   }
 
   /** The id and the path of each note that was sent. */
@@ -163,10 +165,7 @@ public class ImportCommandTest {
     write("conf/notebook-authorization.json", "{'authInfo':{'A':{'owners':['bob']}}}");
     assertEquals(ExitStatus.PROBLEM, run("/notebook"));
     assertEquals("true", last().get("dryRun").text());
-    assertEquals(
-        ExitStatus.OK,
-        Main.commandLine()
-            .execute("import", folder.getRoot() + "/notebook", "--replace", "--url", server.url()));
+    assertEquals(ExitStatus.OK, run("/notebook", "--replace"));
     assertEquals("false", last().get("dryRun").text());
   }
 
@@ -182,10 +181,7 @@ public class ImportCommandTest {
       assertEquals("true", last().get("dryRun").text());
     }
     assertTrue(out.toString(), out.toString().contains("Use --replace"));
-    assertEquals(
-        ExitStatus.OK,
-        Main.commandLine()
-            .execute("import", folder.getRoot() + "/moved", "--replace", "--url", server.url()));
+    assertEquals(ExitStatus.OK, run("/moved", "--replace"));
     assertEquals("false", last().get("dryRun").text());
 
     // A clone of the mirror has only the paths.
@@ -213,8 +209,31 @@ public class ImportCommandTest {
     assertEquals(ExitStatus.OK, run("/work/lab.ipynb"));
     assertEquals(ExitStatus.USAGE, run("/work/read.me"));
     assertEquals(ExitStatus.USAGE, run("/work/missing.zpln"));
-    assertEquals(List.of(" /lab"), sent());
+    assertEquals("the plan, then the import", List.of(" /lab", " /lab"), sent());
     assertTrue(out.toString(), out.toString().contains("missing.zpln: there is no such file"));
+  }
+
+  @Test
+  public void aSingleFileReplacesItsNamesakeAtTheTopOnlyOnRequest() throws IOException {
+    server.close();
+    server = new FakeServer().on("POST import", "{\"result\":\"updated\",\"path\":\"/Report\"}");
+    for (String name : List.of("team/Report.zpln", "lab/Report.ipynb")) {
+      write(name, "{}");
+      assertEquals(name, ExitStatus.PROBLEM, run("/" + name));
+      assertEquals("true", last().get("dryRun").text());
+      assertEquals(name, ExitStatus.OK, run("/" + name, "--replace"));
+      assertEquals("false", last().get("dryRun").text());
+    }
+    assertTrue(out.toString(), out.toString().contains("would replace the note /Report"));
+
+    // A directory, an id and a clone of the mirror leave no doubt about the note.
+    write("Report_2A94M5J1Z.zpln", "{}");
+    write("clone/.note-paths.json", "{}");
+    write("clone/Report.zpln", "{}");
+    for (String certain : List.of("/team", "/Report_2A94M5J1Z.zpln", "/clone/Report.zpln")) {
+      assertEquals(certain, ExitStatus.OK, run(certain));
+      assertEquals("false", last().get("dryRun").text());
+    }
   }
 
   @Test
