@@ -337,7 +337,7 @@ final class Health {
 
   private static Statement drain(Server server, Drain left) {
     if (left.notes == 0 && left.processes == 0 && left.runs == 0) {
-      return empty(server.name, left.stop);
+      return drained(server.name, left.machineProcesses, left.stop);
     }
     boolean unsafe = left.stop.verdict() == StopDecision.Verdict.UNSAFE;
     List<String> parts = new ArrayList<>();
@@ -357,12 +357,21 @@ final class Health {
         left.awaited.stream().map(it -> "The drain waits for " + it + ".").toArray(String[]::new));
   }
 
-  private static Statement empty(String server, StopDecision stop) {
+  private static Statement drained(String server, int machineProcesses, StopDecision stop) {
     String reason = stop.reason().isEmpty() ? "" : " But " + stop.reason() + ".";
+    String state = " is empty. ";
+    String effect = "The other servers have its notes and processes.";
+    if (machineProcesses > 0) {
+      state = " is drained. ";
+      effect =
+          "The other servers have its notes. They manage "
+              + Words.count(machineProcesses, "process")
+              + " on its machine, which a shutdown of the machine would end.";
+    }
     return Statement.of(
         stop.verdict() == StopDecision.Verdict.UNSAFE ? Level.WARNING : Level.INFO,
-        server + " is empty. " + (stop.allows() ? "You can stop it now." : "Do not stop it yet."),
-        "The other servers have its notes and processes." + reason);
+        server + state + (stop.allows() ? "You can stop it now." : "Do not stop it yet."),
+        effect + reason);
   }
 
   private static Optional<String> part(int number, String noun) {

@@ -160,6 +160,7 @@ final class HealthInput {
     return new Drain(
         work.notes(server.id()),
         work.processes(server.id()),
+        server.machineProcesses(),
         server.runs(),
         Duration.ofMillis(began + waitMillis - nowMillis),
         ServerJson.awaited(server.id(), status.loads()),
@@ -201,6 +202,7 @@ final class HealthInput {
   static final class Drain {
     final int notes;
     final int processes;
+    final int machineProcesses;
     final int runs;
     final Duration rest;
 
@@ -210,12 +212,14 @@ final class HealthInput {
     final StopDecision stop;
 
     /**
+     * @param machineProcesses number of processes on its machine, whichever server manages them
      * @param runs number of paragraphs that the server runs
      * @param rest time until the server also gives away what is in use; negative after that
      */
     Drain(
         int notes,
         int processes,
+        int machineProcesses,
         int runs,
         Duration rest,
         List<String> awaited,
@@ -223,6 +227,7 @@ final class HealthInput {
       this.stop = stop;
       this.notes = notes;
       this.processes = processes;
+      this.machineProcesses = machineProcesses;
       this.runs = runs;
       this.rest = rest;
       this.awaited = awaited;

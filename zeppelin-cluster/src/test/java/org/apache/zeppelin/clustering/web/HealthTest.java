@@ -40,7 +40,7 @@ public class HealthTest {
   }
 
   private static Drain left(int notes, int processes, int runs, Duration rest) {
-    return new Drain(notes, processes, runs, rest, List.of(), stop());
+    return new Drain(notes, processes, processes, runs, rest, List.of(), stop());
   }
 
   /** The decision about host2, if only these voters are there besides it. */
@@ -209,8 +209,19 @@ public class HealthTest {
   }
 
   @Test
+  public void aServerIsNotEmptyWhileAProcessRunsOnItsMachine() {
+    Server host2 = draining(2, new Drain(0, 0, 1, 0, SEVEN_MINUTES, List.of(), stop()));
+    assertStatement(
+        health(up(1), host2, up(3)).get(0),
+        "info",
+        "host2 is drained. You can stop it now.",
+        "The other servers have its notes. They manage 1 process on its machine, which a shutdown"
+            + " of the machine would end.");
+  }
+
+  @Test
   public void anEmptyServerMustStayWhileTheMajorityNeedsIt() {
-    Server host2 = draining(2, new Drain(0, 0, 0, SEVEN_MINUTES, List.of(), stop("host3")));
+    Server host2 = draining(2, new Drain(0, 0, 0, 0, SEVEN_MINUTES, List.of(), stop("host3")));
     assertStatement(
         health(up(1), host2, down(3)).get(1),
         "warning",
