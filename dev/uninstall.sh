@@ -99,7 +99,7 @@ say_data() {
 }
 
 main() {
-  local zeppelin='' named=false foreign name data
+  local zeppelin='' named=false foreign name data restart=': restart Zeppelin if it is running'
   if (($# == 0)); then
     usage >&2
     exit 2
@@ -155,8 +155,10 @@ main() {
   sweep
   rm -f -- "$marker"
   done=true
+  # A restart before the restore would serve outdated notes.
+  [[ $data != *'Before you restart Zeppelin'* ]] || restart=''
+  say "zeppelin-cluster is removed from $home$restart"
   [[ -z $data ]] || say "$data"
-  say "zeppelin-cluster is removed from $home: restart Zeppelin if it is running"
   [[ -z $foreign ]] || say "${foreign//$'\n'/ } was not installed by install.sh and is kept"
 }
 

@@ -116,6 +116,7 @@ public class UninstallIT extends InstallScripts {
     install(module("1.0"));
     String output = uninstall();
     assertTrue(output, output.contains("Do not delete it, it has the notes"));
+    assertFalse(output, output.contains("restart Zeppelin if it is running"));
   }
 
   @Test
