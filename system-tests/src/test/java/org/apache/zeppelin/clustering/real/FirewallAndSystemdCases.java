@@ -58,7 +58,7 @@ public class FirewallAndSystemdCases {
       cluster.post(other, drain(), Map.of());
       cluster.awaitHealth(other, "cannot connect to the process at " + process);
       firewall(", 7001-7199");
-      cluster.awaitHealth(other, "is empty");
+      cluster.awaitHealth(other, "is drained. You can stop it now");
       assertEquals(pid, cluster.run(other, "%sample pid").success());
     } finally {
       firewall(", 7001-7199");

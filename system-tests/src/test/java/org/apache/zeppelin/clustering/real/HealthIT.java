@@ -471,7 +471,7 @@ public class HealthIT {
     String drain = command(token, 1, "drain", cluster.id(2), "--wait");
     assertTrue(drain, drain.contains("Do not stop it") && drain.contains(cluster.id(3)));
     String status = command(token, 1, "status");
-    assertTrue(status, status.contains("is empty. Do not stop it yet."));
+    assertTrue(status, status.matches("(?s).* is (empty|drained)\\. Do not stop it yet\\..*"));
     assertFalse(status, status.contains("You can stop") || status.contains("can be stopped"));
     assertEquals(
         409, ann.call(1, "DELETE", "/cluster/servers/" + cluster.id(2), null).statusCode());
