@@ -11,7 +11,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ScheduledExecutorService;
@@ -107,7 +106,7 @@ public final class ClientSessions implements AutoCloseable {
   /** Answers a call in the format of Zeppelin's {@code SessionRestApi}. */
   public Answer answer(Call call, Asker asker) {
     if (asker.hasToLogIn() && !asker.loggedIn()) {
-      return answer(401, "UNAUTHORIZED", "Log in first", null);
+      return Outcome.NOT_LOGGED_IN.answer();
     }
     String[] parts = NoteRequests.parts(call.path());
     String id = parts.length == 2 ? parts[1] : "";
@@ -122,21 +121,18 @@ public final class ClientSessions implements AutoCloseable {
         case "DELETE":
           return stop(id, asker);
         default:
-          return answer(405, "METHOD_NOT_ALLOWED", "Method not allowed: " + call.method(), null);
+          return Outcome.notAllowed(call.method()).answer();
       }
     } catch (IOException | MetadataException e) {
       LOGGER.warn("Client session call failed method={} path={}", call.method(), call.path(), e);
-      return answer(503, "SERVICE_UNAVAILABLE", e.getMessage(), null);
+      return Outcome.failed(e.getMessage()).answer();
     }
   }
 
   private Answer create(String interpreter, Call call) throws IOException {
     if (interpreter.isEmpty() || interpreter.contains("/")) {
-      return answer(
-          400,
-          "BAD_REQUEST",
-          "The interpreter is missing. Use /api/session?interpreter=NAME",
-          null);
+      return Outcome.invalid("The interpreter is missing. Use /api/session?interpreter=NAME")
+          .answer();
     }
     String id =
         interpreter
@@ -168,15 +164,15 @@ public final class ClientSessions implements AutoCloseable {
           "Session " + id + " was not created because its id is taken. Try again");
     }
     LOGGER.info("Client session created session={} note={} user={}", id, noteId, call.user());
-    return answer(200, "OK", null, new SessionJson(id, session));
+    return Outcome.done(null, new SessionJson(id, session)).answer();
   }
 
   private Answer get(String id, Asker asker) throws IOException {
     Optional<Entry> session = entries.get(id);
     if (session.isEmpty() || readable(List.of(session.get()), asker).isEmpty()) {
-      return answer(404, "NOT_FOUND", unknown(id), null);
+      return Outcome.missing(unknown(id)).answer();
     }
-    return answer(200, "OK", "", entries.json(session.get(), entries.view()));
+    return Outcome.done("", entries.json(session.get(), entries.view())).answer();
   }
 
   private static String unknown(String id) {
@@ -190,7 +186,7 @@ public final class ClientSessions implements AutoCloseable {
     for (Entry session : readable(sessions, asker)) {
       shown.add(entries.json(session, now));
     }
-    return answer(200, "OK", null, shown);
+    return Outcome.done(null, shown).answer();
   }
 
   private List<Entry> readable(List<Entry> sessions, Asker asker) throws IOException {
@@ -207,16 +203,16 @@ public final class ClientSessions implements AutoCloseable {
     // Without its note, a session cannot be used, and anybody may stop it before the leader does.
     boolean owned = session.filter(entries::hasNote).isPresent();
     if (session.isEmpty() || (owned && readable(List.of(session.get()), asker).isEmpty())) {
-      return answer(500, "INTERNAL_SERVER_ERROR", unknown(id), null);
+      return Outcome.error(unknown(id)).answer();
     }
     String noteId = value(session.get()).getNoteId();
     if (owned && rights.allowed(Right.OWN, List.of(noteId), Rights.names(asker)).isEmpty()) {
       String refusal =
           "Session " + id + " was not stopped: user " + asker.name() + " does not own it";
-      return answer(403, "FORBIDDEN", refusal, null);
+      return Outcome.forbidden(refusal).answer();
     }
     remove(session.get(), asker.name());
-    return answer(200, "OK", id, null);
+    return Outcome.done(id, null).answer();
   }
 
   /** Removes a session with its process and its note. */
@@ -254,18 +250,6 @@ public final class ClientSessions implements AutoCloseable {
     } catch (IOException | RuntimeException e) {
       LOGGER.warn("Stopped client session not removed session={}", id(session), e);
     }
-  }
-
-  private static Answer answer(int status, String name, String message, Object body) {
-    JsonObject frame = new JsonObject();
-    frame.addProperty("status", name.toUpperCase(Locale.ROOT));
-    if (message != null) {
-      frame.addProperty("message", message);
-    }
-    if (body != null) {
-      frame.add("body", GSON.toJsonTree(body));
-    }
-    return new Answer(status, frame.toString());
   }
 
   @Override

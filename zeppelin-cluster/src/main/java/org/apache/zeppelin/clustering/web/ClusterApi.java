@@ -6,6 +6,7 @@ import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -18,6 +19,7 @@ import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ServerState;
 import org.apache.zeppelin.clustering.servers.RemainingWork;
@@ -50,23 +52,22 @@ public final class ClusterApi {
   }
 
   /** A user who is no administrator gets the open notes that he may read, without their owners. */
-  List<NoteJson> notes(Request request) throws IOException {
-    List<NoteJson> all =
-        Blocking.await(metadata.list(Keys.NOTE_PREFIX)).stream()
-            .map(
-                entry ->
-                    new NoteJson(
-                        entry.getKey().substring(Keys.NOTE_PREFIX.length()),
-                        entry.getValue().getNote().getOwner(),
-                        entry.getEpoch()))
-            .collect(Collectors.toList());
-    if (request.admin) {
-      return all;
+  List<JsonObject> notes(Request request) throws IOException {
+    Map<String, JsonObject> notes = new LinkedHashMap<>();
+    for (Entry entry : Blocking.await(metadata.list(Keys.NOTE_PREFIX))) {
+      String id = entry.getKey().substring(Keys.NOTE_PREFIX.length());
+      JsonObject note = new JsonObject();
+      note.addProperty("id", id);
+      if (request.admin) {
+        note.addProperty("owner", entry.getValue().getNote().getOwner());
+      }
+      note.addProperty("epoch", entry.getEpoch());
+      notes.put(id, note);
     }
-    Set<String> names = Rights.names(request.asker);
-    Map<String, NoteJson> notes =
-        all.stream().collect(Collectors.toMap(note -> note.id, NoteJson::withoutOwner));
-    notes.keySet().retainAll(readers.allowed(Right.READ, List.copyOf(notes.keySet()), names));
+    if (!request.admin) {
+      Set<String> names = Rights.names(request.asker);
+      notes.keySet().retainAll(readers.allowed(Right.READ, List.copyOf(notes.keySet()), names));
+    }
     return List.copyOf(notes.values());
   }
 

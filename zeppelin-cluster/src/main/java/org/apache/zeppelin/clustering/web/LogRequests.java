@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.web;
 
+import com.google.common.collect.ImmutableMap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -106,26 +107,15 @@ public final class LogRequests {
               ? here.readLog(group, offset)
               : peers.callIdempotent(
                   server, callTimeoutMillis, client -> client.readLog(group, offset));
-      return Outcome.done("", new Part(part));
+      return Outcome.done(
+          "",
+          ImmutableMap.of("text", part.getText(), "next", part.getNext(), "end", part.getEnd()));
     } catch (RefusedException e) {
       return Outcome.missing(e.getMessage());
     } catch (UnavailableException e) {
       return Outcome.failed("The log cannot be read: " + e.getMessage());
     } catch (TException e) {
       return Outcome.failed("The log cannot be read: " + CallFailure.reason(server, e));
-    }
-  }
-
-  /** The fields are written as JSON. */
-  private static final class Part {
-    final String text;
-    final long next;
-    final long end;
-
-    Part(LogPart part) {
-      this.text = part.getText();
-      this.next = part.getNext();
-      this.end = part.getEnd();
     }
   }
 }

@@ -1,14 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.web;
 
-/** The answer to a request, with a message for people. Immutable. */
+import com.google.gson.Gson;
+import com.google.gson.annotations.SerializedName;
+import org.apache.zeppelin.clustering.hooks.ClusterRest.Answer;
+
+/** The answer to a request, in the JSON format of Zeppelin's REST API. Immutable. */
 final class Outcome {
 
   static final Outcome DONE = done("", null);
   static final Outcome NOT_LOGGED_IN = new Outcome(401, "UNAUTHORIZED", "Log in first", null);
 
-  final int status;
+  private static final Gson GSON = new Gson();
+
+  final transient int status;
+
+  @SerializedName("status")
   final String name;
+
   final String message;
   final Object body;
 
@@ -48,5 +57,13 @@ final class Outcome {
 
   static Outcome failed(String message) {
     return new Outcome(503, "SERVICE_UNAVAILABLE", message, null);
+  }
+
+  static Outcome error(String message) {
+    return new Outcome(500, "INTERNAL_SERVER_ERROR", message, null);
+  }
+
+  Answer answer() {
+    return new Answer(status, GSON.toJson(this));
   }
 }

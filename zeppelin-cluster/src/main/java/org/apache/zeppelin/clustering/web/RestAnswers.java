@@ -4,7 +4,6 @@ package org.apache.zeppelin.clustering.web;
 import static org.apache.zeppelin.clustering.web.Route.Access.ADMINS;
 import static org.apache.zeppelin.clustering.web.Route.Access.USERS;
 
-import com.google.gson.Gson;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -36,7 +35,6 @@ public final class RestAnswers {
   private final ClusterActions actions;
   private final Rights rights;
   private final ConsoleFiles console = new ConsoleFiles();
-  private final Gson gson = new Gson();
 
   /**
    * @param warning security warning that is added to the list of servers; empty if there is none
@@ -141,11 +139,11 @@ public final class RestAnswers {
   public Answer answer(String method, String path, String query, byte[] content, Asker asker) {
     try {
       Optional<Answer> file = method.equals("GET") ? console.find(path) : Optional.empty();
-      return file.isPresent() ? file.get() : answer(route(method, path, query, content, asker));
+      return file.isPresent() ? file.get() : route(method, path, query, content, asker).answer();
     } catch (IllegalArgumentException e) {
-      return answer(Outcome.invalid(e.getMessage()));
+      return Outcome.invalid(e.getMessage()).answer();
     } catch (ServerChangeException e) {
-      return answer(Outcome.conflict(e.getMessage()));
+      return Outcome.conflict(e.getMessage()).answer();
     } catch (IOException | MetadataException | IllegalStateException e) {
       // IllegalStateException: this server has not joined yet.
       if (method.equals("GET")) {
@@ -157,7 +155,7 @@ public final class RestAnswers {
       } else {
         LOGGER.warn("Request failed method={} path=/cluster/{}", method, Words.printable(path), e);
       }
-      return answer(Outcome.failed(e.getMessage()));
+      return Outcome.failed(e.getMessage()).answer();
     }
   }
 
@@ -195,22 +193,5 @@ public final class RestAnswers {
         .get()
         .handler
         .answer(new Request(parts, query, content, asker, rights.administers(asker)));
-  }
-
-  private Answer answer(Outcome outcome) {
-    return new Answer(
-        outcome.status, gson.toJson(new Frame(outcome.name, outcome.message, outcome.body)));
-  }
-
-  private static final class Frame {
-    final String status;
-    final String message;
-    final Object body;
-
-    Frame(String status, String message, Object body) {
-      this.status = status;
-      this.message = message;
-      this.body = body;
-    }
   }
 }
