@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.cli;
 
-import java.io.PrintWriter;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.cli.client.Answer;
 import org.apache.zeppelin.clustering.cli.client.ClusterClient;
@@ -11,22 +9,17 @@ import org.apache.zeppelin.clustering.cli.client.CommandException;
 import org.apache.zeppelin.clustering.cli.client.ExitStatus;
 import org.apache.zeppelin.clustering.config.ServerIds;
 import org.apache.zeppelin.clustering.metadata.Membership;
-import org.apache.zeppelin.clustering.words.Words;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.Spec;
 
 /** A command that talks to running servers. */
-abstract class ClusterCommand implements Callable<Integer> {
+abstract class ClusterCommand extends Subcommand {
 
   private static final long POLL_MILLIS = 1_000;
 
   @Mixin private ConnectionOptions connection;
 
   @ParentCommand private Main main;
-
-  @Spec private CommandSpec spec;
 
   @Override
   public final Integer call() throws CommandException, InterruptedException {
@@ -39,22 +32,8 @@ abstract class ClusterCommand implements Callable<Integer> {
   /** Called before the client is created. */
   void prepare(ConnectionOptions options) throws CommandException, InterruptedException {}
 
-  /** Returns whether the user has typed the option. */
-  final boolean given(String option) {
-    return spec.commandLine().getParseResult().hasMatchedOption(option);
-  }
-
   /** Returns the {@link ExitStatus}. */
   abstract int run(ClusterClient client) throws CommandException, InterruptedException;
-
-  final PrintWriter out() {
-    return spec.commandLine().getOut();
-  }
-
-  /** For progress and warnings, so that programs can read the standard output. */
-  final PrintWriter err() {
-    return spec.commandLine().getErr();
-  }
 
   final Ticker ticker() {
     return main.ticker();
@@ -76,12 +55,6 @@ abstract class ClusterCommand implements Callable<Integer> {
     }
     ticker().sleep(POLL_MILLIS);
     return true;
-  }
-
-  /** Prints a line at once. */
-  final void say(String text) {
-    out().println(Words.printable(text));
-    out().flush();
   }
 
   /**

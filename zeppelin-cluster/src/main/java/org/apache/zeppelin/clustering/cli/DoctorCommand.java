@@ -5,17 +5,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.apache.zeppelin.clustering.cli.client.CommandException;
 import org.apache.zeppelin.clustering.cli.client.ExitStatus;
 import org.apache.zeppelin.clustering.cli.client.Json;
 import org.apache.zeppelin.clustering.files.SavedText;
 import org.apache.zeppelin.clustering.zeppelin.doctor.Doctor;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Checks the installation on this machine, in a JVM with Zeppelin's libraries and settings. */
 @Command(
@@ -25,7 +22,7 @@ import picocli.CommandLine.Spec;
           + " them. The server need not run. Run this as the user that runs Zeppelin.",
       "To find differences between servers, use --facts on one of them and --compare on the other."
     })
-final class DoctorCommand implements Callable<Integer> {
+final class DoctorCommand extends Subcommand {
 
   @Parameters(
       paramLabel = "ZEPPELIN_HOME",
@@ -45,15 +42,13 @@ final class DoctorCommand implements Callable<Integer> {
       description = "output of --facts on another server; can be repeated")
   private List<Path> others = new ArrayList<>();
 
-  @Spec private CommandSpec spec;
-
   @Override
   public Integer call() throws CommandException, IOException, InterruptedException {
     return new ZeppelinJvm(home)
         .run(
             List.of(Doctor.class.getName(), facts ? Doctor.FACTS : Doctor.CHECK),
             compared(),
-            spec.commandLine().getOut());
+            out());
   }
 
   /** Returns the facts of the other servers, one in each line. */
@@ -62,14 +57,13 @@ final class DoctorCommand implements Callable<Integer> {
     for (Path other : others) {
       try {
         Json server = Json.parse(SavedText.read(other));
-        if (!server.get("server").isAbsent()) {
-          lines.append(server).append('\n');
-          continue;
+        if (server.get("server").isAbsent()) {
+          throw noFacts(other, "other content");
         }
+        lines.append(server).append('\n');
       } catch (IOException | IllegalArgumentException e) {
         throw noFacts(other, e.toString());
       }
-      throw noFacts(other, "other content");
     }
     return lines.toString();
   }

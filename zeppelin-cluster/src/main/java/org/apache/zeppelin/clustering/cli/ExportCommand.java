@@ -4,14 +4,11 @@ package org.apache.zeppelin.clustering.cli;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.apache.zeppelin.clustering.cli.client.CommandException;
 import org.apache.zeppelin.clustering.zeppelin.backup.StoppedServer;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Writes a backup without a running server. */
 @Command(
@@ -20,7 +17,7 @@ import picocli.CommandLine.Spec;
       "Writes a backup from the directory of one stopped server, and changes nothing there.",
       "The exit status is 1 if the disk lacks data. The output names them."
     })
-final class ExportCommand implements Callable<Integer> {
+final class ExportCommand extends Subcommand {
 
   @Parameters(index = "0", paramLabel = "CLUSTER_DIR", description = "zeppelin.cluster.dir")
   private Path directory;
@@ -37,17 +34,15 @@ final class ExportCommand implements Callable<Integer> {
               + " $ZEPPELIN_HOME, or the parent of CLUSTER_DIR)")
   private Path home;
 
-  @Spec private CommandSpec spec;
-
   @Override
   public Integer call() throws CommandException, IOException, InterruptedException {
-    spec.commandLine().getErr().println(BackupCommand.LEFT_OUT);
+    err().println(BackupCommand.LEFT_OUT);
     Path from = directory.toAbsolutePath().normalize();
     String to = target.toAbsolutePath().normalize().toString();
     return new ZeppelinJvm(home == null ? from.getParent() : home)
         .run(
             List.of(StoppedServer.class.getName(), StoppedServer.EXPORT, from.toString(), to),
             "",
-            spec.commandLine().getOut());
+            out());
   }
 }

@@ -3,7 +3,6 @@ package org.apache.zeppelin.clustering.cli;
 
 import java.io.PrintWriter;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.cli.client.ExitStatus;
@@ -13,21 +12,18 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
-import picocli.CommandLine.Spec;
 
 /** Prints the help of all commands as one Markdown page. */
 @Command(name = "manual", hidden = true, description = "Prints the commands as Markdown.")
-final class ManualCommand implements Callable<Integer> {
+final class ManualCommand extends Subcommand {
 
   static final String TITLE = "## Exit status";
 
   private static final Set<String> HELP = Set.of("--help", "--version");
 
-  @Spec private CommandSpec spec;
-
   @Override
   public Integer call() {
-    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter out = out();
     CommandSpec root = spec.root();
     out.println(TITLE);
     out.println();

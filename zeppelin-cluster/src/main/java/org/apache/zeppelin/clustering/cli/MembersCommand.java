@@ -11,12 +11,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import org.apache.zeppelin.clustering.zeppelin.check.ZeppelinUse;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Prints a Markdown page that lists every member of Zeppelin that the module uses. */
 @Command(
@@ -25,15 +22,13 @@ import picocli.CommandLine.Spec;
     description =
         "Prints, as Markdown, the Zeppelin members that the module uses and the releases that have"
             + " them.")
-final class MembersCommand implements Callable<Integer> {
+final class MembersCommand extends Subcommand {
 
   @Parameters(
       arity = "1..*",
       paramLabel = "ZEPPELIN_HOME",
       description = "one directory for each release")
   private List<Path> homes;
-
-  @Spec private CommandSpec spec;
 
   @Override
   public Integer call() throws IOException {
@@ -47,7 +42,7 @@ final class MembersCommand implements Callable<Integer> {
       }
       versions.add(zeppelin.version());
     }
-    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter out = out();
     out.println("# Members of Zeppelin that the module uses");
     out.println();
     out.println(

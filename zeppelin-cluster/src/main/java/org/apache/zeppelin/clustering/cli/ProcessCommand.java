@@ -15,10 +15,18 @@ abstract class ProcessCommand extends ClusterCommand {
       index = "0",
       paramLabel = "PROCESS",
       description = "name in the first column of 'processes'")
-  String process;
+  private String process;
 
-  final String path(String action) {
-    return "processes/" + ClusterClient.encode(process) + "/" + action;
+  /** The name of the command is that of the action in the REST API. */
+  @Override
+  final int run(ClusterClient client) throws CommandException, InterruptedException {
+    String path = "processes/" + ClusterClient.encode(process) + "/" + spec.name();
+    say(client.post(path, request(client)).message() + ".");
+    return ExitStatus.OK;
+  }
+
+  Json request(ClusterClient client) throws CommandException, InterruptedException {
+    return Json.empty();
   }
 
   /** Stops an interpreter process. */
@@ -26,41 +34,20 @@ abstract class ProcessCommand extends ClusterCommand {
       name = "stop",
       description =
           "Stops an interpreter process, on whatever server it runs. Its variables are lost.")
-  static final class Stop extends ProcessCommand {
-
-    @Override
-    int run(ClusterClient client) throws CommandException, InterruptedException {
-      say(client.post(path("stop"), Json.empty()), process + " is stopped.");
-      return ExitStatus.OK;
-    }
-  }
+  static final class Stop extends ProcessCommand {}
 
   /** Restarts an interpreter process. */
   @Command(
       name = "restart",
       description = "Stops an interpreter process and starts a new one. Its variables are lost.")
-  static final class Restart extends ProcessCommand {
-
-    @Override
-    int run(ClusterClient client) throws CommandException, InterruptedException {
-      say(client.post(path("restart"), Json.empty()), process + " is restarted.");
-      return ExitStatus.OK;
-    }
-  }
+  static final class Restart extends ProcessCommand {}
 
   /** Starts the idle time of an interpreter process again. */
   @Command(
       name = "keep",
       description =
           "Starts the idle time of an interpreter process again. Users may keep their own.")
-  static final class Keep extends ProcessCommand {
-
-    @Override
-    int run(ClusterClient client) throws CommandException, InterruptedException {
-      say(client.post(path("keep"), Json.empty()), process + " is kept.");
-      return ExitStatus.OK;
-    }
-  }
+  static final class Keep extends ProcessCommand {}
 
   /** Gives an interpreter process another manager. */
   @Command(name = "move", description = "Lets another server manage an interpreter process.")
@@ -70,10 +57,8 @@ abstract class ProcessCommand extends ClusterCommand {
     private String server;
 
     @Override
-    int run(ClusterClient client) throws CommandException, InterruptedException {
-      String id = serverId(client, server);
-      say(client.post(path("move"), Json.object("server", id)), id + " manages " + process + ".");
-      return ExitStatus.OK;
+    Json request(ClusterClient client) throws CommandException, InterruptedException {
+      return Json.object("server", serverId(client, server));
     }
   }
 }

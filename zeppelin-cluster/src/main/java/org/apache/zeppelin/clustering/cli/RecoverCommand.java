@@ -5,15 +5,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.apache.zeppelin.clustering.cli.client.CommandException;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.zeppelin.backup.StoppedServer;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Continues a cluster from the disk of one server. */
 @Command(
@@ -23,7 +20,7 @@ import picocli.CommandLine.Spec;
           + " majority, or for other host names. Run this as the user that runs Zeppelin.",
       "Nothing is deleted. The former data stay in a folder named .before-recover-TIME. If the disk lacks data, nothing is changed, and the exit status is 1."
     })
-final class RecoverCommand implements Callable<Integer> {
+final class RecoverCommand extends Subcommand {
 
   @Parameters(paramLabel = "CLUSTER_DIR", description = "zeppelin.cluster.dir")
   private Path directory;
@@ -48,8 +45,6 @@ final class RecoverCommand implements Callable<Integer> {
               + " CLUSTER_DIR)")
   private Path home;
 
-  @Spec private CommandSpec spec;
-
   @Override
   public Integer call() throws CommandException, IOException, InterruptedException {
     Path from = directory.toAbsolutePath().normalize();
@@ -62,6 +57,6 @@ final class RecoverCommand implements Callable<Integer> {
                 String.valueOf(force)));
     command.addAll(Settings.ADDR.parse(String.join(",", members), from));
     return new ZeppelinJvm(home == null ? from.getParent() : home)
-        .run(command, "", spec.commandLine().getOut());
+        .run(command, "", out());
   }
 }

@@ -6,7 +6,6 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.apache.zeppelin.clustering.cli.client.ClusterClient;
 import org.apache.zeppelin.clustering.cli.client.CommandException;
 import org.apache.zeppelin.clustering.cli.client.ExitStatus;
@@ -16,10 +15,8 @@ import org.apache.zeppelin.clustering.words.Words;
 import org.apache.zeppelin.clustering.zeppelin.backup.StoppedServer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Makes a backup the data of the server on this machine, or gets single notes back. */
 @Command(
@@ -32,7 +29,7 @@ import picocli.CommandLine.Spec;
           + " absolute path on the server at the first address of --url. In zeppelin.cluster.backup.dir,"
           + " the newest backup with the note is used."
     })
-final class RestoreCommand implements Callable<Integer> {
+final class RestoreCommand extends Subcommand {
 
   @Parameters(paramLabel = "BACKUP", arity = "0..1", description = "a backup or an export")
   private Path backup;
@@ -69,8 +66,6 @@ final class RestoreCommand implements Callable<Integer> {
 
   @Mixin private ConnectionOptions connection;
 
-  @Spec private CommandSpec spec;
-
   @Override
   public Integer call() throws CommandException, IOException, InterruptedException {
     if (empty == (backup != null)) {
@@ -83,7 +78,7 @@ final class RestoreCommand implements Callable<Integer> {
       return restorePart();
     }
     for (String option : List.of("--replace", "--dry-run", "--url", "--login", "--ca")) {
-      if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
+      if (given(option)) {
         throw new CommandException(ExitStatus.USAGE, option + " needs --only");
       }
     }
@@ -96,9 +91,9 @@ final class RestoreCommand implements Callable<Integer> {
                 force ? StoppedServer.FORCE : StoppedServer.RESTORE,
                 backup.toAbsolutePath().normalize().toString(),
                 String.valueOf(logins));
-    int status = new ZeppelinJvm(home).run(command, "", spec.commandLine().getOut());
+    int status = new ZeppelinJvm(home).run(command, "", out());
     if (status == ExitStatus.OK && !empty && !logins) {
-      PrintWriter err = spec.commandLine().getErr();
+      PrintWriter err = err();
       err.println(
           "Logins and API tokens are not restored. If a cluster needs them, also those that were"
               + " ended after the backup, repeat the command with --logins.");
@@ -119,7 +114,7 @@ final class RestoreCommand implements Callable<Integer> {
             .with("force", String.valueOf(force))
             .with("dryRun", String.valueOf(dryRun));
     ClusterClient client = connection.client();
-    PrintWriter err = spec.commandLine().getErr();
+    PrintWriter err = err();
     String title = (dryRun ? "Reading " : "Restoring ") + only + " from " + backup;
     ProgressLines progress = new ProgressLines(title, () -> "", err::println);
     Json answer;
@@ -148,10 +143,5 @@ final class RestoreCommand implements Callable<Integer> {
       say("Dry run, nothing was changed.");
     }
     return status;
-  }
-
-  private void say(String line) {
-    spec.commandLine().getOut().println(Words.printable(line));
-    spec.commandLine().getOut().flush();
   }
 }

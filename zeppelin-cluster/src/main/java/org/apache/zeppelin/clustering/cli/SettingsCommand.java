@@ -5,14 +5,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.apache.zeppelin.clustering.cli.client.CommandException;
 import org.apache.zeppelin.clustering.zeppelin.doctor.Doctor;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Shows the settings of the server on this machine, in a JVM with Zeppelin's libraries. */
 @Command(
@@ -22,7 +19,7 @@ import picocli.CommandLine.Spec;
           + " with its value and the place where it is set. Secrets are hidden.",
       "These are the values for the next start. The exit status is 1 if one is invalid or has no effect."
     })
-final class SettingsCommand implements Callable<Integer> {
+final class SettingsCommand extends Subcommand {
 
   @Parameters(
       paramLabel = "ZEPPELIN_HOME",
@@ -41,8 +38,6 @@ final class SettingsCommand implements Callable<Integer> {
               + " keys would have no effect")
   private List<String> changed;
 
-  @Spec private CommandSpec spec;
-
   @Override
   public Integer call() throws CommandException, IOException, InterruptedException {
     List<String> command =
@@ -52,6 +47,6 @@ final class SettingsCommand implements Callable<Integer> {
 
       command.addAll(changed);
     }
-    return new ZeppelinJvm(home).run(command, "", spec.commandLine().getOut());
+    return new ZeppelinJvm(home).run(command, "", out());
   }
 }

@@ -5,16 +5,13 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.zeppelin.check.ZeppelinUse;
 import org.apache.zeppelin.clustering.zeppelin.release.Releases;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Checks that a Zeppelin installation has every member that the module uses. */
 @Command(
@@ -23,7 +20,7 @@ import picocli.CommandLine.Spec;
     description =
         "Checks that a Zeppelin installation has every member that the module uses. The exit status"
             + " is 1 if a required member is missing.")
-final class VerifyCommand implements Callable<Integer> {
+final class VerifyCommand extends Subcommand {
 
   @Parameters(
       paramLabel = "ZEPPELIN_HOME",
@@ -35,15 +32,13 @@ final class VerifyCommand implements Callable<Integer> {
       description = "show only missing members")
   private boolean onlyMissing;
 
-  @Spec private CommandSpec spec;
-
   @Override
   public Integer call() throws IOException {
     ZeppelinDirectory zeppelin = ZeppelinDirectory.of(home);
     List<ZeppelinUse> uses = zeppelin.uses();
     List<ZeppelinUse> missing =
         uses.stream().filter(u -> !u.satisfied()).collect(Collectors.toList());
-    PrintWriter out = spec.commandLine().getOut();
+    PrintWriter out = out();
     List<ZeppelinUse> shown = onlyMissing ? missing : uses;
     if (!shown.isEmpty()) {
       out.print(table(shown));

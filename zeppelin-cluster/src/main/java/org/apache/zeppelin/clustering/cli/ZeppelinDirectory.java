@@ -27,30 +27,14 @@ final class ZeppelinDirectory {
   private static final Pattern OTHERS =
       Pattern.compile(".*-(sources|javadoc|tests|original)\\.jar");
 
-  /** The directories that contain jars, and the remedy for a missing jar. */
-  private enum Layout {
-    RELEASE("lib", "unpack the release again"),
-    SOURCES(
-        "zeppelin-*/target or zeppelin-*/target/lib",
-        "build the source tree fully to copy its libraries there");
-
-    private final String places;
-    private final String remedy;
-
-    Layout(String places, String remedy) {
-      this.places = places;
-      this.remedy = remedy;
-    }
-  }
-
   private final Path path;
-  private final Layout layout;
+  private final boolean release;
   private final List<Path> jars;
   private final String version;
 
-  private ZeppelinDirectory(Path path, Layout layout, List<Path> jars, String version) {
+  private ZeppelinDirectory(Path path, boolean release, List<Path> jars, String version) {
     this.path = path;
-    this.layout = layout;
+    this.release = release;
     this.jars = jars;
     this.version = version;
   }
@@ -60,12 +44,11 @@ final class ZeppelinDirectory {
    */
   static ZeppelinDirectory of(Path path) throws IOException {
     List<Path> released = jars(path.resolve("lib"));
-    Layout layout = released.isEmpty() ? Layout.SOURCES : Layout.RELEASE;
     List<Path> jars = released.isEmpty() ? builtJars(path) : released;
     for (Path jar : jars) {
       Matcher server = SERVER.matcher(jar.getFileName().toString());
       if (server.matches()) {
-        return new ZeppelinDirectory(path, layout, jars, server.group(1));
+        return new ZeppelinDirectory(path, !released.isEmpty(), jars, server.group(1));
       }
     }
     throw new IllegalArgumentException(
@@ -127,11 +110,13 @@ final class ZeppelinDirectory {
               + ", which Zeppelin "
               + version
               + " needs, was not found in the jars of "
-              + layout.places
+              + (release ? "lib" : "zeppelin-*/target or zeppelin-*/target/lib")
               + " in "
               + path
               + ": "
-              + layout.remedy,
+              + (release
+                  ? "unpack the release again"
+                  : "build the source tree fully to copy its libraries there"),
           e);
     }
   }

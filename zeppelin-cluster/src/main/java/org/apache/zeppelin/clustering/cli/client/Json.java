@@ -30,9 +30,7 @@ public final class Json {
 
   /** Creates an object with one text. */
   public static Json object(String field, String text) {
-    JsonObject object = new JsonObject();
-    object.addProperty(field, text);
-    return new Json(object);
+    return empty().with(field, text);
   }
 
   /** Returns a copy of this object with one more text. */
