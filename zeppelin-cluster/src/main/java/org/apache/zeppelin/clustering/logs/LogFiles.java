@@ -2,8 +2,12 @@
 package org.apache.zeppelin.clustering.logs;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.SeekableByteChannel;
+import java.nio.charset.CharsetDecoder;
+import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -89,13 +93,20 @@ public final class LogFiles {
     }
     int length = (int) Math.min(MAX_BYTES, end - from);
     byte[] part = Channels.newInputStream(channel.position(from)).readNBytes(length);
-    int begin = WholeCharacters.begin(part);
-    int stop = WholeCharacters.end(part);
-    if (stop <= begin) {
-      // Not text. Continue after it, so that a reader reaches the end.
-      stop = part.length;
+    ByteBuffer bytes = ByteBuffer.wrap(part);
+    // The part can begin with the last three bytes of a character.
+    while (bytes.position() < Math.min(part.length, 3) && (part[bytes.position()] & 0xC0) == 0x80) {
+      bytes.get();
     }
-    return new LogPart(
-        new String(part, begin, stop - begin, StandardCharsets.UTF_8), from + stop, end);
+    CharBuffer text = CharBuffer.allocate(part.length);
+    CharsetDecoder decoder =
+        StandardCharsets.UTF_8.newDecoder().onMalformedInput(CodingErrorAction.REPLACE);
+    // Leaves an incomplete last character for the next part.
+    decoder.decode(bytes, text, false);
+    if (text.position() == 0) {
+      // Not text. Continue after it, so that a reader reaches the end.
+      decoder.decode(bytes, text, true);
+    }
+    return new LogPart(text.flip().toString(), from + bytes.position(), end);
   }
 }

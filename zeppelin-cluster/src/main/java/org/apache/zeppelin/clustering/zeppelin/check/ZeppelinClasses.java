@@ -3,11 +3,7 @@ package org.apache.zeppelin.clustering.zeppelin.check;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.HashSet;
 import java.util.Optional;
-import java.util.Set;
 import net.bytebuddy.description.field.FieldDescription;
 import net.bytebuddy.description.method.MethodDescription;
 import net.bytebuddy.description.type.TypeDefinition;
@@ -56,32 +52,14 @@ final class ZeppelinClasses {
 
   /** Searches like the JVM: in the class, then in its superclasses and interfaces. */
   private static boolean has(TypeDescription type, ZeppelinMember member) {
-    if (member.kind() == ZeppelinMember.Kind.CLASS) {
+    if (member.kind() == ZeppelinMember.Kind.CLASS || declares(type, member)) {
       return true;
     }
-    Set<String> seen = new HashSet<>();
-    Deque<TypeDescription> open = new ArrayDeque<>();
-    open.add(type);
-    while (!open.isEmpty()) {
-      TypeDescription next = open.remove();
-      if (declares(next, member)) {
-        return true;
-      }
-      // From JDK 18 on, a compiled call of a method of Object can name an interface.
-      TypeDefinition parent =
-          next.isInterface()
-              ? TypeDescription.ForLoadedType.of(Object.class)
-              : next.getSuperClass();
-      if (parent != null && seen.add(parent.getTypeName())) {
-        open.add(parent.asErasure());
-      }
-      for (TypeDefinition each : next.getInterfaces()) {
-        if (seen.add(each.getTypeName())) {
-          open.add(each.asErasure());
-        }
-      }
-    }
-    return false;
+    // From JDK 18 on, a compiled call of a method of Object can name an interface.
+    TypeDefinition parent =
+        type.isInterface() ? TypeDescription.ForLoadedType.of(Object.class) : type.getSuperClass();
+    return (parent != null && has(parent.asErasure(), member))
+        || type.getInterfaces().asErasures().stream().anyMatch(each -> has(each, member));
   }
 
   private static boolean declares(TypeDescription type, ZeppelinMember member) {

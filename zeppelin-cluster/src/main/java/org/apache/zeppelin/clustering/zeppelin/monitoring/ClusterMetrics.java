@@ -260,7 +260,7 @@ public final class ClusterMetrics {
     gauge(
         "mirror.delay.seconds",
         "Time since the Git mirror was up to date, infinite before the first push",
-        () -> delay.get().map(time -> (double) time.toSeconds()).orElse(Double.POSITIVE_INFINITY));
+        () -> seconds(delay.get()));
     gauge("mirror.failures", "Failed attempts since the last good one", failures::getAsLong);
   }
 
