@@ -62,11 +62,18 @@ public class DoctorCommandTest {
 
   @Test
   public void findsDifferencesBetweenServers() throws Exception {
-    set(
-        "export ZEPPELIN_CLUSTER_ADDR=localhost:"
-            + FreePorts.one()
-            + "\nJAVA_OPTS=' -javaagent:missing.jar -Dzeppelin.notebook.public=false'");
-    assertEquals(out + err.toString(), 0, run("doctor", "--facts", home.toString()));
+    // The running server has its JMX port open.
+    try (ServerSocket jmx = new ServerSocket(0)) {
+      set(
+          "export ZEPPELIN_CLUSTER_ADDR=localhost:"
+              + FreePorts.one()
+              + "\nJAVA_OPTS=' -javaagent:missing.jar -Dzeppelin.notebook.public=false'\n"
+              + "ZEPPELIN_JAVA_OPTS='-Dcom.sun.management.jmxremote.authenticate=false"
+              + " -Dcom.sun.management.jmxremote.ssl=false -Dcom.sun.management.jmxremote.port="
+              + jmx.getLocalPort()
+              + "'");
+      assertEquals(out + err.toString(), 0, run("doctor", "--facts", home.toString()));
+    }
     Json facts = Json.parse(out.toString());
     assertEquals("false", facts.get("settings").get("zeppelin.notebook.public").text());
     assertEquals("[\"md\"]", facts.get("interpreters").toString());
@@ -114,19 +121,6 @@ public class DoctorCommandTest {
     Json settings = Json.parse(out.toString()).get("settings");
     assertEquals("true", settings.get("zeppelin.notebook.cron.enable").text());
     assertEquals("false", settings.get("zeppelin.notebook.public").text());
-  }
-
-  @Test
-  public void worksWhileTheServerRunsWithJmx() throws Exception {
-    try (ServerSocket jmx = new ServerSocket(0)) {
-      set(
-          "export ZEPPELIN_CLUSTER_ADDR=localhost:1\n"
-              + "ZEPPELIN_JAVA_OPTS='-Dcom.sun.management.jmxremote.authenticate=false"
-              + " -Dcom.sun.management.jmxremote.ssl=false -Dcom.sun.management.jmxremote.port="
-              + jmx.getLocalPort()
-              + "'");
-      assertEquals(0, run("doctor", "--facts", home.toString()));
-    }
   }
 
   @Test

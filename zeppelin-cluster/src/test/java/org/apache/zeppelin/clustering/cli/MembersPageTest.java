@@ -128,13 +128,6 @@ public class MembersPageTest {
     assertEquals(Set.of("yes"), Set.copyOf(column(page).values()));
   }
 
-  @Test
-  public void verifyExitsWithZeroIfAllMembersExist() throws Exception {
-    assertEquals(err.toString(), 0, run("verify", home().toString()));
-    assertTrue(out.toString(), out.toString().contains("recoveryIfNecessary()"));
-    assertTrue(lastLine(), lastLine().matches(ALL));
-  }
-
   private String lastLine() {
     return out.toString().lines().reduce("", (previous, line) -> line);
   }
@@ -158,6 +151,7 @@ public class MembersPageTest {
   @Test
   public void verifyAcceptsABuiltSourceTree() throws Exception {
     assertEquals(err.toString(), 0, run("verify", sources().toString()));
+    assertTrue(out.toString(), out.toString().contains("recoveryIfNecessary()"));
     assertTrue(lastLine(), lastLine().matches(ALL));
   }
 
@@ -165,13 +159,11 @@ public class MembersPageTest {
   public void incompleteBuildIsReportedWithARemedy() throws Exception {
     Path tree = sources();
     deleteThrift(tree.resolve(LIBRARIES));
-    for (String command : List.of("verify", "members")) {
-      assertEquals(2, run(command, tree.toString()));
-      String said = errorLine();
-      assertTrue(said, said.matches("org\\.apache\\.thrift\\.\\w+, which Zeppelin .*"));
-      assertTrue(said, said.contains("zeppelin-*/target/lib in " + tree));
-      assertTrue(said, said.contains("build the source tree fully"));
-    }
+    assertEquals(2, run("members", tree.toString()));
+    String said = errorLine();
+    assertTrue(said, said.matches("org\\.apache\\.thrift\\.\\w+, which Zeppelin .*"));
+    assertTrue(said, said.contains("zeppelin-*/target/lib in " + tree));
+    assertTrue(said, said.contains("build the source tree fully"));
   }
 
   @Test

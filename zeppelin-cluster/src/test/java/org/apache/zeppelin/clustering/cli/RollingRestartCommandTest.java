@@ -19,6 +19,7 @@ import org.junit.Before;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
+import picocli.CommandLine.Model.CommandSpec;
 
 /** Runs the command with a server that has fixed answers. */
 public class RollingRestartCommandTest {
@@ -50,7 +51,7 @@ public class RollingRestartCommandTest {
     return Main.commandLine(new FakeTicker())
         .setOut(new PrintWriter(out))
         .setErr(new PrintWriter(err))
-        .execute("rolling-restart", "--command", command, "--url", server.url());
+        .execute("rolling-restart", "--command", command, "--timeout=5", "--url", server.url());
   }
 
   @Test
@@ -95,7 +96,9 @@ public class RollingRestartCommandTest {
         .on("GET servers", servers("DRAINING", 1, EMPTY))
         .on("GET servers", servers("OFFLINE", 1, ""));
     assertEquals(ExitStatus.PROBLEM, run("true"));
-    assertTrue(err.toString(), err.toString().contains("Time limit of 900 s reached"));
+    assertTrue(err.toString(), err.toString().contains("Time limit of 5 s reached"));
+    CommandSpec command = CommandSpec.forAnnotatedObject(new RollingRestartCommand());
+    assertEquals("900", command.findOption("--timeout").defaultValue());
   }
 
   @Test

@@ -24,9 +24,13 @@ import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.interpreters.FakeWorld;
 import org.apache.zeppelin.clustering.interpreters.TestNode;
 import org.apache.zeppelin.clustering.interpreters.TestNodes;
+import org.apache.zeppelin.clustering.metadata.EntryCommands;
+import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.junit.After;
+import org.junit.AfterClass;
 import org.junit.Before;
-import org.junit.Rule;
+import org.junit.ClassRule;
 import org.junit.Test;
 import org.junit.experimental.categories.Category;
 import org.junit.rules.TemporaryFolder;
@@ -40,9 +44,11 @@ public class SharedSettingsTest {
   private static final String B = "setting/b";
   private static final String REPOSITORY = "repository/r";
 
-  @Rule public final TemporaryFolder folder = new TemporaryFolder();
+  @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
 
-  private final List<TestNode> nodes = new ArrayList<>();
+  /** Serve all tests. Empty after a test that has stopped some. */
+  private static List<TestNode> nodes = List.of();
+
   private final List<SharedSettings> shared = new ArrayList<>();
   private final List<Server> servers = new ArrayList<>();
 
@@ -90,13 +96,24 @@ public class SharedSettingsTest {
 
   @Before
   public void up() throws Exception {
-    nodes.addAll(TestNodes.three(folder, new FakeWorld(), message -> message));
+    if (nodes.isEmpty()) {
+      nodes = TestNodes.three(FOLDER, new FakeWorld(), message -> message);
+      TestNodes.start(nodes);
+    }
+    Metadata metadata = nodes.get(0).metadata;
+    for (String prefix : new Server().prefixes()) {
+      for (Entry entry : metadata.list(prefix).get()) {
+        metadata.commit(List.of(EntryCommands.remove(entry.getKey()))).get();
+      }
+      for (TestNode node : nodes) {
+        TestNodes.await("no settings", () -> node.metadata.local().list(prefix).isEmpty());
+      }
+    }
     for (TestNode node : nodes) {
       Server local = new Server();
       servers.add(local);
       shared.add(part(node, local));
     }
-    TestNodes.start(nodes);
   }
 
   private static SharedSettings part(TestNode node, Server local) {
@@ -107,7 +124,12 @@ public class SharedSettingsTest {
   @After
   public void down() {
     shared.forEach(SharedSettings::close);
+  }
+
+  @AfterClass
+  public static void stopServers() {
     TestNodes.crash(nodes);
+    nodes = List.of();
   }
 
   private void startAll() {
@@ -359,12 +381,17 @@ public class SharedSettingsTest {
     startAll();
     shared.get(0).change(SettingChange.CREATE, A, "x");
     awaitEverywhere(Map.of(A, "x"));
-    nodes.get(1).crash();
-    nodes.get(2).crash();
-    String said =
-        assertThrows(IOException.class, () -> shared.get(0).change(SettingChange.EDIT, A, "alone"))
-            .getMessage();
-    assertTrue(said, said.startsWith("Interpreter a cannot be changed now"));
-    assertEquals("x", servers.get(0).present.get(A));
+    try {
+      nodes.get(1).crash();
+      nodes.get(2).crash();
+      String said =
+          assertThrows(
+                  IOException.class, () -> shared.get(0).change(SettingChange.EDIT, A, "alone"))
+              .getMessage();
+      assertTrue(said, said.startsWith("Interpreter a cannot be changed now"));
+      assertEquals("x", servers.get(0).present.get(A));
+    } finally {
+      stopServers();
+    }
   }
 }

@@ -3,20 +3,23 @@ package org.apache.zeppelin.clustering.zeppelin.check;
 
 import static net.bytebuddy.matcher.ElementMatchers.named;
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import net.bytebuddy.ByteBuddy;
 import net.bytebuddy.asm.MemberRemoval;
 import net.bytebuddy.description.modifier.Visibility;
-import net.bytebuddy.description.type.TypeDescription;
 import net.bytebuddy.dynamic.ClassFileLocator;
 import net.bytebuddy.pool.TypePool;
 import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.hooks.StartRefusedException;
+import org.apache.zeppelin.clustering.zeppelin.check.ZeppelinUse.How;
 import org.junit.Test;
 import org.junit.experimental.categories.Category;
 
@@ -30,6 +33,8 @@ public class VerificationTest {
   private static final String SETTINGS =
       "org.apache.zeppelin.interpreter.InterpreterSettingManager";
   private static final String NOTES = "org.apache.zeppelin.notebook.NoteManager";
+  private static final String PROCESS =
+      "org.apache.zeppelin.interpreter.remote.RemoteInterpreterProcess";
 
   private static ClassFileLocator zeppelin() {
     return new ClassFileLocator.Compound(
@@ -37,10 +42,19 @@ public class VerificationTest {
         ClassFileLocator.ForClassLoader.ofPlatformLoader());
   }
 
-  private static ClassFileLocator without(String type, MemberRemoval removal) {
-    TypeDescription present = TypePool.Default.of(zeppelin()).describe(type).resolve();
-    byte[] changed = new ByteBuddy().redefine(present, zeppelin()).visit(removal).make().getBytes();
-    return new ClassFileLocator.Compound(ClassFileLocator.Simple.of(type, changed), zeppelin());
+  /** Removes the methods and fields with a name from each of the classes. */
+  private static ClassFileLocator without(Map<String, String> members) {
+    Map<String, byte[]> changed = new HashMap<>();
+    members.forEach(
+        (type, name) ->
+            changed.put(
+                type,
+                new ByteBuddy()
+                    .redefine(TypePool.Default.of(zeppelin()).describe(type).resolve(), zeppelin())
+                    .visit(new MemberRemoval().stripMethods(named(name)).stripFields(named(name)))
+                    .make()
+                    .getBytes()));
+    return new ClassFileLocator.Compound(new ClassFileLocator.Simple(changed), zeppelin());
   }
 
   private static ClassFileLocator with(ClassFileLocator files, String type, String method) {
@@ -54,13 +68,15 @@ public class VerificationTest {
     return new ClassFileLocator.Compound(ClassFileLocator.Simple.of(type, changed), files);
   }
 
-  private static List<ZeppelinUse> missing(ClassFileLocator files) {
-    return Verification.of(files).stream()
-        .filter(use -> !use.satisfied())
-        .collect(Collectors.toList());
+  private static List<ZeppelinUse> missing(List<ZeppelinUse> uses) {
+    return uses.stream().filter(use -> !use.satisfied()).collect(Collectors.toList());
   }
 
-  private static void assertNames(List<ZeppelinUse> missing, String member, ZeppelinUse.How how) {
+  private static Stream<ZeppelinUse.Form> forms(List<ZeppelinUse> uses) {
+    return uses.stream().flatMap(use -> use.forms().stream());
+  }
+
+  private static void assertNames(List<ZeppelinUse> missing, String member, How how) {
     assertTrue(
         member + " in " + missing.stream().map(ZeppelinUse::forms).collect(Collectors.toList()),
         missing.stream()
@@ -70,111 +86,63 @@ public class VerificationTest {
   }
 
   @Test
-  public void classesOnTheClassPathAreComplete() {
-    assertEquals(List.of(), missing(zeppelin()));
-  }
-
-  @Test
-  public void everyUseHasAPurpose() {
-    List<String> unexplained =
-        Verification.of(zeppelin()).stream()
-            .map(ZeppelinUse::purpose)
-            .filter(purpose -> purpose.contains(Verification.UNEXPLAINED))
-            .collect(Collectors.toList());
-    assertEquals(List.of(), unexplained);
+  public void classesOnTheClassPathAreCompleteAndEveryUseHasAPurpose() {
+    List<ZeppelinUse> uses = Verification.of(zeppelin());
+    assertEquals(List.of(), missing(uses));
+    uses.forEach(
+        use -> assertFalse(use.purpose(), use.purpose().contains(Verification.UNEXPLAINED)));
   }
 
   @Category(Slow.class)
   @Test
-  public void missingMethodThatIsCalledIsReported() {
-    List<ZeppelinUse> missing =
-        missing(without(SETTINGS, new MemberRemoval().stripMethods(named("getByName"))));
-    assertEquals(1, missing.size());
-    assertNames(missing, SETTINGS + ".getByName(String)", ZeppelinUse.How.CALL);
-  }
+  public void eachKindOfMissingMemberIsReported() {
+    Map<String, String> removed =
+        Map.ofEntries(
+            Map.entry(GROUP, "getOrCreateInterpreterProcess"),
+            Map.entry(NOTES, "addOrUpdateNoteNode"),
+            Map.entry(PROCESS, "shutdown"),
+            Map.entry("org.apache.shiro.session.mgt.SimpleSession", "setLastAccessTime"),
+            Map.entry("org.eclipse.jetty.servlet.ServletHandler", "getServlet"),
+            Map.entry("org.eclipse.jgit.lib.Repository", "newObjectInserter"));
+    ClassFileLocator files =
+        with(without(removed), "org.apache.zeppelin.notebook.repo.NotebookRepo", "getNoteParser");
 
-  @Category(Slow.class)
-  @Test
-  public void missingMethodWithAHookIsReported() {
-    List<ZeppelinUse> missing =
-        missing(
-            without(
-                GROUP, new MemberRemoval().stripMethods(named("getOrCreateInterpreterProcess"))));
+    List<ZeppelinUse> missing = missing(Verification.of(files));
+
+    for (String method : removed.values()) {
+      assertTrue(method, forms(missing).anyMatch(form -> form.member().startsWith(method + "(")));
+    }
+    assertNames(missing, GROUP + ".getOrCreateInterpreterProcess(String, Properties)", How.HOOK);
+    // These are called by their names. The form that is chosen must be complete.
+    assertNames(missing, NOTES + ".addOrUpdateNoteNode(Note)", How.CALL);
+    assertNames(missing, PROCESS + ".shutdown()", How.CALL);
     assertNames(
-        missing,
-        GROUP + ".getOrCreateInterpreterProcess(String, Properties)",
-        ZeppelinUse.How.HOOK);
+        missing, "org.apache.zeppelin.notebook.NoteParser.fromJson(String, String)", How.CALL);
   }
 
   @Category(Slow.class)
   @Test
   public void missingFieldThatAdviceReadsIsReported() {
-    List<ZeppelinUse> missing =
-        missing(without(GROUP, new MemberRemoval().stripFields(named("remoteInterpreterProcess"))));
-    assertNames(missing, GROUP + ".remoteInterpreterProcess", ZeppelinUse.How.CALL);
-    assertTrue(
-        missing.stream()
-            .flatMap(use -> use.forms().stream())
-            .anyMatch(form -> form.problem().contains("remoteInterpreterProcess")));
+    String field = "remoteInterpreterProcess";
+    List<ZeppelinUse> missing = missing(Verification.of(without(Map.of(GROUP, field))));
+
+    assertNames(missing, GROUP + "." + field, How.CALL);
+    assertTrue(forms(missing).anyMatch(form -> form.problem().contains(field)));
   }
 
+  /** 0.10.1 has close() instead of shutdown(), and only some releases have isClusterMode(). */
   @Category(Slow.class)
   @Test
-  public void missingPrivateMethodThatIsCalledByNameIsReported() {
-    List<ZeppelinUse> missing =
-        missing(without(NOTES, new MemberRemoval().stripMethods(named("addOrUpdateNoteNode"))));
-    assertNames(missing, NOTES + ".addOrUpdateNoteNode(Note)", ZeppelinUse.How.CALL);
-  }
-
-  @Category(Slow.class)
-  @Test
-  public void memberOfOnlySomeReleasesMayBeMissing() {
+  public void onlyAMemberThatTheseClassesNeedIsReported() {
+    String configuration = "org.apache.zeppelin.conf.ZeppelinConfiguration";
     ClassFileLocator files =
-        without(
-            "org.apache.zeppelin.conf.ZeppelinConfiguration",
-            new MemberRemoval().stripMethods(named("isClusterMode")));
-    assertEquals(List.of(), missing(files));
-    assertTrue(
-        Verification.of(files).stream()
-            .flatMap(use -> use.forms().stream())
-            .anyMatch(f -> f.toString().endsWith(".isClusterMode()") && !f.present()));
-  }
+        without(Map.of(SETTINGS, "getByName", PROCESS, "shutdown", configuration, "isClusterMode"));
 
-  /** As in 0.10.1, or in a vendor's 0.10.0 with this one change. */
-  @Category(Slow.class)
-  @Test
-  public void theClassesDecideWhichFormIsNeeded() {
-    String process = "org.apache.zeppelin.interpreter.remote.RemoteInterpreterProcess";
-    ClassFileLocator neither =
-        without(process, new MemberRemoval().stripMethods(named("shutdown")));
-    assertNames(missing(neither), process + ".shutdown()", ZeppelinUse.How.CALL);
-    assertEquals(List.of(), missing(with(neither, process, "close")));
-  }
+    List<ZeppelinUse> uses = Verification.of(with(files, PROCESS, "close"));
 
-  @Category(Slow.class)
-  @Test
-  public void aFormThatIsChosenMustBeComplete() {
-    ClassFileLocator files =
-        with(zeppelin(), "org.apache.zeppelin.notebook.repo.NotebookRepo", "getNoteParser");
-    assertNames(
-        missing(files),
-        "org.apache.zeppelin.notebook.NoteParser.fromJson(String, String)",
-        ZeppelinUse.How.CALL);
-  }
-
-  @Category(Slow.class)
-  @Test
-  public void missingMembersOfLibrariesAreReported() {
-    Map.of(
-            "org.apache.shiro.session.mgt.SimpleSession", "setLastAccessTime",
-            "org.eclipse.jetty.servlet.ServletHandler", "getServlet",
-            "org.eclipse.jgit.lib.Repository", "newObjectInserter")
-        .forEach(
-            (type, method) ->
-                assertTrue(
-                    type,
-                    missing(without(type, new MemberRemoval().stripMethods(named(method)))).stream()
-                        .anyMatch(use -> use.forms().get(0).member().startsWith(method + "("))));
+    assertEquals(1, missing(uses).size());
+    assertNames(missing(uses), SETTINGS + ".getByName(String)", How.CALL);
+    assertTrue(forms(uses).anyMatch(f -> f.member().equals("isClusterMode()") && !f.present()));
   }
 
   @Test
