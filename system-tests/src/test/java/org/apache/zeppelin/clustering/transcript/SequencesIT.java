@@ -12,7 +12,7 @@ import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
 
-/** Plays one random sequence of each theme on a plain Zeppelin and on a cluster. */
+/** Plays logins and one random sequence of each theme on a plain Zeppelin and on a cluster. */
 public class SequencesIT {
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
@@ -23,7 +23,9 @@ public class SequencesIT {
     Path dir = folder.newFolder().toPath();
     try (Sequences sequences = new Sequences(dir, Duration.ofSeconds(10), System.out::println)) {
       sequences.start(false, List.of());
+      List<Difference> ofLogins = sequences.playLogins();
       assertEquals("", String.join("\n", sequences.play(1, Sequence.THEMES)));
+      assertEquals(List.of(), ofLogins);
     }
   }
 }

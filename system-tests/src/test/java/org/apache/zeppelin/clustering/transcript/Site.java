@@ -34,7 +34,7 @@ final class Site {
     addInterpreter("own", "isolated", List.of(), Map.of("zeppelin.cluster.warm", "false"));
   }
 
-  private void logIn() throws Exception {
+  void logIn() throws Exception {
     for (String user : Sequence.USERS) {
       users.put(user, new Rest(stage.cluster()).login(1, user, PASSWORDS.get(user), answer -> {}));
     }

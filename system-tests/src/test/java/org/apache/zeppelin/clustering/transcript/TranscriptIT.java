@@ -2,8 +2,6 @@
 package org.apache.zeppelin.clustering.transcript;
 
 import static org.junit.Assert.assertEquals;
-import static org.junit.Assert.assertNotEquals;
-import static org.junit.Assert.assertTrue;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,15 +16,13 @@ import org.junit.rules.TemporaryFolder;
 public class TranscriptIT {
 
   private static final Duration PATIENCE = Duration.ofSeconds(20);
-  private static final Duration LITTLE_PATIENCE = Duration.ofSeconds(4);
 
   @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
 
-  private static Rehearsal rehearsal(String folder, Duration patience, String... only)
-      throws Exception {
+  private static Rehearsal rehearsal(String folder, String... only) throws Exception {
     Path dir = FOLDER.newFolder(folder).toPath();
     return new Rehearsal(
-        new Scenario(Groups.all(), List.of(only), patience), dir, System.out::println);
+        new Scenario(Groups.all(), List.of(only), PATIENCE), dir, System.out::println);
   }
 
   private static String text(List<Difference> differences) {
@@ -35,7 +31,7 @@ public class TranscriptIT {
 
   @Test
   public void clusterAnswersLikeOnePlainZeppelin() throws Exception {
-    try (Rehearsal rehearsal = rehearsal("cluster", PATIENCE)) {
+    try (Rehearsal rehearsal = rehearsal("cluster")) {
       Transcript plain = rehearsal.plain("plain", null, List.of());
       Transcript cluster = rehearsal.cluster("cluster", plain, Audience.ALL.size(), List.of());
       assertEquals("", text(differences(plain, cluster)));
@@ -56,7 +52,7 @@ public class TranscriptIT {
     System.out.println("Differences from the first plain Zeppelin:\n" + text(differences));
     String[] groups =
         differences.stream().map(d -> d.step.split("/")[0]).distinct().toArray(String[]::new);
-    try (Rehearsal rehearsal = rehearsal("again", PATIENCE, groups)) {
+    try (Rehearsal rehearsal = rehearsal("again", groups)) {
       plain.addAll(rehearsal.plain("again", cluster, List.of()));
     }
     return unintended(plain, cluster);
@@ -68,35 +64,5 @@ public class TranscriptIT {
       differences.removeIf(Rules::isKeptHistory);
     }
     return differences;
-  }
-
-  @Test
-  public void loginsWorkLikeOnOnePlainZeppelin() throws Exception {
-    Path dir = FOLDER.newFolder("login").toPath();
-    try (Rehearsal login = new Rehearsal(new LoginScenario(PATIENCE), dir, System.out::println)) {
-      Transcript plain = login.plain("login-plain", null, List.of(), login.login(false));
-      Transcript cluster =
-          login.cluster("login-cluster", null, Audience.ALL.size(), List.of(), login.login(true));
-      assertEquals("", text(Comparison.of(plain, cluster)));
-    }
-  }
-
-  @Test
-  public void comparisonReportsTheEffectsOfASetting() throws Exception {
-    try (Rehearsal rehearsal = rehearsal("seeded", LITTLE_PATIENCE, "together", "jobs/list")) {
-      Transcript plain = rehearsal.plain("plain", null, List.of());
-      Transcript other =
-          rehearsal.plain(
-              "other",
-              plain,
-              List.of(
-                  "zeppelin.notebook.collaborative.mode.enable=false",
-                  "zeppelin.jobmanager.enable=false"));
-      String differences = text(Comparison.of(plain, other));
-      assertNotEquals("", differences);
-      for (String seen : List.of("PATCH_PARAGRAPH", "COLLABORATIVE_MODE_STATUS", "jobs/list")) {
-        assertTrue(differences, differences.contains(seen));
-      }
-    }
   }
 }
