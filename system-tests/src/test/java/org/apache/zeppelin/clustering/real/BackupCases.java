@@ -28,18 +28,21 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.Rule;
+import org.junit.BeforeClass;
+import org.junit.ClassRule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
 
 /** The ways out of a cluster: backup, export and restore, to a cluster and to a plain Zeppelin. */
-public class BackupIT {
+public class BackupCases {
 
-  private static final Map<String, String> C_LOCALE = Map.of("LC_ALL", "C");
-  private static final String KEY = "zeppelin.credentials.encryptKey=0123456789abcdef";
+  @ClassRule public static final SharedServers SHARED = OneServerIT.SHARED;
+  @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
+
+  static final Map<String, String> C_LOCALE = Map.of("LC_ALL", "C");
+  static final String KEY = "zeppelin.credentials.encryptKey=0123456789abcdef";
   private static final String HISTORY = "LIST_REVISION_HISTORY";
-  private static final String OWN = "zeppelin.cluster.notes.storage=auto";
-  private static final String SNAPSHOTS = "zeppelin.cluster.snapshot.threshold=50";
+  static final String OWN = "zeppelin.cluster.notes.storage=auto";
   private static final List<String> NAMES =
       List.of(
           "C++ basics", "Top 5% users", "Übersicht", "a#b", "b? c: [d]", "é".repeat(110), "lost");
@@ -47,81 +50,85 @@ public class BackupIT {
   /** The note whose runs end before they need a process. */
   private static final String FAILING = "a#b";
 
-  @Rule public final TemporaryFolder folder = new TemporaryFolder();
-
   /** Ids by name. */
-  private final Map<String, String> ids = new TreeMap<>();
+  private static final Map<String, String> IDS = new TreeMap<>();
+
+  private static Path backup;
+  private static Path export;
+  private static String exported;
+  private static Map<String, Object> content;
+  private static Map<String, String> paths;
+  private static Map<String, JsonElement> revisions;
+  private static JsonArray runs;
+
+  @BeforeClass
+  public static void backUpAndExport() throws Exception {
+    RealCluster cluster = SHARED.cluster();
+    Path dir = SHARED.dir();
+    cluster.await(
+        "a scheduled backup",
+        () -> cluster.get(1, "/cluster/status").toString(),
+        status -> status.contains("The last good backup of"));
+    fill(cluster);
+    runThreeTimes(cluster);
+    runs = runs(cluster);
+    revisions = revisions(cluster);
+    content = content(cluster);
+    paths = paths(cluster);
+    assertEquals("/Übersicht", paths.get(IDS.get("Übersicht")));
+
+    backup = FOLDER.newFolder().toPath();
+    String written = backUp(cluster, backup);
+    assertTrue(written, written.contains("is complete"));
+    assertTrue(written, written.contains("lists /Top 5% users as /Top 5(percent) users~"));
+    assertTrue(written, written.contains("bersicht as /Ubersicht~"));
+    assertTrue(run(dir, 2, "restore", backup.toString()).contains("Stop it"));
+
+    cluster.script("kill", "1");
+    Path data = dir.resolve("n1/raft");
+    Map<Path, String> before = files(data);
+    assertTrue(before.keySet().toString().contains("/snapshot."));
+    export = FOLDER.newFolder().toPath();
+    exported = uninstall(installed(data), export, 0);
+    assertTrue(exported, exported.contains("all data") && exported.contains("is removed"));
+    assertTrue(run(dir, 2, "export", data.toString(), export.toString()).contains("not empty"));
+    assertEquals(before, files(data));
+  }
+
+  /** The options of another server with the same interpreters and key. */
+  private static String[] options(boolean plain, String... settings) throws IOException {
+    List<String> options = new ArrayList<>(plain ? List.of("--plain") : List.of("--set", OWN));
+    options.addAll(List.of("--set", KEY, "--interpreter", SparkCases.INTERPRETER));
+    options.addAll(List.of("--interpreter", SlowInterpreter.install(FOLDER.newFolder().toPath())));
+    Stream.of(settings).forEach(setting -> options.addAll(List.of("--set", setting)));
+    return options.toArray(new String[0]);
+  }
 
   @Test
-  public void everythingComesOutAgain() throws Exception {
-    Path first = folder.newFolder().toPath();
-    Path data = first.resolve("n1/raft");
-    Path backup = folder.newFolder().toPath();
-    Path export = folder.newFolder().toPath();
-    String schedule = "zeppelin.cluster.backup.dir=" + folder.newFolder();
-    Map<String, Object> content;
-    Map<String, String> paths;
-    Map<String, JsonElement> revisions;
-    JsonArray runs;
-    String exported;
-    try (RealCluster cluster =
-        Launcher.with(Unusual.NO_WARMING)
-            .up(
-                first, 1, C_LOCALE, "--set", OWN, "--set", KEY, "--set", schedule, "--set",
-                SNAPSHOTS)) {
-      cluster.await(
-          "a scheduled backup",
-          () -> cluster.get(1, "/cluster/status").toString(),
-          status -> status.contains("The last good backup of"));
-      fill(cluster);
-      runThreeTimes(cluster);
-      runs = runs(cluster);
-      revisions = revisions(cluster);
-      content = content(cluster);
-      paths = paths(cluster);
-      assertEquals("/Übersicht", paths.get(ids.get("Übersicht")));
-      String written = backUp(cluster, backup);
-      assertTrue(written, written.contains("is complete"));
-      assertTrue(written, written.contains("lists /Top 5% users as /Top 5(percent) users~"));
-      assertTrue(written, written.contains("bersicht as /Ubersicht~"));
-      assertTrue(run(first, 2, "restore", backup.toString()).contains("Stop it"));
-
-      cluster.script("kill", "1");
-      Map<Path, String> before = files(data);
-      assertTrue(files(data).keySet().toString().contains("/snapshot."));
-      exported = uninstall(installed(data), export, 0);
-      assertTrue(exported, exported.contains("all data") && exported.contains("is removed"));
-      assertTrue(run(first, 2, "export", data.toString(), export.toString()).contains("not empty"));
-      assertEquals(before, files(data));
-
-      loseLastSegment(cluster, data);
-    }
-
-    Path second = folder.newFolder().toPath();
+  public void aClusterImportsTheBackupUnlessAnotherOneHasMarkedIt() throws Exception {
+    Path second = FOLDER.newFolder().toPath();
     restore(second, backup, "n1/notebook", "zeppelin.cluster.addr=127.0.0.1:6000");
     // As in a container, where this file is on no volume.
     Files.delete(second.resolve("n1/conf/helium.json"));
-    String files = "zeppelin.notebook.storage=org.apache.zeppelin.notebook.repo.VFSNotebookRepo";
+    Path marker = second.resolve("n1/notebook/IMPORTED-BY-ZEPPELIN-CLUSTER.txt");
+    Files.writeString(marker, "store=another\n");
+    String[] options =
+        options(
+            false,
+            "zeppelin.notebook.storage=org.apache.zeppelin.notebook.repo.VFSNotebookRepo",
+            "zeppelin.cluster.import.max.bytes=1000000");
     try (RealCluster cluster =
-        Launcher.with(Unusual.NO_WARMING)
-            .up(
-                second,
-                1,
-                C_LOCALE,
-                "--set",
-                OWN,
-                "--set",
-                KEY,
-                "--set",
-                files,
-                "--set",
-                "zeppelin.cluster.import.max.bytes=1000000")) {
+        Launcher.with(Unusual.NO_WARMING).plan(second, 1, C_LOCALE).launch(1, options)) {
+      assertImportsNothing(cluster, second, marker);
+      Files.delete(marker);
+      cluster.awaitOnline(1);
+
       cluster.await("the same paths", () -> paths(cluster), paths::equals);
       // Before anything opens the notes.
       cluster.await(
           "all notes in the search",
           () -> cluster.get(1, "/notebook/search?q=last").toString(),
-          hits -> ids.values().stream().allMatch(hits::contains));
+          hits -> IDS.values().stream().allMatch(hits::contains));
       cluster.await(
           "no md",
           () -> cluster.call(1, "GET", "/interpreter/setting/md", null).statusCode(),
@@ -131,15 +138,33 @@ public class BackupIT {
       assertEquals(runs, runs(cluster));
       assertEquals(revisions, revisions(cluster));
 
-      restoreOneNote(cluster, second, backup);
+      restoreOneNote(cluster, second);
       importMoreThanTheHeap(cluster);
       assertEquals(paths, paths(cluster));
       assertEquals(content, content(cluster));
     }
+  }
 
-    Path third = folder.newFolder().toPath();
+  private static void assertImportsNothing(RealCluster cluster, Path dir, Path marker)
+      throws Exception {
+    cluster.await("the remedy", () -> cluster.log(1), log -> log.contains("or rename " + marker));
+    cluster.awaitReadiness(1, 500, "The storage of notes is not ready");
+    assertEquals("[]", cluster.get(1, "/notebook").toString());
+    Path files = FOLDER.newFolder().toPath();
+    Files.writeString(files.resolve("early_2EARLY001.zpln"), "{\"paragraphs\":[]}");
+    String refusal = run(dir, 5, "import", files.toString(), "--url", cluster.url(1));
+    assertTrue(refusal, refusal.contains("is not complete. Try again later"));
+  }
+
+  @Test
+  public void aPlainZeppelinReadsTheExportAndItsRunOutlivesTheNextInstallation() throws Exception {
+    Path third = FOLDER.newFolder().toPath();
     restore(third, export, "notebook");
-    try (RealCluster plain = Launcher.USUAL.up(third, 1, "--plain", "--set", KEY)) {
+    LastingProcesses lasting = new LastingProcesses(third);
+    try (RealCluster plain = Launcher.USUAL.up(third, 1, options(true, lasting.settings()))) {
+      // Zeppelin answers before its recovery, which unloads notes.
+      plain.await(
+          "the recovery", () -> plain.log(1), log -> log.contains("paragraph recovering thread"));
       assertEquals(paths.keySet(), paths(plain).keySet());
       Set<String> substitutes = new TreeSet<>();
       for (Map.Entry<String, String> note : paths(plain).entrySet()) {
@@ -160,13 +185,17 @@ public class BackupIT {
       }
       assertEquals(unreadable, substitutes);
       assertEquals(content, content(plain));
-    }
 
-    restoreDamaged(backup);
+      EarlyAnswerCases.assertLosesTheResult(plain, third);
+      Path fourth = FOLDER.newFolder().toPath();
+      String[] options = options(false, lasting.settings());
+      lasting.assertRunsOutlive(
+          plain, () -> Launcher.with(Unusual.NO_WARMING).up(fourth, 1, options));
+    }
   }
 
-  private void restoreOneNote(RealCluster cluster, Path dir, Path backup) throws Exception {
-    String id = ids.get("Top 5% users");
+  private static void restoreOneNote(RealCluster cluster, Path dir) throws Exception {
+    String id = IDS.get("Top 5% users");
     cluster.await(
         "the import", () -> cluster.log(1), log -> log.contains("Import of notes completed"));
     cluster.delete(1, "/notebook/" + id);
@@ -203,19 +232,22 @@ public class BackupIT {
     assertTrue(answer, answer.contains("The file is larger than 1000000 bytes"));
   }
 
-  private void restoreDamaged(Path backup) throws Exception {
-    String file = "lost_" + ids.get("lost") + ".zpln";
-    Files.delete(backup.resolve("notebook").resolve(file));
-    Path dir = folder.newFolder().toPath();
+  @Test
+  public void aDamagedBackupIsRestoredOnlyByForce() throws Exception {
+    Path damaged = FOLDER.getRoot().toPath().resolve("damaged");
+    run(new ProcessBuilder("cp", "-a", backup.toString(), damaged.toString()), 0);
+    String file = "lost_" + IDS.get("lost") + ".zpln";
+    Files.delete(damaged.resolve("notebook").resolve(file));
+    Path dir = FOLDER.newFolder().toPath();
     Path former = Files.createDirectory(dir.resolve("notebook")).resolve("former_A.zpln");
     Files.writeString(former, "former");
     configure(dir, "notebook");
     Map<Path, String> before = files(dir);
-    String refusal = run(dir, 1, "restore", backup.toString());
+    String refusal = run(dir, 1, "restore", damaged.toString());
     assertTrue(refusal, refusal.contains("--force") && refusal.contains(file));
     assertEquals(before, files(dir));
 
-    String forced = run(dir, 0, "restore", "--force", backup.toString());
+    String forced = run(dir, 0, "restore", "--force", damaged.toString());
     assertTrue(forced, forced.contains("It lacks:\n  notebook/" + file + " is missing"));
     assertTrue(forced, forced.contains("notebook: " + (NAMES.size() - 1) + "\n"));
     String all = files(dir).keySet().toString();
@@ -224,8 +256,8 @@ public class BackupIT {
   }
 
   /** A Zeppelin in which install.sh has installed the module for this directory. */
-  private Path installed(Path data) throws Exception {
-    Path home = InstallScripts.makeHome(folder.newFolder().toPath());
+  private static Path installed(Path data) throws Exception {
+    Path home = InstallScripts.makeHome(FOLDER.newFolder().toPath());
     Files.delete(home.resolve("lib/zeppelin-server-0.10.0.jar"));
     try (DirectoryStream<Path> jars =
         Files.newDirectoryStream(Path.of(release(), "lib"), "*.jar")) {
@@ -236,7 +268,7 @@ public class BackupIT {
       }
     }
     Path jar = Path.of(System.getProperty("cluster.jar"));
-    Path settings = folder.newFile().toPath();
+    Path settings = FOLDER.newFile().toPath();
     Files.write(settings, List.of("zeppelin.cluster.dir=" + data, KEY));
     run(
         new ProcessBuilder(InstallScripts.installing(home, jar, "--set-from", settings.toString())),
@@ -250,11 +282,11 @@ public class BackupIT {
         new ProcessBuilder(InstallScripts.command(script, "--export", export, home)), status);
   }
 
-  private void fill(RealCluster cluster) throws IOException, InterruptedException {
+  private static void fill(RealCluster cluster) throws IOException, InterruptedException {
     for (String name : NAMES) {
       Map<String, Object> note = Map.of("name", "/" + name, "paragraphs", List.of());
       String id = cluster.post(1, "/notebook/import", note).getAsString();
-      ids.put(name, id);
+      IDS.put(name, id);
       if (name.equals(FAILING)) {
         cluster.paragraph(1, id, "%missing interpreter");
       }
@@ -279,27 +311,27 @@ public class BackupIT {
         Map.of("id", "team", "url", "file:///repository", "username", "ann", "password", "x"));
   }
 
-  private void runThreeTimes(RealCluster cluster) throws Exception {
+  private static void runThreeTimes(RealCluster cluster) throws Exception {
     for (int count : List.of(1, 2, 3)) {
       cluster.await(
           "the start of a run",
-          () -> cluster.call(1, "POST", "/cluster/runs/" + ids.get(FAILING), null).statusCode(),
+          () -> cluster.call(1, "POST", "/cluster/runs/" + IDS.get(FAILING), null).statusCode(),
           status -> status / 100 == 2);
       cluster.await("its end", () -> runs(cluster), all -> all.size() == count);
     }
   }
 
-  private JsonArray runs(RealCluster cluster) throws IOException, InterruptedException {
+  private static JsonArray runs(RealCluster cluster) throws IOException, InterruptedException {
     return cluster
-        .get(1, "/cluster/runs/" + ids.get(FAILING))
+        .get(1, "/cluster/runs/" + IDS.get(FAILING))
         .getAsJsonObject()
         .getAsJsonArray("history");
   }
 
   /** The lists of revisions with their ids, which differ in a plain Zeppelin. */
-  private Map<String, JsonElement> revisions(RealCluster cluster) throws Exception {
+  private static Map<String, JsonElement> revisions(RealCluster cluster) throws Exception {
     Map<String, JsonElement> revisions = new TreeMap<>();
-    for (String id : ids.values()) {
+    for (String id : IDS.values()) {
       revisions.put(id, ask(cluster, HISTORY, Map.of("noteId", id), HISTORY).get("revisionList"));
     }
     return revisions;
@@ -315,8 +347,11 @@ public class BackupIT {
     }
   }
 
-  private void loseLastSegment(RealCluster cluster, Path data) throws Exception {
-    String id = ids.get("lost");
+  @Test
+  public void aLostSegmentIsReportedAndItsNoteOpensAtAnEarlierState() throws Exception {
+    RealCluster cluster = SHARED.cluster();
+    Path data = SHARED.dir().resolve("n1/raft");
+    String id = IDS.get("lost");
     Path newest;
     try (Stream<Path> segments = Files.list(data.resolve("notes").resolve(id))) {
       newest =
@@ -330,16 +365,16 @@ public class BackupIT {
     NoteBackups.delete(data.resolve("notebook-copy"));
     Path home = installed(data);
     Map<Path, String> installation = files(home);
-    String refusal = uninstall(home, folder.newFolder().toPath(), 1);
+    String refusal = uninstall(home, FOLDER.newFolder().toPath(), 1);
     assertTrue(refusal, refusal.contains("It lacks:\n  Note /lost (" + id + ")"));
     assertTrue(refusal, refusal.contains("the module is still installed"));
     assertEquals(installation, files(home));
-    String target = folder.newFolder().toString();
+    String target = FOLDER.newFolder().toString();
     assertTrue(run(data.resolve("../.."), 1, "export", data.toString(), target).contains(id));
 
     cluster.script("start", "1");
     cluster.awaitOnline(1);
-    String report = backUp(cluster, folder.newFolder().toPath());
+    String report = backUp(cluster, FOLDER.newFolder().toPath());
     assertTrue(report, report.contains("not complete") && report.contains(id));
     List<String> texts = texts(cluster.get(1, "/notebook/" + id));
     assertTrue(texts.toString(), texts.get(0).contains("newest whole state"));
@@ -361,9 +396,9 @@ public class BackupIT {
   }
 
   /** Texts, revisions, settings and credentials, as users see them. */
-  private Map<String, Object> content(RealCluster cluster) throws Exception {
+  private static Map<String, Object> content(RealCluster cluster) throws Exception {
     Map<String, Object> content = new TreeMap<>();
-    for (String id : ids.values()) {
+    for (String id : IDS.values()) {
       content.put(id, texts(cluster.get(1, "/notebook/" + id)));
       List<Object> history = new ArrayList<>();
       JsonObject list = ask(cluster, HISTORY, Map.of("noteId", id), HISTORY);
@@ -407,8 +442,8 @@ public class BackupIT {
     return files;
   }
 
-  private String backUp(RealCluster cluster, Path backup) throws Exception {
-    return run(folder.getRoot().toPath(), 0, "backup", backup.toString(), "--url", cluster.url(1));
+  private static String backUp(RealCluster cluster, Path backup) throws Exception {
+    return run(FOLDER.getRoot().toPath(), 0, "backup", backup.toString(), "--url", cluster.url(1));
   }
 
   private static void restore(Path dir, Path backup, String notebook, String... more)

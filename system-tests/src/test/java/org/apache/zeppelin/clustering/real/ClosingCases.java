@@ -14,53 +14,53 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import org.junit.BeforeClass;
+import java.util.stream.Stream;
+import org.junit.After;
 import org.junit.ClassRule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
 
 /**
- * Tests that interpreters get the time to close, whatever ends their process. Each case has its own
+ * Tests that interpreters get the time to close, whatever ends their process. Each cause has its own
  * setting and process, and all run at the same time on one server.
  */
-public class ClosingIT {
+public class ClosingCases {
 
+  @ClassRule public static final SharedServers SHARED = OneServerIT.SHARED;
   @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
 
   private static final long CLOSE_MILLIS = 8_000;
   private static final long HANG_MILLIS = 900_000;
-  private static final String IDLE = "zeppelin.interpreter.lifecyclemanager.";
 
   private static RealCluster cluster;
-  private static boolean closedByRestart;
-  private static boolean closedByChange;
-  private static boolean closedWhenIdle;
-  private static RealCluster.Outcome runDuringChange;
-  private static String log;
 
-  @BeforeClass
-  public static void endProcessesInEveryWay() throws Exception {
+  @Test
+  public void eachEndOfAProcessWaitsForCloseUpToTheLimit() throws Exception {
+    cluster = SHARED.cluster();
     ExecutorService threads = Executors.newCachedThreadPool();
-    try (RealCluster started = up()) {
-      cluster = started;
+    try {
       begin("idle");
       begin("hang");
       threads.submit(() -> restart("hang"));
       begin("restart");
       Future<Boolean> restart = threads.submit(() -> restart("restart"));
       begin("change");
-      Future<Boolean> change = threads.submit(ClosingIT::change);
+      Future<Boolean> change = threads.submit(ClosingCases::change);
       cluster.await("the stop", () -> state("change"), state -> !state.equals("RUNNING"));
       Future<RealCluster.Outcome> run =
           threads.submit(() -> cluster.run(1, "%change require " + file("change.closed")));
       begin("stop");
-      runDuringChange = run.get();
-      closedByRestart = restart.get();
-      closedByChange = change.get();
+      assertNotEquals("a run during close", pid("change"), run.get().success());
+      assertTrue("closed by a restart", restart.get());
+      assertTrue("closed by a change of the setting", change.get());
       cluster.await("the idle timeout", () -> state("idle"), String::isEmpty);
-      closedWhenIdle = isClosed("idle");
+      assertTrue("closed when idle", isClosed("idle"));
       cluster.script("stop", "1");
-      log = cluster.log(1);
+      assertTrue("closed by the stop of the server", isClosed("stop"));
+      assertFalse(isClosed("hang"));
+      String limit = "zeppelin.cluster.interpreter.close.timeout.ms";
+      Stream<String> warnings = cluster.log(1).lines().filter(line -> line.contains(limit));
+      assertTrue(warnings.anyMatch(line -> line.contains("hang-shared_process")));
       for (String name : List.of("restart", "change", "stop", "hang", "idle")) {
         Optional<ProcessHandle> left = ProcessHandle.of(Long.parseLong(pid(name)));
         assertEquals("the process of " + name, Optional.empty(), left);
@@ -70,21 +70,11 @@ public class ClosingIT {
     }
   }
 
-  private static RealCluster up() throws Exception {
-    return Launcher.with(Unusual.NO_WARMING)
-        .up(
-            FOLDER.newFolder("cluster").toPath(),
-            1,
-            "--interpreter",
-            SlowInterpreter.install(FOLDER.getRoot().toPath()),
-            "--set",
-            "zeppelin.cluster.interpreter.close.timeout.ms=12000",
-            "--set",
-            IDLE + "class=org.apache.zeppelin.interpreter.lifecycle.TimeoutLifecycleManager",
-            "--set",
-            IDLE + "timeout.threshold=5000",
-            "--set",
-            IDLE + "timeout.checkinterval=500");
+  @After
+  public void startAgain() throws Exception {
+    if (cluster.status(1).get("state").getAsString().equals("stopped")) {
+      cluster.script("start", "1");
+    }
   }
 
   /** Starts the process. A paragraph keeps it busy, unless it is to become idle. */
@@ -129,41 +119,5 @@ public class ClosingIT {
 
   private static boolean isClosed(String name) {
     return Files.exists(file(name + ".closed"));
-  }
-
-  @Test
-  public void aRestartWaitsForClose() {
-    assertTrue(closedByRestart);
-  }
-
-  @Test
-  public void aChangeOfTheSettingWaitsForClose() {
-    assertTrue(closedByChange);
-  }
-
-  @Test
-  public void anIdleTimeoutWaitsForClose() {
-    assertTrue(closedWhenIdle);
-  }
-
-  @Test
-  public void aStopOfTheServerWaitsForClose() {
-    assertTrue(isClosed("stop"));
-  }
-
-  @Test
-  public void aRunDuringCloseWaitsForTheNextProcess() throws Exception {
-    assertNotEquals(pid("change"), runDuringChange.success());
-  }
-
-  @Test
-  public void aCloseThatHangsIsGivenUpAndTheLogNamesTheLimit() {
-    assertFalse(isClosed("hang"));
-    assertTrue(
-        log.lines()
-            .anyMatch(
-                line ->
-                    line.contains("hang-shared_process")
-                        && line.contains("zeppelin.cluster.interpreter.close.timeout.ms")));
   }
 }

@@ -10,65 +10,55 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
-import org.junit.Rule;
-import org.junit.Test;
-import org.junit.rules.TemporaryFolder;
 
-/** Tests that processes and their runs outlive a server with Zeppelin's recovery storage. */
-public class LastingProcessesIT {
+/** Checks that processes and their runs outlive a server with Zeppelin's recovery storage. */
+final class LastingProcesses {
 
-  @Rule public final TemporaryFolder folder = new TemporaryFolder();
+  private final Path dir;
 
-  @Test
-  public void aRunOutlivesTheInstallationAndAnotherOneAStop() throws Exception {
-    Path old = folder.newFolder("plain").toPath();
-    List<String> options =
-        List.of(
-            "--interpreter",
-            SlowInterpreter.install(folder.getRoot().toPath()),
-            "--set",
-            "zeppelin.recovery.storage.class="
-                + "org.apache.zeppelin.interpreter.recovery.LocalRecoveryStorage",
-            "--set",
-            "zeppelin.recovery.dir=" + file("recovery"),
-            "--set",
-            "zeppelin.notebook.dir=" + old.resolve("notebook"));
-    try (RealCluster plain = up(old, options, "--plain")) {
-      // Zeppelin answers before its recovery, which unloads a note whose run is still PENDING.
-      plain.await(
-          "the recovery", () -> plain.log(1), log -> log.contains("paragraph recovering thread"));
-      String first = begin(plain, "first");
-      String pid = Files.readString(file("first.pid"));
-      plain.script("stop", "1");
+  /**
+   * @param dir the folder of the plain server
+   */
+  LastingProcesses(Path dir) {
+    this.dir = dir;
+  }
 
-      try (RealCluster cluster = up(folder.newFolder("cluster").toPath(), options)) {
-        assertFinishesIn(pid, cluster, first, "first");
-        assertEquals(pid, cluster.process(1, "slow").get("pid").getAsString());
+  /** The settings of the plain server and of its successor. Both also need {@code %slow}. */
+  String[] settings() {
+    return new String[] {
+      "zeppelin.recovery.storage.class=org.apache.zeppelin.interpreter.recovery.LocalRecoveryStorage",
+      "zeppelin.recovery.dir=" + file("recovery"),
+      "zeppelin.notebook.dir=" + file("notebook")
+    };
+  }
 
-        String second = begin(cluster, "second");
-        cluster.script("stop", "1");
-        cluster.script("start", "1");
-        cluster.awaitOnline(1);
-        assertFinishesIn(pid, cluster, second, "second");
+  /** One run outlives the installation of the module, and another one a stop. */
+  void assertRunsOutlive(RealCluster plain, Callable<RealCluster> withModule) throws Exception {
+    String first = begin(plain, "first");
+    String pid = Files.readString(file("first.pid"));
+    plain.script("stop", "1");
 
-        cluster.put(1, "/interpreter/setting/restart/slow", null);
-        assertTrue("the interpreter is closed", Files.exists(file("second.closed")));
-        assertNotEquals(pid, cluster.run(1, "%slow pid " + file("third.pid")).success());
-      }
+    try (RealCluster cluster = withModule.call()) {
+      assertFinishesIn(pid, cluster, first, "first");
+      assertEquals(pid, cluster.process(1, "slow").get("pid").getAsString());
+
+      String second = begin(cluster, "second");
+      cluster.script("stop", "1");
+      cluster.script("start", "1");
+      cluster.awaitOnline(1);
+      assertFinishesIn(pid, cluster, second, "second");
+
+      cluster.put(1, "/interpreter/setting/restart/slow", null);
+      assertTrue("the interpreter is closed", Files.exists(file("second.closed")));
+      assertNotEquals(pid, cluster.run(1, "%slow pid " + file("third.pid")).success());
     }
   }
 
-  private static RealCluster up(Path dir, List<String> options, String... more) throws Exception {
-    List<String> all = new ArrayList<>(options);
-    all.addAll(List.of(more));
-    return Launcher.with(Unusual.NO_WARMING).up(dir, 1, all.toArray(new String[0]));
-  }
-
   private Path file(String name) {
-    return folder.getRoot().toPath().resolve(name);
+    return dir.resolve(name);
   }
 
   /** Begins a run that lasts until the test ends it, and returns its note. */
@@ -103,7 +93,7 @@ public class LastingProcessesIT {
 
   private String logOfProcess() throws IOException {
     try (DirectoryStream<Path> logs =
-        Files.newDirectoryStream(file("plain/n1/logs"), "zeppelin-interpreter-slow-*.log")) {
+        Files.newDirectoryStream(file("n1/logs"), "zeppelin-interpreter-slow-*.log")) {
       return Files.readString(logs.iterator().next());
     }
   }
