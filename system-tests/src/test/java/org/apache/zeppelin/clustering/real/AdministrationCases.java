@@ -10,7 +10,6 @@ import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Map;
 import org.junit.Before;
-import org.junit.BeforeClass;
 import org.junit.ClassRule;
 import org.junit.Test;
 
@@ -21,16 +20,11 @@ public class AdministrationCases {
   private static final String SETTING = "sample";
   private static final String PROCESS = "/cluster/processes/sample-shared_process";
 
-  @ClassRule public static final SharedServers SHARED = SharedServers.THREE;
+  @ClassRule public static final SharedServers SHARED = UnequalServers.THREE;
 
   private static final String NOTICE = "Message from an administrator: <\u2060b>Stop<\u2060/b>";
 
-  private static RealCluster cluster;
-
-  @BeforeClass
-  public static void up() {
-    cluster = SHARED.cluster();
-  }
+  private final RealCluster cluster = SHARED.cluster();
 
   @Before
   public void withoutProcesses() throws Exception {
@@ -38,8 +32,8 @@ public class AdministrationCases {
     cluster.await("no process left", () -> cluster.processes(2), List::isEmpty);
   }
 
-  private static String post(String action, Object body) throws Exception {
-    HttpResponse<String> response = cluster.call(2, "POST", PROCESS + action, body);
+  private String post(String action, Object body) throws Exception {
+    HttpResponse<String> response = cluster.call(3, "POST", PROCESS + action, body);
     assertEquals(response.body(), 200, response.statusCode());
     return response.body();
   }
@@ -61,7 +55,7 @@ public class AdministrationCases {
             p -> p.get("status").getAsString().matches("ERROR|ABORT"));
     assertTrue(ended.toString(), ended.toString().contains("an administrator has stopped"));
     assertEquals(0, SHARED.liveProcesses("sample-shared_process"));
-    assertEquals(404, cluster.call(2, "POST", PROCESS + "/stop", null).statusCode());
+    assertEquals(404, cluster.call(3, "POST", PROCESS + "/stop", null).statusCode());
   }
 
   @Test
@@ -98,7 +92,7 @@ public class AdministrationCases {
     }
   }
 
-  private static JsonObject log(int server, String path) throws Exception {
+  private JsonObject log(int server, String path) throws Exception {
     return cluster.get(server, path).getAsJsonObject();
   }
 
@@ -140,6 +134,29 @@ public class AdministrationCases {
     }
     try (Browser last = Browser.open(cluster, 1, note)) {
       assertEquals(List.of(), last.heard("ERROR_INFO"));
+    }
+  }
+
+  @Test
+  public void webAddressOfAProcessIsShownOnAllServers() throws Exception {
+    String page = "http://localhost:4040";
+    JsonObject session = cluster.post(1, "/session?interpreter=sample", null).getAsJsonObject();
+    String id = session.get("sessionId").getAsString();
+    String note = session.get("noteId").getAsString();
+    String paragraph = cluster.paragraph(1, note, "%sample url " + page);
+    cluster.run(1, note, paragraph + "?sessionId=" + id).success();
+    for (int server = 1; server <= SERVERS; server++) {
+      int asked = server;
+      cluster.await(
+          "the session has the web address of its process",
+          () -> cluster.get(asked, "/session/" + id).getAsJsonObject(),
+          shown -> shown.has("weburl") && page.equals(shown.get("weburl").getAsString()));
+      assertEquals(
+          1,
+          cluster.processes(server).stream()
+              .filter(p -> p.get("interpreterGroupId").getAsString().equals(id))
+              .filter(p -> page.equals(p.get("webUrl").getAsString()))
+              .count());
     }
   }
 }

@@ -90,6 +90,18 @@ public final class Browser implements AutoCloseable {
     say("RUN_PARAGRAPH", run);
   }
 
+  /** Changes the text of the paragraph, as a page does when its editor loses the focus. */
+  void commitText(String noteId, String paragraphId, String text) {
+    JsonObject data = new JsonObject();
+    data.addProperty("id", paragraphId);
+    data.addProperty("noteId", noteId);
+    data.addProperty("title", "");
+    data.addProperty("paragraph", text);
+    data.add("params", new JsonObject());
+    data.add("config", new JsonObject());
+    say("COMMIT_PARAGRAPH", data);
+  }
+
   /** Binds an angular variable of the paragraph, as {@code z.angularBind} in a page does. */
   void bind(String noteId, String paragraphId, String name, Object value) {
     Map<String, Object> variable =

@@ -6,8 +6,6 @@ import static org.junit.Assert.assertTrue;
 
 import java.util.List;
 import java.util.Map;
-import org.junit.After;
-import org.junit.BeforeClass;
 import org.junit.ClassRule;
 import org.junit.Test;
 
@@ -17,17 +15,15 @@ public class ConfCases {
   private static final int SERVERS = 3;
   private static final String STARTED = "already been launched";
 
-  @ClassRule public static final SharedServers SHARED = SharedServers.THREE;
+  @ClassRule public static final SharedServers SHARED = UnequalServers.THREE;
 
-  private static RealCluster cluster;
-
-  @BeforeClass
-  public static void up() {
-    cluster = SHARED.cluster();
-  }
+  private final RealCluster cluster = SHARED.cluster();
 
   @Test
-  public void propertiesApplyOnEveryServerUntilARestart() throws Exception {
+  public void propertiesApplyOnEveryServerAndOutliveTheirProcessUntilARestart() throws Exception {
+    // A restart on another server also ends properties that no process has yet.
+    cluster.run(1, "%sample.conf\nearly yes").success();
+    restart(null);
     assertEquals("", cluster.run(1, "%sample.conf\nsize 5").success());
     assertEquals("", cluster.run(2, "%sample.conf\ncolour red").success());
     for (int server = SERVERS; server >= 1; server--) {
@@ -40,57 +36,32 @@ public class ConfCases {
       assertTrue(late.text, late.text.contains(STARTED));
       assertEquals("", cluster.run(server, "%sample.conf\nsize 5").success());
     }
+    assertEquals("none", cluster.run(1, "%sample property early").success());
     // The libraries are in the folder of the server that started the process.
     String manager = cluster.process(1, "sample").get("server").getAsString();
     String folder = "/n" + cluster.numberOf(1, manager) + "/";
     String libraries = cluster.run(1, "%sample property zeppelin.interpreter.localRepo").success();
     assertTrue(libraries, libraries.contains(folder));
-    cluster.put(2, "/interpreter/setting/restart/sample", null);
-    assertEquals("none", cluster.run(1, "%sample property size").success());
-  }
-
-  @Test
-  public void propertiesOutliveTheirProcess() throws Exception {
-    restart(null);
-    cluster.run(1, "%sample.conf\ntarget staging").success();
-    assertEquals("staging", target(1));
     process().destroyForcibly();
-    assertEquals("staging", targetOfNextProcess(1));
+    assertEquals("5", sizeInNextProcess(1));
     process().destroy();
-    assertEquals("staging", targetOfNextProcess(2));
+    assertEquals("5", sizeInNextProcess(2));
     cluster.post(1, "/cluster/processes/sample-shared_process/stop", null);
-    assertEquals("staging", targetOfNextProcess(3));
-    restart(Map.of("noteId", cluster.note(2, "restarts conf")));
-    assertEquals("none", targetOfNextProcess(1));
+    assertEquals("5", sizeInNextProcess(3));
+    restart(Map.of("noteId", cluster.note(3, "restarts conf")));
+    assertEquals("none", sizeInNextProcess(1));
   }
 
-  @Test
-  public void aRestartOnAnotherServerEndsPropertiesThatNoProcessHasYet() throws Exception {
-    restart(null);
-    cluster.run(1, "%sample.conf\ntarget staging").success();
-    restart(null);
-    assertEquals("none", target(1));
+  private void restart(Map<String, String> note) throws Exception {
+    cluster.put(3, "/interpreter/setting/restart/sample", note);
   }
 
-  @After
-  public void withoutProperties() throws Exception {
-    restart(null);
-  }
-
-  private static void restart(Map<String, String> note) throws Exception {
-    cluster.put(2, "/interpreter/setting/restart/sample", note);
-  }
-
-  private static ProcessHandle process() throws Exception {
+  private ProcessHandle process() throws Exception {
     return ProcessHandle.of(cluster.process(1, "sample").get("pid").getAsLong()).orElseThrow();
   }
 
-  private static String target(int server) throws Exception {
-    return cluster.run(server, "%sample property target").success();
-  }
-
-  private static String targetOfNextProcess(int server) throws Exception {
+  private String sizeInNextProcess(int server) throws Exception {
     cluster.await("the end of the process", () -> cluster.processes(server), List::isEmpty);
-    return target(server);
+    return cluster.run(server, "%sample property size").success();
   }
 }

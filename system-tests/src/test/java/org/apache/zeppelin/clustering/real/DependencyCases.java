@@ -3,7 +3,6 @@ package org.apache.zeppelin.clustering.real;
 
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertNotEquals;
-import static org.junit.Assert.assertTrue;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
@@ -12,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.BeforeClass;
 import org.junit.ClassRule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
@@ -31,18 +29,13 @@ public class DependencyCases {
   @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
 
   @ClassRule public static final SharedServers SHARED = UnequalServers.THREE;
-  private static RealCluster cluster;
+  private final RealCluster cluster = SHARED.cluster();
 
-  @BeforeClass
-  public static void up() {
-    cluster = SHARED.cluster();
-  }
-
-  private static String status(int server) throws IOException, InterruptedException {
+  private String status(int server) throws IOException, InterruptedException {
     return cluster.setting(server, SETTING).get("status").getAsString();
   }
 
-  private static void require(String label) throws IOException, InterruptedException {
+  private void require(String label) throws IOException, InterruptedException {
     cluster.changeSetting(
         1,
         SETTING,
@@ -70,9 +63,18 @@ public class DependencyCases {
     require("second");
     cluster.await("status READY", () -> status(1), "READY"::equals);
     cluster.await("status ERROR", () -> status(WITHOUT), "ERROR"::equals);
-    RealCluster.Outcome waited = cluster.run(1, "%sample pid");
-    assertEquals(waited.toString(), "ERROR", waited.code);
-    assertTrue(waited.text, waited.text.contains("could not download the dependencies of interp"));
+    String note = cluster.note(1, "waits");
+    String paragraph = cluster.paragraph(1, note, "%sample pid");
+    cluster.start(1, note, paragraph);
+    // The paragraph shows the reason while it waits, and after the timeout.
+    for (String status : List.of("PENDING|RUNNING", "ERROR")) {
+      cluster.await(
+          "the reason with status " + status,
+          () -> cluster.paragraphOf(1, note, paragraph),
+          shown ->
+              shown.get("status").getAsString().matches(status)
+                  && shown.toString().contains("could not download the dependencies of interp"));
+    }
   }
 
   @Test

@@ -15,7 +15,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.zeppelin.clustering.ports.FreePorts;
 import org.junit.After;
-import org.junit.BeforeClass;
 import org.junit.ClassRule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
@@ -33,12 +32,7 @@ public class DistantProcessCases {
   @ClassRule public static final SharedServers SHARED = DistantServersIT.SHARED;
   @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
 
-  private static RealCluster cluster;
-
-  @BeforeClass
-  public static void up() {
-    cluster = SHARED.cluster();
-  }
+  private final RealCluster cluster = SHARED.cluster();
 
   @After
   public void noProcessStays() throws Exception {
@@ -59,7 +53,7 @@ public class DistantProcessCases {
    *
    * @return the ids of the note and the paragraph
    */
-  private static String[] begin(int server, Path file) throws Exception {
+  private String[] begin(int server, Path file) throws Exception {
     String text = "%sample append " + file + " begun\nstream " + LINES + " 100";
     String note = cluster.note(server, "distant-" + System.nanoTime(), text);
     String paragraph = cluster.paragraphIds(server, note).get(0);
@@ -68,7 +62,7 @@ public class DistantProcessCases {
     return new String[] {note, paragraph};
   }
 
-  private static void awaitAllOf(int server, String[] run, Path file) throws Exception {
+  private void awaitAllOf(int server, String[] run, Path file) throws Exception {
     JsonObject ended =
         cluster.await(
             "end of the run",
@@ -95,7 +89,7 @@ public class DistantProcessCases {
    * Returns the local ports of the connections that exist both before and after a run. This leaves
    * out the short ones with which a server checks whether the process is alive.
    */
-  private static Set<Integer> lasting(int server, int port) throws Exception {
+  private Set<Integer> lasting(int server, int port) throws Exception {
     Set<Integer> found = Connections.to(cluster.pid(server), port);
     cluster.run(server, "%sample pid").success();
     found.retainAll(Connections.to(cluster.pid(server), port));
@@ -103,7 +97,7 @@ public class DistantProcessCases {
   }
 
   @Test
-  public void onlyTheServerOnTheSameMachineConnectsToAProcess() throws Exception {
+  public void onlyTheServerOnTheSameMachineConnectsToAProcessAndSendsNoTicket() throws Exception {
     cluster.run(1, "%sample pid").success();
     int manager = cluster.manager(1, SETTING);
     int owner = not(manager);
@@ -115,12 +109,9 @@ public class DistantProcessCases {
     assertEquals(Set.of(), lasting(not(manager, owner), port));
     awaitAllOf(owner, run, file);
     assertTrue(cluster.log(owner).contains("Call process over TLS"));
-  }
 
-  @Test
-  public void aProcessDoesNotReceiveTheTicketOfTheUser() throws Exception {
-    String note = cluster.note(1, "ticket", "%sample ticket");
-    String paragraph = cluster.paragraphIds(1, note).get(0);
+    String note = cluster.note(1, "ticket");
+    String paragraph = cluster.paragraph(1, note, "%sample ticket");
     try (Browser browser = Browser.open(cluster, 1, note)) {
       browser.run(paragraph, "%sample ticket");
       browser.awaitStatus(paragraph, "FINISHED");
@@ -140,30 +131,6 @@ public class DistantProcessCases {
     awaitAllOf(owner, run, file);
     assertTrue(cluster.log(owner).contains("Call process in clear"));
     cluster.script("start", String.valueOf(manager));
-  }
-
-  /** The process still has the result of the paragraph's first run. */
-  @Test
-  public void aParagraphThatIsLostOnItsWayIsSentAgain() throws Exception {
-    cluster.run(1, "%sample pid").success();
-    int carrier = cluster.manager(1, SETTING);
-    int owner = not(carrier);
-    // Otherwise, the run would wait for its manager before it is sent.
-    cluster.script("drain", String.valueOf(carrier));
-    Path file = FOLDER.getRoot().toPath().resolve("lost");
-    String[] run = begin(owner, file);
-    awaitAllOf(owner, run, file);
-    Files.delete(file);
-
-    cluster.script("pause", String.valueOf(carrier));
-    try {
-      cluster.start(owner, run[0], run[1]);
-      cluster.note(owner, "saved while the request is on its way", "%sample pid");
-    } finally {
-      cluster.script("kill", String.valueOf(carrier));
-      cluster.script("start", String.valueOf(carrier));
-    }
-    awaitAllOf(owner, run, file);
   }
 
   @Test

@@ -10,7 +10,6 @@ import java.util.Map;
 import org.apache.zeppelin.clustering.real.ZeppelinClient.Outcome;
 import org.junit.After;
 import org.junit.Before;
-import org.junit.BeforeClass;
 import org.junit.ClassRule;
 import org.junit.Test;
 
@@ -24,14 +23,9 @@ public class DistantStartCases {
 
   @ClassRule public static final SharedServers SHARED = UnequalServers.THREE;
 
-  private static RealCluster cluster;
+  private final RealCluster cluster = SHARED.cluster();
 
   private JsonObject before;
-
-  @BeforeClass
-  public static void up() {
-    cluster = SHARED.cluster();
-  }
 
   @Before
   public void remember() throws Exception {
@@ -44,7 +38,7 @@ public class DistantStartCases {
     cluster.await("no process left", () -> cluster.processes(1), List::isEmpty);
   }
 
-  private static void set(Map<String, String> properties) throws Exception {
+  private void set(Map<String, String> properties) throws Exception {
     cluster.changeSetting(
         1,
         SETTING,

@@ -18,7 +18,6 @@ import java.util.stream.IntStream;
 import org.apache.zeppelin.clustering.ports.FreePorts;
 import org.junit.After;
 import org.junit.Before;
-import org.junit.BeforeClass;
 import org.junit.ClassRule;
 import org.junit.Rule;
 import org.junit.Test;
@@ -37,19 +36,14 @@ public class ExistingProcessCases {
   private static final Pattern EVENT_SERVER =
       Pattern.compile("InterpreterEventServer is starting at ([^:\\s]+):([0-9]+)");
 
-  @ClassRule public static final SharedServers SHARED = SharedServers.THREE;
+  @ClassRule public static final SharedServers SHARED = UnequalServers.THREE;
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
 
-  private static RealCluster cluster;
+  private final RealCluster cluster = SHARED.cluster();
 
   private int port;
   private Process process;
   private Path logs;
-
-  @BeforeClass
-  public static void up() {
-    cluster = SHARED.cluster();
-  }
 
   @Before
   public void startByHand() throws Exception {
@@ -137,7 +131,14 @@ public class ExistingProcessCases {
   }
 
   @Test
-  public void allServersUseTheProcessAndOneInitialisesIt() throws Exception {
+  public void allServersUseTheProcessAndItsSuccessor() throws Exception {
+    allServersUseTheProcessAndOneInitialisesIt();
+    outputReachesTheBrowsersOfEachServer();
+    aRestartClosesTheInterpretersButKeepsTheProcess();
+    aNewProcessOnTheSamePortReplacesAnEndedOne();
+  }
+
+  private void allServersUseTheProcessAndOneInitialisesIt() throws Exception {
     for (int server = 1; server <= SERVERS; server++) {
       assertEquals(pid(), cluster.run(server, "%sample pid").success());
     }
@@ -152,8 +153,7 @@ public class ExistingProcessCases {
     assertEquals(1, count("Instantiate interpreter"));
   }
 
-  @Test
-  public void outputReachesTheBrowsersOfEachServer() throws Exception {
+  private void outputReachesTheBrowsersOfEachServer() throws Exception {
     String text = "%sample stream 20 20";
     String lines =
         IntStream.rangeClosed(1, 20)
@@ -173,8 +173,7 @@ public class ExistingProcessCases {
     }
   }
 
-  @Test
-  public void aRestartClosesTheInterpretersButKeepsTheProcess() throws Exception {
+  private void aRestartClosesTheInterpretersButKeepsTheProcess() throws Exception {
     String note = cluster.note(2, "restart", "%sample set busy yes\nsleep 900000");
     String paragraph = cluster.paragraphIds(2, note).get(0);
     cluster.start(2, note, paragraph);
@@ -195,11 +194,7 @@ public class ExistingProcessCases {
     assertEquals(2, count("Instantiate interpreter"));
   }
 
-  @Test
-  public void aNewProcessOnTheSamePortReplacesAnEndedOne() throws Exception {
-    for (int server = 1; server <= SERVERS; server++) {
-      assertEquals(pid(), cluster.run(server, "%sample pid").success());
-    }
+  private void aNewProcessOnTheSamePortReplacesAnEndedOne() throws Exception {
     end();
     awaitForgotten();
     process = launch();

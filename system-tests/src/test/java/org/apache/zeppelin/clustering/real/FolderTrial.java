@@ -21,12 +21,14 @@ import java.util.stream.Collectors;
  * Changes folders of notes through random servers while {@link NoteEditors} edit the notes. After
  * each change, every server must list each note once at the expected path, and return no removed
  * note. A shared storage must have one file for each note; with own storage, a backup at the end
- * must.
+ * must. The number of changes is {@code -Dcluster.folder.rounds}. Their order depends on {@code
+ * -Dcluster.folder.seed}.
  */
 final class FolderTrial {
 
   private static final String TRASH = "/~Trash";
-  private static final int SERVERS = 3;
+  private static final int ROUNDS = Integer.getInteger("cluster.folder.rounds", 40);
+  private static final long SEED = Long.getLong("cluster.folder.seed", 1);
   private static final int FOLDERS = 3;
   private static final int NOTES_PER_FOLDER = 2;
   private static final long LIMIT_SECONDS = 60;
@@ -49,7 +51,8 @@ final class FolderTrial {
   }
 
   private final RealCluster owner;
-  private final RealCluster stranger;
+  private final List<RealCluster> strangers;
+  private final int servers;
   private final boolean shared;
   private final NoteEditors editors;
   private final Random random;
@@ -66,30 +69,27 @@ final class FolderTrial {
 
   /**
    * @param owner client of the user who owns all notes
-   * @param stranger client of a user without rights on them
+   * @param strangers clients of users without rights on them
    * @param shared true if the servers share a directory of notes
    */
-  FolderTrial(RealCluster owner, RealCluster stranger, boolean shared, long seed)
+  FolderTrial(RealCluster owner, List<RealCluster> strangers, int servers, boolean shared)
       throws IOException, InterruptedException {
     this.owner = owner;
-    this.stranger = stranger;
+    this.strangers = strangers;
+    this.servers = servers;
     this.shared = shared;
-    this.random = new Random(seed);
-    this.editors = new NoteEditors(owner, SERVERS, seed);
-    for (int server = 1; server <= SERVERS; server++) {
+    this.random = new Random(SEED);
+    this.editors = new NoteEditors(owner, servers, SEED);
+    for (int server = 1; server <= servers; server++) {
       browsers.add(Browser.connect(owner, server));
     }
   }
 
-  /**
-   * Makes random changes, at most one in each round. Fails at the first one with a wrong result.
-   *
-   * @return how many changes and edits were made
-   */
-  String run(int rounds) throws Exception {
+  /** Makes a random change in each round. Fails at the first one with a wrong result. */
+  void run() throws Exception {
     long begin = System.nanoTime();
     try {
-      for (int round = 1; round <= rounds; round++) {
+      for (int round = 1; round <= ROUNDS; round++) {
         populate();
         Change change;
         do {
@@ -108,7 +108,7 @@ final class FolderTrial {
         trySpelling(spelling);
       }
       checkFiles("after the spellings");
-      return done + ", " + editors;
+      System.out.printf("%d rounds, seed %d: %s, %s%n", ROUNDS, SEED, done, editors);
     } finally {
       editors.stop();
       browsers.forEach(Browser::close);
@@ -206,7 +206,7 @@ final class FolderTrial {
   }
 
   private int server() {
-    return 1 + random.nextInt(SERVERS);
+    return 1 + random.nextInt(servers);
   }
 
   private <T> T any(List<T> all) {
@@ -292,10 +292,12 @@ final class FolderTrial {
   }
 
   private void check(String step) throws Exception {
-    for (int server = 1; server <= SERVERS; server++) {
+    for (int server = 1; server <= servers; server++) {
       int asked = server;
       await(step + ": list of server " + server, () -> list(owner, asked), expected::equals);
-      assertEquals(step + ": notes in the list of a stranger", Map.of(), list(stranger, server));
+      for (RealCluster stranger : strangers) {
+        assertEquals(step + ": notes in the list of a stranger", Map.of(), list(stranger, server));
+      }
     }
     for (String note : checked.keySet()) {
       if (!expected.containsKey(note)) {
@@ -312,7 +314,7 @@ final class FolderTrial {
   }
 
   private void checkRemoved(String step, String note) throws IOException, InterruptedException {
-    for (int server = 1; server <= SERVERS; server++) {
+    for (int server = 1; server <= servers; server++) {
       assertNotEquals(
           step + ": status of the removed note " + note + " on server " + server,
           200,
@@ -323,7 +325,7 @@ final class FolderTrial {
   private void checkText(String step, String note) throws IOException, InterruptedException {
     int acknowledged = editors.acknowledged().getOrDefault(note, 0);
     // Not by the seed, so that the changes are the same with each storage.
-    int server = 1 + Math.floorMod(step.hashCode(), SERVERS);
+    int server = 1 + Math.floorMod(step.hashCode(), servers);
     String text = owner.call(server, "GET", "/notebook/" + note, null).body();
     assertTrue(
         step + ": server " + server + " lacks edit " + acknowledged + ": " + text,

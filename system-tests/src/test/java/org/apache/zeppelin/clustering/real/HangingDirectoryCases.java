@@ -15,11 +15,11 @@ import org.junit.Test;
 /** Tests a shared directory that hangs, like a lost mount. */
 public class HangingDirectoryCases {
 
-  @ClassRule public static final SharedServers SHARED = SharedDirectoryIT.SHARED;
+  @ClassRule public static final StateServers SHARED = StateServers.THREE;
 
   private final RealCluster cluster = SHARED.cluster();
   private final Path dir = SHARED.dir();
-  private final Path notes = SharedDirectoryIT.notes();
+  private final Path notes = SHARED.notes();
 
   @Test
   public void theServerWithdrawsUntilItsDirectoryAnswers() throws Exception {
@@ -31,8 +31,12 @@ public class HangingDirectoryCases {
     // Whoever opens a pipe to write waits for a reader.
     Path pipe = dir.resolve("pipe");
     cluster.execute(List.of("mkfifo", pipe.toString()));
-    Files.move(pipe, check, StandardCopyOption.ATOMIC_MOVE);
-    cluster.awaitReadiness(3, 500, "its disk with the notes");
+    try (Browser page = Browser.connect(cluster, 3)) {
+      // An open note is not released as idle.
+      page.open(note);
+      Files.move(pipe, check, StandardCopyOption.ATOMIC_MOVE);
+      cluster.awaitReadiness(3, 500, "its disk with the notes");
+    }
     cluster.awaitHealth(1, "The other servers take over");
     paragraphs.add(
         cluster.await("an edit", () -> cluster.paragraph(1, note, "%md more"), any -> true));

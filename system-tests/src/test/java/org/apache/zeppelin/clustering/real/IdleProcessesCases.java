@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import org.junit.BeforeClass;
 import org.junit.ClassRule;
 import org.junit.Test;
 
@@ -27,14 +26,9 @@ public class IdleProcessesCases {
   private static final String WARM = "zeppelin.cluster.warm";
   private static final String AFRESH = "has started afresh";
 
-  private static RealCluster cluster;
+  private final RealCluster cluster = SHARED.cluster();
 
-  @BeforeClass
-  public static void up() {
-    cluster = SHARED.cluster();
-  }
-
-  private static void setting(String name, Map<String, String> properties) throws Exception {
+  private void setting(String name, Map<String, String> properties) throws Exception {
     cluster.sampleSetting(name, properties);
     cluster.await(
         "the setting",
@@ -42,12 +36,12 @@ public class IdleProcessesCases {
         all -> all.contains('"' + name + '"'));
   }
 
-  private static JsonObject status() throws IOException, InterruptedException {
+  private JsonObject status() throws IOException, InterruptedException {
     return cluster.get(1, "/cluster/status").getAsJsonObject();
   }
 
   /** Empty if the setting has no process. */
-  private static JsonObject process(String setting) throws IOException, InterruptedException {
+  private JsonObject process(String setting) throws IOException, InterruptedException {
     return cluster.statusOfProcess(setting);
   }
 
@@ -56,7 +50,7 @@ public class IdleProcessesCases {
   }
 
   /** The messages of a paragraph that has succeeded. */
-  private static List<String> result(int server, String note, String paragraph) throws Exception {
+  private List<String> result(int server, String note, String paragraph) throws Exception {
     JsonObject ended =
         cluster.await(
             "the end of the run",
@@ -70,7 +64,7 @@ public class IdleProcessesCases {
     return messages;
   }
 
-  private static void awaitNotices(Browser browser, int count, String text) throws Exception {
+  private void awaitNotices(Browser browser, int count, String text) throws Exception {
     cluster.await(
         "the notice",
         () -> browser.heard("ERROR_INFO"),
@@ -176,39 +170,21 @@ public class IdleProcessesCases {
   @Test
   public void aSilentProcessIsKeptUntilItAnswers() throws Exception {
     setting("used", Map.of(TIMEOUT, "3000"));
-    setting(
-        "prepared",
-        Map.of(
-            WARM,
-            "true",
-            "zeppelin.cluster.idle.warm.timeout.ms",
-            "3000",
-            "zeppelin.SampleInterpreter.precode",
-            "set x 1"));
-
-    try (Browser reader = Browser.connect(cluster, 2)) {
-      reader.open(cluster.note(2, "prepared", "%prepared get x"));
-      assertKeptWhileSilent("prepared");
-    }
     cluster.run(1, "%used set x 1").success();
-    assertKeptWhileSilent("used");
-  }
-
-  private static void assertKeptWhileSilent(String setting) throws Exception {
-    JsonObject idle = cluster.await("the limit", () -> process(setting), p -> p.has("stopTime"));
+    JsonObject idle = cluster.await("the limit", () -> process("used"), p -> p.has("stopTime"));
     int manager = cluster.numberOf(1, idle.get("server").getAsString());
     String kept = "group=" + idle.get("interpreterGroupId").getAsString() + ": [no answer]";
     ProcessHandle silent = ProcessHandle.of(idle.get("pid").getAsLong()).orElseThrow();
     BadLuckCases.signal("STOP", silent.pid());
     try {
       cluster.await("the check", () -> cluster.log(manager).contains(kept), found -> found);
-      assertEquals("RUNNING", process(setting).get("state").getAsString());
+      assertEquals("RUNNING", process("used").get("state").getAsString());
     } finally {
       if (silent.isAlive()) {
         BadLuckCases.signal("CONT", silent.pid());
       }
     }
-    cluster.await("the stop", () -> process(setting), p -> p.size() == 0);
+    cluster.await("the stop", () -> process("used"), p -> p.size() == 0);
   }
 
   @Test

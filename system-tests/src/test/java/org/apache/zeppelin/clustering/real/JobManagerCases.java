@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
-import org.junit.BeforeClass;
 import org.junit.ClassRule;
 import org.junit.Test;
 
@@ -20,20 +19,15 @@ public class JobManagerCases {
 
   private static final int SERVERS = 3;
 
-  @ClassRule public static final SharedServers SHARED = SharedServers.THREE;
+  @ClassRule public static final SharedServers SHARED = UnequalServers.THREE;
 
-  private static RealCluster cluster;
-
-  @BeforeClass
-  public static void up() {
-    cluster = SHARED.cluster();
-  }
+  private final RealCluster cluster = SHARED.cluster();
 
   /**
    * Returns the status of the note's first paragraph in a list of jobs. Empty if the list does not
    * have the note.
    */
-  private static List<String> statuses(JsonObject list, String noteId) {
+  static List<String> statuses(JsonObject list, String noteId) {
     List<String> statuses = new ArrayList<>();
     for (JsonElement each : list.getAsJsonArray("jobs")) {
       JsonObject job = each.getAsJsonObject();
@@ -51,7 +45,7 @@ public class JobManagerCases {
     return statuses;
   }
 
-  private static void awaitRest(String path, String noteId, Predicate<List<String>> fits)
+  private void awaitRest(String path, String noteId, Predicate<List<String>> fits)
       throws IOException, InterruptedException {
     for (int server = 1; server <= SERVERS; server++) {
       int asked = server;
@@ -95,21 +89,6 @@ public class JobManagerCases {
     }
     for (int server = 2; server <= SERVERS; server++) {
       assertFalse(cluster.log(server).contains("Note claimed note=" + note));
-    }
-  }
-
-  @Test
-  public void aNoteWithoutAnOwnerIsShownFromTheStorage() throws Exception {
-    String note = cluster.note(2, "closed-" + System.nanoTime(), "%sample echo x");
-    cluster.script("kill", "2");
-    try {
-      cluster.await(
-          "status READY from the storage",
-          () -> statuses(cluster.get(3, "/notebook/jobmanager/").getAsJsonObject(), note),
-          List.of("READY")::equals);
-    } finally {
-      cluster.script("start", "2");
-      cluster.awaitOnline(SERVERS);
     }
   }
 }

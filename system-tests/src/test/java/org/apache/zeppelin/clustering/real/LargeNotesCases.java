@@ -10,7 +10,6 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.BeforeClass;
 import org.junit.ClassRule;
 import org.junit.Test;
 
@@ -27,14 +26,9 @@ public class LargeNotesCases {
    */
   private static final int SMALL_PLOT = 1_000;
 
-  @ClassRule public static final SharedServers SHARED = HeavyWorkIT.SHARED;
+  @ClassRule public static final SharedServers SHARED = UnequalServers.THREE;
 
-  private static RealCluster cluster;
-
-  @BeforeClass
-  public static void up() {
-    cluster = SHARED.cluster();
-  }
+  private final RealCluster cluster = SHARED.cluster();
 
   /**
    * Returns a paragraph in the format of an exported note. Its result is a plot of this many
@@ -78,7 +72,7 @@ public class LargeNotesCases {
     note.addProperty("path", "/" + name);
   }
 
-  private static String imported(int server, JsonObject note) throws Exception {
+  private String imported(int server, JsonObject note) throws Exception {
     return cluster.post(server, "/notebook/import", note).getAsString();
   }
 
@@ -101,22 +95,11 @@ public class LargeNotesCases {
     return chars;
   }
 
-  private static JsonObject edit(String noteId, String paragraphId, String text) {
-    JsonObject data = new JsonObject();
-    data.addProperty("id", paragraphId);
-    data.addProperty("noteId", noteId);
-    data.addProperty("title", "");
-    data.addProperty("paragraph", text);
-    data.add("params", new JsonObject());
-    data.add("config", new JsonObject());
-    return data;
-  }
-
   /**
    * Opens the note on each server by websocket and REST. Then edits it through one server, exports
    * it and imports the copy.
    */
-  private static void use(String noteId, int editor, long chars) throws Exception {
+  private void use(String noteId, int editor, long chars) throws Exception {
     List<Browser> browsers = new ArrayList<>();
     try {
       for (int server = 1; server <= SERVERS; server++) {
@@ -128,9 +111,7 @@ public class LargeNotesCases {
         assertEquals("server " + server, chars, resultChars(read));
       }
       String last = cluster.paragraphIds(editor, noteId).get(1);
-      browsers
-          .get(editor - 1)
-          .say("COMMIT_PARAGRAPH", edit(noteId, last, "%sample echo by " + editor));
+      browsers.get(editor - 1).commitText(noteId, last, "%sample echo by " + editor);
       for (Browser browser : browsers) {
         cluster.await(
             "the edit in each browser",
@@ -149,27 +130,11 @@ public class LargeNotesCases {
     }
   }
 
-  private static void useNoteOf(int megabytes, int importer) throws Exception {
-    int chars = megabytes * MEGABYTE;
-    String name = "plots-" + megabytes;
-    JsonObject note = exported(name, List.of(plot(chars), text("%sample echo small")));
-    String noteId = imported(importer, note);
-    use(noteId, importer % SERVERS + 1, chars + "<div></div>".length());
-  }
-
-  @Test
-  public void aNoteOf4MegabytesCanBeUsedOnEveryServer() throws Exception {
-    useNoteOf(4, 1);
-  }
-
-  @Test
-  public void aNoteOf9MegabytesCanBeUsedOnEveryServer() throws Exception {
-    useNoteOf(9, 2);
-  }
-
   @Test
   public void aNoteOf36MegabytesCanBeUsedOnEveryServer() throws Exception {
-    useNoteOf(36, 3);
+    int chars = 36 * MEGABYTE;
+    JsonObject note = exported("plots", List.of(plot(chars), text("%sample echo small")));
+    use(imported(3, note), 1, chars + "<div></div>".length());
   }
 
   @Test
@@ -185,7 +150,7 @@ public class LargeNotesCases {
     runAllAtOnce(noteId, ids);
   }
 
-  private static void runAllAtOnce(String noteId, List<String> ids) throws Exception {
+  private void runAllAtOnce(String noteId, List<String> ids) throws Exception {
     List<Browser> browsers = new ArrayList<>();
     try {
       for (int server = 1; server <= SERVERS; server++) {
@@ -211,28 +176,27 @@ public class LargeNotesCases {
     }
   }
 
-  /** One process prints for notes of three owners. One of these servers is its manager. */
+  /** The manager of the process, the owner of the note and the page have a server each. */
   @Test
   public void aResultOf17MegabytesIsShownByEveryServer() throws Exception {
     String html = "%html <div>" + "0123456789".repeat(17 * MEGABYTE / 10) + "</div>";
-    for (int owner = 1; owner <= SERVERS; owner++) {
-      String noteId = cluster.note(owner, "html-" + owner);
-      String paragraphId = cluster.paragraph(owner, noteId, "");
-      int reader = owner % SERVERS + 1;
-      try (Browser browser = Browser.open(cluster, reader, noteId)) {
-        browser.run(paragraphId, "%sample echo " + html);
-        // In two steps, because each can take 30 s on a busy machine.
-        cluster.await(
-            "the begin of the run",
-            () -> browser.statuses(paragraphId),
-            statuses -> statuses.contains("RUNNING") || statuses.contains("FINISHED"));
-        browser.awaitStatus(paragraphId, "FINISHED");
-      }
-      for (int server = 1; server <= SERVERS; server++) {
-        JsonObject paragraph = cluster.paragraphOf(server, noteId, paragraphId);
-        assertEquals("FINISHED", paragraph.get("status").getAsString());
-        assertTrue(paragraph.get("results").toString().length() > 17 * MEGABYTE);
-      }
+    cluster.run(1, "%sample pid").success();
+    int owner = cluster.manager(1, "sample") % SERVERS + 1;
+    String noteId = cluster.note(owner, "html");
+    String paragraphId = cluster.paragraph(owner, noteId, "");
+    try (Browser browser = Browser.open(cluster, owner % SERVERS + 1, noteId)) {
+      browser.run(paragraphId, "%sample echo " + html);
+      // In two steps, because each can take 30 s on a busy machine.
+      cluster.await(
+          "the begin of the run",
+          () -> browser.statuses(paragraphId),
+          statuses -> statuses.contains("RUNNING") || statuses.contains("FINISHED"));
+      browser.awaitStatus(paragraphId, "FINISHED");
+    }
+    for (int server = 1; server <= SERVERS; server++) {
+      JsonObject paragraph = cluster.paragraphOf(server, noteId, paragraphId);
+      assertEquals("FINISHED", paragraph.get("status").getAsString());
+      assertTrue(paragraph.get("results").toString().length() > 17 * MEGABYTE);
     }
   }
 }

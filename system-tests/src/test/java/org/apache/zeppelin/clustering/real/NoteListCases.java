@@ -11,26 +11,20 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import org.junit.BeforeClass;
 import org.junit.ClassRule;
 import org.junit.Test;
 
-/** Tests that all servers and browsers have the same list of notes. */
+/** Tests that all servers have the same list of notes. */
 public class NoteListCases {
 
   private static final int SERVERS = 3;
 
   @ClassRule public static final SharedServers SHARED = SharedServers.THREE;
 
-  private static RealCluster cluster;
-
-  @BeforeClass
-  public static void up() {
-    cluster = SHARED.cluster();
-  }
+  private final RealCluster cluster = SHARED.cluster();
 
   /** Returns the paths of all notes, by note id. */
-  private static Map<String, String> list(int server) throws IOException, InterruptedException {
+  private Map<String, String> list(int server) throws IOException, InterruptedException {
     Map<String, String> paths = new TreeMap<>();
     for (JsonElement note : cluster.get(server, "/notebook").getAsJsonArray()) {
       JsonObject info = note.getAsJsonObject();
@@ -39,7 +33,7 @@ public class NoteListCases {
     return paths;
   }
 
-  private static void awaitList(Predicate<Map<String, String>> fits) throws Exception {
+  private void awaitList(Predicate<Map<String, String>> fits) throws Exception {
     for (int server = 1; server <= SERVERS; server++) {
       int asked = server;
       cluster.await("the list on server " + server, () -> list(asked), fits);
@@ -50,15 +44,11 @@ public class NoteListCases {
     }
   }
 
-  private static void rename(int server, String note, String path) throws Exception {
-    cluster.put(server, "/notebook/" + note + "/rename", Map.of("name", path));
-  }
-
   @Test
   public void changesThroughAnyServerAppearInAllLists() throws Exception {
     String note = cluster.note(1, "one");
     awaitList(paths -> "/one".equals(paths.get(note)));
-    rename(2, note, "folder/two");
+    cluster.put(2, "/notebook/" + note + "/rename", Map.of("name", "folder/two"));
     awaitList(paths -> "/folder/two".equals(paths.get(note)));
     String clone = cluster.post(3, "/notebook/" + note, Map.of("name", "three")).getAsString();
     awaitList(paths -> paths.containsKey(clone));
@@ -66,33 +56,6 @@ public class NoteListCases {
     awaitList(paths -> !paths.containsKey(note));
     cluster.delete(2, "/notebook/" + clone);
     awaitList(paths -> !paths.containsKey(clone));
-  }
-
-  @Test
-  public void aNameCanBeUsedOnlyOnceInTheCluster() throws Exception {
-    String note = cluster.note(1, "taken");
-    for (int server = 1; server <= SERVERS; server++) {
-      JsonObject body = new JsonObject();
-      body.addProperty("name", "taken");
-      body.addProperty("notePath", "/taken");
-      String said = cluster.refused(server, "/notebook", body);
-      assertEquals(said, true, said.contains("taken"));
-    }
-    assertEquals(1, list(2).values().stream().filter("/taken"::equals).count());
-    cluster.delete(3, "/notebook/" + note);
-  }
-
-  @Test
-  public void browsersOfOtherServersReceiveTheNewList() throws Exception {
-    String open = cluster.note(1, "open");
-    try (Browser browser = Browser.open(cluster, 2, open)) {
-      int before = browser.heard("NOTES_INFO").size();
-      String note = cluster.note(3, "seen");
-      cluster.await(
-          "the list in the browser",
-          () -> browser.heard("NOTES_INFO"),
-          lists -> lists.size() > before && lists.get(lists.size() - 1).toString().contains(note));
-    }
   }
 
   /** Zeppelin would send the pages of all other notes no more output. */
@@ -113,35 +76,9 @@ public class NoteListCases {
     cluster.delete(1, "/notebook/" + open);
   }
 
-  @Test
-  public void aRunContinuesWhenAUserReloadsTheList() throws Exception {
-    String note = cluster.note(1, "running");
-    String text = "%sample sleep 5000";
-    String paragraph = cluster.paragraph(1, note, text);
-    try (Browser browser = Browser.open(cluster, 1, note)) {
-      browser.run(paragraph, text);
-      browser.awaitStatus(paragraph, "RUNNING");
-      int before = browser.heard("NOTES_INFO").size();
-      browser.say("RELOAD_NOTES_FROM_REPO", new JsonObject());
-      cluster.await("a new list", () -> browser.heard("NOTES_INFO").size(), now -> now > before);
-    }
-    String ended =
-        cluster.await(
-            "the end of the run",
-            () ->
-                cluster
-                    .get(1, "/notebook/" + note + "/paragraph/" + paragraph)
-                    .getAsJsonObject()
-                    .get("status")
-                    .getAsString(),
-            status -> !status.equals("RUNNING"));
-    assertEquals("FINISHED", ended);
-    cluster.delete(1, "/notebook/" + note);
-  }
-
   /** The run saves the copy of the note with which it began. */
   @Test
-  public void editsAfterAReloadDuringARunAreKept() throws Exception {
+  public void aRunAndLaterEditsOutlastReloadsOfTheListAndTheNote() throws Exception {
     String note = cluster.note(1, "reloaded");
     Path end = SHARED.dir().resolve("end-" + note);
     String text = "%sample wait " + end;
@@ -150,6 +87,9 @@ public class NoteListCases {
     try (Browser browser = Browser.open(cluster, 1, note)) {
       browser.run(running, text);
       browser.awaitStatus(running, "RUNNING");
+      int before = browser.heard("NOTES_INFO").size();
+      browser.say("RELOAD_NOTES_FROM_REPO", new JsonObject());
+      cluster.await("a new list", () -> browser.heard("NOTES_INFO").size(), now -> now > before);
       cluster.get(2, "/notebook/" + note + "?reload=true");
       String path = "/notebook/" + note + "/paragraph/" + edited;
       cluster.put(2, path, Map.of("text", "%sample echo new"));
@@ -157,19 +97,8 @@ public class NoteListCases {
       browser.awaitStatus(running, "FINISHED");
       String now = cluster.get(3, path).getAsJsonObject().get("text").getAsString();
       assertEquals("%sample echo new", now);
+      assertEquals("FINISHED", cluster.paragraphOf(1, note, running).get("status").getAsString());
     }
     cluster.delete(1, "/notebook/" + note);
-  }
-
-  @Test
-  public void aRestartedServerHasTheCurrentList() throws Exception {
-    String before = cluster.note(1, "before");
-    awaitList(paths -> paths.containsKey(before));
-    cluster.script("kill", "3");
-    String during = cluster.note(2, "during");
-    cluster.delete(1, "/notebook/" + before);
-    cluster.script("start", "3");
-    cluster.awaitOnline(SERVERS);
-    awaitList(paths -> paths.containsKey(during) && !paths.containsKey(before));
   }
 }

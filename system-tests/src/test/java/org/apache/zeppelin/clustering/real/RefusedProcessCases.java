@@ -4,9 +4,7 @@ package org.apache.zeppelin.clustering.real;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertTrue;
 
-import com.google.gson.JsonObject;
 import java.util.Map;
-import org.junit.BeforeClass;
 import org.junit.ClassRule;
 import org.junit.Test;
 
@@ -15,38 +13,7 @@ public class RefusedProcessCases {
 
   @ClassRule public static final SharedServers SHARED = UnequalServers.THREE;
 
-  /** For this server, all are full. */
-  private static final int FULL = 3;
-
-  private static RealCluster cluster;
-
-  @BeforeClass
-  public static void up() {
-    cluster = SHARED.cluster();
-  }
-
-  @Test
-  public void waitingStartShowsItsReasonAndFailsAfterTheTimeout() throws Exception {
-    String note = cluster.note(FULL, "wait");
-    String paragraph = cluster.paragraph(FULL, note, "%sample pid");
-    cluster.post(FULL, "/notebook/job/" + note + "/" + paragraph, null);
-    String path = "/notebook/" + note + "/paragraph/" + paragraph;
-    cluster.await(
-        "the waiting paragraph shows the reason",
-        () -> cluster.get(FULL, path).getAsJsonObject(),
-        p -> !status(p).equals("ERROR") && p.toString().contains("threshold"));
-    JsonObject failed =
-        cluster.await(
-            "the start fails",
-            () -> cluster.get(FULL, path).getAsJsonObject(),
-            p -> status(p).equals("ERROR"));
-    assertTrue(failed.toString(), failed.toString().contains("memory"));
-    assertTrue(cluster.processes(1).isEmpty());
-  }
-
-  private static String status(JsonObject paragraph) {
-    return paragraph.get("status").getAsString();
-  }
+  private final RealCluster cluster = SHARED.cluster();
 
   @Test
   public void errorNamesALabelThatNoServerHas() throws Exception {

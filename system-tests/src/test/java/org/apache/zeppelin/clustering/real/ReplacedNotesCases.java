@@ -190,6 +190,26 @@ public class ReplacedNotesCases {
     reads.get();
   }
 
+  @Test
+  public void theImportNamesTheWayThatWorks() throws Exception {
+    Path files = Files.createDirectory(SHARED.dir().resolve("import"));
+    Path file =
+        Files.writeString(
+            files.resolve("new_2NEW00001.zpln"),
+            "{\"id\":\"2NEW00001\",\"name\":\"new\",\"paragraphs\":[]}");
+    String refusal =
+        CommandLine.at(SHARED.dir(), 1, 5, "import", files.toString(), "--url", cluster.url(1));
+    assertTrue(refusal, refusal.contains("Put the files there, and reload the notes"));
+    assertFalse(cluster.get(1, "/notebook").toString().contains("2NEW00001"));
+
+    Files.copy(file, SHARED.dir().resolve("notebook").resolve(file.getFileName()));
+    try (Browser page = Browser.connect(cluster, 1)) {
+      page.say("RELOAD_NOTES_FROM_REPO", new JsonObject());
+      cluster.await(
+          "the note", () -> cluster.raw(1, "/notebook"), all -> all.contains("2NEW00001"));
+    }
+  }
+
   /** Returns the data of the message that restores the new revision. */
   private JsonObject checkpoint(Browser page, String note) throws Exception {
     page.say("CHECKPOINT_NOTE", json(Map.of("noteId", note, "commitMessage", "early")));

@@ -2,15 +2,32 @@
 package org.apache.zeppelin.clustering.real;
 
 import java.io.IOException;
+import java.util.concurrent.TimeUnit;
+import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.repo.VFSNotebookRepo;
+import org.apache.zeppelin.user.AuthenticationInfo;
 
 /** Stores notes in a second folder beside the first one. Real servers load it as a plugin. */
 public class SecondFolder extends VFSNotebookRepo {
 
   static final String SUFFIX = "-second";
 
+  /** Each write of a note whose path has this word takes 300 ms. */
+  static final String SLOW = "student";
+
   @Override
   protected void setNotebookDirectory(String path) throws IOException {
     super.setNotebookDirectory(path + SUFFIX);
+  }
+
+  @Override
+  public synchronized void save(Note note, AuthenticationInfo user) throws IOException {
+    try {
+      TimeUnit.MILLISECONDS.sleep(note.getPath().contains(SLOW) ? 300 : 0);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("Interrupted before the note was written", e);
+    }
+    super.save(note, user);
   }
 }

@@ -16,7 +16,6 @@ import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import org.junit.BeforeClass;
 import org.junit.ClassRule;
 import org.junit.Test;
 
@@ -25,14 +24,9 @@ public class SecondServerCases {
 
   @ClassRule public static final SharedServers SHARED = TwoServersIT.SHARED;
 
-  private static RealCluster cluster;
+  private final RealCluster cluster = SHARED.cluster();
 
-  @BeforeClass
-  public static void up() {
-    cluster = SHARED.cluster();
-  }
-
-  private static String download(String path) throws IOException, InterruptedException {
+  private String download(String path) throws IOException, InterruptedException {
     HttpResponse<String> answer =
         HttpClient.newHttpClient()
             .send(

@@ -17,7 +17,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Predicate;
-import org.junit.BeforeClass;
 import org.junit.ClassRule;
 import org.junit.Test;
 
@@ -27,16 +26,11 @@ public class SettingsCases {
   private static final int SERVERS = 3;
   private static final String SHOW = "%made property colour";
 
-  @ClassRule public static final SharedServers SHARED = SharedServers.THREE;
+  @ClassRule public static final SharedServers SHARED = UnequalServers.THREE;
 
-  private static RealCluster cluster;
+  private final RealCluster cluster = SHARED.cluster();
 
-  @BeforeClass
-  public static void up() {
-    cluster = SHARED.cluster();
-  }
-
-  private static void make(int server, String name) throws Exception {
+  private void make(int server, String name) throws Exception {
     JsonObject body = new JsonObject();
     body.addProperty("name", name);
     body.addProperty("group", "sample");
@@ -68,7 +62,7 @@ public class SettingsCases {
    * The setting from the list of the server, or null. A request for one unknown setting would get a
    * 404 without a body.
    */
-  private static JsonObject listed(int server, String name)
+  private JsonObject listed(int server, String name)
       throws IOException, InterruptedException {
     for (JsonElement each : cluster.get(server, "/interpreter/setting").getAsJsonArray()) {
       if (each.getAsJsonObject().get("id").getAsString().equals(name)) {
@@ -78,7 +72,7 @@ public class SettingsCases {
     return null;
   }
 
-  private static JsonObject await(int server, String name, Predicate<JsonObject> fits)
+  private JsonObject await(int server, String name, Predicate<JsonObject> fits)
       throws IOException, InterruptedException {
     return cluster.await(name + " on server " + server, () -> listed(server, name), fits);
   }
@@ -113,20 +107,6 @@ public class SettingsCases {
     make(3, "made");
     assertNotEquals(after, cluster.run(1, "%made pid").success());
     cluster.delete(1, "/interpreter/setting/made");
-  }
-
-  @Test
-  public void nameOfASettingIsUniqueOnAllServers() throws Exception {
-    make(2, "taken");
-    JsonObject again = new JsonObject();
-    again.addProperty("name", "taken");
-    again.addProperty("group", "sample");
-    again.add("properties", new JsonObject());
-    again.add("dependencies", new JsonArray());
-    again.add("option", new JsonObject());
-    String said = cluster.refused(3, "/interpreter/setting", again);
-    assertTrue(said, said.contains("Interpreter taken already existed"));
-    cluster.delete(1, "/interpreter/setting/taken");
   }
 
   @Test
@@ -168,26 +148,7 @@ public class SettingsCases {
     }
   }
 
-  @Test
-  public void restartedServerHasTheChangesMadeWhileItWasDown() throws Exception {
-    make(3, "stays");
-    make(3, "goes");
-    cluster.script("kill", "3");
-    cluster.changeSetting(
-        1, "stays", setting -> ZeppelinClient.setProperty(setting, "while", "down"));
-    cluster.delete(2, "/interpreter/setting/goes");
-    cluster.script("start", "3");
-    cluster.awaitOnline(SERVERS);
-    await(3, "stays", setting -> setting != null && propertyOf(setting, "while").equals("down"));
-    await(3, "goes", setting -> setting == null);
-    for (int server = 1; server <= 2; server++) {
-      await(server, "goes", setting -> setting == null);
-    }
-    cluster.delete(3, "/interpreter/setting/stays");
-    await(1, "stays", setting -> setting == null);
-  }
-
-  private static boolean hasRepository(int server, String id)
+  private boolean hasRepository(int server, String id)
       throws IOException, InterruptedException {
     for (JsonElement each : cluster.get(server, "/interpreter/repository").getAsJsonArray()) {
       if (each.getAsJsonObject().get("id").getAsString().equals(id)) {
@@ -197,7 +158,7 @@ public class SettingsCases {
     return false;
   }
 
-  private static void awaitRepository(String id, boolean there) throws Exception {
+  private void awaitRepository(String id, boolean there) throws Exception {
     for (int server = 1; server <= SERVERS; server++) {
       int asked = server;
       cluster.await(

@@ -6,19 +6,27 @@ import org.junit.runner.RunWith;
 import org.junit.runners.Suite;
 import org.junit.runners.Suite.SuiteClasses;
 
-/** Runs the test classes about interpreter processes that share three servers. */
+/**
+ * Runs the test classes about interpreter processes and large results on three servers. The first
+ * one needs servers that were not restarted, and the last one leaves a server drained.
+ */
 @RunWith(Suite.class)
 @SuiteClasses({
+  DistantStartCases.class,
+  RefusedProcessCases.class,
+  DependencyCases.class,
   AdministrationCases.class,
   ConfCases.class,
   ExistingProcessCases.class,
   JobManagerCases.class,
-  PlacementCases.class,
   SettingsCases.class,
   StartingProcessCases.class,
   StoppedProcessCases.class,
+  MissedChangesCases.class,
+  LargeNotesCases.class,
+  SparkCases.class,
 })
 public class SharedProcessesIT {
 
-  @ClassRule public static final SharedServers SHARED = SharedServers.THREE;
+  @ClassRule public static final SharedServers SHARED = UnequalServers.THREE;
 }

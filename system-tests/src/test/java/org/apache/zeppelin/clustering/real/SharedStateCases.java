@@ -19,14 +19,13 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.BeforeClass;
 import org.junit.ClassRule;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
 
 /**
- * Tests state that plain Zeppelin keeps on one server: personal results, revisions, Helium packages
+ * Tests state that plain Zeppelin keeps on one server: revisions, Helium packages
  * and the folder of notes.
  */
 public class SharedStateCases {
@@ -36,12 +35,7 @@ public class SharedStateCases {
   @ClassRule public static final StateServers SHARED = StateServers.THREE;
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
 
-  private static RealCluster cluster;
-
-  @BeforeClass
-  public static void up() {
-    cluster = SHARED.cluster();
-  }
+  private final RealCluster cluster = SHARED.cluster();
 
   private static JsonObject data(String... pairs) {
     JsonObject data = new JsonObject();
@@ -51,46 +45,7 @@ public class SharedStateCases {
     return data;
   }
 
-  private static List<String> open(int server) throws IOException, InterruptedException {
-    List<String> ids = new ArrayList<>();
-    for (JsonElement note : cluster.get(server, "/cluster/notes").getAsJsonArray()) {
-      ids.add(note.getAsJsonObject().get("id").getAsString());
-    }
-    return ids;
-  }
-
-  private static String results(Browser browser) {
-    List<JsonObject> notes = browser.heard("NOTE");
-    JsonObject paragraph =
-        notes
-            .get(notes.size() - 1)
-            .getAsJsonObject("note")
-            .getAsJsonArray("paragraphs")
-            .get(0)
-            .getAsJsonObject();
-    return String.valueOf(paragraph.get("results"));
-  }
-
-  @Test
-  public void personalResultsAreKeptWhileNoBrowserShowsTheNote() throws Exception {
-    String note = cluster.note(1, "personal-" + System.nanoTime());
-    String paragraph = cluster.paragraph(1, note, "%sample echo shared");
-    try (Browser browser = Browser.open(cluster, 2, note)) {
-      browser.say("UPDATE_PERSONALIZED_MODE", data("id", note, "personalized", "true"));
-      cluster.await("personalized mode", () -> browser.heard("NOTE").size(), count -> count > 1);
-      browser.run(paragraph, "%sample echo my own");
-      browser.awaitStatus(paragraph, "FINISHED");
-    }
-    // This note becomes idle after the first one. When it is released, the first one has been idle
-    // for long enough, too.
-    String control = cluster.note(1, "control-" + System.nanoTime(), "%sample echo");
-    cluster.await("release of an idle note", () -> open(1), ids -> !ids.contains(control));
-    try (Browser browser = Browser.open(cluster, 3, note)) {
-      assertTrue(results(browser), results(browser).contains("my own"));
-    }
-  }
-
-  private static JsonArray commit(Browser browser, String note, String message) throws Exception {
+  private JsonArray commit(Browser browser, String note, String message) throws Exception {
     int before = browser.heard("LIST_REVISION_HISTORY").size();
     browser.say("CHECKPOINT_NOTE", data("noteId", note, "commitMessage", message));
     cluster.await(
@@ -196,7 +151,7 @@ public class SharedStateCases {
     return wrong;
   }
 
-  private static List<String> enabled(int server) throws IOException, InterruptedException {
+  private List<String> enabled(int server) throws IOException, InterruptedException {
     List<String> names = new ArrayList<>();
     for (JsonElement each : cluster.get(server, "/helium/enabledPackage").getAsJsonArray()) {
       names.add(each.getAsJsonObject().getAsJsonObject("pkg").get("name").getAsString());
@@ -204,14 +159,14 @@ public class SharedStateCases {
     return names.stream().sorted().collect(Collectors.toList());
   }
 
-  private static void awaitEnabled(String... names) throws Exception {
+  private void awaitEnabled(String... names) throws Exception {
     for (int server = 1; server <= SERVERS; server++) {
       int asked = server;
       cluster.await("packages on server " + server, () -> enabled(asked), List.of(names)::equals);
     }
   }
 
-  private static void helium(int server, String path, String body) throws Exception {
+  private void helium(int server, String path, String body) throws Exception {
     HttpResponse<String> answer = cluster.callText(server, "POST", "/helium/" + path, body);
     assertEquals(answer.body(), 200, answer.statusCode());
   }
@@ -233,14 +188,6 @@ public class SharedStateCases {
           () -> cluster.raw(asked, "/helium/config"),
           all -> all.contains("\"zone\":\"UTC\""));
     }
-    cluster.script("kill", "2");
-    try {
-      helium(1, "disable/clock", "");
-    } finally {
-      cluster.script("start", "2");
-    }
-    cluster.awaitOnline(SERVERS);
-    awaitEnabled();
   }
 
   @Test

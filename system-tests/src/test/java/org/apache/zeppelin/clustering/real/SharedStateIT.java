@@ -6,14 +6,21 @@ import org.junit.runner.RunWith;
 import org.junit.runners.Suite;
 import org.junit.runners.Suite.SuiteClasses;
 
-/** Runs the test classes about state of notes and processes that share three servers. */
+/**
+ * Runs the test classes for three servers that share a directory of notes. The first one expects
+ * servers that have had no fault, and the last one leaves a server down.
+ */
 @RunWith(Suite.class)
 @SuiteClasses({
+  HangingDirectoryCases.class,
+  SharedFoldersCases.class,
   ReplacedNotesCases.class,
   SharedStateCases.class,
   SharedValuesCases.class,
   VisitsCases.class,
   VisitorsCases.class,
+  TwoStoragesCases.class,
+  UnsharedDirectoryCases.class,
 })
 public class SharedStateIT {
 

@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
-import org.junit.BeforeClass;
 import org.junit.ClassRule;
 import org.junit.Test;
 
@@ -29,16 +28,11 @@ public class SparkCases {
   private static final int SERVERS = 3;
   private static final int ROWS = 50;
 
-  @ClassRule public static final SharedServers SHARED = HeavyWorkIT.SHARED;
+  @ClassRule public static final SharedServers SHARED = UnequalServers.THREE;
 
-  private static RealCluster cluster;
+  private final RealCluster cluster = SHARED.cluster();
 
-  @BeforeClass
-  public static void up() {
-    cluster = SHARED.cluster();
-  }
-
-  private static String status(int server, String note, String paragraph)
+  private String status(int server, String note, String paragraph)
       throws IOException, InterruptedException {
     return cluster.paragraphOf(server, note, paragraph).get("status").getAsString();
   }
@@ -51,7 +45,7 @@ public class SparkCases {
   }
 
   @Test
-  public void sharedDriverSurvivesTheLossOfItsManagerAndEndsWithARestart() throws Exception {
+  public void sharedDriverSurvivesTheLossOfItsManagerAndEndsWithADrain() throws Exception {
     cluster.run(1, "%spark create temporary view numbers as select id from range(10)").success();
     assertEquals("45", cluster.run(2, "%spark select sum(id) from numbers").success());
     JsonObject process = cluster.process(3, "spark");
@@ -83,32 +77,26 @@ public class SparkCases {
     assertEquals("45", cluster.run(third, "%spark select sum(id) from numbers").success());
     assertEquals(driver.pid(), cluster.process(third, "spark").get("pid").getAsLong());
     assertNotEquals(process.get("server"), cluster.process(third, "spark").get("server"));
-    cluster.put(third, "/interpreter/setting/restart/spark", null);
-    cluster.await("end of the driver", driver::isAlive, alive -> !alive);
-    cluster.await("the end of the process", () -> cluster.processes(owner), List::isEmpty);
     cluster.script("start", String.valueOf(manager));
     cluster.awaitOnline(SERVERS);
+    int next = cluster.manager(third, "spark");
+    drainDuringAStreamingQuery(cluster.id(next), next == third ? owner : third);
+    cluster.await("end of the driver", driver::isAlive, alive -> !alive);
   }
 
-  @Test
-  public void aDrainWithRestartWaitsForAStreamingQueryAndNamesIt() throws Exception {
-    cluster.run(1, "%spark stream sales").success();
-    String id = cluster.process(1, "spark").get("server").getAsString();
-    int other = cluster.numberOf(1, id) % SERVERS + 1;
+  /** The drain waits for the query and names it. */
+  private void drainDuringAStreamingQuery(String id, int other) throws Exception {
+    cluster.run(other, "%spark stream sales").success();
     CommandLine.run(cluster, other, "drain", id, "--processes", "restart");
-    try {
-      cluster.await(
-          "the name of the query",
-          () -> CommandLine.run(cluster, other, "servers"),
-          said -> said.contains("waiting for spark-shared_process (streaming queries: sales)"));
-      cluster.await(
-          "a waiting driver below the default of idle.cpu.percent",
-          () -> cluster.statusOfProcess("spark"),
-          it -> it.has("cpuUsed") && it.get("cpuUsed").getAsLong() < 100);
-      cluster.run(other, "%spark stop").success();
-      cluster.await("the end of the process", () -> cluster.processes(other), List::isEmpty);
-    } finally {
-      CommandLine.run(cluster, other, "undrain", id);
-    }
+    cluster.await(
+        "the name of the query",
+        () -> CommandLine.run(cluster, other, "servers"),
+        said -> said.contains("waiting for spark-shared_process (streaming queries: sales)"));
+    cluster.await(
+        "a waiting driver below the default of idle.cpu.percent",
+        () -> cluster.statusOfProcess("spark"),
+        it -> it.has("cpuUsed") && it.get("cpuUsed").getAsLong() < 100);
+    cluster.run(other, "%spark stop").success();
+    cluster.await("the end of the process", () -> cluster.processes(other), List::isEmpty);
   }
 }

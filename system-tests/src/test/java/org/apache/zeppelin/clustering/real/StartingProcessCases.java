@@ -30,7 +30,7 @@ public class StartingProcessCases {
   /** Longer than the tests wait, so that no second start hides a lost registration. */
   private static final String CONNECT_TIMEOUT_MILLIS = "200000";
 
-  @ClassRule public static final SharedServers SHARED = SharedServers.THREE;
+  @ClassRule public static final SharedServers SHARED = UnequalServers.THREE;
 
   private final RealCluster cluster = SHARED.cluster();
 

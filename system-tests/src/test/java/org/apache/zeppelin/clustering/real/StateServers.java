@@ -10,7 +10,7 @@ import org.junit.rules.TemporaryFolder;
 
 /**
  * Shared servers without logins that soon release notes which nobody uses, and that offer two
- * Helium packages.
+ * Helium packages. They share a Git storage, and a {@link SecondFolder} behind it.
  */
 final class StateServers extends SharedServers {
 
@@ -21,7 +21,11 @@ final class StateServers extends SharedServers {
 
   private StateServers() {
     super(
+        // The cases show %md without running it.
+        Launcher.with(Unusual.NO_WARMING, Unusual.LONG_ELECTIONS),
         RealCluster.SHARED_STORAGE,
+        "zeppelin.notebook.storage=org.apache.zeppelin.notebook.repo.GitNotebookRepo,"
+            + SecondFolder.class.getName(),
         "zeppelin.cluster.note.idle.ms=2000",
         "zeppelin.cluster.rpc.threads.max=" + CONNECTIONS,
         "zeppelin.cluster.placement.policy=spread",
@@ -45,6 +49,15 @@ final class StateServers extends SharedServers {
       helium.addProperty("icon", "");
       Files.writeString(registry.resolve(name + ".json"), helium.toString());
     }
-    return settingsAnd("--set", "zeppelin.helium.registry=" + registry);
+    Path plugins = files.newFolder("plugins").toPath();
+    StoragePlugin.install(plugins, SecondFolder.class);
+    return settingsAnd(
+        "--set", "zeppelin.helium.registry=" + registry,
+        "--set", "zeppelin.plugins.dir=" + plugins);
+  }
+
+  /** The directory of the first storage. */
+  Path notes() {
+    return dir().resolve("notebook");
   }
 }

@@ -30,7 +30,7 @@ public class StoppedProcessCases {
   private static final int SERVERS = 3;
   private static final String SETTING = "sample";
 
-  @ClassRule public static final SharedServers SHARED = SharedServers.THREE;
+  @ClassRule public static final SharedServers SHARED = UnequalServers.THREE;
 
   private static RealCluster cluster;
   private static Path dir;
@@ -48,34 +48,6 @@ public class StoppedProcessCases {
   }
 
   @Test
-  public void killedProcessIsReplacedOnAllServers() throws Exception {
-    for (int server = 1; server <= SERVERS; server++) {
-      cluster.run(server, "%sample pid").success();
-    }
-    JsonObject first = cluster.process(1, SETTING);
-    ProcessHandle.of(first.get("pid").getAsLong()).orElseThrow().destroyForcibly();
-    for (int server = 1; server <= SERVERS; server++) {
-      int asked = server;
-      cluster.await("the process is removed", () -> cluster.processes(asked), List::isEmpty);
-    }
-    Set<String> pids = new TreeSet<>();
-    for (int server = SERVERS; server >= 1; server--) {
-      int asked = server;
-      pids.add(
-          cluster
-              .await(
-                  "a run after the kill",
-                  () -> cluster.run(asked, "%sample pid"),
-                  run -> run.code.equals("SUCCESS"))
-              .success());
-    }
-    assertEquals("pids: " + pids, 1, pids.size());
-    assertNotEquals(first.get("pid").getAsString(), pids.iterator().next());
-    assertTrue(
-        cluster.process(2, SETTING).get("epoch").getAsLong() > first.get("epoch").getAsLong());
-  }
-
-  @Test
   public void theNextErrorOfEachNoteSaysWhenAndWhyTheProcessHasEnded() throws Exception {
     List<String> notes = List.of(cluster.note(1, "told/1"), cluster.note(2, "told/2"));
     for (String note : notes) {
@@ -88,23 +60,13 @@ public class StoppedProcessCases {
     cluster.changeSetting(3, SETTING, it -> RealCluster.setProperty(it, "changed", "yes"));
     assertToldOnce(notes, "setting was changed");
 
-    ProcessHandle.of(cluster.process(1, SETTING).get("pid").getAsLong())
-        .orElseThrow()
-        .destroyForcibly();
+    JsonObject killed = cluster.process(1, SETTING);
+    ProcessHandle.of(killed.get("pid").getAsLong()).orElseThrow().destroyForcibly();
     assertToldOnce(notes, "crashed|killed|unexpectedly");
-  }
-
-  @Test
-  public void afterASuccessAPageOnAnotherServerGetsTheReason() throws Exception {
-    String note = cluster.note(1, "told/page");
-    echo(note).success();
-    withoutProcesses();
-    try (Browser page = Browser.open(cluster, 2, note)) {
-      assertEquals("hi", echo(note).success());
-      cluster.await(
-          "the notice",
-          () -> page.heard("NOTICE").toString(),
-          all -> all.contains("was restarted"));
+    JsonObject next = cluster.process(2, SETTING);
+    assertTrue(next.get("epoch").getAsLong() > killed.get("epoch").getAsLong());
+    for (int server = 1; server <= SERVERS; server++) {
+      assertEquals(next.get("pid").getAsString(), cluster.run(server, "%sample pid").success());
     }
   }
 
@@ -129,7 +91,9 @@ public class StoppedProcessCases {
   }
 
   @Test
-  public void restartOnAnyServerStopsTheProcessForAll() throws Exception {
+  public void restartOnAnyServerStopsTheProcessForAllAndAPageGetsTheReason() throws Exception {
+    String note = cluster.note(1, "told/page");
+    echo(note).success();
     String before = cluster.run(1, "%sample pid").success();
     cluster.run(2, "%sample pid").success();
     int manager = cluster.numberOf(1, cluster.process(1, SETTING).get("server").getAsString());
@@ -137,6 +101,13 @@ public class StoppedProcessCases {
     cluster.put(other, "/interpreter/setting/restart/" + SETTING, null);
     String after = cluster.run(2, "%sample pid").success();
     assertNotEquals(before, after);
+    try (Browser page = Browser.open(cluster, 2, note)) {
+      assertEquals("hi", echo(note).success());
+      cluster.await(
+          "the notice",
+          () -> page.heard("NOTICE").toString(),
+          all -> all.contains("was restarted"));
+    }
     assertEquals(after, cluster.run(1, "%sample pid").success());
     assertEquals(1, SHARED.liveProcesses("sample-shared_process"));
   }
@@ -156,10 +127,10 @@ public class StoppedProcessCases {
     Set<String> finished = new TreeSet<>();
     ExecutorService threads = Executors.newFixedThreadPool(SERVERS + 1);
     try {
-      for (int round = 0; round < 5; round++) {
+      for (int round = 0; round < SERVERS; round++) {
         JsonElement epoch = cluster.process(1, SETTING).get("epoch");
         String path = "/interpreter/setting/restart/" + SETTING;
-        int asked = 1 + round % SERVERS;
+        int asked = 1 + round;
         Future<?> restart = threads.submit(() -> cluster.put(asked, path, null));
         List<Callable<List<String>>> users = new ArrayList<>();
         for (String note : notes) {

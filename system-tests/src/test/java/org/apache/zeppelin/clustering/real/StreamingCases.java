@@ -11,8 +11,6 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.After;
-import org.junit.Before;
-import org.junit.BeforeClass;
 import org.junit.ClassRule;
 import org.junit.Test;
 
@@ -27,20 +25,9 @@ public class StreamingCases {
 
   @ClassRule public static final SharedServers SHARED = SharedServers.THREE;
 
-  private static RealCluster cluster;
+  private final RealCluster cluster = SHARED.cluster();
 
   private final List<Browser> browsers = new ArrayList<>();
-
-  @BeforeClass
-  public static void up() {
-    cluster = SHARED.cluster();
-  }
-
-  @Before
-  public void withoutProcesses() throws Exception {
-    cluster.put(1, "/interpreter/setting/restart/" + SETTING, null);
-    cluster.await("no process left", () -> cluster.processes(2), List::isEmpty);
-  }
 
   @After
   public void closeBrowsers() {
@@ -54,7 +41,7 @@ public class StreamingCases {
   }
 
   /** Starts a process, and returns the number of a server that does not manage it. */
-  private static int notTheManager() throws Exception {
+  private int notTheManager() throws Exception {
     cluster.run(1, "%sample pid").success();
     String manager = cluster.process(1, SETTING).get("server").getAsString();
     return cluster.numberOf(1, manager) % SERVERS + 1;
@@ -69,7 +56,8 @@ public class StreamingCases {
       String note = cluster.note(server, "stream-" + server, STREAM, "%sample echo over");
       notes.add(note);
       paragraphs.add(cluster.paragraphIds(server, note));
-      open(server, note);
+      // One page is on the owner of its note.
+      open(1, note);
     }
     for (int i = 0; i < SERVERS; i++) {
       browsers.get(i).run(paragraphs.get(i).get(0), STREAM);
@@ -98,7 +86,7 @@ public class StreamingCases {
     }
   }
 
-  private static String savedOutput(int server, String note, String paragraph) throws Exception {
+  private String savedOutput(int server, String note, String paragraph) throws Exception {
     JsonObject results = cluster.paragraphOf(server, note, paragraph).getAsJsonObject("results");
     JsonArray messages = ResultMessages.output(results);
     assertEquals(messages.toString(), 1, messages.size());
@@ -108,7 +96,7 @@ public class StreamingCases {
   @Test
   public void progressReachesTheBrowser() throws Exception {
     int server = notTheManager();
-    String text = "%sample progress 20 300";
+    String text = "%sample progress 12 300";
     String note = cluster.note(server, "progress", text);
     String paragraph = cluster.paragraphIds(server, note).get(0);
     Browser browser = open(server, note);

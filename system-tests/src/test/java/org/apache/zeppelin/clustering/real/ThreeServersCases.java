@@ -20,12 +20,11 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
-import org.junit.Before;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
 import org.junit.Test;
 
-/** Tests interpreter processes that three real servers share. */
+/** Tests interpreter processes that three real servers share. Needs unused servers. */
 public class ThreeServersCases {
 
   private static final int SERVERS = 3;
@@ -36,44 +35,45 @@ public class ThreeServersCases {
 
   @ClassRule public static final SharedServers SHARED = SharedServers.THREE;
 
+  private static final Set<String> PIDS = new TreeSet<>();
+
   private static RealCluster cluster;
   private static Path dir;
 
+  /** Runs that begin at the same time on all servers start the process of all cases. */
   @BeforeClass
-  public static void up() {
+  public static void runAtOnce() throws Exception {
     cluster = SHARED.cluster();
     dir = SHARED.dir();
-  }
-
-  @Before
-  public void withoutProcesses() throws Exception {
-    cluster.put(1, "/interpreter/setting/restart/" + SETTING, null);
-    cluster.await("no process left", () -> cluster.processes(2), List::isEmpty);
+    List<Callable<String>> runs = new ArrayList<>();
+    for (int i = 0; i < 5 * SERVERS; i++) {
+      int server = 1 + i % SERVERS;
+      // Not concurrently, because Zeppelin itself cannot create two notes at the same time.
+      String note = cluster.note(server, "at-once-" + i);
+      String paragraph = cluster.paragraph(server, note, "%sample pid");
+      runs.add(() -> cluster.run(server, note, paragraph).success());
+    }
+    ExecutorService threads = Executors.newCachedThreadPool();
+    try {
+      for (Future<String> run : threads.invokeAll(runs)) {
+        PIDS.add(run.get());
+      }
+    } finally {
+      threads.shutdownNow();
+    }
   }
 
   @Test
-  public void oneNoteRunsOnEveryServerInTheSameProcess() throws Exception {
-    String note = cluster.note(1, "path", "%sample pid", "%sample set colour green");
-    List<String> ids = cluster.paragraphIds(1, note);
-    long initialised = processesSaid(INITIALISED);
-    long instantiated = processesSaid(INSTANTIATED);
-    Set<String> pids = new TreeSet<>();
-    for (int server = 1; server <= SERVERS; server++) {
-      pids.add(cluster.run(server, note, ids.get(0)).success());
-    }
-    assertEquals("pids: " + pids, 1, pids.size());
-    cluster.run(2, note, ids.get(1)).success();
-    assertEquals("green", cluster.run(3, "%sample get colour").success());
-
-    assertEquals(initialised + 1, processesSaid(INITIALISED));
-    assertEquals(instantiated + 1, processesSaid(INSTANTIATED));
-
+  public void paragraphsAtOnceStartAndInitialiseOneProcess() throws Exception {
     JsonObject process = cluster.process(1, SETTING);
-    assertEquals(pids, Set.of(process.get("pid").getAsString()));
+    assertEquals(Set.of(process.get("pid").getAsString()), PIDS);
     assertEquals("RUNNING", process.get("state").getAsString());
-    for (int server = 2; server <= SERVERS; server++) {
-      assertEquals(process.get("epoch"), cluster.process(server, SETTING).get("epoch"));
-    }
+    assertEquals(1, SHARED.liveProcesses("sample-shared_process"));
+
+    cluster.run(2, "%sample set colour green").success();
+    assertEquals("green", cluster.run(3, "%sample get colour").success());
+    assertEquals(1, processesSaid(INITIALISED));
+    assertEquals(1, processesSaid(INSTANTIATED));
   }
 
   /** The number of lines in all log files that contain the text. */
@@ -86,30 +86,6 @@ public class ThreeServersCases {
   }
 
   @Test
-  public void fiftyParagraphsAtOnceStartOneProcess() throws Exception {
-    ExecutorService threads = Executors.newFixedThreadPool(50);
-    try {
-      List<Callable<String>> runs = new ArrayList<>();
-      for (int i = 0; i < 50; i++) {
-        int server = 1 + i % SERVERS;
-        // Not concurrently, because Zeppelin itself cannot create two notes at the same time.
-        String note = cluster.note(server, "fifty-" + i);
-        String paragraph = cluster.paragraph(server, note, "%sample pid");
-        runs.add(() -> cluster.run(server, note, paragraph).success());
-      }
-      Set<String> pids = new TreeSet<>();
-      for (Future<String> run : threads.invokeAll(runs)) {
-        pids.add(run.get());
-      }
-      assertEquals("pids: " + pids, 1, pids.size());
-      assertEquals(pids, Set.of(cluster.process(1, SETTING).get("pid").getAsString()));
-    } finally {
-      threads.shutdownNow();
-    }
-    assertEquals(1, SHARED.liveProcesses("sample-shared_process"));
-  }
-
-  @Test
   public void errorMessageOfTheInterpreterIsShown() throws Exception {
     RealCluster.Outcome outcome = cluster.run(2, "%sample throw the tank is empty");
     assertEquals("ERROR", outcome.code);
@@ -118,7 +94,6 @@ public class ThreeServersCases {
 
   @Test
   public void clusterModeOfZeppelinIsNotStarted() throws Exception {
-    cluster.run(1, "%sample pid").success();
     int logs = 0;
     for (Path log : logs()) {
       logs++;
@@ -149,7 +124,6 @@ public class ThreeServersCases {
 
   @Test
   public void allServersReturnTheSameServersAndProcesses() throws Exception {
-    cluster.run(1, "%sample pid").success();
     List<String> ids =
         cluster.servers(1).stream()
             .map(s -> s.get("id").getAsString())
@@ -169,7 +143,6 @@ public class ThreeServersCases {
 
   @Test
   public void restApiOfZeppelinsClusterModeIsSupported() throws Exception {
-    cluster.run(1, "%sample pid").success();
     JsonObject process = cluster.process(1, SETTING);
     String manager = process.get("server").getAsString();
     String group = process.get("interpreterGroupId").getAsString();

@@ -10,9 +10,16 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.stream.Stream;
-import org.junit.BeforeClass;
 import org.junit.ClassRule;
 import org.junit.Test;
 
@@ -20,18 +27,14 @@ import org.junit.Test;
 public class TwoStoragesCases {
 
   private static final int SERVERS = 3;
+  private static final int STUDENTS = 40;
 
-  @ClassRule public static final SharedServers SHARED = SharedDirectoryIT.SHARED;
+  @ClassRule public static final StateServers SHARED = StateServers.THREE;
 
-  private static RealCluster cluster;
-
-  @BeforeClass
-  public static void up() {
-    cluster = SHARED.cluster();
-  }
+  private final RealCluster cluster = SHARED.cluster();
 
   private static Path folder(String suffix) {
-    return Path.of(SharedDirectoryIT.notes() + suffix);
+    return Path.of(SHARED.notes() + suffix);
   }
 
   private static Path file(String suffix, String note) throws IOException {
@@ -53,7 +56,7 @@ public class TwoStoragesCases {
     Files.writeString(file, note.toString());
   }
 
-  private static void reloadNotes(int server) throws Exception {
+  private void reloadNotes(int server) throws Exception {
     cluster.get(server, "/notebook-repositories/reload");
   }
 
@@ -99,5 +102,35 @@ public class TwoStoragesCases {
           answer -> answer.startsWith("200") && answer.contains("%md copied"));
     }
     assertTrue(Files.readString(file("", copy)).contains("%md copied"));
+  }
+
+  @Test
+  public void fortyUsersCanCloneANoteConcurrentlyOnASlowStorage() throws Exception {
+    String lesson = cluster.note(1, "lesson", "%md hello");
+    ExecutorService students = Executors.newFixedThreadPool(STUDENTS);
+    Set<String> clones = new HashSet<>();
+    try {
+      List<Callable<String>> clicks = new ArrayList<>();
+      for (int i = 0; i < STUDENTS; i++) {
+        int server = 1 + i % SERVERS;
+        JsonObject name = new JsonObject();
+        name.addProperty("name", SecondFolder.SLOW + i);
+        name.addProperty("notePath", "/" + SecondFolder.SLOW + i);
+        clicks.add(() -> cluster.post(server, "/notebook/" + lesson, name).getAsString());
+      }
+      for (Future<String> clone : students.invokeAll(clicks)) {
+        clones.add(clone.get());
+      }
+    } finally {
+      students.shutdownNow();
+    }
+    assertEquals(STUDENTS, clones.size());
+    for (int server = 1; server <= SERVERS; server++) {
+      int asked = server;
+      cluster.await(
+          "all clones in the list of server " + server,
+          () -> cluster.get(asked, "/notebook").toString(),
+          list -> clones.stream().allMatch(list::contains));
+    }
   }
 }

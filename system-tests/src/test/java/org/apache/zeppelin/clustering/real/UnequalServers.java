@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 import org.junit.rules.TemporaryFolder;
 
 /**
- * Shared servers that differ. Processes prefer server 2, which has the label "second". For the
- * notes of server 3, all servers are full.
+ * Shared servers that differ. Processes prefer server 2, which has the label "second". They have
+ * Spark, and room for large notes.
  */
 final class UnequalServers extends SharedServers {
 
@@ -58,11 +58,15 @@ final class UnequalServers extends SharedServers {
 
   private UnequalServers() {
     super(
-        Launcher.with(Unusual.LONG_ELECTIONS),
+        // The cases count processes, and choose the owners of their notes.
+        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS),
+        "zeppelin.jobmanager.enable=true",
+        "zeppelin.websocket.max.text.message.size=100000000",
+        "zeppelin.interpreter.output.limit=100000000",
         "2:zeppelin.cluster.labels=second",
         "2:zeppelin.cluster.weight=1000",
-        "3:zeppelin.cluster.placement.threshold.memory=0.0001",
-        "zeppelin.cluster.placement.wait.ms=5000");
+        // DependencyCases waits for this limit.
+        "zeppelin.cluster.placement.wait.ms=10000");
   }
 
   @Override
@@ -74,6 +78,8 @@ final class UnequalServers extends SharedServers {
     Files.writeString(Path.of(hosts + "2"), known + "127.0.0.1 " + CONTAINER + "\n");
     Files.writeString(Path.of(hosts + "3"), known);
     return Map.of(
+        "ZEPPELIN_MEM", "-Xmx1g",
+        "ZEPPELIN_INTP_MEM", "-Xmx512m",
         "ZEPPELIN_JAVA_OPTS", RealCluster.FAST_START + " -Djdk.net.hosts.file=" + hosts + "{n}");
   }
 
@@ -81,7 +87,8 @@ final class UnequalServers extends SharedServers {
   String[] options(TemporaryFolder files) throws IOException {
     runner = Files.writeString(files.newFile("runner.sh").toPath(), RUNNER);
     Files.setPosixFilePermissions(runner, PosixFilePermissions.fromString("rwxr-xr-x"));
-    return settingsAnd("--set", "zeppelin.interpreter.remoterunner=" + runner);
+    return settingsAnd(
+        "--interpreter", SparkCases.INTERPRETER, "--set", "zeppelin.interpreter.remoterunner=" + runner);
   }
 
   @Override

@@ -14,11 +14,11 @@ import org.junit.Test;
 /** Tests servers that get a copy of the directory that the cluster shares. */
 public class UnsharedDirectoryCases {
 
-  @ClassRule public static final SharedServers SHARED = SharedDirectoryIT.SHARED;
+  @ClassRule public static final StateServers SHARED = StateServers.THREE;
 
   private final RealCluster cluster = SHARED.cluster();
   private final Path dir = SHARED.dir();
-  private final Path notes = SharedDirectoryIT.notes();
+  private final Path notes = SHARED.notes();
 
   @Test
   public void aServerDoesNotRunOnACopyOfTheDirectory() throws Exception {

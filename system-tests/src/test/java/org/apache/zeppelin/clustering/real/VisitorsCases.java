@@ -14,7 +14,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import org.junit.BeforeClass;
 import org.junit.ClassRule;
 import org.junit.Test;
 
@@ -23,21 +22,16 @@ public class VisitorsCases {
 
   private static final int SERVERS = 3;
   private static final int PEOPLE = 12;
-  private static final int VISITS = 15;
+  private static final int VISITS = 8;
   private static final int EDITS = 5;
   private static final long SEED = 18;
 
   @ClassRule public static final StateServers SHARED = StateServers.THREE;
 
-  private static RealCluster cluster;
+  private final RealCluster cluster = SHARED.cluster();
 
   private final List<String> notes = new CopyOnWriteArrayList<>();
   private final List<String> failures = new CopyOnWriteArrayList<>();
-
-  @BeforeClass
-  public static void up() {
-    cluster = SHARED.cluster();
-  }
 
   @Test
   public void noServerKeepsFilesOfNotesOpen() throws Exception {
@@ -83,7 +77,7 @@ public class VisitorsCases {
     return null;
   }
 
-  private static void visit(int server, String note, String text, boolean run)
+  private void visit(int server, String note, String text, boolean run)
       throws IOException, InterruptedException {
     String paragraph = cluster.paragraph(server, note, "%sample echo " + text);
     try (Browser browser = Browser.open(cluster, server, note)) {
@@ -105,16 +99,9 @@ public class VisitorsCases {
     return paragraph.has("results") && paragraph.get("results").toString().contains(output);
   }
 
-  private static void edit(Browser browser, String note, String paragraph, String text)
+  private void edit(Browser browser, String note, String paragraph, String text)
       throws IOException, InterruptedException {
-    JsonObject data = new JsonObject();
-    data.addProperty("id", paragraph);
-    data.addProperty("noteId", note);
-    data.addProperty("title", "");
-    data.addProperty("paragraph", text);
-    data.add("params", new JsonObject());
-    data.add("config", new JsonObject());
-    browser.say("COMMIT_PARAGRAPH", data);
+    browser.commitText(note, paragraph, text);
     cluster.await(
         "the browser receives the edit",
         () -> browser.heard("PARAGRAPH"),

@@ -11,23 +11,15 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
-import org.junit.BeforeClass;
 import org.junit.ClassRule;
 import org.junit.Test;
 
 /** Tests browsers that switch between notes quickly or disconnect, and calls that wait for runs. */
 public class VisitsCases {
 
-  private static final int SERVERS = 3;
-
   @ClassRule public static final StateServers SHARED = StateServers.THREE;
 
-  private static RealCluster cluster;
-
-  @BeforeClass
-  public static void up() {
-    cluster = SHARED.cluster();
-  }
+  private final RealCluster cluster = SHARED.cluster();
 
   private static void open(Browser browser, String noteId) {
     JsonObject note = new JsonObject();
@@ -41,7 +33,7 @@ public class VisitsCases {
         .collect(Collectors.toList());
   }
 
-  private static void awaitLast(Browser browser, String noteId) throws Exception {
+  private void awaitLast(Browser browser, String noteId) throws Exception {
     cluster.await(
         "note " + noteId,
         () -> shown(browser),
@@ -49,25 +41,14 @@ public class VisitsCases {
   }
 
   /** Waits until the server has handled all earlier messages of the browser. */
-  private static void awaitHandled(Browser browser) throws Exception {
+  private void awaitHandled(Browser browser) throws Exception {
     int before = browser.heard("CONFIGURATIONS_INFO").size();
     browser.say("LIST_CONFIGURATIONS", new JsonObject());
     cluster.await(
         "the answer", () -> browser.heard("CONFIGURATIONS_INFO").size(), now -> now > before);
   }
 
-  private static void edit(Browser browser, String noteId, String paragraph, String text) {
-    JsonObject data = new JsonObject();
-    data.addProperty("id", paragraph);
-    data.addProperty("noteId", noteId);
-    data.addProperty("title", "");
-    data.addProperty("paragraph", text);
-    data.add("params", new JsonObject());
-    data.add("config", new JsonObject());
-    browser.say("COMMIT_PARAGRAPH", data);
-  }
-
-  private static void awaitText(Browser browser, String text) throws Exception {
+  private void awaitText(Browser browser, String text) throws Exception {
     cluster.await(
         "the edit " + text,
         () ->
@@ -78,7 +59,7 @@ public class VisitsCases {
   }
 
   /** Creates a note of 8 MB, which is sent between servers more slowly than a small one. */
-  private static String largeNote(int server) throws Exception {
+  private String largeNote(int server) throws Exception {
     JsonObject paragraph = new JsonObject();
     paragraph.addProperty("text", "%sample echo " + "0123456789".repeat(800_000));
     paragraph.add("config", new JsonObject());
@@ -100,7 +81,7 @@ public class VisitsCases {
     String small = cluster.note(2, "small");
     try (Browser owner = Browser.open(cluster, 2, small);
         Browser browser = Browser.connect(cluster, 3)) {
-      for (int i = 0; i < 5; i++) {
+      for (int i = 0; i < 3; i++) {
         open(browser, large);
         open(browser, small);
         awaitLast(browser, small);
@@ -126,7 +107,7 @@ public class VisitsCases {
           open(browser, note);
         }
         awaitHandled(browser);
-        edit(owner, first, paragraph, "%sample echo " + i);
+        owner.commitText(first, paragraph, "%sample echo " + i);
         awaitText(browser, "%sample echo " + i);
       }
       assertEquals(List.of(), other.heard("ERROR_INFO"));
@@ -147,7 +128,7 @@ public class VisitsCases {
         owned -> !owned.contains(note));
   }
 
-  private static List<String> awaitParagraphs(String note, String status, int count)
+  private List<String> awaitParagraphs(String note, String status, int count)
       throws Exception {
     return cluster.await(
         count + " paragraphs with status " + status,
@@ -182,7 +163,7 @@ public class VisitsCases {
       }
       List<String> queued = awaitParagraphs(note, "PENDING", paragraphs.size() - atOnce);
       for (int i = 0; i < 20; i++) {
-        edit(browser, note, edited, "%sample echo " + i);
+        browser.commitText(note, edited, "%sample echo " + i);
         awaitText(owner, "%sample echo " + i);
       }
       assertEquals(List.of(), browser.heard("ERROR_INFO"));

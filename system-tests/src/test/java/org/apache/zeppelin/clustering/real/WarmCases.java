@@ -12,7 +12,6 @@ import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -24,15 +23,15 @@ import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.chaos.Shell;
-import org.junit.AfterClass;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
 
 /** Tests interpreters that are started before they are needed. Each case has its own setting. */
-public class WarmIT {
+public class WarmCases {
 
+  @ClassRule public static final SharedServers SHARED = MirrorServers.TWO;
   @ClassRule public static final TemporaryFolder FILES = new TemporaryFolder();
 
   private static final int SERVERS = 2;
@@ -44,38 +43,8 @@ public class WarmIT {
 
   @BeforeClass
   public static void up() throws Exception {
-    Path shiro = FILES.newFile("shiro.ini").toPath();
-    Files.writeString(
-        shiro,
-        "[users]\nann = spring, admin\nbob = autumn\ncat = winter\n"
-            + Files.readString(Balancer.conf("shiro-cluster.ini"))
-            + "[roles]\nadmin = *\n[urls]\n/api/version = anon\n/** = authc\n");
-    cluster =
-        Launcher.with(Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
-            .up(
-                FILES.newFolder().toPath(),
-                SERVERS,
-                "--shiro",
-                shiro.toString(),
-                "--set",
-                "zeppelin.cluster.warm.lead.ms=10000",
-                "--set",
-                "zeppelin.cluster.idle.check.ms=200",
-                // The result must not depend on the size of the machine.
-                "--set",
-                "zeppelin.cluster.warm.memory.fraction=1",
-                "--set",
-                "zeppelin.server.allowed.origins=*",
-                "--set",
-                "zeppelin.notebook.cron.enable=true");
+    cluster = SHARED.cluster();
     ann = cluster.as(SERVERS, "ann", "spring");
-  }
-
-  @AfterClass
-  public static void down() throws Exception {
-    if (cluster != null) {
-      cluster.close();
-    }
   }
 
   /** Creates a setting of the sample interpreter, with properties as names and values. */
@@ -130,29 +99,29 @@ public class WarmIT {
         "zeppelin.cluster.warm.code",
         "echo invisible\nappend " + ran + " warm-up");
     String noteId = ann.note(1, "own", "%own append " + ran + " paragraph");
-    List<String> both = List.of("ann", "cat");
+    List<String> both = List.of("ann", "eve");
     ann.put(
         1,
         "/notebook/" + noteId + "/permissions",
         Map.of("owners", both, "writers", both, "runners", both, "readers", List.of("bob")));
     String configured = ann.note(1, "configured", "%own echo a", "%own.conf\nsize 2");
     RealCluster bob = cluster.as(SERVERS, "bob", "autumn");
-    RealCluster cat = cluster.as(SERVERS, "cat", "winter");
+    RealCluster eve = cluster.as(SERVERS, "eve", "winter");
     JsonElement before = ann.get(1, "/notebook/" + noteId);
     try (Browser reader = Browser.open(bob, 1, noteId);
         Browser ofConf = Browser.open(ann, 1, configured);
-        Browser runner = Browser.open(cat, 2, noteId)) {
+        Browser runner = Browser.open(eve, 2, noteId)) {
       // Wishes are fulfilled in their order, so those of ann and bob would be first.
-      awaitLogged(WARM + "own-cat ", 1);
+      awaitLogged(WARM + "own-eve ", 1);
       assertEquals(1, processes("own").size());
       assertEquals(before, ann.get(1, "/notebook/" + noteId));
       for (Browser browser : List.of(reader, ofConf, runner)) {
         assertFalse(browser.messages().toString().contains("invisible"));
       }
     }
-    assertEquals(pid("own"), run(cat, noteId, "%own pid").success());
-    assertEquals(List.of("precode of cat", "warm-up"), Files.readAllLines(ran));
-    assertEquals(1, logged(USED + "own-cat "));
+    assertEquals(pid("own"), run(eve, noteId, "%own pid").success());
+    assertEquals(List.of("precode of eve", "warm-up"), Files.readAllLines(ran));
+    assertEquals(1, logged(USED + "own-eve "));
     assertEquals(0, logged("warm_up"));
     cluster.await(
         "the count of uses",
@@ -160,9 +129,9 @@ public class WarmIT {
         sums -> sums.get("warmUses").getAsInt() > 0);
 
     ann.put(1, "/interpreter/setting/restart/own", null);
-    cluster.as(1, "cat", "winter");
-    awaitLogged(WARM + "own-cat ", 2);
-    assertEquals(pid("own"), run(cat, noteId, "%own pid").success());
+    cluster.as(1, "eve", "winter");
+    awaitLogged(WARM + "own-eve ", 2);
+    assertEquals(pid("own"), run(eve, noteId, "%own pid").success());
     assertEquals(4, Files.readAllLines(ran).size());
   }
 
@@ -370,16 +339,16 @@ public class WarmIT {
     Consumer<JsonObject> restrict =
         it -> {
           JsonArray owners = new JsonArray();
-          List.of("ann", "cat").forEach(owners::add);
+          List.of("ann", "eve").forEach(owners::add);
           it.getAsJsonObject("option").add("owners", owners);
           it.getAsJsonObject("option").addProperty("setPermission", true);
           RealCluster.setProperty(it, "zeppelin.cluster.warm.at", "* * * * * ?");
         };
-    RealCluster cat = cluster.as(SERVERS, "cat", "winter");
-    run(cat, cat.note(2, "of cat"), "%club echo a").success();
+    RealCluster eve = cluster.as(SERVERS, "eve", "winter");
+    run(eve, eve.note(2, "of eve"), "%club echo a").success();
     ann.changeSetting(1, "club", restrict);
     awaitLogged(WARM + "club-shared_process", 1);
-    assertEquals("cat", ann.statusOfProcess("club").get("user").getAsString());
+    assertEquals("eve", ann.statusOfProcess("club").get("user").getAsString());
 
     assertEquals(pid("club"), run(ann, ann.note(2, "of ann"), "%club pid").success());
     JsonObject used =
@@ -395,30 +364,5 @@ public class WarmIT {
         "/cluster/processes/club-shared_process/move",
         Map.of("server", ann.server(1, other).get("id").getAsString()));
     assertEquals("ann", ann.statusOfProcess("club").get("user").getAsString());
-  }
-
-  @Test
-  public void anotherReaderPostponesTheEndOfAnUnusedProcess() throws Exception {
-    setting("awaited", "shared", "shared");
-    String noteId = ann.note(1, "awaited", "%awaited echo a");
-    try (Browser browser = Browser.open(ann, 1, noteId)) {
-      awaitLogged(WARM + "awaited-shared_process", 1);
-      Instant first = cluster.await("the limit", () -> end("awaited"), Objects::nonNull);
-      browser.open(noteId);
-      // The reports of one end differ by milliseconds.
-      cluster.await(
-          "a later end",
-          () -> end("awaited"),
-          end -> end != null && end.isAfter(first.plusSeconds(2)));
-    }
-    assertEquals(0, logged(USED + "awaited-shared_process"));
-  }
-
-  private static Instant end(String setting) throws IOException, InterruptedException {
-    JsonObject process = ann.statusOfProcess(setting);
-    // Until a process is idle, its end moves with the time.
-    return process.has("stopTime") && process.get("idleSeconds").getAsInt() > 1
-        ? Instant.parse(process.get("stopTime").getAsString())
-        : null;
   }
 }

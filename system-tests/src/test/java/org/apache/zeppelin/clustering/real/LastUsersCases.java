@@ -8,27 +8,24 @@ import com.google.gson.Gson;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import org.junit.AfterClass;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
 import org.junit.Test;
-import org.junit.rules.TemporaryFolder;
 
 /** Two users share notes and the trash, while the notes change their owners. */
-public class LastUsersIT {
+public class LastUsersCases {
 
   private static final int SERVERS = 3;
 
   /** This server is neither drained nor killed. */
   private static final int STAYS = 3;
 
-  @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
+  @ClassRule public static final SharedServers SHARED = AskedChangesIT.SHARED;
 
   private static RealCluster cluster;
   private static RealCluster ann;
@@ -36,46 +33,24 @@ public class LastUsersIT {
 
   @BeforeClass
   public static void up() throws Exception {
-    cluster = start(SERVERS, "--set", "zeppelin.cluster.note.idle.ms=2000");
+    cluster = SHARED.cluster();
     ann = cluster.as(SERVERS, "ann", "spring");
     bob = cluster.as(SERVERS, "bob", "autumn");
   }
 
-  @AfterClass
-  public static void down() throws IOException {
-    if (cluster != null) {
-      cluster.close();
-    }
-  }
-
-  private static RealCluster start(int servers, String... options) throws Exception {
-    Path shiro = FOLDER.newFolder().toPath().resolve("shiro.ini");
-    Logins.write(shiro);
-    List<String> all = new ArrayList<>(List.of(options));
-    all.addAll(List.of("--shiro", shiro.toString()));
-    return Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
-        .up(FOLDER.newFolder().toPath(), servers, all.toArray(new String[0]));
-  }
-
   @Test
   public void lastUsersAndPersonalCopiesSurviveEachChangeOfTheOwner() throws Exception {
-    List<String> expected;
-    try (RealCluster plain = start(1, "--plain")) {
-      RealCluster first = plain.as(1, "ann", "spring");
-      RealCluster second = plain.as(1, "bob", "autumn");
-      prepare(first, second, 1);
-      String child = first.note(1, "child");
-      fill(first, second, 1, child);
-      expected = call(first, 1, child);
-    }
-    assertEquals(List.of("ann FINISHED of-ann", "bob FINISHED of-bob"), expected);
-    prepare(ann, bob, SERVERS);
+    List<String> expected = List.of("ann FINISHED of-ann", "bob FINISHED of-bob");
+    prepare();
 
+    String unused = personalNote(1, "unused");
+    List<JsonElement> ofUnused = copies(1, unused);
     String released = ann.note(1, "released");
-    JsonElement before = fill(ann, bob, 1, released);
+    JsonElement before = fill(1, released);
     cluster.await("the release", () -> ann.owner(STAYS, released), String::isEmpty);
     assertEquals(before, paragraphs(ann, STAYS, released));
     assertEquals(expected, call(ann, STAYS, released));
+    assertEquals(ofUnused, copies(STAYS, unused));
 
     for (int server = 1; server <= 2; server++) {
       String former = cluster.id(server);
@@ -85,10 +60,10 @@ public class LastUsersIT {
       // An open note is not released.
       try (Browser page = Browser.connect(ann, server)) {
         page.open(child);
-        personal = personalNote(server);
+        personal = personalNote(server, "personal-" + server);
         copies = copies(server, personal);
         assertEquals(former, ann.owner(STAYS, personal));
-        before = fill(ann, bob, server, child);
+        before = fill(server, child);
         assertEquals(former, ann.owner(STAYS, child));
         if (server == 1) {
           ann.post(STAYS, "/cluster/servers/" + former + "/drain", Map.of("processes", "stay"));
@@ -109,8 +84,8 @@ public class LastUsersIT {
   }
 
   /** Returns a note in which ann, and then bob, have run their own text and form value. */
-  private static String personalNote(int server) throws Exception {
-    String note = ann.note(server, "personal-" + server);
+  private static String personalNote(int server, String path) throws Exception {
+    String note = ann.note(server, path);
     String paragraph = ann.paragraph(server, note, "%sample echo shared");
     ann.paragraph(server, note, "%sample ");
     for (String name : List.of("ann", "bob")) {
@@ -165,37 +140,36 @@ public class LastUsersIT {
   }
 
   /** Gives both users a credential, and allows the interpreter only to their roles. */
-  private static void prepare(RealCluster first, RealCluster second, int servers) throws Exception {
-    first.put(1, "/credential", Map.of("entity", "db", "username", "of-ann", "password", "pw"));
-    second.put(1, "/credential", Map.of("entity", "db", "username", "of-bob", "password", "pw"));
-    first.changeOption(
-        servers,
+  private static void prepare() throws Exception {
+    ann.put(1, "/credential", Map.of("entity", "db", "username", "of-ann", "password", "pw"));
+    bob.put(1, "/credential", Map.of("entity", "db", "username", "of-bob", "password", "pw"));
+    ann.changeOption(
+        SERVERS,
         "sample",
         option -> {
           option.addProperty("setPermission", true);
           option.add("owners", new Gson().toJsonTree(List.of("admin", "guest")));
         });
-    for (int server = 1; server <= servers; server++) {
+    for (int server = 1; server <= SERVERS; server++) {
       int asked = server;
-      first.await(
+      ann.await(
           "the changed setting",
-          () -> first.setting(asked, "sample").get("status").getAsString(),
+          () -> ann.setting(asked, "sample").get("status").getAsString(),
           "READY"::equals);
     }
   }
 
   /** Lets each user run one paragraph, and returns the saved paragraphs. */
-  private static JsonElement fill(RealCluster first, RealCluster second, int server, String note)
-      throws Exception {
-    for (RealCluster user : List.of(first, second)) {
+  private static JsonElement fill(int server, String note) throws Exception {
+    for (RealCluster user : List.of(ann, bob)) {
       String paragraph = run(user, server, note, "%sample credential ${entity=db}");
       // The answer to an edit follows a save of the whole note.
-      first.put(
+      ann.put(
           server,
           "/notebook/" + note + "/paragraph/" + paragraph + "/config",
           Map.of("title", true));
     }
-    return paragraphs(first, server, note);
+    return paragraphs(ann, server, note);
   }
 
   /** Runs a new paragraph in a page, because REST calls have no roles in Zeppelin 0.10. */
@@ -265,7 +239,7 @@ public class LastUsersIT {
       JsonObject data = new JsonObject();
       data.addProperty("id", id);
       page.say(operation, data);
-      cluster.await(operation, LastUsersIT::scratchPaths, Set.of(paths)::equals);
+      cluster.await(operation, LastUsersCases::scratchPaths, Set.of(paths)::equals);
     }
   }
 
