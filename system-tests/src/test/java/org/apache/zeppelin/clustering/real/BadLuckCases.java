@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.real;
 
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertNotEquals;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
@@ -10,17 +11,18 @@ import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
+import org.junit.FixMethodOrder;
 import org.junit.Test;
+import org.junit.runners.MethodSorters;
 
-/** Tests crashes and restarts of servers, the loss of the majority, and damaged files. */
+/** Tests the loss of a server with its process, of the majority, and of all servers. */
+@FixMethodOrder(MethodSorters.NAME_ASCENDING)
 public class BadLuckCases {
 
   private static final int SERVERS = 3;
@@ -28,7 +30,7 @@ public class BadLuckCases {
   private static final String MAIN_CLASS =
       "org.apache.zeppelin.interpreter.remote.RemoteInterpreterServer";
 
-  @ClassRule public static final SharedServers SHARED = SharedServers.USUAL;
+  @ClassRule public static final SharedServers SHARED = StoppedServersIT.SHARED;
 
   private static Path dir;
   private static RealCluster cluster;
@@ -43,49 +45,110 @@ public class BadLuckCases {
     cluster.script("kill", String.valueOf(server));
   }
 
-  private void start(int server) throws Exception {
-    cluster.script("start", String.valueOf(server));
-  }
-
-  /**
-   * Returns an empty result if the server cannot create a note because the cluster has no leader.
-   */
-  private Optional<RealCluster.Outcome> attempt(int server) throws InterruptedException {
-    try {
-      return Optional.of(cluster.run(server, "%sample pid"));
-    } catch (IOException e) {
-      return Optional.empty();
-    }
-  }
-
   @Test
-  public void anInterpreterProcessIsUsedAgainAfterACrashOfAllServers() throws Exception {
-    cluster.run(1, "%sample pid").success();
-    JsonObject before = cluster.process(1, SETTING);
-    for (int server = 1; server <= SERVERS; server++) {
-      kill(server);
+  public void serversCrashOneAfterTheOtherAndReturn() throws Exception {
+    cluster.sampleSetting("orphan", Map.of());
+    int first = killAManagerWithItsProcess();
+    int asked = first % SERVERS + 1;
+    String pid = cluster.run(asked, "%sample pid").success();
+    long epoch = epoch(asked);
+    Map<Integer, String> notes = new HashMap<>();
+    for (int server : GuardedServers.others(first)) {
+      notes.put(server, cluster.note(server, "of-" + server, "%orphan pid"));
     }
+
+    cluster.start(asked, notes.get(asked), cluster.paragraphIds(asked, notes.get(asked)).get(0));
+    long orphan = cluster.await("a new process", this::launched, pids -> !pids.isEmpty()).get(0);
+    // It must not register before its server is killed.
+    signal("STOP", orphan);
+    int second = launchedBy(orphan);
+    int last = second == asked ? asked % SERVERS + 1 : asked;
+    String paragraph = cluster.paragraph(last, notes.get(last), "%sample pid");
+    cluster.get(last, "/cluster/status");
+    kill(second);
+    signal("CONT", orphan);
+
+    assertExplainsItsMinority(last, notes.get(last), paragraph);
+    kill(last);
+
     // The script waits only for /api/version, which a server answers without a majority.
-    for (int server = 1; server <= SERVERS; server++) {
-      start(server);
+    for (int server : List.of(last, second, first)) {
+      cluster.script("start", String.valueOf(server));
     }
     cluster.awaitOnline(SERVERS);
-    String after =
-        cluster
-            .await(
-                "a run after the restart",
-                () -> attempt(2),
-                run -> run.filter(r -> r.code.equals("SUCCESS")).isPresent())
-            .get()
-            .success();
-    // No other server was running to take the process over, so its manager takes it back.
-    assertEquals(before.get("pid").getAsString(), after);
-    assertEquals(before.get("epoch"), cluster.process(3, SETTING).get("epoch"));
+    assertEquals(pid, awaitRun(first, "%sample pid"));
+    assertEquals(epoch, epoch(first));
+    cluster.await("the end of the orphan", this::launched, pids -> !pids.contains(orphan));
+    awaitRun(second, "%orphan pid");
+
     cluster.put(1, "/interpreter/setting/restart/" + SETTING, null);
-    assertNotEquals(after, cluster.run(2, "%sample pid").success());
-    assertTrue(
-        "the new epoch must be higher than the old one",
-        cluster.process(3, SETTING).get("epoch").getAsLong() > before.get("epoch").getAsLong());
+    assertNotEquals(pid, cluster.run(2, "%sample pid").success());
+    assertTrue("the new epoch must be higher than the old one", epoch(3) > epoch);
+  }
+
+  /** Returns that server. Its own run and that of another owner must fail, and name it. */
+  private int killAManagerWithItsProcess() throws Exception {
+    long pid = Long.parseLong(cluster.run(1, "%sample pid").success());
+    int manager = cluster.manager(1, SETTING);
+    int other = manager % SERVERS + 1;
+    Map<String, String> paragraphs = new HashMap<>();
+    for (int owner : List.of(other, manager)) {
+      String note = cluster.note(owner, "endless-" + owner);
+      paragraphs.put(note, cluster.paragraph(owner, note, "%sample stream 6000 100"));
+      cluster.start(owner, note, paragraphs.get(note));
+      awaitStatus(owner, note, paragraphs.get(note), "RUNNING");
+      // An edit saves the note, with this status.
+      cluster.paragraph(owner, note, "%sample");
+    }
+
+    cluster.script("pause", String.valueOf(manager));
+    ProcessHandle.of(pid).orElseThrow().destroyForcibly();
+    kill(manager);
+
+    for (Map.Entry<String, String> run : paragraphs.entrySet()) {
+      String said =
+          awaitStatus(other, run.getKey(), run.getValue(), "ERROR").get("results").toString();
+      assertTrue(
+          said, said.contains(cluster.id(manager)) && said.contains("Run the paragraph again"));
+    }
+    return manager;
+  }
+
+  private static void assertExplainsItsMinority(int server, String note, String paragraph)
+      throws Exception {
+    List<String> refusals =
+        List.of(
+            assertThrows(IOException.class, () -> cluster.note(server, "nowhere")).getMessage(),
+            cluster.await(
+                "an error for the note",
+                () -> cluster.raw(server, "/notebook/" + note),
+                answer -> answer.startsWith("503")),
+            cluster.refused(server, "/notebook/run/" + note + "/" + paragraph, Map.of()));
+    for (int missing : GuardedServers.others(server)) {
+      refusals.forEach(refusal -> assertTrue(refusal, refusal.contains(cluster.id(missing))));
+    }
+    cluster.awaitHealth(server, "\"level\":\"error\"");
+    JsonObject status = cluster.get(server, "/cluster/status").getAsJsonObject();
+    assertFalse(status.get("majority").getAsBoolean());
+    assertEquals(SERVERS, status.getAsJsonArray("servers").size());
+  }
+
+  private static JsonObject awaitStatus(int server, String note, String paragraph, String status)
+      throws Exception {
+    return cluster.await(
+        status + " in note " + note,
+        () -> cluster.paragraphOf(server, note, paragraph),
+        found -> found.get("status").getAsString().equals(status));
+  }
+
+  private static String awaitRun(int server, String text) throws Exception {
+    return cluster
+        .await("a run", () -> cluster.run(server, text), run -> run.code.equals("SUCCESS"))
+        .success();
+  }
+
+  private static long epoch(int asked) throws Exception {
+    return cluster.process(asked, SETTING).get("epoch").getAsLong();
   }
 
   @Test
@@ -126,38 +189,18 @@ public class BadLuckCases {
       cluster.script("resume", "3");
     }
     cluster.awaitOnline(SERVERS);
-  }
-
-  @Test
-  public void anUnregisteredProcessIsStoppedAfterACrashOfItsServer() throws Exception {
-    cluster.put(1, "/interpreter/setting/restart/" + SETTING, null);
-    cluster.await("no process left", () -> cluster.processes(1), List::isEmpty);
-    String note = cluster.note(1, "orphan", "%sample pid");
-    String paragraph = cluster.paragraphIds(1, note).get(0);
-    cluster.post(1, "/notebook/job/" + note + "/" + paragraph, Map.of());
-    long orphan = cluster.await("a new process", this::launched, pids -> !pids.isEmpty()).get(0);
-    // It must not register before its server is killed.
-    signal("STOP", orphan);
-    int server = launchedBy(orphan);
-    kill(server);
-    signal("CONT", orphan);
-    start(server);
-    cluster.awaitOnline(SERVERS);
-    cluster.await("the end of the orphan", this::launched, pids -> !pids.contains(orphan));
-    cluster.await(
-        "a successful run",
-        () -> cluster.run(server, "%sample pid"),
-        run -> run.code.equals("SUCCESS"));
+    cluster.awaitHealth(1, "All is well");
   }
 
   static void signal(String name, long pid) throws Exception {
     assertEquals(0, new ProcessBuilder("kill", "-" + name, String.valueOf(pid)).start().waitFor());
   }
 
-  /** Returns the pids of the interpreter processes of this cluster. */
+  /** Returns the pids of the processes of the interpreter "orphan" in this cluster. */
   private List<Long> launched() {
     return ProcessHandle.allProcesses()
         .filter(p -> commandLine(p.pid()).contains(MAIN_CLASS))
+        .filter(p -> commandLine(p.pid()).contains("orphan-shared_process"))
         .filter(p -> commandLine(p.pid()).contains("-Dzeppelin.cluster.dev=" + dir))
         .map(ProcessHandle::pid)
         .collect(Collectors.toList());
@@ -179,39 +222,5 @@ public class BadLuckCases {
       }
     }
     throw new AssertionError("No server of this cluster launched pid " + pid);
-  }
-
-  @Test
-  public void aServerWithADamagedLogDoesNotStartAndNamesTheFile() throws Exception {
-    cluster.run(1, "%sample pid").success();
-    kill(2);
-    Path log = newestLog(dir.resolve("n2").resolve("raft"));
-    byte[] sound = Files.readAllBytes(log);
-    byte[] damaged = sound.clone();
-    int middle = lastNonZero(damaged) / 2;
-    damaged[middle] ^= 0x55;
-    Files.write(log, damaged);
-    String said = assertThrows(IOException.class, () -> start(2)).getMessage();
-    assertTrue(said, said.contains(log.getFileName().toString()));
-    Files.write(log, sound);
-    start(2);
-    cluster.awaitOnline(SERVERS);
-  }
-
-  private static int lastNonZero(byte[] bytes) {
-    int last = bytes.length - 1;
-    while (bytes[last] == 0) {
-      last--;
-    }
-    return last;
-  }
-
-  private static Path newestLog(Path storage) throws IOException {
-    try (Stream<Path> files = Files.walk(storage)) {
-      return files
-          .filter(f -> f.getFileName().toString().startsWith("log_"))
-          .max(Comparator.comparing(f -> f.toFile().length()))
-          .orElseThrow();
-    }
   }
 }

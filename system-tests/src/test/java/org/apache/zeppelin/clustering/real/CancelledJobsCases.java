@@ -23,7 +23,7 @@ import org.junit.rules.TemporaryFolder;
 
 /** Several owners send jobs to one session, which executes one at a time. */
 public class CancelledJobsCases {
-  @ClassRule public static final SharedServers SHARED = InterruptedJobsIT.SHARED;
+  @ClassRule public static final SharedServers SHARED = StoppedServersIT.SHARED;
 
   @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
 

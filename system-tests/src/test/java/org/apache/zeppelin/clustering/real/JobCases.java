@@ -24,7 +24,7 @@ import org.junit.rules.TemporaryFolder;
  * Each confirmed start or cancel has its effect, and a paragraph shows what its process has done.
  */
 public class JobCases {
-  @ClassRule public static final SharedServers SHARED = InterruptedJobsIT.SHARED;
+  @ClassRule public static final SharedServers SHARED = StoppedServersIT.SHARED;
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
 

@@ -2,8 +2,10 @@
 package org.apache.zeppelin.clustering.real;
 
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertNotEquals;
 import static org.junit.Assert.assertTrue;
 
+import com.google.gson.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -35,13 +37,10 @@ public class LiveOutputCases {
   private static final int CLEARED = 2;
   private static final int TOO_LONG = 3;
 
-  @ClassRule public static final SharedServers SHARED = InterruptedJobsIT.SHARED;
+  @ClassRule public static final SharedServers SHARED = StoppedServersIT.SHARED;
 
   /** Outlives each test, so that its paragraphs also end after a failure. */
   @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
-
-  /** The server that the last test has killed; 0 if none. */
-  private static int killed;
 
   private final RealCluster cluster = SHARED.cluster();
   private final List<String> notes = new ArrayList<>();
@@ -64,17 +63,12 @@ public class LiveOutputCases {
   }
 
   @Before
-  public void startServerAndProcess() throws Exception {
+  public void startProcess() throws Exception {
     Path files = FOLDER.newFolder().toPath();
     fault = files.resolve("fault");
     end = files.resolve("end");
-    if (killed != 0) {
-      cluster.script("start", String.valueOf(killed));
-      killed = 0;
-      cluster.awaitOnline(SERVERS);
-    }
     cluster.run(1, "%sample pid").success();
-    manager = cluster.numberOf(1, cluster.process(1, "sample").get("server").getAsString());
+    manager = cluster.manager(1, "sample");
   }
 
   @After
@@ -84,20 +78,22 @@ public class LiveOutputCases {
   }
 
   @Test
-  public void ownerIsKilled() throws Exception {
-    int owner = next(manager);
-    check(owner, next(owner), killing(owner));
-  }
-
-  @Test
-  public void managerIsKilled() throws Exception {
-    int owner = next(manager);
-    check(owner, next(owner), killing(manager));
-  }
-
-  @Test
   public void ownerThatAlsoManagesTheProcessIsKilled() throws Exception {
-    check(manager, next(manager), killing(manager));
+    JsonObject process = cluster.process(1, "sample");
+    ProcessHandle jvm = ProcessHandle.of(process.get("pid").getAsLong()).orElseThrow();
+    // Not by the script, which returns when other servers may already have taken over.
+    ProcessHandle server = ProcessHandle.of(cluster.pid(manager)).orElseThrow();
+    try {
+      check(manager, next(manager), server::destroyForcibly);
+    } finally {
+      cluster.script("start", String.valueOf(manager));
+      cluster.awaitOnline(SERVERS);
+    }
+
+    assertEquals(process.get("epoch"), cluster.process(manager, "sample").get("epoch"));
+    assertNotEquals(manager, cluster.manager(manager, "sample"));
+    cluster.put(manager, "/interpreter/setting/restart/sample", null);
+    cluster.await("the stop by the new manager", jvm::isAlive, alive -> !alive);
   }
 
   /** The server closes its connections to the lost process. On Zeppelin 0.12, its runs fail. */
@@ -174,15 +170,6 @@ public class LiveOutputCases {
 
   private interface Fault {
     void cause() throws Exception;
-  }
-
-  /** Not by the script, which returns when other servers may already have taken over. */
-  private Fault killing(int server) throws Exception {
-    ProcessHandle process = ProcessHandle.of(cluster.pid(server)).orElseThrow();
-    return () -> {
-      killed = server;
-      process.destroyForcibly();
-    };
   }
 
   private static int next(int server) {

@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.real;
 
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 
@@ -16,7 +17,7 @@ import org.junit.Test;
 /** Tests changes of the members while the cluster is running. */
 public class MembersCases {
 
-  @ClassRule public static final SharedServers SHARED = SharedServers.USUAL;
+  @ClassRule public static final SharedServers SHARED = StoppedServersIT.SHARED;
 
   private final RealCluster cluster = SHARED.cluster();
 
@@ -79,5 +80,19 @@ public class MembersCases {
     }
     JsonObject address = cluster.get(3, "/cluster/address").getAsJsonObject();
     assertEquals(all(3, "id"), List.of(address.get("clusterAddr").getAsString().split(",")));
+    assertAStoppedServerReleasesItsNotesAtOnce();
+  }
+
+  private void assertAStoppedServerReleasesItsNotesAtOnce() throws Exception {
+    String note = cluster.note(2, "stopped", "%sample echo before");
+    int loggedBy3 = cluster.log(3).length();
+    int loggedBy4 = cluster.log(4).length();
+
+    cluster.script("stop", "2");
+
+    String added = cluster.paragraph(4, note, "%sample echo after");
+    assertTrue(cluster.paragraphIds(3, note).contains(added));
+    String logged = cluster.log(3).substring(loggedBy3) + cluster.log(4).substring(loggedBy4);
+    assertFalse(logged, logged.contains("Ending session server=" + cluster.id(2)));
   }
 }

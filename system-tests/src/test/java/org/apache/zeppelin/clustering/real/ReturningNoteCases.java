@@ -15,7 +15,7 @@ import org.junit.rules.TemporaryFolder;
 
 /** Notes return to the server that has sent their jobs, and that still waits for the answers. */
 public class ReturningNoteCases {
-  @ClassRule public static final SharedServers SHARED = InterruptedJobsIT.SHARED;
+  @ClassRule public static final SharedServers SHARED = StoppedServersIT.SHARED;
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
 

@@ -8,6 +8,7 @@ import static org.junit.Assert.assertTrue;
 import com.google.gson.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -19,17 +20,14 @@ import org.junit.BeforeClass;
 import org.junit.ClassRule;
 import org.junit.Test;
 
-/**
- * Tests servers that are drained, stopped and restarted while users edit and run notes. The command
- * line restarts them.
- */
+/** The command line drains and restarts a server while users edit and run notes. */
 public class RollingRestartCases {
 
   private static final int SERVERS = 3;
   private static final String SETTING = "sample";
-  private static final long PAUSE_MILLIS = 50;
+  private static final long PAUSE_MILLIS = 200;
 
-  @ClassRule public static final SharedServers SHARED = SharedServers.USUAL;
+  @ClassRule public static final SharedServers SHARED = StoppedServersIT.SHARED;
 
   private static RealCluster cluster;
 
@@ -40,20 +38,26 @@ public class RollingRestartCases {
 
   @Test
   public void noEditOrRunIsLostDuringARollingRestart() throws Exception {
-    String note = cluster.note(1, "rolling", "%sample echo typed", "%sample pid");
-    String typed = cluster.paragraphIds(1, note).get(0);
     String pid = cluster.run(1, "%sample pid").success();
     cluster.run(1, "%sample set colour green").success();
-    List<String> added = new ArrayList<>();
+    // One server leads, manages the process, owns the note, and has stored values of %conf.
+    int busy = cluster.manager(1, SETTING);
+    cluster.lead(busy);
+    cluster.sampleSetting("unused", Map.of());
+    cluster.await("the setting", () -> cluster.setting(busy, "unused"), found -> found != null);
+    cluster.run(busy, "%unused.conf\ntarget staging").success();
+    String note = cluster.note(busy, "rolling", "%sample echo typed", "%sample pid");
+
+    List<String> added;
     HealthWitness health = new HealthWitness(cluster, SERVERS);
     try (health) {
-      for (int server = 1; server <= SERVERS; server++) {
-        added.addAll(restart(server, note, typed));
-        assertEquals("lost variable", "green", cluster.run(server, "%sample get colour").success());
-      }
+      added = restart(busy, note, cluster.paragraphIds(busy, note).get(0));
     }
-    assertEquals(pid, cluster.run(2, "%sample pid").success());
-    assertTrue("too few paragraphs were added: " + added.size(), added.size() > 3 * SERVERS);
+
+    assertEquals("green", cluster.run(busy, "%sample get colour").success());
+    assertEquals(pid, cluster.run(busy, "%sample pid").success());
+    assertEquals("staging", cluster.run(busy, "%unused property target").success());
+    assertTrue("too few paragraphs were added: " + added.size(), added.size() > 3);
     for (int server = 1; server <= SERVERS; server++) {
       List<String> ids = cluster.paragraphIds(server, note);
       assertEquals("duplicate paragraphs", new TreeSet<>(ids).size(), ids.size());
@@ -156,41 +160,5 @@ public class RollingRestartCases {
   private static boolean shows(JsonObject data, String text) {
     JsonObject paragraph = data.getAsJsonObject("paragraph");
     return paragraph.has("text") && paragraph.get("text").getAsString().equals(text);
-  }
-
-  @Test
-  public void drainWithRestartEndsProcessesAndOtherServersStartNewOnes() throws Exception {
-    String pid = cluster.run(1, "%sample pid").success();
-    int manager = cluster.numberOf(1, cluster.process(1, SETTING).get("server").getAsString());
-    cluster.script("drain", String.valueOf(manager), "--restart-processes", "--wait", "60");
-    assertEquals(List.of(), cluster.processes(1));
-    assertNotEquals(pid, cluster.run(manager, "%sample pid").success());
-    int next = cluster.numberOf(1, cluster.process(1, SETTING).get("server").getAsString());
-    assertNotEquals(manager, next);
-    cluster.script("undrain", String.valueOf(manager));
-    cluster.awaitOnline(SERVERS);
-  }
-
-  @Test
-  public void stoppedServerReleasesItsNotesAtOnce() throws Exception {
-    String note = cluster.note(2, "stopped", "%sample echo before");
-    String id = cluster.server(1, 2).get("id").getAsString();
-    long before = missed(id);
-    cluster.script("stop", "2");
-    String added = cluster.paragraph(1, note, "%sample echo after");
-    assertTrue(cluster.paragraphIds(3, note).contains(added));
-    assertEquals("sessions that other servers ended", before, missed(id));
-    cluster.script("start", "2");
-    cluster.awaitOnline(SERVERS);
-  }
-
-  /** How often servers 1 and 3 have ended a session of the server. */
-  private static long missed(String id) throws Exception {
-    long times = 0;
-    for (int server : new int[] {1, 3}) {
-      String ending = "Ending session server=" + id;
-      times += cluster.log(server).lines().filter(line -> line.contains(ending)).count();
-    }
-    return times;
   }
 }

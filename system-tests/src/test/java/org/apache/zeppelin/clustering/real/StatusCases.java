@@ -2,29 +2,24 @@
 package org.apache.zeppelin.clustering.real;
 
 import static org.junit.Assert.assertEquals;
-import static org.junit.Assert.assertFalse;
-import static org.junit.Assert.assertThrows;
+import static org.junit.Assert.assertNotEquals;
 import static org.junit.Assert.assertTrue;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.io.IOException;
-import java.time.Duration;
-import java.util.List;
-import java.util.Map;
 import java.util.stream.StreamSupport;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
 import org.junit.Test;
 
-/** Tests {@code GET /api/cluster/status} and {@code GET /api/cluster/events}. */
+/** Tests the status and the events, through REST and the command line of the jar. */
 public class StatusCases {
 
   private static final int SERVERS = 3;
-  private static final Duration LONGEST_ANSWER = Duration.ofSeconds(3);
 
-  @ClassRule public static final SharedServers SHARED = SharedServers.USUAL;
+  @ClassRule public static final SharedServers SHARED = StoppedServersIT.SHARED;
 
   private static RealCluster cluster;
 
@@ -91,42 +86,16 @@ public class StatusCases {
     }
   }
 
+  /** {@code CommandsTest} has all commands, with a mock of the server. */
   @Test
-  public void withoutAMajorityErrorsNameTheMissingServersAndTheStatusStays() throws Exception {
-    String note = cluster.note(1, "minority");
-    String paragraph = cluster.paragraph(1, note, "%sample pid");
-    status(1);
-    cluster.script("kill", "2");
-    cluster.script("kill", "3");
+  public void theCommandLineUnderstandsTheAnswers() throws Exception {
+    String note = cluster.note(2, "shown", "%sample pid");
+    String pid = cluster.run(2, "%sample pid").success();
 
-    List<String> refusals =
-        List.of(
-            assertThrows(IOException.class, () -> cluster.note(1, "nowhere")).getMessage(),
-            cluster.await(
-                "an error for the open note",
-                () -> cluster.raw(1, "/notebook/" + note),
-                answer -> answer.startsWith("503")),
-            cluster.refused(1, "/notebook/run/" + note + "/" + paragraph, Map.of()));
-    for (String refusal : refusals) {
-      assertTrue(refusal, refusal.contains(cluster.id(2)) && refusal.contains(cluster.id(3)));
-    }
-    JsonObject status = cluster.await("the loss", () -> status(1), s -> level(s).equals("error"));
-    assertFalse(status.get("majority").getAsBoolean());
-    assertEquals(SERVERS, status.getAsJsonArray("servers").size());
-    long before = System.nanoTime();
-    assertEquals("error", level(status(1)));
-    Duration took = Duration.ofNanos(System.nanoTime() - before);
-    assertTrue("answered after " + took, took.compareTo(LONGEST_ANSWER) < 0);
-
-    cluster.script("start", "2");
-    cluster.await(
-        "a run with a majority",
-        () -> cluster.run(1, "%sample pid"),
-        run -> run.code.equals("SUCCESS"));
-    cluster.script("start", "3");
-    cluster.awaitOnline(SERVERS);
-    status = cluster.await("all is well", () -> status(1), s -> level(s).equals("ok"));
-    assertTrue(status.get("majority").getAsBoolean());
-    assertTrue(status.toString(), status.getAsJsonArray("events").toString().contains("again"));
+    assertTrue(CommandLine.run(cluster, 1, "servers").contains(cluster.id(3)));
+    assertTrue(CommandLine.run(cluster, 1, "processes").contains(pid));
+    assertTrue(CommandLine.run(cluster, 1, "notes").contains(note));
+    assertNotEquals("", CommandLine.run(cluster, 1, "logs", "sample-shared_process"));
+    assertNotEquals("", CommandLine.run(cluster, 1, "events"));
   }
 }

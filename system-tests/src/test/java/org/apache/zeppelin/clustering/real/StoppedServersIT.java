@@ -11,13 +11,18 @@ import org.junit.runners.Suite.SuiteClasses;
 @SuiteClasses({
   RollingRestartCases.class,
   StatusCases.class,
-  TakeoverCases.class,
   BadLuckCases.class,
-  CommandLineCases.class,
+  JobCases.class,
+  CancelledJobsCases.class,
+  ReturningNoteCases.class,
+  LiveOutputCases.class,
   // Last, because it removes server 1.
   MembersCases.class,
 })
 public class StoppedServersIT {
 
-  @ClassRule public static final SharedServers SHARED = SharedServers.USUAL;
+  /** The limit is not Zeppelin's default, so that a case can tell them apart. */
+  @ClassRule
+  public static final SharedServers SHARED =
+      new SharedServers("zeppelin.interpreter.output.limit=" + LiveOutputCases.LIMIT_BYTES);
 }
