@@ -42,7 +42,7 @@ import org.junit.runners.MethodSorters;
 @FixMethodOrder(MethodSorters.NAME_ASCENDING)
 public class AuditCases {
 
-  @ClassRule public static final UserServers SHARED = ReportsIT.SHARED;
+  @ClassRule public static final UserServers SHARED = SecurityIT.SHARED;
 
   private static final Gson GSON = new Gson();
   private static final HttpClient HTTP = HttpClient.newHttpClient();

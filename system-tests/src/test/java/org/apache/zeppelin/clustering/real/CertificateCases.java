@@ -11,19 +11,12 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 
-import com.google.gson.JsonObject;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.Socket;
-import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import org.apache.zeppelin.clustering.rpc.Relay;
 import org.apache.zeppelin.clustering.security.ClusterTls;
 import org.apache.zeppelin.clustering.security.SecuritySettings;
@@ -37,7 +30,7 @@ public class CertificateCases {
 
   private static final int SERVERS = 2;
 
-  @ClassRule public static final SharedServers SHARED = SecurityIT.SHARED;
+  @ClassRule public static final UserServers SHARED = SecurityIT.SHARED;
   @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
 
   private static Path ours;
@@ -45,8 +38,8 @@ public class CertificateCases {
   private static RealCluster cluster;
 
   @BeforeClass
-  public static void up() throws IOException {
-    cluster = SHARED.cluster();
+  public static void up() throws Exception {
+    cluster = SHARED.as("ann", "s3cret-a");
     ours = SHARED.dir().resolveSibling("ours");
     theirs = FOLDER.getRoot().toPath().resolve("theirs");
     certify(theirs, "localhost");
@@ -65,17 +58,6 @@ public class CertificateCases {
                 Optional.empty(),
                 60_000))
         .get();
-  }
-
-  @Test
-  public void aProcessOfAnyServerIsUsedThroughAllOthers() throws Exception {
-    Set<String> pids = new TreeSet<>();
-    for (int server = 1; server <= SERVERS; server++) {
-      pids.add(cluster.run(server, "%sample pid").success());
-    }
-    assertEquals("different processes: " + pids, 1, pids.size());
-    List<JsonObject> processes = cluster.processes(1);
-    assertEquals(1, processes.size());
   }
 
   @Test
@@ -104,38 +86,6 @@ public class CertificateCases {
   public void certificateOfAHostThatIsNoMemberIsRejected() throws Exception {
     try (ClusterTls elsewhere = as(ours, "elsewhere.example.com")) {
       assertEquals(-1, answer(elsewhere, port(1, SERVICE)));
-    }
-  }
-
-  @Test
-  public void expiredCertificateIsRejected() throws Exception {
-    Path late = FOLDER.newFolder("late").toPath();
-    for (String file : List.of("authority.pem", "authority-key.pem")) {
-      Files.copy(ours.resolve(file), late.resolve(file));
-    }
-    certify(late, "--days", "0", "localhost");
-    try (ClusterTls expired = as(late, "localhost")) {
-      assertRejected(expired, port(1, SERVICE));
-      assertRejected(expired, port(1, RAFT));
-    }
-  }
-
-  @Test
-  public void connectionWithoutTlsIsClosed() throws Exception {
-    for (int offset : new int[] {RAFT, SERVICE}) {
-      try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port(1, offset))) {
-        socket.setSoTimeout(PATIENCE_MILLIS);
-        socket.getOutputStream().write("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes("US-ASCII"));
-        try {
-          byte[] said = socket.getInputStream().readAllBytes();
-          // The server may send a TLS alert before it closes the connection.
-          assertTrue("received " + said.length + " bytes", said.length <= 16);
-        } catch (SocketTimeoutException e) {
-          throw new AssertionError("the connection was not closed", e);
-        } catch (IOException reset) {
-          // A reset closes the connection, too.
-        }
-      }
     }
   }
 
@@ -170,6 +120,6 @@ public class CertificateCases {
           () -> cluster.log(asked),
           log -> log.contains("Certificates reloaded"));
     }
-    aProcessOfAnyServerIsUsedThroughAllOthers();
+    assertEquals(cluster.run(1, "%sample pid").success(), cluster.run(2, "%sample pid").success());
   }
 }

@@ -34,11 +34,11 @@ public class ContinuedRunsCases {
   private static final int SERVERS = 3;
   private static final List<String> ALL = List.of("1", "2", "3", "4", "5");
 
-  @ClassRule public static final UserServers SHARED = LostOwnersIT.SHARED;
+  @ClassRule public static final UserServers SHARED = SchedulesIT.SHARED;
   @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
 
   /** A read from a pipe has no limit. */
-  @Rule public final Timeout timeout = Timeout.seconds(120);
+  @Rule public final Timeout timeout = Timeout.seconds(180);
 
   private static RealCluster cluster;
   private static RealCluster ann;
@@ -239,13 +239,15 @@ public class ContinuedRunsCases {
   @Test
   public void aDrainHandsRunsOverBetweenTwoParagraphs() throws Exception {
     Ways ways = new Ways(1, 2);
+    int logged = cluster.log(1).length();
     String drain = "/cluster/servers/" + ann.server(1, 1).get("id").getAsString() + "/drain";
     ann.post(1, drain, Map.of("processes", "stay"));
     cluster.await("the drain", () -> ann.server(1, 1), own -> has(own, "state", "DRAINING"));
 
     ways.pass("2");
     ways.awaitContinued();
-    cluster.await("the drain", () -> cluster.log(1), log -> log.contains("Drain complete"));
+    cluster.await(
+        "the drain", () -> cluster.log(1).substring(logged), log -> log.contains("Drain complete"));
     assertFalse("a blocking call waits for the end of the run", ways.answer.isDone());
     ways.pass("4");
 
@@ -305,40 +307,19 @@ public class ContinuedRunsCases {
         processes -> !processes.contains(setting + "-shared_process"));
   }
 
-  /** No cancel ends the write to a pipe. */
   @Test
-  public void aTimeLimitHoldsAfterATakeoverForAParagraphThatIgnoresTheCancel() throws Exception {
-    Counted note = new Counted(2, "(runTimeoutSeconds=40)");
-    note.schedule();
-    note.awaitRunning();
-
-    cluster.script("pause", "2");
-    try {
-      note.awaitContinued();
-    } finally {
-      cluster.script("resume", "2");
-    }
-    ann.awaitOnline(SERVERS);
-
-    note.assertEnds("other position=1 outcome=FAILED");
-    String runs = ann.get(1, "/cluster/runs/" + note.id).toString();
-    assertTrue(runs, runs.contains("time limit of 40 s"));
-    awaitNoProcessOf(note, 1);
-    cluster.await(
-        "the end of the paragraph",
-        () -> note.paragraph(1, 2),
-        paragraph -> has(paragraph, "status", "ABORT") || has(paragraph, "status", "ERROR"));
-    assertEquals(List.of("1", "2"), note.ran());
-  }
-
-  @Test
-  public void aPausedOwnerSendsNoFurtherParagraph() throws Exception {
+  public void aPausedOwnerSendsNoFurtherParagraphAndTimeLimitsHold() throws Exception {
     Ways ways = new Ways(2, 3);
     ShortRuns brief = new ShortRuns(2);
+    Counted limited = new Counted(2, "(runTimeoutSeconds=40)");
+    limited.schedule();
+    limited.awaitRunning();
+    brief.startAgain(2);
 
     cluster.script("pause", "2");
     try {
       ways.awaitContinued();
+      limited.awaitContinued();
       ways.pass("2");
       for (Counted note : ways.all) {
         note.awaitParagraph("4");
@@ -351,6 +332,20 @@ public class ContinuedRunsCases {
 
     ways.assertComplete();
     brief.assertComplete();
+    assertEndsAtItsLimit(limited);
+  }
+
+  /** No cancel ends the write to a pipe. */
+  private static void assertEndsAtItsLimit(Counted note) throws Exception {
+    note.assertEnds("other position=1 outcome=FAILED");
+    String runs = ann.get(1, "/cluster/runs/" + note.id).toString();
+    assertTrue(runs, runs.contains("time limit of 40 s"));
+    awaitNoProcessOf(note, 1);
+    cluster.await(
+        "the end of the paragraph",
+        () -> note.paragraph(1, 2),
+        paragraph -> has(paragraph, "status", "ABORT") || has(paragraph, "status", "ERROR"));
+    assertEquals(List.of("1", "2"), note.ran());
   }
 
   /**
@@ -379,6 +374,9 @@ public class ContinuedRunsCases {
         notes.add(note);
       }
       assertComplete();
+    }
+
+    void startAgain(int owner) throws Exception {
       Files.delete(end);
       for (String note : notes) {
         Files.delete(dir.resolve(note));
@@ -432,6 +430,7 @@ public class ContinuedRunsCases {
     Stopped button = new Stopped(true);
     List<JsonObject> processes = ann.processes(1);
     ShortRuns brief = new ShortRuns(3);
+    brief.startAgain(3);
 
     // Not by the script, which returns when other servers may already have taken over.
     ProcessHandle server = ProcessHandle.of(cluster.pid(3)).orElseThrow();

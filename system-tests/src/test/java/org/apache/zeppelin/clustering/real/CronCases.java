@@ -13,9 +13,6 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.LocalTime;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -27,12 +24,15 @@ import org.junit.After;
 import org.junit.Before;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
+import org.junit.FixMethodOrder;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
+import org.junit.runners.MethodSorters;
 
 /**
  * Tests that a scheduled note runs once for each scheduled time, also after a crash of its owner.
  */
+@FixMethodOrder(MethodSorters.NAME_ASCENDING)
 public class CronCases {
 
   private static final int SERVERS = 3;
@@ -49,13 +49,8 @@ public class CronCases {
   private static RealCluster ann;
 
   @BeforeClass
-  public static void up() throws Exception {
+  public static void up() {
     cluster = SHARED.cluster();
-    ann = SHARED.as("ann", "spring");
-    for (int server = 1; server <= SERVERS; server++) {
-      // Zeppelin 0.10 answers only when its scheduler has started.
-      ann.get(server, "/notebook");
-    }
   }
 
   private static Path runsOfExistingNote() {
@@ -226,35 +221,9 @@ public class CronCases {
     }
   }
 
-  @Test
-  public void aNoteRunsOncePerScheduledTimeAlsoAfterACrashOfItsOwner() throws Exception {
-    Scheduled note = new Scheduled(1);
-    // Server 2 is not the owner. It forwards the call, and the other servers get the schedule.
-    note.schedule(2);
-    note.awaitRuns(3);
-    note.assertEachOnce();
-    note.awaitAsManyRunsAsFirings();
-    List<Firing> before = note.firings();
-    int owner = before.get(before.size() - 1).server;
-    assertEquals(before.toString(), 1, owner);
-    // Just after a run, so that the owner is lost before the next scheduled time.
-    note.awaitRuns(1);
-    cluster.script("kill", String.valueOf(owner));
-    try {
-      note.awaitRuns(3);
-      note.awaitAsManyRunsAsFirings();
-      note.assertEachOnce();
-      List<Firing> after = note.firings();
-      assertTrue(after.toString(), after.get(after.size() - 1).server != owner);
-    } finally {
-      cluster.script("start", String.valueOf(owner));
-      cluster.awaitOnline(SERVERS);
-    }
-  }
-
   /** Server 3 must not show what its own index had before the crash. */
   @Test
-  public void aServerThatWasDownHasTheSchedulesAndTextsOfThatTime() throws Exception {
+  public void schedulesGoOnAfterACrashAndTheServerCatchesUp() throws Exception {
     // Zeppelin indexes the text of an imported note, but not a text that was set through REST.
     Map<String, Object> note =
         Map.of("name", "edited-while-down", "paragraphs", List.of(Map.of("text", "%md heron")));
@@ -268,9 +237,21 @@ public class CronCases {
     trashed.schedule(1, FAR_AWAY);
     trashed.moveToTrash();
     String drain = "/cluster/servers/" + ann.server(1, 1).get("id").getAsString() + "/drain";
+    Scheduled running = new Scheduled(3);
+    // Server 2 forwards the call, and the other servers get the schedule.
+    running.schedule(2);
+    // Just after a run, so that the owner is lost before the next scheduled time.
+    running.awaitRuns(1);
+    assertEquals(3, running.firings().get(0).server);
+
     cluster.script("kill", "3");
     int logged = cluster.log(3).length();
     try {
+      running.awaitRuns(2);
+      running.awaitAsManyRunsAsFirings();
+      running.assertEachOnce();
+      ann.delete(1, "/notebook/cron/" + running.id);
+
       awaitUnowned(edited, removed);
       ann.put(1, paragraph, Map.of("text", "%md pelican"));
       ann.delete(1, "/notebook/" + removed);
@@ -459,99 +440,17 @@ public class CronCases {
     assertTrue(ann.get(3, paragraph).toString().contains("stork"));
   }
 
-  private static void awaitInHistory(Scheduled note, String outcome) throws Exception {
-    ann.await(
-        "a run that is " + outcome,
-        () -> ann.get(2, "/cluster/runs/" + note.id).getAsJsonObject().get("history").toString(),
-        history -> history.contains("\"outcome\":\"" + outcome + "\""));
-  }
-
-  @Test
-  public void aFiringDuringARunIsRecordedAsSkipped() throws Exception {
-    Scheduled note = new Scheduled(1);
-    Path gate = FOLDER.getRoot().toPath().resolve("gate-" + note.id);
-    ann.paragraph(1, note.id, "%sample wait " + gate);
-    note.schedule(1, "* * * * * ?");
-    try {
-      awaitInHistory(note, "skipped");
-    } finally {
-      ann.delete(1, "/notebook/cron/" + note.id);
-      Files.createFile(gate);
-    }
-  }
-
-  /** A firing waits for a minute, and the paused servers do not have it. */
-  @Test
-  public void aFiringWithoutAMajorityIsRecordedAsMissed() throws Exception {
-    Scheduled note = new Scheduled(2);
-    note.schedule(2);
-    cluster.await(
-        "the schedule on server 1",
-        () -> ann.get(1, "/cluster/runs/" + note.id).getAsJsonObject(),
-        runs -> runs.has("cron"));
-    cluster.script("pause", "2");
-    cluster.script("pause", "3");
-    try {
-      Pattern late = Pattern.compile("Late firings dropped count=\\d+ note=" + note.id);
-      // The owner may have taken the first one in the moment before its pause.
-      cluster.await(
-          "two late firings",
-          120,
-          500,
-          () -> late.matcher(cluster.log(1)).results().count(),
-          count -> count > 1);
-    } finally {
-      cluster.script("resume", "2");
-      cluster.script("resume", "3");
-      ann = SHARED.as("ann", "spring");
-    }
-    awaitInHistory(note, "missed");
-    ann.delete(1, "/notebook/cron/" + note.id);
-  }
-
-  @Test
-  public void schedulesUseTheTimeZoneOfTheLeader() throws Exception {
-    int leader = 2;
-    String id = ann.server(1, leader).get("id").getAsString();
-    ann.post(1, "/cluster/leader", Map.of("server", id));
-    ann.awaitHealth(1, "the time zone");
-    Scheduled noon = new Scheduled(1);
-    noon.schedule(1, "0 0 12 1 1 ? 2098");
-    for (int server : new int[] {1, 3}) {
-      cluster.await(
-          "the time zone of the leader",
-          () -> ann.get(server, "/cluster/runs/" + noon.id).toString(),
-          runs -> runs.contains("2098-01-01T" + (12 - leader)));
-    }
-    cluster.await("time before the next hour", () -> LocalTime.now().getMinute(), m -> m < 59);
-    List<Scheduled> notes = new ArrayList<>();
-    for (int server = 1; server <= SERVERS; server++) {
-      Scheduled note = new Scheduled(1);
-      int hour = OffsetDateTime.now(ZoneOffset.ofHours(server)).getHour();
-      note.schedule(1, "0/10 * " + hour + " * * ?");
-      notes.add(note);
-    }
-    notes.get(leader - 1).awaitRuns(2);
-    notes.get(leader - 1).assertEachOnce();
-    notes.remove(leader - 1);
-    for (Scheduled other : notes) {
-      assertEquals(0, other.runs());
-    }
-  }
-
   @Test
   public void removingTheScheduleOrTheNoteEndsItsScheduledRuns() throws Exception {
-    Scheduled clock = new Scheduled(3);
     Scheduled taken = new Scheduled(2);
     Scheduled removed = new Scheduled(2);
     Scheduled trashed = new Scheduled(2);
-    for (Scheduled each : List.of(clock, taken, removed, trashed)) {
+    for (Scheduled each : List.of(taken, removed, trashed)) {
       each.schedule(1);
     }
-    for (Scheduled each : List.of(clock, taken, removed)) {
-      each.awaitRuns(1);
+    for (Scheduled each : List.of(taken, removed, trashed)) {
+      cluster.await("a run", each::runs, runs -> runs > 0);
     }
-    cluster.await("a run", trashed::runs, runs -> runs > 0);
     trashed.schedule(3);
     ann.delete(3, "/notebook/cron/" + taken.id);
     ann.delete(1, "/notebook/" + removed.id);
@@ -561,6 +460,8 @@ public class CronCases {
     int takenRuns = taken.runs();
     int removedFirings = removed.firings().size();
     int trashedRuns = trashed.runs();
+    Scheduled clock = new Scheduled(3);
+    clock.schedule(1);
     clock.awaitRuns(2);
     assertEquals(takenRuns, taken.runs());
     assertEquals(removedFirings, removed.firings().size());

@@ -35,13 +35,13 @@ import org.junit.Test;
  */
 public class EventServerCases {
 
-  private static final int SERVERS = SharedServers.SERVERS;
+  private static final int SERVERS = 2;
   private static final int CALL_MILLIS = 20_000;
   private static final List<String> ANN = List.of("ann");
   private static final Pattern EVENT_SERVER =
       Pattern.compile("InterpreterEventServer is starting at ([^:\\s]+):([0-9]+)");
 
-  @ClassRule public static final UserServers SHARED = SchedulesIT.SHARED;
+  @ClassRule public static final UserServers SHARED = SecurityIT.SHARED;
 
   private static RealCluster cluster;
   private static RealCluster ann;
@@ -55,8 +55,8 @@ public class EventServerCases {
   @BeforeClass
   public static void up() throws Exception {
     cluster = SHARED.cluster();
-    ann = SHARED.as("ann", "spring");
-    bob = SHARED.as("bob", "autumn");
+    ann = SHARED.as("ann", "s3cret-a");
+    bob = SHARED.as("bob", "s3cret-b");
     ann.changeOption(
         SERVERS,
         "sample",

@@ -39,7 +39,7 @@ import org.junit.Test;
  */
 public class OwnerCrashCases {
 
-  @ClassRule public static final UserServers SHARED = LostOwnersIT.SHARED;
+  @ClassRule public static final UserServers SHARED = SchedulesIT.SHARED;
 
   private static final Pattern CALL = Pattern.compile("`([A-Z]+ [^`]+)`");
   private static final Map<String, String> NOTE_IDS = new LinkedHashMap<>();

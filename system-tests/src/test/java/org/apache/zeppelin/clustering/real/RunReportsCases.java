@@ -49,7 +49,7 @@ public class RunReportsCases {
       "return [...document.querySelectorAll('.runs > tbody > tr')]"
           + ".map(row => row.textContent).join('\\n')";
 
-  @ClassRule public static final UserServers SHARED = ReportsIT.SHARED;
+  @ClassRule public static final UserServers SHARED = SecurityIT.SHARED;
   @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
 
   private static final List<JsonObject> POSTED = new CopyOnWriteArrayList<>();

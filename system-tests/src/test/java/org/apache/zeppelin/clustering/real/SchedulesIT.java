@@ -11,12 +11,16 @@ import org.junit.runner.RunWith;
 import org.junit.runners.Suite;
 import org.junit.runners.Suite.SuiteClasses;
 
-/**
- * Runs the test classes about schedules and event ports. The last one isolates the processes of an
- * interpreter.
- */
+/** Runs the test classes about schedules, and about the notes and runs of a lost owner. */
 @RunWith(Suite.class)
-@SuiteClasses({CronCases.class, EventServerCases.class})
+@SuiteClasses({
+  // First, because it ends the schedule of the existing note.
+  CronCases.class,
+  OwnerCrashCases.class,
+  // Leaves server 3 down, which the last class starts with another clock.
+  ContinuedRunsCases.class,
+  WrongClockCases.class,
+})
 public class SchedulesIT {
 
   @ClassRule
@@ -25,26 +29,32 @@ public class SchedulesIT {
           // The cases choose the owners of their notes.
           Launcher.with(Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS),
           "zeppelin.metric.enable.prometheus=true",
-          // For calls and variables between the processes of different servers.
-          "zeppelin.cluster.placement.policy=spread",
-          "zeppelin.cluster.values.timeout.ms=60000") {
+          // Otherwise a large note makes the owner save and release all notes before its crash.
+          "zeppelin.cluster.note.idle.max.bytes=1000000000",
+          // An interpreter does not close while a paragraph ignores its cancel.
+          "zeppelin.cluster.interpreter.close.timeout.ms=3000",
+          "zeppelin.credentials.encryptKey=0123456789abcdef") {
         @Override
         List<String> prepare(TemporaryFolder files, Path shiro) throws IOException {
           CronCases.writeExistingNote(dir());
           return super.prepare(files, shiro);
         }
 
-        /**
-         * The servers are in the time zones GMT+1, GMT+2 and GMT+3. The key is not in a
-         * configuration file, which an interpreter process could read.
-         */
+        /** The long answer of {@link OwnerCrashCases} is a large part of this heap. */
         @Override
         Map<String, String> environment(TemporaryFolder files) {
-          return Map.of(
-              "ZEPPELIN_JAVA_OPTS",
-              RealCluster.FAST_START
-                  + " -Duser.timezone=GMT+{n}"
-                  + " -Dzeppelin.credentials.encryptKey=sixteen-letters!");
+          return Map.of("ZEPPELIN_MEM", "-Xmx512m");
+        }
+
+        @Override
+        void begin() throws IOException, InterruptedException {
+          for (int server : List.of(1, 2, 3)) {
+            cluster()
+                .await(
+                    "the scheduler of a server without a request for notes",
+                    () -> cluster().log(server),
+                    log -> log.contains("NON_CLUSTERED started"));
+          }
         }
       };
 }

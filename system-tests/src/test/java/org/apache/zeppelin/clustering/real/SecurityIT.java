@@ -9,13 +9,18 @@ import static org.junit.Assume.assumeTrue;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.ports.FreePorts;
 import org.apache.zeppelin.clustering.security.ClusterTls;
 import org.junit.ClassRule;
 import org.junit.rules.TemporaryFolder;
@@ -23,9 +28,17 @@ import org.junit.runner.RunWith;
 import org.junit.runners.Suite;
 import org.junit.runners.Suite.SuiteClasses;
 
-/** Runs the test classes about certificates and the limit of a user, on two servers. */
+/** Runs the test classes about certificates, reports, the audit log and event ports. */
 @RunWith(Suite.class)
-@SuiteClasses({CertificateCases.class, PolicyCases.class})
+@SuiteClasses({
+  CertificateCases.class,
+  // Counts all failed runs.
+  RunReportsCases.class,
+  // Ends the audit log of a server.
+  AuditCases.class,
+  // Isolates the processes of an interpreter.
+  EventServerCases.class,
+})
 public class SecurityIT {
 
   static final int RAFT = 1_000;
@@ -33,26 +46,45 @@ public class SecurityIT {
   static final int PATIENCE_MILLIS = 20_000;
 
   @ClassRule
-  public static final SharedServers SHARED =
-      new SharedServers(
-          // The cases count processes.
-          Launcher.with(Unusual.NO_WARMING, Unusual.LONG_ELECTIONS),
-          // The placement needs the same leader all the time, also on a busy machine.
-          "zeppelin.cluster.election.timeout.max.ms=10000",
-          "zeppelin.cluster.tls.reload.ms=200",
+  public static final UserServers SHARED =
+      new UserServers(
+          // The cases choose the owners of their notes.
+          Launcher.with(Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS),
+          "zeppelin.notebook.public=false",
+          "zeppelin.metric.enable.prometheus=true",
+          // A case waits for renewed certificates.
+          "zeppelin.cluster.tls.reload.ms=1000",
+          // A second scheduled run must wait.
+          "zeppelin.cluster.cron.runs.max=1",
+          // For calls and variables between the processes of different servers.
           "zeppelin.cluster.placement.policy=spread",
-          "zeppelin.cluster.placement.user.max=2") {
+          "zeppelin.cluster.values.timeout.ms=60000") {
         @Override
         int servers() {
           return 2;
         }
 
+        /** The key is not in a configuration file, which an interpreter process could read. */
         @Override
-        String[] options(TemporaryFolder files) throws IOException {
+        Map<String, String> environment(TemporaryFolder files) throws IOException {
+          Map<String, String> variables = new HashMap<>(AuditCases.withAuditLog(dir()));
+          variables.put(
+              "ZEPPELIN_JAVA_OPTS",
+              RealCluster.FAST_START + " -Dzeppelin.credentials.encryptKey=sixteen-letters!");
+          return variables;
+        }
+
+        @Override
+        List<String> prepare(TemporaryFolder files, Path shiro) throws IOException {
           assumeTrue("openssl is not installed", LocalProgram.find("openssl").isPresent());
           Path ours = dir().resolveSibling("ours");
           certify(ours, "localhost", "elsewhere.example.com");
-          return settingsAnd(
+          Files.writeString(shiro, AuditCases.shiro());
+          Path url = files.newFile("url").toPath();
+          Files.writeString(url, "http://127.0.0.1:" + FreePorts.one() + "/s3cret\n");
+          Files.setPosixFilePermissions(url, PosixFilePermissions.fromString("rw-------"));
+          return List.of(
+              "--set", "zeppelin.cluster.runs.webhook.url.file=" + url,
               "--set", Settings.TLS_CERTIFICATE.key() + "=" + ours.resolve("localhost.pem"),
               "--set", Settings.TLS_KEY.key() + "=" + ours.resolve("localhost-key.pem"),
               "--set", Settings.TLS_AUTHORITY.key() + "=" + ours.resolve("authority.pem"));
