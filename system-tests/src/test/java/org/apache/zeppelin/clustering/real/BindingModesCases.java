@@ -198,17 +198,6 @@ public class BindingModesCases {
   }
 
   @Test
-  public void shared() throws Exception {
-    mode("shared", "shared");
-    Pair one = Pair.make(ann, "one");
-    Pair two = Pair.make(bob, "two");
-    assertEquals(one.pid(), two.pid());
-    one.remembers("one");
-    assertEquals("one", two.run(3, GET).success());
-    awaitGroups(Set.of(SHARED_GROUP));
-  }
-
-  @Test
   public void removingANoteKeepsTheSharedProcess() throws Exception {
     mode("shared", "shared");
     Pair kept = Pair.make(ann, "kept");
@@ -216,6 +205,8 @@ public class BindingModesCases {
     String pid = kept.pid();
     kept.remembers("kept");
     assertEquals(pid, removed.pid());
+    assertEquals("kept", removed.run(3, GET).success());
+    awaitGroups(Set.of(SHARED_GROUP));
     // If the removal did not stop this run, the runs of other notes would have to wait for its end.
     removed.beBusy(2);
     removed.remove(3);
@@ -231,8 +222,12 @@ public class BindingModesCases {
     Pair kept = Pair.make(ann, "kept");
     Pair removed = Pair.make(ann, "removed");
     kept.remembers("kept");
-    removed.pid();
-    removed.by(bob).pid();
+    assertNotEquals(removed.pid(), removed.by(bob).pid());
+    awaitGroups(
+        Set.of(
+            SETTING + "-ann-" + kept.note,
+            SETTING + "-ann-" + removed.note,
+            SETTING + "-bob-" + removed.note));
     removed.remove(2);
     awaitGroups(Set.of(SETTING + "-ann-" + kept.note));
     assertEquals("kept", kept.run(1, GET).success());
@@ -274,15 +269,6 @@ public class BindingModesCases {
     assertEquals(otherPid, other.pid());
     assertNotEquals(pid, one.pid());
     awaitGroups(Set.of(groupOfOne, groupOfOther));
-  }
-
-  @Test
-  public void isolatedPerUserAndNote() throws Exception {
-    mode("isolated", "isolated");
-    Pair annOne = Pair.make(ann, "one");
-    Pair bobOne = annOne.by(bob);
-    assertNotEquals(annOne.pid(), bobOne.pid());
-    awaitGroups(Set.of(SETTING + "-ann-" + annOne.note, SETTING + "-bob-" + annOne.note));
   }
 
   @Test

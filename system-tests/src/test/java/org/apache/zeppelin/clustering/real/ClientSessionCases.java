@@ -117,15 +117,30 @@ public class ClientSessionCases {
   }
 
   @Test
-  public void aSessionSurvivesACrashOfItsServer() throws Exception {
+  public void aSessionAndRequestsThroughBothBalancersSurviveACrash() throws Exception {
+    String program = CompanyLogin.program("haproxy");
+    try (Balancer haproxy =
+        Balancer.haproxy(program, cluster, SERVERS, FOLDER.newFolder().toPath())) {
+      crashTheOwnerOfASession(List.of(balancer, haproxy));
+    }
+  }
+
+  private static void crashTheOwnerOfASession(List<Balancer> balancers) throws Exception {
+    Person eve = SHARED.login(1, "eve", "rain");
+    RealCluster admin = cluster.as(1, "dan", "summer");
     ZSession session = started();
     said(session.execute("set kept here"));
     String pid = said(session.execute("pid"));
     String statement = session.submit("sleep 15000\necho slept").getStatementId();
     session.waitUntilRunning(statement);
-    int owner = ownerOf(session.getNoteId());
+    int owner = admin.numberOf(1, ann.owner(1, session.getNoteId()));
     cluster.script("kill", String.valueOf(owner));
     try {
+      for (int request = 0; request < 3 * SERVERS; request++) {
+        for (Balancer each : balancers) {
+          assertEquals(200, eve.status(each.url()));
+        }
+      }
       assertEquals("slept", said(session.waitUntilFinished(statement)));
       assertEquals(pid, said(session.execute("pid")));
       assertEquals("here", said(session.execute("get kept")));
@@ -137,17 +152,6 @@ public class ClientSessionCases {
       cluster.script("start", String.valueOf(owner));
       cluster.awaitOnline(SERVERS);
     }
-  }
-
-  private static int ownerOf(String noteId) throws Exception {
-    for (int server = 1; server <= SERVERS; server++) {
-      if (cluster.log(server).contains("Note claimed note=" + noteId)
-          || cluster.log(server).contains("Creating new note")
-              && cluster.log(server).contains(noteId)) {
-        return server;
-      }
-    }
-    throw new AssertionError("No server owns note " + noteId);
   }
 
   @Test

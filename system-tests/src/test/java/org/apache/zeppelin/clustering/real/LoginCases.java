@@ -4,9 +4,7 @@ package org.apache.zeppelin.clustering.real;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertNotEquals;
 import static org.junit.Assert.assertTrue;
-import static org.junit.Assume.assumeTrue;
 
-import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -15,13 +13,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
-import org.junit.Rule;
 import org.junit.Test;
-import org.junit.rules.TemporaryFolder;
 
 /** Tests that a login on one server is valid on all servers. */
 public class LoginCases {
@@ -30,7 +24,6 @@ public class LoginCases {
   private static final String STATUS = "/cluster/status";
 
   @ClassRule public static final LoginServers SHARED = LoginServers.THREE;
-  @Rule public final TemporaryFolder folder = new TemporaryFolder();
 
   private static RealCluster cluster;
 
@@ -42,30 +35,6 @@ public class LoginCases {
   private static void hears(Browser browser, String question, String answer) throws Exception {
     browser.say(question, new JsonObject());
     cluster.await(answer, () -> browser.heard(answer), heard -> !heard.isEmpty());
-  }
-
-  @Test
-  public void withoutAMajorityALoginThatAServerHasAcceptedReadsOnlyTheStatus() throws Exception {
-    String url = cluster.url(1);
-    Person dan = SHARED.login(1, "dan", "summer");
-    Person bob = SHARED.login(2, "bob", "autumn");
-    assertEquals(200, dan.ask(url, STATUS).statusCode());
-    cluster.script("pause", "2");
-    cluster.script("pause", "3");
-    try {
-      cluster.await(
-          "the last known state",
-          () -> dan.ask(url, STATUS),
-          answer -> answer.statusCode() == 200 && answer.body().contains("\"majority\":false"));
-      assertEquals(503, dan.status(url));
-      assertEquals("never used here", 503, bob.ask(url, STATUS).statusCode());
-    } finally {
-      cluster.script("resume", "2");
-      cluster.script("resume", "3");
-    }
-    SHARED.awaitStatus(dan, 1, 200);
-    SHARED.awaitStatus(bob, 1, 200);
-    cluster.awaitOnline(3);
   }
 
   @Test
@@ -98,21 +67,6 @@ public class LoginCases {
         assertTrue(old.heard("NOTES_INFO").isEmpty());
       }
       assertEquals(LoginServers.REDIRECTED_TO_LOGIN, ann.status(cluster.url(server)));
-    }
-  }
-
-  @Test
-  public void aTicketIsValidForNotesOfOtherServers() throws Exception {
-    RealCluster cats = cluster.as(1, "cat", "winter");
-    Person cat = SHARED.login(1, "cat", "winter");
-    String note = cats.note(1, "cats-" + System.nanoTime());
-    String paragraph = cats.paragraph(1, note, "%sample echo meow");
-    for (int server = 1; server <= SERVERS; server++) {
-      try (Browser browser = cat.browser(cluster.url(server))) {
-        browser.open(note);
-        browser.run(paragraph, "%sample echo meow");
-        browser.awaitStatus(paragraph, "FINISHED");
-      }
     }
   }
 
@@ -176,48 +130,24 @@ public class LoginCases {
     assertEquals(200, dan.call(1, "DELETE", drain, null).statusCode());
   }
 
-  /**
-   * The shiro.ini files of two servers can give a user different roles. The server that handles the
-   * call decides.
-   */
   @Test
-  public void theServerThatHandlesACallDeterminesTheRoles() throws Exception {
-    cluster.script("kill", "2");
-    Path shiro = SHARED.dir().resolve("n2/conf/shiro.ini");
-    Files.writeString(
-        shiro, Files.readString(shiro).replace("autumn, role2", "autumn, role2, role3"));
-    cluster.script("start", "2");
-    cluster.awaitOnline(3);
-    RealCluster cat = cluster.as(3, "cat", "winter");
-    for (int owner : new int[] {2, 3}) {
-      String note = cat.note(owner, "roles-" + System.nanoTime(), "%sample echo meow");
-      JsonObject permissions = new JsonObject();
-      for (String right : new String[] {"owners", "writers", "runners", "readers"}) {
-        JsonArray names = new JsonArray();
-        names.add("cat");
-        if (right.equals("readers")) {
-          names.add("role3");
-        }
-        permissions.add(right, names);
-      }
-      cat.put(owner, "/notebook/" + note + "/permissions", permissions);
-      try (Browser browser = SHARED.login(owner, "cat", "winter").browser(cluster.url(owner))) {
-        browser.open(note);
-        Person bob = SHARED.login(1, "bob", "autumn");
-        assertEquals(
-            owner == 2 ? 200 : 403, bob.ask(cluster.url(1), "/notebook/" + note).statusCode());
-      }
-    }
-  }
-
-  @Test
-  public void withoutAMajorityLoginsAreNotAcceptedButNotEnded() throws Exception {
+  public void withoutAMajorityLoginsReadOnlyTheStatusAndDoNotEnd() throws Exception {
+    String url = cluster.url(1);
+    Person dan = SHARED.login(1, "dan", "summer");
+    Person elsewhere = SHARED.login(2, "ann", "spring");
+    assertEquals(200, dan.ask(url, STATUS).statusCode());
     Person bob = SHARED.login(1, "bob", "autumn");
     Browser browser = bob.browser(cluster.url(1));
     hears(browser, "LIST_NOTES", "NOTES_INFO");
     cluster.script("pause", "2");
     cluster.script("pause", "3");
     try {
+      cluster.await(
+          "the last known state",
+          () -> dan.ask(url, STATUS),
+          answer -> answer.statusCode() == 200 && answer.body().contains("\"majority\":false"));
+      assertEquals(503, dan.status(url));
+      assertEquals("never used here", 503, elsewhere.ask(url, STATUS).statusCode());
       SHARED.awaitStatus(bob, 1, 503);
       // Each page sends PING every ten seconds without an action of the user. It must not cause an
       // error message.
@@ -241,69 +171,7 @@ public class LoginCases {
     for (int server = 1; server <= SERVERS; server++) {
       SHARED.awaitStatus(bob, server, 200);
     }
-  }
-
-  @Test
-  public void nginxNeedsNoStickiness() throws Exception {
-    String program = present("nginx");
-    try (Balancer balancer =
-        Balancer.nginx(program, cluster, SERVERS, folder.newFolder("nginx").toPath())) {
-      withoutStickiness(balancer);
-    }
-  }
-
-  @Test
-  public void haproxyNeedsNoStickiness() throws Exception {
-    String program = present("haproxy");
-    try (Balancer balancer =
-        Balancer.haproxy(program, cluster, SERVERS, folder.newFolder("haproxy").toPath())) {
-      withoutStickiness(balancer);
-    }
-  }
-
-  private static String present(String name) {
-    Optional<String> program = LocalProgram.find(name);
-    assumeTrue(
-        "not found: " + name + ". Install it, or set -Dcluster." + name, program.isPresent());
-    return program.get();
-  }
-
-  private void withoutStickiness(Balancer balancer) throws Exception {
-    String url = balancer.url();
-    Person ann =
-        cluster.await(
-            "a login through " + url, () -> Person.login(cluster, url, "ann", "spring"), p -> true);
-    Set<String> answered = new HashSet<>();
-    for (int request = 0; request < 3 * SERVERS; request++) {
-      HttpResponse<String> response = ann.ask(url, "/notebook");
-      assertEquals(200, response.statusCode());
-      answered.add(response.headers().firstValue(Balancer.ANSWERED_BY).orElse("nobody"));
-    }
-    assertEquals(answered.toString(), SERVERS, answered.size());
-    for (int socket = 0; socket < 2 * SERVERS; socket++) {
-      try (Browser browser = ann.browser(url)) {
-        hears(browser, "LIST_NOTES", "NOTES_INFO");
-      }
-    }
-
-    // Users must not notice the loss of a server.
-    cluster.script("kill", "2");
-    try {
-      for (int request = 0; request < 3 * SERVERS; request++) {
-        assertEquals(200, ann.status(url));
-      }
-    } finally {
-      cluster.script("start", "2");
-    }
-    Person bob = SHARED.login(1, "bob", "autumn");
-    SHARED.awaitStatus(bob, 2, 200);
-
-    ann.logout(url);
-    for (int server = 1; server <= SERVERS; server++) {
-      SHARED.awaitStatus(ann, server, LoginServers.REDIRECTED_TO_LOGIN);
-    }
-    for (int request = 0; request < 3 * SERVERS; request++) {
-      assertEquals(LoginServers.REDIRECTED_TO_LOGIN, ann.status(url));
-    }
+    SHARED.awaitStatus(elsewhere, 1, 200);
+    cluster.awaitOnline(SERVERS);
   }
 }

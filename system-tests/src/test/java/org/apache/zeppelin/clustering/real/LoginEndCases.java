@@ -5,7 +5,6 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 
-import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -71,15 +70,7 @@ public class LoginEndCases {
 
   @Test
   public void aChangeOfShiroIniAppliesToExistingLogins() throws Exception {
-    RealCluster ann = cluster.as(1, "ann", "spring");
-    String note = ann.note(1, "for-role2-" + System.nanoTime(), "%sample echo meow");
-    JsonObject permissions = new JsonObject();
-    for (String right : new String[] {"owners", "writers", "runners", "readers"}) {
-      JsonArray names = new JsonArray();
-      names.add(right.equals("readers") ? "role2" : "ann");
-      permissions.add(right, names);
-    }
-    ann.put(1, "/notebook/" + note + "/permissions", permissions);
+    String note = noteForRole2(1);
     Person bob = login(1, "bob", "autumn");
     Person cat = login(3, "cat", "winter");
     Bearer ofBob = Bearer.of(cluster.as(1, "bob", "autumn"));
@@ -108,6 +99,10 @@ public class LoginEndCases {
     // Each server reads the roles from its own shiro.ini.
     assertFalse(lists(bob, 2, note));
     assertTrue(lists(bob, 1, note));
+    // The server that handles a call determines the roles.
+    cluster.awaitOnline(SERVERS);
+    assertEquals(200, bob.ask(cluster.url(2), "/notebook/" + noteForRole2(1)).statusCode());
+    assertEquals(403, bob.ask(cluster.url(1), "/notebook/" + noteForRole2(2)).statusCode());
     for (int server = 1; server <= 2; server++) {
       String notes =
           Visitor.expect(200, ofBob.send("GET", cluster.url(server), "/notebook", "")).body();
@@ -128,6 +123,17 @@ public class LoginEndCases {
     assertTrue(log.contains("users=[cat]"));
     // Ends the warning about the account, for the other tests of these servers.
     Visitor.expect(200, ofCat.send("DELETE", cluster.url(1), "/cluster/tokens/" + ofCat.id, ""));
+  }
+
+  private static String noteForRole2(int owner) throws Exception {
+    RealCluster ann = cluster.as(owner, "ann", "spring");
+    String note = ann.note(owner, "for-role2-" + System.nanoTime(), "%sample echo meow");
+    List<String> own = List.of("ann");
+    ann.put(
+        owner,
+        "/notebook/" + note + "/permissions",
+        Map.of("owners", own, "writers", own, "runners", own, "readers", List.of("role2")));
+    return note;
   }
 
   @Test

@@ -8,8 +8,8 @@ import org.junit.runners.Suite.SuiteClasses;
 
 /**
  * Runs the test classes about permissions, credentials, secrets and the processes of users, on
- * three shared servers with logins. Two of them change an interpreter setting, and the last one
- * locks a server out.
+ * three shared servers with logins. Two of them change an interpreter setting, and the last two
+ * take servers away.
  */
 @RunWith(Suite.class)
 @SuiteClasses({
@@ -18,6 +18,7 @@ import org.junit.runners.Suite.SuiteClasses;
   BindingModesCases.class,
   ImpersonationCases.class,
   SecretCases.class,
+  SurvivorCases.class,
 })
 public class PermissionsIT {
 
