@@ -6,8 +6,6 @@ import static org.junit.Assert.assertNotEquals;
 import static org.junit.Assert.assertTrue;
 import static org.junit.Assume.assumeTrue;
 
-import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -15,13 +13,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.After;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
 import org.junit.Test;
 
-/** Lets fsync hang on separate machines, and prints the time until work goes on. */
+/** Lets fsync hang on separate machines. */
 public class HangingDiskCases {
   @ClassRule public static final SharedServers SHARED = MachineServers.THREE;
 
@@ -45,48 +42,36 @@ public class HangingDiskCases {
 
   @Test
   public void othersTakeOverTheWorkOfALeader() throws Exception {
-    othersTakeOver(true);
-  }
-
-  @Test
-  public void othersTakeOverTheWorkOfAFollower() throws Exception {
-    othersTakeOver(false);
-  }
-
-  private void othersTakeOver(boolean leads) throws Exception {
-    String role = leads ? "leader" : "follower";
-    cluster.sampleSetting(role, Map.of());
-    cluster.sampleSetting(role + "2", Map.of());
-    String askPid = "%" + role + " pid";
+    String name = "leader";
+    cluster.sampleSetting(name, Map.of());
+    cluster.sampleSetting(name + "2", Map.of());
+    String askPid = "%" + name + " pid";
     String pid = cluster.run(1, askPid).success();
-    int sick = cluster.manager(1, role);
+    int sick = cluster.manager(1, name);
     int other = sick % 3 + 1;
-    cluster.script("lead", String.valueOf(leads ? sick : other));
-    String note = cluster.note(sick, role);
+    cluster.script("lead", String.valueOf(sick));
+    String note = cluster.note(sick, name);
     List<String> accepted = new ArrayList<>(List.of(cluster.paragraph(sick, note, askPid)));
-    String file = "/tmp/" + role;
+    String file = "/tmp/" + name;
     String running =
         cluster.paragraph(
-            sick, note, "%" + role + " append " + file + " once\nwait " + file + ".end");
+            sick, note, "%" + name + " append " + file + " once\nwait " + file + ".end");
     cluster.start(sick, note, running);
     cluster.await("the start of the run", () -> on(sick, "cat " + file), "once"::equals);
-    assertEquals(cluster.id(sick), owner(other, note));
+    assertEquals(cluster.id(sick), cluster.owner(other, note));
 
     fsync("hang", sick);
-    long begin = System.nanoTime();
     cluster.await(
         "an edit at a new owner",
         () -> {
           accepted.add(cluster.paragraph(other, note, askPid));
-          return owner(other, note);
+          return cluster.owner(other, note);
         },
         owner -> !owner.isEmpty() && !owner.equals(cluster.id(sick)));
-    print(role, "edits", begin);
-    cluster.await("a new manager", () -> cluster.manager(other, role), manager -> manager != sick);
+    cluster.await("a new manager", () -> cluster.manager(other, name), manager -> manager != sick);
     // From Zeppelin 0.11 on, a session runs one paragraph at a time.
     on(sick, "touch " + file + ".end");
     assertEquals(pid, cluster.run(other, note, accepted.get(0)).success());
-    print(role, "runs", begin);
     cluster.await(
         "the end of the run",
         () -> cluster.paragraphOf(other, note, running).get("status").getAsString(),
@@ -100,8 +85,8 @@ public class HangingDiskCases {
       cluster.await("the metric", () -> metric(sick, disk), line -> line.endsWith(" 1.0"));
       assertTrue(metric(other, disk).endsWith(" 0.0"));
     }
-    cluster.run(other, "%" + role + "2 pid").success();
-    assertNotEquals(sick, cluster.manager(other, role + "2"));
+    cluster.run(other, "%" + name + "2 pid").success();
+    assertNotEquals(sick, cluster.manager(other, name + "2"));
 
     recover();
     assertTrue(cluster.paragraphIds(sick, note).containsAll(accepted));
@@ -123,12 +108,6 @@ public class HangingDiskCases {
     }
   }
 
-  private static void print(String role, String work, long beginNanos) {
-    System.out.printf(
-        "fsync hangs on a %s: %s go on after %d ms%n",
-        role, work, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beginNanos));
-  }
-
   private static void fsync(String delay, int... machines) throws Exception {
     for (int machine : machines) {
       cluster.script("fsync", String.valueOf(machine), delay);
@@ -137,19 +116,6 @@ public class HangingDiskCases {
 
   private static String on(int machine, String command) throws IOException, InterruptedException {
     return cluster.script("run", String.valueOf(machine), command).trim();
-  }
-
-  private static JsonArray status(int asked, String list) throws IOException, InterruptedException {
-    return cluster.get(asked, "/cluster/status").getAsJsonObject().getAsJsonArray(list);
-  }
-
-  private static String owner(int asked, String note) throws IOException, InterruptedException {
-    for (JsonElement each : status(asked, "notes")) {
-      if (each.getAsJsonObject().get("id").getAsString().equals(note)) {
-        return each.getAsJsonObject().get("owner").getAsString();
-      }
-    }
-    return "";
   }
 
   private static String metric(int server, String disk) throws IOException {

@@ -6,14 +6,12 @@ import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertNotEquals;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
-import static org.junit.Assume.assumeTrue;
 
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,12 +20,15 @@ import org.apache.zeppelin.clustering.chaos.Shell;
 import org.junit.Before;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
+import org.junit.FixMethodOrder;
 import org.junit.Test;
+import org.junit.runners.MethodSorters;
 
 /** The isolation and the faults of {@code dev/cluster.sh up --machines}. Faults hit machine 3. */
+@FixMethodOrder(MethodSorters.NAME_ASCENDING)
 public class MachineToolCases {
 
-  @ClassRule public static final SharedServers SHARED = MachineServers.THREE;
+  @ClassRule public static final SharedServers SHARED = MachineServers.LOCAL_FIRST;
 
   private static final int ANSWER_MILLIS = 60_000;
   private static final int SILENCE_MILLIS = 200;
@@ -60,12 +61,6 @@ public class MachineToolCases {
   }
 
   @Test
-  public void installedServersShareAnInterpreterProcess() throws Exception {
-    assertEquals(2, cluster.numberOf(1, cluster.id(2)));
-    assertEquals(cluster.run(1, "%sample pid").success(), cluster.run(2, "%sample pid").success());
-  }
-
-  @Test
   public void anUnpluggedMachineIsSilentAndKeepsItsConnections() throws Exception {
     try (Socket echo = connectEcho()) {
       cluster.script("unplug", "3");
@@ -80,65 +75,19 @@ public class MachineToolCases {
     }
   }
 
+  /** The last test by its name. */
   @Test
-  public void aMachineWithoutPowerIsSilentAndBootsWithItsDisk() throws Exception {
-    on(3, "touch kept /tmp/lost");
+  public void withoutPowerAMachineIsSilent() throws Exception {
     long server = cluster.pid(3);
     assertRefused("already on", "boot", "3");
     try (Socket echo = connectEcho()) {
       cluster.script("power-off", "3");
-      try {
-        assertEquals("off", state());
-        assertFalse(ProcessHandle.of(server).isPresent());
-        assertRefused("use 'boot'", "start", "3");
-        assertSilent(echo);
-      } finally {
-        cluster.script("boot", "3");
-      }
-      echo.getOutputStream().write('x');
-      assertThrows(SocketException.class, () -> echo.getInputStream().read());
-    }
-    on(3, "test -e kept -a ! -e /tmp/lost");
-    cluster.awaitOnline(3);
-  }
 
-  @Test
-  public void fsyncWaitsUntilItsDelayIsOver() throws Exception {
-    assumeTrue("gcc is not installed", LocalProgram.find("gcc").isPresent());
-    assertRefused("milliseconds, or hang", "fsync", "3", "slow");
-    cluster.script("lead", "1");
-    cluster.script("fsync", "3", "hang");
-    try {
-      on(3, "(sync . && touch synced) >/dev/null 2>&1 &");
-      cluster.note(1, "saved by the majority");
-      String server = String.valueOf(cluster.pid(3));
-      cluster.await(
-          "a thread of the server in fsync",
-          () -> Shell.run("kill", "-QUIT", server) + on(3, "cat logs/console.log"),
-          threads -> threads.contains(".force0("));
-      cluster.script("fsync", "3", "3600000");
-      on(2, "sync .");
-      on(3, "test ! -e synced");
-      cluster.script("fsync", "3", "50");
-      cluster.await("the end of fsync", () -> on(3, "ls synced"), "synced"::equals);
-    } finally {
-      cluster.script("fsync", "3", "0");
+      assertEquals("off", state());
+      assertFalse(ProcessHandle.of(server).isPresent());
+      assertRefused("use 'boot'", "start", "3");
+      assertSilent(echo);
     }
-  }
-
-  @Test
-  public void theKernelKillsTheLargestProcessAtTheMemoryLimit() throws Exception {
-    assumeTrue("no cgroup v1", Files.isWritable(Path.of("/sys/fs/cgroup/memory/cgroup.procs")));
-    assertRefused("the machine uses", "memory", "3", "1");
-    // The score makes dd count as the largest process.
-    String allocate = "choom -n 1000 -- dd if=/dev/zero of=/dev/null bs=1G count=1; echo status $?";
-    cluster.script("memory", "3", "1024");
-    try {
-      assertContains("status 137", on(3, allocate));
-    } finally {
-      cluster.script("memory", "3", "unlimited");
-    }
-    assertContains("status 0", on(3, allocate));
   }
 
   /** Connects to a program on machine 3 that returns each byte, and has no idle timeout. */

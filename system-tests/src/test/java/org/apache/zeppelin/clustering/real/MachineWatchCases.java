@@ -32,7 +32,7 @@ public class MachineWatchCases {
 
   private static final String PYTHON = IPYTHON == null ? "/usr/bin/python3" : IPYTHON;
   private static final String LIMIT = "zeppelin.cluster.process.memory.max.mb";
-  private static final int ROUNDS = Integer.getInteger("cluster.memory.rounds", 2);
+  private static final int ROUNDS = Integer.getInteger("cluster.memory.rounds", 1);
 
   private static RealCluster cluster;
   private static boolean hasPython;

@@ -12,7 +12,6 @@ import org.junit.runners.Suite.SuiteClasses;
   // First, because the shared processes must have no home yet.
   LocalFilesCases.class,
   HangingDiskCases.class,
-  MachineToolCases.class,
   // Last, because it shuts a machine down.
   FirewallAndSystemdCases.class,
 })

@@ -1,195 +1,47 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.real;
 
-import static org.junit.Assert.assertEquals;
-import static org.junit.Assert.assertTrue;
 import static org.junit.Assume.assumeTrue;
 
-import java.nio.file.Files;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
-import java.util.Random;
-import org.junit.After;
-import org.junit.AfterClass;
-import org.junit.Before;
-import org.junit.BeforeClass;
 import org.junit.ClassRule;
-import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
+import org.junit.runner.RunWith;
+import org.junit.runners.Suite;
+import org.junit.runners.Suite.SuiteClasses;
 
 /** Machines with Debian's /etc/hosts and Docker's bridge, and servers with a heap of 512 MB. */
+@RunWith(Suite.class)
+@SuiteClasses({OrdinaryMachineCases.class, HiddenSecretCases.class})
 public class OrdinaryMachinesIT {
 
-  @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
+  @ClassRule
+  public static final UserServers SHARED =
+      new UserServers(
+          // The cases choose the owners of their notes.
+          Launcher.with(Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS),
+          "1:zeppelin.cluster.labels=one",
+          // A process is warmed, whatever else runs on this host.
+          "zeppelin.cluster.warm.memory.fraction=1",
+          // A paused server keeps its session.
+          "zeppelin.cluster.session.timeout.ms=120000") {
 
-  private static final String LINE = "'127.0.1.1 machine1' in /etc/hosts";
-  private static final String TOOLS = "/opt/zeppelin-cluster/bin/";
+        @Override
+        List<String> prepare(TemporaryFolder files, Path shiro) throws IOException {
+          assumeTrue("this user may not create machines (root may)", RealCluster.hasMachines());
+          Logins.write(shiro);
+          return List.of("--machines", "--debian-hosts");
+        }
 
-  private static Path dir;
-  private static RealCluster cluster;
-
-  @BeforeClass
-  public static void start() throws Exception {
-    assumeTrue("this user may not create machines (root may)", RealCluster.hasMachines());
-    dir = FOLDER.newFolder().toPath();
-    // G1 is the usual collector, and does not move large arrays. A paused server keeps its session.
-    cluster =
-        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
-            .up(
-                dir,
-                3,
-                Map.of(
-                    "ZEPPELIN_MEM",
-                    "-Xmx512m",
-                    "ZEPPELIN_JAVA_OPTS",
-                    "-XX:TieredStopAtLevel=1 -XX:+UseG1GC"),
-                "--machines",
-                "--debian-hosts",
-                "--set",
-                "zeppelin.cluster.session.timeout.ms=120000");
-  }
-
-  @AfterClass
-  public static void stop() throws Exception {
-    if (cluster != null) {
-      cluster.close();
-    }
-  }
-
-  @Before
-  public void awaitAllServers() throws Exception {
-    cluster.awaitOnline(3);
-  }
-
-  @After
-  public void noServerHasRunOutOfMemory() throws Exception {
-    for (int server = 1; server <= 3; server++) {
-      assertEquals(
-          "",
-          on(server, "grep -ah -m 1 -A 20 OutOfMemoryError logs/zeppelin.log logs/console.log"));
-    }
-  }
-
-  @Test
-  public void serversShareAProcessAtTheNetworkAddressOfItsMachine() throws Exception {
-    String pid = cluster.run(1, "%sample pid").success();
-    for (int server = 1; server <= 3; server++) {
-      assertContains("127.0.1.1", on(server, "getent ahostsv4 $HOSTNAME"));
-      assertEquals(pid, cluster.run(server, "%sample pid").success());
-      assertContains(
-          cluster.host(server), on(server, "grep -a 'Event server announced' logs/zeppelin.log"));
-    }
-    assertContains(
-        cluster.host(3).replaceFirst("3$", ""),
-        cluster.process(1, "sample").get("host").getAsString());
-  }
-
-  @Test
-  public void theLineIsReportedOnlyWithoutASecret() throws Exception {
-    assertContains(
-        "No problem found",
-        on(1, "ZEPPELIN_CONF_DIR=$PWD/conf " + TOOLS + "zeppelin-cluster doctor /opt/zeppelin"));
-    on(
-        1,
-        "mkdir -p other/{lib,conf} && cp -r /opt/zeppelin/bin other"
-            + " && ln -s /opt/zeppelin/lib/* other/lib && rm other/lib/zeppelin-cluster*");
-    String install = TOOLS + "install.sh --no-verify other --set zeppelin.cluster.";
-    on(1, install + "insecure=true");
-    String checked = install.replace(" --no-verify", "");
-    assertContains(LINE, on(1, checked + "addr=machine1:6000,machine2:6000"));
-    on(1, install + "addr=machine1:6000,machine2:6000");
-    assertContains(LINE, on(1, "ZEPPELIN_HOME=$PWD/other timeout 60 other/bin/zeppelin.sh"));
-    String said = on(1, checked + "secret.file=" + dir.resolve("shared/secret"));
-    assertTrue(said, said.contains("is installed") && !said.contains("/etc/hosts"));
-  }
-
-  @Test
-  public void aFloodOfRedrawsFillsNoBuffer() throws Exception {
-    cluster.run(1, "%sample pid").success();
-    int manager = cluster.numberOf(1, cluster.process(1, "sample").get("server").getAsString());
-    int owner = manager % 3 + 1;
-    int third = owner % 3 + 1;
-    cluster.script("lead", String.valueOf(owner));
-    Path go = dir.resolve("shared/go");
-    Path printed = dir.resolve("shared/printed");
-    Path end = dir.resolve("shared/end");
-    String note = cluster.note(owner, "redraws");
-    // Without "clear", the result would have 100 MB, as on a plain server.
-    String paragraph =
-        cluster.paragraph(
-            owner,
-            note,
-            String.join(
-                "\n",
-                "%sample echo first",
-                "wait " + go,
-                "redraw 100",
-                "echo last",
-                "append " + printed + " yes",
-                "wait " + end,
-                "clear",
-                "echo done"));
-    try (Browser stalled = Browser.open(cluster, third, note)) {
-      cluster.start(owner, note, paragraph);
-      cluster.await("the first line", () -> stalled.pieces(paragraph), all -> !all.isEmpty());
-      cluster.script("pause", String.valueOf(third));
-      try {
-        Files.createFile(go);
-        cluster.await("the end of the flood", 110, 200, () -> Files.exists(printed), is -> is);
-      } finally {
-        cluster.script("resume", String.valueOf(third));
-      }
-    }
-    assertContains("queue is full", on(owner, "grep -a 'Live output' logs/zeppelin.log"));
-    try (Browser here = Browser.open(cluster, owner, note);
-        Browser distant = Browser.open(cluster, manager, note)) {
-      awaitEndOfFlood(here, paragraph, 1);
-      awaitEndOfFlood(distant, paragraph, 1);
-      // The process sends its output again to the event server of another machine.
-      cluster.script("kill", String.valueOf(manager));
-      try {
-        awaitEndOfFlood(here, paragraph, 2);
-      } finally {
-        cluster.script("start", String.valueOf(manager));
-      }
-      Files.createFile(end);
-      here.awaitStatus(paragraph, "FINISHED");
-    }
-  }
-
-  private static void awaitEndOfFlood(Browser browser, String paragraph, int times)
-      throws Exception {
-    cluster.await(
-        "the last line",
-        () -> browser.pieces(paragraph).stream().filter(text -> text.endsWith("last\n")).count(),
-        count -> count >= times);
-    for (String text : browser.pieces(paragraph)) {
-      assertTrue("characters: " + text.length(), text.length() < 5_000_000);
-    }
-  }
-
-  @Test
-  public void aNoteGrowsTo36MegabytesThroughAllServers() throws Exception {
-    Random random = new Random(1);
-    // With this character, a string of the whole note needs two bytes for each character.
-    String note = cluster.note(1, "large", "%md €");
-    String text = "";
-    String last = "";
-    for (int i = 0; i < 4 + 32; i++) {
-      text = "%md " + LargeNote.text(random, 1 << 20);
-      last = cluster.paragraph(i % 3 + 1, note, text);
-    }
-    assertTrue(
-        "the last paragraph differs",
-        text.equals(cluster.paragraphOf(2, note, last).get("text").getAsString()));
-  }
-
-  /** Returns the output, whatever the exit status is. */
-  private static String on(int machine, String command) throws Exception {
-    return cluster.script("run", String.valueOf(machine), command + " || true").trim();
-  }
-
-  private static void assertContains(String part, String text) {
-    assertTrue(text, text.contains(part));
-  }
+        /** G1 is the usual collector, and does not move large arrays. */
+        @Override
+        Map<String, String> environment(TemporaryFolder files) {
+          return Map.of(
+              "ZEPPELIN_MEM", "-Xmx512m",
+              "ZEPPELIN_JAVA_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseG1GC");
+        }
+      };
 }

@@ -233,6 +233,7 @@ public class SilentMachineCases {
     } finally {
       cluster.script("boot", "3");
     }
+    on("test ! -e /tmp/" + note);
     assertContains("has ended with its", running.awaitEnd("ERROR"));
     assertAfresh("has ended with its", new Started(1, note, set("rebooted")), "rebooted");
   }
@@ -244,23 +245,9 @@ public class SilentMachineCases {
         reason, new Started(1, first.note, "%" + setting + " unknown").awaitEnd("ERROR"));
   }
 
-  @Test
-  public void aServerTakesItsProcessBackAfterADrainAndARestart() throws Exception {
-    String note = onMachine3("drained");
-    cluster.script("drain", "3");
-    cluster.script("stop", "3");
-    assertEquals("42", new Started(1, note, get("drained")).awaitEnd("FINISHED"));
-    cluster.script("start", "3");
-
-    awaitManager3("drained");
-    cluster.await(
-        "its memory", () -> cluster.statusOfProcess("drained"), it -> it.has("memoryUsed"));
-    assertEquals("42", new Started(1, note, get("drained")).awaitEnd("FINISHED"));
-  }
-
   /** Without a server on its machine, the connections to a process are direct. */
   @Test
-  public void aRunEndsAlthoughAFirewallResetsOnlyTheSideOfItsProcess() throws Exception {
+  public void aProcessOutlivesARestartOfItsServerAndAResetByAFirewall() throws Exception {
     assumeTrue("nft is missing", Shell.works("nft", "--version"));
     String note = onMachine3("walled");
     cluster.script("drain", "3");
@@ -285,6 +272,10 @@ public class SilentMachineCases {
     } finally {
       cluster.script("start", "3");
     }
+
+    awaitManager3("walled");
+    cluster.await("its memory", () -> cluster.statusOfProcess("walled"), it -> it.has("memoryUsed"));
+    assertEquals("42", new Started(1, note, get("walled")).awaitEnd("FINISHED"));
   }
 
   private static String firewall(String commands) throws IOException, InterruptedException {

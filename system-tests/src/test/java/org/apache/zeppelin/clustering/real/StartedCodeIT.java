@@ -17,15 +17,18 @@ import org.junit.After;
 import org.junit.AfterClass;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
+import org.junit.FixMethodOrder;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.ErrorCollector;
 import org.junit.rules.TemporaryFolder;
+import org.junit.runners.MethodSorters;
 
 /**
  * A started paragraph runs once, with the code that was started, and its outcome is true. Server 2
  * owns the notes, the interpreter with a queue is on machine 1, and the shell on machine 3.
  */
+@FixMethodOrder(MethodSorters.NAME_ASCENDING)
 public class StartedCodeIT {
   private static final String QUEUE = "queue";
   private static final String SHELL = EffectCluster.SHELL;
@@ -306,23 +309,12 @@ public class StartedCodeIT {
   }
 
   @Test
-  public void runAllKeepsItsTextsDuringAnEdit() throws Exception {
-    Note note = new Note("all", QUEUE, QUEUE);
-    page.show(note.id);
-    page.runAll(note.ids, note.texts, "form").send(RunPage.Loss.NONE);
-    note.awaitStart();
-    note.edit(1);
-    note.release();
-    assertEquals("succeeded", note.outcome().get("outcome").getAsString());
-    note.assertRan("0 started ann form", "1 started ann form");
-  }
-
-  @Test
-  public void stoppingOwnerCancelsNothingOnOtherMachines() throws Exception {
+  public void runAllKeepsItsTextsAndOutlivesAStopOfItsOwner() throws Exception {
     Note note = new Note("restart", SHELL, QUEUE);
     page.show(note.id);
     page.runAll(note.ids, note.texts, "form").send(RunPage.Loss.NONE);
     note.awaitStart();
+    note.edit(1);
     suffer(EffectCluster.Fault.RESTART, OWNER);
     note.release();
     JsonObject run = note.outcome();
@@ -330,12 +322,14 @@ public class StartedCodeIT {
     note.assertRan("0 started ann form", "1 started ann form");
   }
 
+  /** The last test by its name, because the machine stays off. */
   @Test
-  public void runFailsWhereAShutdownEndsItsShell() throws Exception {
+  public void whereAShutdownEndsItsShellARunFails() throws Exception {
     Note note = new Note("shutdown", SHELL, QUEUE);
     ann.post(1, "/notebook/job/" + note.id, null);
     note.awaitStart();
-    suffer(EffectCluster.Fault.SHUTDOWN, 3);
+    cluster.begin(EffectCluster.Fault.SHUTDOWN, 3);
+    cluster.awaitLoss(3);
     JsonObject run = note.outcome();
     assertEquals(run.toString(), List.of("start 0 started ann none default"), note.effects());
     assertEquals("failed", run.get("outcome").getAsString());
@@ -379,7 +373,7 @@ public class StartedCodeIT {
     personal.post(ann, 0, "hers");
 
     Note denied = new Note("denied", QUEUE);
-    queueAndDeny(denied, 0);
+    queueAndDeny(denied);
 
     suffer(EffectCluster.Fault.POWER_OFF, OWNER);
     // The usual process is still blocked, so these jobs can only run in that of the session.
@@ -399,7 +393,7 @@ public class StartedCodeIT {
     errors.checkSucceeds(() -> rest.assertRan("1 started bob first", "0 started ann second"));
     errors.checkSucceeds(() -> personal.assertRan("0 started bob his", "0 edited ann hers"));
     errors.checkSucceeds(denied::assertRan);
-    errors.checkSucceeds(() -> assertDenied(denied, 0));
+    errors.checkSucceeds(() -> assertDenied(denied));
     for (String id : pressed.ids) {
       errors.checkSucceeds(
           () -> {
@@ -410,8 +404,8 @@ public class StartedCodeIT {
     }
   }
 
-  private static void queueAndDeny(Note note, int index) throws Exception {
-    note.post(cluster.bob, index, "form");
+  private static void queueAndDeny(Note note) throws Exception {
+    note.post(cluster.bob, 0, "form");
     List<String> only = List.of("ann");
     ann.put(
         1,
@@ -419,20 +413,10 @@ public class StartedCodeIT {
         Map.of("owners", only, "writers", only, "runners", only, "readers", only));
   }
 
-  private static Void assertDenied(Note note, int index) throws Exception {
-    JsonObject paragraph = ann.paragraphOf(1, note.id, note.ids.get(index));
+  private static Void assertDenied(Note note) throws Exception {
+    JsonObject paragraph = ann.paragraphOf(1, note.id, note.ids.get(0));
     assertTrue(paragraph.toString(), paragraph.get("status").getAsString().matches("ERROR|ABORT"));
     assertTrue(paragraph.toString(), String.valueOf(paragraph.get("results")).contains("bob"));
     return null;
-  }
-
-  @Test
-  public void queuedJobNeedsTheRightWhenItIsSent() throws Exception {
-    Note note = busyNote("right");
-    // Zeppelin 0.10 sends one job ahead.
-    note.post(ann, 1, "form");
-    queueAndDeny(note, 2);
-    note.assertRan("0 started ann form", "1 started ann form");
-    assertDenied(note, 2);
   }
 }

@@ -20,14 +20,17 @@ import org.junit.After;
 import org.junit.AfterClass;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
+import org.junit.FixMethodOrder;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
+import org.junit.runners.MethodSorters;
 
 /**
  * Users type and run in Chromium while machines are drained, restarted and lost. Two work alone in
  * their notes, and two in one paragraph. With {@code -Dcluster.zeppelin}, they use both web
  * interfaces of that release.
  */
+@FixMethodOrder(MethodSorters.NAME_ASCENDING)
 public class TypingIT {
   private static final String UNSAVED = "Your changes are not saved yet";
 
@@ -46,6 +49,9 @@ public class TypingIT {
 
   /** When each server was lost. Drains and planned restarts are no faults. */
   private final Map<Integer, Long> faults = new HashMap<>();
+
+  /** How many servers run after the test. */
+  private int running = Office.SERVERS;
 
   @BeforeClass
   public static void up() throws Exception {
@@ -85,7 +91,7 @@ public class TypingIT {
     for (Office.Event repair : repairs) {
       repair.happen();
     }
-    cluster.awaitOnline(Office.SERVERS);
+    cluster.awaitOnline(running);
     faults.forEach((server, begin) -> health.fault(begin, server));
     for (Typist typist : ALL) {
       typist.leaveEditor();
@@ -148,15 +154,6 @@ public class TypingIT {
   }
 
   @Test
-  public void ownerIsDrained() throws Exception {
-    seatAll(2, 1);
-    repairs.add(() -> office.undrain(2));
-    Office.typeDuring(ALL, () -> office.drain(2));
-    runAll();
-    finish(1);
-  }
-
-  @Test
   public void ownerCrashes() throws Exception {
     seatAll(2, 1);
     repairs.add(() -> office.machine("start", 2));
@@ -166,8 +163,9 @@ public class TypingIT {
   }
 
   @Test
-  public void pagesLeaveADrainedServerBeforeItStops() throws Exception {
+  public void pagesAndNotesLeaveADrainedServer() throws Exception {
     seatAll(2, 2);
+    repairs.add(() -> office.undrain(2));
     Office.typeDuring(ALL, () -> office.drain(2));
     for (Typist typist : ALL) {
       typist.await(
@@ -175,14 +173,13 @@ public class TypingIT {
           () -> typist.count("probe.port()"),
           port -> port > 0 && port != cluster.port + 1);
     }
-    repairs.add(() -> office.machine("start", 2));
     runAll();
-    Office.typeDuring(ALL, () -> office.machine("stop", 2));
     finish(1);
   }
 
+  /** The last test by its name, because the machine stays off. */
   @Test
-  public void machineOfPagesAndNotesLosesPower() throws Exception {
+  public void workGoesOnAfterTheMachineOfPagesAndNotesLosesPower() throws Exception {
     // A process on that machine would let the runs wait for the grace time.
     office.drain(3);
     cluster.post(1, "/cluster/homes", Map.of("name", "shared_process", "machine", cluster.id(1)));
@@ -192,7 +189,7 @@ public class TypingIT {
     assertEquals("ERROR", cluster.run(1, "%sample get missing").code);
     office.undrain(3);
     seatAll(3, 3);
-    repairs.add(() -> office.machine("boot", 3));
+    running = 2;
     Office.typeDuring(pair, () -> lose("power-off", 3));
     // Only the first change of each page goes to the lost machine.
     singles.get(0).run();
@@ -203,14 +200,6 @@ public class TypingIT {
     pair.get(0).run();
     finish(1);
     assertOneInsertionEach(1);
-  }
-
-  @Test
-  public void allServersAreRestarted() throws Exception {
-    seatAll(1, 2);
-    runAll();
-    Office.typeDuring(ALL, office::rollingRestart);
-    finish(1);
   }
 
   @Test

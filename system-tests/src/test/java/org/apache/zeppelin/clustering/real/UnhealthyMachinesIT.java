@@ -11,6 +11,8 @@ import org.junit.runners.Suite.SuiteClasses;
 @SuiteClasses({
   MachineWatchCases.class,
   SilentMachineCases.class,
+  // Last, because it switches a machine off.
+  MachineToolCases.class,
 })
 public class UnhealthyMachinesIT {
 

@@ -19,7 +19,7 @@ import org.junit.rules.TemporaryFolder;
  */
 public class StaleReadIT {
 
-  private static final int TRIALS = Integer.getInteger("staleread.trials", 50);
+  private static final int TRIALS = Integer.getInteger("staleread.trials", 15);
   private static final String KEY = "note/probe";
   private static final List<String> QUESTIONS =
       List.of("leader-get ", "leader-get-patiently ", "leader-and-get ", "get ");

@@ -17,22 +17,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.apache.zeppelin.clustering.chaos.Shell;
-import org.junit.AfterClass;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
 import org.junit.Test;
-import org.junit.rules.TemporaryFolder;
 
 /**
- * Runs the commands of "Keep the secret from paragraphs" in docs/security.md on two machines. Their
- * accounts and sudoers are private. Spark needs {@code SPARK_HOME} and a release with {@code
- * %spark}.
+ * Runs the commands of "Keep the secret from paragraphs" in docs/security.md on machine 1, which
+ * gets all processes. Its accounts and sudoers are private. Spark needs {@code SPARK_HOME} and a
+ * release with {@code %spark}.
  */
-public class HiddenSecretIT {
+public class HiddenSecretCases {
 
-  @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
+  @ClassRule public static final UserServers SHARED = OrdinaryMachinesIT.SHARED;
 
-  private static final int SERVERS = 2;
+  private static final String LABELS = "zeppelin.cluster.placement.labels";
   private static final String DISK = "/var/lib/zeppelin";
   private static final String WARNING = "Logins are on, but paragraphs on this machine can read ";
 
@@ -48,33 +46,20 @@ public class HiddenSecretIT {
   private static Path dir;
   private static Path shared;
   private static Path secret;
-  private static RealCluster cluster;
   private static RealCluster ann;
   private static String doctorBefore;
 
   @BeforeClass
   public static void up() throws Exception {
-    assumeTrue("this user may not create machines (root may)", RealCluster.hasMachines());
     assumeTrue("sudo is not installed", Files.isExecutable(Path.of("/usr/bin/sudo")));
-    dir = FOLDER.newFolder().toPath();
+    dir = SHARED.dir();
     shared = dir.resolve("shared");
     secret = shared.resolve("secret");
     Files.setPosixFilePermissions(
         Files.createDirectories(shared.resolve("out")),
         PosixFilePermissions.fromString("rwxrwxrwx"));
     List<String> interpreters = interpreters();
-    Path shiro = FOLDER.newFile().toPath();
-    Logins.write(shiro);
-    cluster =
-        Launcher.with(Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
-            .onMachines(
-                dir,
-                SERVERS,
-                "--shiro",
-                shiro.toString(),
-                "--set",
-                "zeppelin.cluster.warm.memory.fraction=1");
-    logIn();
+    ann = SHARED.as("ann", "spring");
     if (interpreters.contains("spark")) {
       String spark = shared + "/spark";
       Shell.run("cp", "-rL", System.getenv("SPARK_HOME"), spark);
@@ -83,26 +68,18 @@ public class HiddenSecretIT {
 
     doctorBefore = doctor();
     for (String interpreter : interpreters) {
+      ann.changeSetting(1, interpreter, it -> RealCluster.setProperty(it, LABELS, "one"));
       BEFORE.put(interpreter, read(1, interpreter, secret.toString()));
     }
 
-    for (int server = 1; server <= SERVERS; server++) {
-      // PAM refuses a user who is not in /etc/shadow.
-      asRoot(server, "pwconv");
-      asRoot(server, documentedCommands());
-      cluster.script("stop", String.valueOf(server));
-      cluster.script("start", String.valueOf(server));
-      logIn();
-    }
+    // PAM refuses a user who is not in /etc/shadow.
+    asRoot("pwconv");
+    asRoot(documentedCommands());
+    ann.script("stop", "1");
+    ann.script("start", "1");
+    ann = SHARED.as("ann", "spring");
     for (String interpreter : interpreters) {
       ann.put(1, "/interpreter/setting/restart/" + interpreter, null);
-    }
-  }
-
-  @AfterClass
-  public static void down() throws Exception {
-    if (cluster != null) {
-      cluster.close();
     }
   }
 
@@ -128,11 +105,11 @@ public class HiddenSecretIT {
     assertContains(WARNING, doctorBefore);
     String after = doctor();
     assertFalse(after, after.contains("Logins are on, but"));
-    asRoot(1, "chgrp paragraphs " + secret + "; chmod g+r " + secret);
+    asRoot("chgrp paragraphs " + secret + "; chmod g+r " + secret);
     try {
       assertContains("admit the user paragraphs", doctor());
     } finally {
-      asRoot(1, "chmod g-r " + secret);
+      asRoot("chmod g-r " + secret);
     }
   }
 
@@ -152,21 +129,20 @@ public class HiddenSecretIT {
     try (Browser browser = Browser.open(ann, 1, ann.note(1, "early", "%early pid"))) {
       ann.await(
           "the warm process",
-          () -> (ann.log(1) + ann.log(2)).contains("Process is warm group=early-"),
+          () -> (ann.log(1) + ann.log(2) + ann.log(3)).contains("Process is warm group=early-"),
           found -> found);
       assertEquals(List.of(), browser.heard("ERROR_INFO"));
     }
     JsonObject process = ann.process(1, "early");
     String pid = process.get("pid").getAsString();
-    int machine = ann.numberOf(1, process.get("server").getAsString());
     assertEquals(pid, ann.run(1, "%early pid").success());
-    assertEquals("paragraphs", asRoot(machine, "stat -c %U /proc/" + pid).strip());
+    assertEquals("paragraphs", asRoot("stat -c %U /proc/" + pid).strip());
     ann.await(
         "the memory of the process",
         () -> ann.statusOfProcess("early"),
         it -> it.has("memoryUsed") && it.get("memoryUsed").getAsLong() > 0);
     ann.put(1, "/interpreter/setting/restart/early", null);
-    ann.await("its end", () -> asRoot(machine, "test ! -e /proc/" + pid), String::isEmpty);
+    ann.await("its end", () -> asRoot("test ! -e /proc/" + pid), String::isEmpty);
   }
 
   /** The explanation for a child that has ended comes from a class of the module. */
@@ -185,7 +161,7 @@ public class HiddenSecretIT {
   private static void readsOnlyWithoutTheSetup(String interpreter) throws Exception {
     assumeTrue("this Zeppelin cannot run %" + interpreter, BEFORE.containsKey(interpreter));
     assertContains(Files.readString(secret).strip(), BEFORE.get(interpreter));
-    for (int server = 1; server <= SERVERS; server++) {
+    for (int server = 1; server <= 2; server++) {
       assertDenied(read(server, interpreter, secret.toString()));
     }
   }
@@ -229,12 +205,12 @@ public class HiddenSecretIT {
   }
 
   /** Runs nothing unless the accounts, homes and Zeppelin's files are those of the machine. */
-  private static String asRoot(int server, String commands)
+  private static String asRoot(String commands)
       throws IOException, InterruptedException {
     return Shell.run(
         RealCluster.machineScript(),
         "run-as-root",
-        dir + "/machines/" + server,
+        dir + "/machines/1",
         "env",
         "-i",
         "PATH=/usr/sbin:/usr/bin:/sbin:/bin",
@@ -245,16 +221,11 @@ public class HiddenSecretIT {
 
   /** Fails unless the exit status is 0. */
   private static String doctor() throws Exception {
-    return cluster.script(
+    return ann.script(
         "run",
         "1",
         "ZEPPELIN_CONF_DIR=$PWD/conf /opt/zeppelin-cluster/bin/zeppelin-cluster doctor"
             + " /opt/zeppelin");
-  }
-
-  private static void logIn() throws Exception {
-    cluster.awaitOnline(SERVERS);
-    ann = cluster.as(SERVERS, "ann", "spring");
   }
 
   private static void assertDenied(String output) {
