@@ -17,7 +17,6 @@ import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.real.AccessMatrix.Place;
@@ -46,7 +45,6 @@ public class AccessMatrixIT {
   @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
 
   private static AccessStage stage;
-  private static long began = System.nanoTime();
 
   private static final List<AccessTry> TRIES = new ArrayList<>();
   private static final List<AccessTry> ALONE = new ArrayList<>();
@@ -74,11 +72,9 @@ public class AccessMatrixIT {
             .filter(Objects::nonNull)
             .collect(Collectors.toList());
     notes.add(CONTROL);
-    passed("messages and notes prepared");
     stage =
         AccessStage.open(
             FOLDER.getRoot().toPath(), PLAIN, List.of(AccessOnlookers.GUEST), notes, HOME);
-    passed("servers started");
   }
 
   private static AccessStage.Secret stored(int number) {
@@ -105,17 +101,11 @@ public class AccessMatrixIT {
     }
   }
 
-  private static void passed(String what) {
-    System.out.printf(
-        "%6d ms %s%n", TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began), what);
-  }
-
   @AfterClass
   public static void down() throws Exception {
     if (stage != null) {
       stage.close();
     }
-    passed("servers stopped");
   }
 
   @Test
@@ -129,7 +119,6 @@ public class AccessMatrixIT {
         workers.owner(1).work(CONTROL, AccessStage.word(CONTROL.number));
       }
       all(threads, TRIES, (one, workers) -> one.run(stage, workers, untouched));
-      passed("messages tested in parallel: " + TRIES.size());
       // An operation of the owner on the whole trash also changes the notes of other tests.
       ALONE.sort(Comparator.comparing(one -> one.role == AccessRole.OWNER));
       for (AccessTry one : ALONE) {
@@ -139,7 +128,6 @@ public class AccessMatrixIT {
         }
         all(threads, List.of(one), (same, workers) -> one.run(stage, workers, former));
       }
-      passed("other messages tested one by one");
     } finally {
       threads.shutdownNow();
     }
@@ -182,7 +170,6 @@ public class AccessMatrixIT {
     none(new AccessCalls(stage, note).tryDisguises());
     none(new AccessCalls(stage, note).tryCluster());
     none(new AccessCalls(stage, note).tryAll(AccessApi.calls()));
-    passed("REST calls tested");
   }
 
   private static void none(List<String> wrong) {
@@ -198,7 +185,6 @@ public class AccessMatrixIT {
     try (Workers workers = new Workers(stage)) {
       look.at(new AccessOnlookers(stage, workers));
     }
-    passed("users without rights tested");
   }
 
   @Test

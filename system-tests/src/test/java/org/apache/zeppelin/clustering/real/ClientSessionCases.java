@@ -133,7 +133,7 @@ public class ClientSessionCases {
     String pid = said(session.execute("pid"));
     String statement = session.submit("sleep 15000\necho slept").getStatementId();
     session.waitUntilRunning(statement);
-    int owner = admin.numberOf(1, ann.owner(1, session.getNoteId()));
+    int owner = admin.numberOf(1, admin.owner(1, session.getNoteId()));
     cluster.script("kill", String.valueOf(owner));
     try {
       for (int request = 0; request < 3 * SERVERS; request++) {

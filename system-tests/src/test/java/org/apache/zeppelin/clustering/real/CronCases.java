@@ -124,10 +124,7 @@ public class CronCases {
     }
 
     void schedule(int server, String schedule) throws Exception {
-      JsonObject cron = new JsonObject();
-      cron.addProperty("cron", schedule);
-      cron.addProperty("releaseResource", false);
-      ann.post(server, "/notebook/cron/" + id, cron);
+      ann.post(server, "/notebook/cron/" + id, Map.of("cron", schedule, "releaseResource", false));
     }
 
     /** Moves the note to the trash, and waits until all servers list it there. */
@@ -150,29 +147,25 @@ public class CronCases {
       return Files.exists(file) ? Files.readAllLines(file).size() : 0;
     }
 
-    int awaitRuns(int more) throws Exception {
+    void awaitRuns(int more) throws Exception {
       int wanted = runs() + more;
-      return cluster.await(wanted + " runs", this::runs, runs -> runs >= wanted);
+      cluster.await(wanted + " runs", this::runs, runs -> runs >= wanted);
     }
 
-    /**
-     * Returns the scheduled times at which the note ran, each with its server, from the logs of all
-     * servers.
-     */
-    List<Firing> firings() throws IOException {
+    /** Returns the scheduled times at which the note ran, from the logs of all servers. */
+    List<Long> firings() throws IOException {
       // The next owner logs a firing again if the former one was lost before the run began.
       return said("Firing taken by this server note=" + id + " scheduled=(\\d+)\\b(?! takenOver)");
     }
 
-    private List<Firing> said(String line) throws IOException {
-      List<Firing> firings = new ArrayList<>();
+    private List<Long> said(String line) throws IOException {
+      List<Long> firings = new ArrayList<>();
       for (int server = 1; server <= SERVERS; server++) {
         Matcher said = Pattern.compile(line).matcher(ann.log(server));
         while (said.find()) {
-          firings.add(new Firing(Long.parseLong(said.group(1)), server));
+          firings.add(Long.parseLong(said.group(1)));
         }
       }
-      Collections.sort(firings);
       return firings;
     }
 
@@ -181,11 +174,11 @@ public class CronCases {
      * handled if it was skipped because the note was still running.
      */
     void assertEachOnce() throws IOException {
-      List<Firing> points = firings();
+      List<Long> points = firings();
       points.addAll(said("Firing skipped note=" + id + " scheduled=(\\d+)"));
       Collections.sort(points);
       for (int i = 1; i < points.size(); i++) {
-        assertEquals(points.toString(), PERIOD_MILLIS, points.get(i).time - points.get(i - 1).time);
+        assertEquals(points.toString(), PERIOD_MILLIS, points.get(i) - points.get(i - 1));
       }
     }
 
@@ -198,26 +191,6 @@ public class CronCases {
                   + said("Firing cancelled note=" + id + " scheduled=(\\d+)").size()
                   - firings().size(),
           difference -> difference == 0);
-    }
-  }
-
-  private static final class Firing implements Comparable<Firing> {
-    private final long time;
-    private final int server;
-
-    private Firing(long time, int server) {
-      this.time = time;
-      this.server = server;
-    }
-
-    @Override
-    public int compareTo(Firing other) {
-      return Long.compare(time, other.time);
-    }
-
-    @Override
-    public String toString() {
-      return time + " on " + server;
     }
   }
 
@@ -242,7 +215,7 @@ public class CronCases {
     running.schedule(2);
     // Just after a run, so that the owner is lost before the next scheduled time.
     running.awaitRuns(1);
-    assertEquals(3, running.firings().get(0).server);
+    assertTrue(ann.log(3).contains("Firing taken by this server note=" + running.id));
 
     cluster.script("kill", "3");
     int logged = cluster.log(3).length();

@@ -43,7 +43,7 @@ import org.junit.rules.TemporaryFolder;
  *
  * <p>Four copies of the note run at the same time, one for each way to start a run. Each fault
  * happens during another paragraph. Each copy is open in a page on each server. The test lists all
- * differences, and prints the delays that it has measured.
+ * differences.
  */
 public class DisturbedRunsIT {
   private static final int SERVERS = 3;
@@ -156,7 +156,6 @@ public class DisturbedRunsIT {
     options.addAll(List.of("--shiro", shiro.toString()));
     Path dir = folder.newFolder(name).toPath();
     Map<String, String> loopback = Map.of("SPARK_LOCAL_IP", "127.0.0.1");
-    // Long elections would add to the measured delays.
     // Until the login, so that the servers also end if it fails.
     ann =
         Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS)
@@ -245,7 +244,6 @@ public class DisturbedRunsIT {
           .forEach(staying::add);
     }
 
-    long faultMillis = System.currentTimeMillis();
     String drain = "/cluster/servers/" + victimId + "/drain";
     if (fault == Fault.DRAIN) {
       ann.post(victim, drain, Map.of("processes", "stay"));
@@ -277,14 +275,9 @@ public class DisturbedRunsIT {
     }
     ann.awaitOnline(SERVERS);
     for (Copy copy : unattended) {
-      long millis = copy.note.begunMillis() - faultMillis;
-      report(step + ": unattended " + copy + " began its next paragraph after " + millis + " ms");
       copy.openPages();
     }
     awaitShownResults(step, number);
-    Map<String, Long> pauses = new TreeMap<>();
-    staying.forEach(page -> pauses.merge(page.copy.toString(), page.pause(number), Math::max));
-    report(step + ": longest pauses of lines in ms " + pauses);
     if (fault == Fault.KILL) {
       for (Copy copy : watched) {
         copy.reconnect(other, victim);
@@ -624,25 +617,6 @@ public class DisturbedRunsIT {
       if (!Collections.disjoint(statuses, List.of("ERROR", "ABORT"))) {
         differences.add(where + ": showed " + statuses);
       }
-    }
-
-    /** The longest time between two new lines of the paragraph, in milliseconds. */
-    long pause(int number) {
-      List<List<String>> history = shown(number).history();
-      long longest = 0;
-      int most = 0;
-      int last = -1;
-      for (int i = 0; i < history.size(); i++) {
-        int lines = numberedLines(history.get(i));
-        if (lines > most) {
-          if (last >= 0) {
-            longest = Math.max(longest, browser.arrivalNanos(i) - browser.arrivalNanos(last));
-          }
-          most = lines;
-          last = i;
-        }
-      }
-      return TimeUnit.NANOSECONDS.toMillis(longest);
     }
 
     @Override

@@ -79,9 +79,4 @@ final class GatedNote {
   List<String> ran() throws IOException {
     return Files.readAllLines(dir.resolve("ran"));
   }
-
-  /** When the last of these paragraphs began, in milliseconds since 1970. */
-  long begunMillis() throws IOException {
-    return Files.getLastModifiedTime(dir.resolve("ran")).toMillis();
-  }
 }

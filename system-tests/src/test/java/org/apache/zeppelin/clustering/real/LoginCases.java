@@ -32,11 +32,6 @@ public class LoginCases {
     cluster = SHARED.cluster();
   }
 
-  private static void hears(Browser browser, String question, String answer) throws Exception {
-    browser.say(question, new JsonObject());
-    cluster.await(answer, () -> browser.heard(answer), heard -> !heard.isEmpty());
-  }
-
   @Test
   public void loginsAndLogoutsApplyToAllServers() throws Exception {
     Person ann = SHARED.login(1, "ann", "spring");
@@ -49,7 +44,7 @@ public class LoginCases {
       assertEquals(ann.ticket(), ann.ticketAt(url));
       assertEquals(bob.ticket(), bob.ticketAt(url));
       try (Browser browser = ann.browser(url)) {
-        hears(browser, "LIST_NOTES", "NOTES_INFO");
+        SHARED.hears(browser, "LIST_NOTES", "NOTES_INFO");
       }
     }
 
@@ -63,7 +58,7 @@ public class LoginCases {
     assertNotEquals(ann.ticket(), again.ticket());
     for (int server = 1; server <= SERVERS; server++) {
       try (Browser old = ann.browser(cluster.url(server))) {
-        hears(old, "LIST_NOTES", "SESSION_LOGOUT");
+        SHARED.hears(old, "LIST_NOTES", "SESSION_LOGOUT");
         assertTrue(old.heard("NOTES_INFO").isEmpty());
       }
       assertEquals(LoginServers.REDIRECTED_TO_LOGIN, ann.status(cluster.url(server)));
@@ -86,7 +81,7 @@ public class LoginCases {
       secrets.add(cat.sessionId());
       for (int server = 1; server <= SERVERS; server++) {
         try (Browser browser = cat.browser(cluster.url(server))) {
-          hears(browser, "LIST_NOTES", "NOTES_INFO");
+          SHARED.hears(browser, "LIST_NOTES", "NOTES_INFO");
           browser.open(note);
           browser.run(paragraph, "%sample echo meow");
           browser.awaitStatus(paragraph, "FINISHED");
@@ -138,7 +133,7 @@ public class LoginCases {
     assertEquals(200, dan.ask(url, STATUS).statusCode());
     Person bob = SHARED.login(1, "bob", "autumn");
     Browser browser = bob.browser(cluster.url(1));
-    hears(browser, "LIST_NOTES", "NOTES_INFO");
+    SHARED.hears(browser, "LIST_NOTES", "NOTES_INFO");
     cluster.script("pause", "2");
     cluster.script("pause", "3");
     try {
@@ -153,7 +148,7 @@ public class LoginCases {
       // error message.
       browser.say("PING", new JsonObject());
       // This operation needs the login, but no majority. The list of notes needs both.
-      hears(browser, "LIST_CONFIGURATIONS", "ERROR_INFO");
+      SHARED.hears(browser, "LIST_CONFIGURATIONS", "ERROR_INFO");
       // Answers are in order, so an error for PING arrives before the one for invalid JSON.
       JsonObject invalid = new JsonObject();
       invalid.addProperty("id", Double.NaN);

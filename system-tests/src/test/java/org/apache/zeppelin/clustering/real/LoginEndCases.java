@@ -5,7 +5,6 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 
-import com.google.gson.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,18 +51,13 @@ public class LoginEndCases {
     return person;
   }
 
-  private static void hears(Browser browser, String question, String answer) throws Exception {
-    browser.say(question, new JsonObject());
-    cluster.await(answer, () -> browser.heard(answer), heard -> !heard.isEmpty());
-  }
-
   private static Path file(int server, String path) {
     return SHARED.dir().resolve("n" + server).resolve(path);
   }
 
   private static boolean lists(Person person, int server, String note) throws Exception {
     try (Browser browser = person.browser(cluster.url(server))) {
-      hears(browser, "LIST_NOTES", "NOTES_INFO");
+      SHARED.hears(browser, "LIST_NOTES", "NOTES_INFO");
       return browser.heard("NOTES_INFO").toString().contains(note);
     }
   }
@@ -114,7 +108,7 @@ public class LoginEndCases {
       SHARED.awaitStatus(cat, server, LoginServers.REDIRECTED_TO_LOGIN);
       assertEquals(server == 2 ? 401 : 200, ofCat.status(cluster.url(server), "/notebook"));
       try (Browser old = cat.browser(cluster.url(server))) {
-        hears(old, "LIST_NOTES", "SESSION_LOGOUT");
+        SHARED.hears(old, "LIST_NOTES", "SESSION_LOGOUT");
         assertTrue(old.heard("NOTES_INFO").isEmpty());
       }
     }
@@ -178,7 +172,7 @@ public class LoginEndCases {
   public void manyLoginsOfAScriptDoNotEndTheLoginOfABrowser() throws Exception {
     Person fay = login(1, "fay", "snow");
     try (Browser browser = fay.browser(cluster.url(2))) {
-      hears(browser, "LIST_NOTES", "NOTES_INFO");
+      SHARED.hears(browser, "LIST_NOTES", "NOTES_INFO");
     }
     Person first = login(2, "fay", "snow");
     for (int call = 0; call < LoginServers.LOGINS_PER_USER + 2; call++) {
@@ -188,7 +182,7 @@ public class LoginEndCases {
     for (int server = 1; server <= SERVERS; server++) {
       assertEquals(200, fay.status(cluster.url(server)));
       try (Browser browser = fay.browser(cluster.url(server))) {
-        hears(browser, "LIST_NOTES", "NOTES_INFO");
+        SHARED.hears(browser, "LIST_NOTES", "NOTES_INFO");
       }
     }
   }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.real;
 
+import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,6 +63,12 @@ final class LoginServers extends SharedServers {
             name + " logs in",
             () -> Person.login(cluster(), cluster().url(server), name, password),
             person -> true);
+  }
+
+  /** Sends the operation without data, and waits for the answer. */
+  void hears(Browser browser, String question, String answer) throws Exception {
+    browser.say(question, new JsonObject());
+    cluster().await(answer, () -> browser.heard(answer), heard -> !heard.isEmpty());
   }
 
   /** Waits until a request of this person to the server is answered with the status. */

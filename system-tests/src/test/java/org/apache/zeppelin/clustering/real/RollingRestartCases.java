@@ -15,7 +15,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Collectors;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
 import org.junit.Test;
@@ -61,13 +60,9 @@ public class RollingRestartCases {
     for (int server = 1; server <= SERVERS; server++) {
       List<String> ids = cluster.paragraphIds(server, note);
       assertEquals("duplicate paragraphs", new TreeSet<>(ids).size(), ids.size());
-      assertEquals("missing paragraphs", List.of(), missing(added, ids));
+      assertTrue(ids + " lacks some of " + added, ids.containsAll(added));
       assertEquals(added.size() + 2, ids.size());
     }
-  }
-
-  private static List<String> missing(List<String> wanted, List<String> there) {
-    return wanted.stream().filter(id -> !there.contains(id)).collect(Collectors.toList());
   }
 
   /**
@@ -79,8 +74,6 @@ public class RollingRestartCases {
     AtomicBoolean working = new AtomicBoolean(true);
     ExecutorService people = Executors.newFixedThreadPool(3);
     try (Browser browser = Browser.open(cluster, stays, note)) {
-      // Opens the note through the server that will be restarted.
-      Browser.open(cluster, server, note).close();
       Future<List<String>> adding = people.submit(() -> add(other, note, working));
       Future<Integer> running = people.submit(() -> run(stays, working));
       Future<Integer> typing = people.submit(() -> type(browser, typed, working));

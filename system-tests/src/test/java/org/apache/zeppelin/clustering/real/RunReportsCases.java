@@ -259,14 +259,9 @@ public class RunReportsCases {
   public void parametersOfTheCommandApplyToOneRun() throws Exception {
     String note = bob.note(1, "parameters");
     String paragraph = bob.paragraph(1, note, "%sample echo word ${word=own}");
-    Path out = file("parameters-out", "");
-    List<String> command =
-        CommandLine.command("runs", note, "--start", "--wait", "--param", "word=given");
-    command.addAll(List.of("--url", cluster.url(2), "--timeout", "60"));
-    command.addAll(List.of("--login", file("parameters-login", "bob:s3cret-b").toString()));
-    ProcessBuilder start = new ProcessBuilder(command).redirectErrorStream(true);
-    int status = start.redirectOutput(out.toFile()).start().waitFor();
-    assertEquals(Files.readString(out), 0, status);
+    String login = "--login=" + file("parameters-login", "bob:s3cret-b");
+    CommandLine.run(
+        cluster, 2, "runs", note, "--start", "--wait", "--param", "word=given", "--timeout=60", login);
     assertContains(bob.paragraphOf(1, note, paragraph).get("results").toString(), "word given");
 
     runToItsEnd(note);
