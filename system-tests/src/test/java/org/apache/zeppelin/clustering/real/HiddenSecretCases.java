@@ -78,6 +78,7 @@ public class HiddenSecretCases {
     ann.script("stop", "1");
     ann.script("start", "1");
     ann = SHARED.as("ann", "spring");
+    ann.await("its load", () -> ann.server(1, 1), it -> it.get("memoryCapacity").getAsLong() > 0);
     for (String interpreter : interpreters) {
       ann.put(1, "/interpreter/setting/restart/" + interpreter, null);
     }

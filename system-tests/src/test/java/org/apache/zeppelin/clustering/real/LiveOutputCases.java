@@ -17,13 +17,16 @@ import org.junit.After;
 import org.junit.Before;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
+import org.junit.FixMethodOrder;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
+import org.junit.runners.MethodSorters;
 
 /**
  * Tests what a page shows of running paragraphs while a server is killed, paused or drained. The
  * paragraphs end only after the page has shown what they printed during the fault.
  */
+@FixMethodOrder(MethodSorters.NAME_ASCENDING)
 public class LiveOutputCases {
 
   private static final int SERVERS = 3;
@@ -77,6 +80,7 @@ public class LiveOutputCases {
     Files.writeString(end, "");
   }
 
+  /** The last test by its name, because a later page would show the notice of the restart. */
   @Test
   public void ownerThatAlsoManagesTheProcessIsKilled() throws Exception {
     JsonObject process = cluster.process(1, "sample");
