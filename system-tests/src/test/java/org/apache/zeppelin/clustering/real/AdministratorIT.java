@@ -82,7 +82,9 @@ public class AdministratorIT extends InstallScripts {
             "ZEPPELIN_SEARCH_INDEX_PATH",
             top.resolve("index").toString(),
             "ZEPPELIN_MEM",
-            "-Xmx512m -XX:TieredStopAtLevel=1",
+            "-Xmx512m",
+            "JAVA_TOOL_OPTIONS",
+            RealCluster.FAST_START,
             "USE_HADOOP",
             "false",
             "CI",
@@ -301,7 +303,8 @@ public class AdministratorIT extends InstallScripts {
         checked(
             "zeppelin.cluster.addr=" + self,
             "zeppelin.cluster.service.port=" + ports.get(1),
-            "zeppelin.cluster.dir=data"));
+            "zeppelin.cluster.dir=data",
+            "--no-verify"));
     assertEquals("", startServer());
     Await.until(
         "a backup", () -> run(tool("backup", top.resolve("backup"), "--url", url)).status == 0);

@@ -62,6 +62,7 @@ public class ArchiveIT extends InstallScripts {
   public void itsCommandChecksARealZeppelin() throws Exception {
     Path program = archive.resolve("bin/zeppelin-cluster");
     String zeppelin = System.getProperty("cluster.zeppelin", System.getProperty("zeppelin.home"));
+    environment.put("JAVA_TOOL_OPTIONS", RealCluster.FAST_START);
     succeed(command(program, "verify", zeppelin));
     String members = succeed(command(program, "members", zeppelin));
     assertTrue(members, members.contains("LuceneSearch"));

@@ -5,6 +5,12 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertTrue;
 
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.io.Writer;
+import java.lang.reflect.Method;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,10 +19,46 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The command line of the jar, which runs without Zeppelin's libraries. */
+/**
+ * The command line of the jar, which runs without Zeppelin's libraries. A command that only sends
+ * requests runs in this JVM, which saves seconds. {@link CompatibilityIT} starts real processes.
+ */
 final class CommandLine {
 
+  private static ClassLoader jar;
+
   private CommandLine() {}
+
+  /** True if the command needs no variables and no other program, and can name any file. */
+  static boolean runsHere(List<String> arguments) {
+    return arguments.contains("--url")
+        && !arguments.contains("rolling-restart")
+        && "UTF-8".equals(System.getProperty("sun.jnu.encoding"));
+  }
+
+  /** Runs a command in this JVM, and returns its exit status. */
+  static int runHere(List<String> arguments, Writer out, Writer err) throws IOException {
+    try {
+      Method create =
+          jar().loadClass("org.apache.zeppelin.clustering.cli.Main").getDeclaredMethod("commandLine");
+      create.setAccessible(true);
+      Object line = create.invoke(null);
+      line.getClass().getMethod("setOut", PrintWriter.class).invoke(line, new PrintWriter(out));
+      line.getClass().getMethod("setErr", PrintWriter.class).invoke(line, new PrintWriter(err));
+      Object words = arguments.toArray(new String[0]);
+      return (int) line.getClass().getMethod("execute", String[].class).invoke(line, words);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("Cannot run " + arguments, e);
+    }
+  }
+
+  private static synchronized ClassLoader jar() throws IOException {
+    if (jar == null) {
+      URL[] alone = {Path.of(System.getProperty("cluster.jar")).toUri().toURL()};
+      jar = new URLClassLoader(alone, ClassLoader.getPlatformClassLoader());
+    }
+    return jar;
+  }
 
   /**
    * Runs a command with the settings of a server in the folder of a cluster, and returns its
@@ -26,6 +68,12 @@ final class CommandLine {
    */
   static String at(Path dir, int server, int status, String... arguments)
       throws IOException, InterruptedException {
+    if (runsHere(List.of(arguments))) {
+      StringWriter output = new StringWriter();
+      int actual = runHere(List.of(arguments), output, output);
+      assertEquals(output.toString(), status, actual);
+      return output.toString();
+    }
     ProcessBuilder builder = new ProcessBuilder(command(arguments)).redirectErrorStream(true);
     String release = System.getProperty("cluster.zeppelin", "");
     Map<String, String> environment = builder.environment();
@@ -68,9 +116,16 @@ final class CommandLine {
   /** Returns the output of a successful command. */
   static String run(RealCluster cluster, int server, String... arguments)
       throws IOException, InterruptedException {
-    List<String> command = command(arguments);
-    command.addAll(List.of("--url", cluster.url(server)));
-    return cluster.execute(command);
+    List<String> all = new ArrayList<>(List.of(arguments));
+    all.addAll(List.of("--url", cluster.url(server)));
+    if (!runsHere(all)) {
+      return cluster.execute(command(all.toArray(new String[0])));
+    }
+    StringWriter output = new StringWriter();
+    if (runHere(all, output, output) != 0) {
+      throw new IOException(String.join(" ", all) + ":\n" + output);
+    }
+    return output.toString();
   }
 
   static List<String> command(String... arguments) {

@@ -50,6 +50,9 @@ final class ProgramScript {
     this.jar = release.equals(PRESENT) ? System.getProperty("cluster.jar") : Released.jar(release);
     this.dir = dir;
     this.seen = new Observations(dir.toString());
+    // With this variable, each command is a process, as in a script.
+    String home = System.getProperty("cluster.zeppelin", "");
+    environment.put("ZEPPELIN_HOME", home.isEmpty() ? System.getProperty("zeppelin.home") : home);
   }
 
   private boolean since(String first) {
@@ -315,8 +318,6 @@ final class ProgramScript {
   }
 
   private void stoppedServer() throws Exception {
-    String home = System.getProperty("cluster.zeppelin", "");
-    environment.put("ZEPPELIN_HOME", home.isEmpty() ? System.getProperty("zeppelin.home") : home);
     CommandLine.configure(
         dir.resolve("next"), "n1/notebook", List.of("zeppelin.cluster.addr=127.0.0.1:6000"));
     environment.put("ZEPPELIN_CONF_DIR", dir.resolve("next/n1/conf").toString());
