@@ -5,12 +5,10 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertNotEquals;
 import static org.junit.Assert.assertTrue;
-import static org.junit.Assume.assumeTrue;
 
 import com.google.gson.JsonObject;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
 import org.junit.Test;
@@ -18,7 +16,6 @@ import org.junit.Test;
 /** Tests the page "Cluster" in Chromium. Ann is an administrator, Bob is not. */
 public class ConsoleCases {
 
-  private static final int SERVERS = 3;
   private static final String WELL = "All is well: 3 of 3 servers work.";
   private static final String ACTIONS =
       "return [...document.querySelectorAll('button')].map(button => button.textContent).join()";
@@ -32,32 +29,27 @@ public class ConsoleCases {
   private static final String LOG =
       "return (document.querySelector('[data-log]') || {textContent: ''}).textContent";
 
-  @ClassRule public static final UserServers SHARED = MonitoringIT.SHARED;
+  @ClassRule public static final UserServers SHARED = HealthIT.SHARED;
 
-  private static Optional<String> driver;
   private static RealCluster cluster;
   private static RealCluster ann;
 
   @BeforeClass
   public static void up() throws Exception {
-    driver = LocalProgram.find("chromedriver");
-    assumeTrue(
-        "not found: chromedriver. Install Debian's packages chromium and chromium-driver, or set"
-            + " -Dcluster.chromedriver",
-        driver.isPresent());
     cluster = SHARED.cluster();
     ann = SHARED.as("ann", "spring");
   }
 
-  private static Chromium page(int server, String name, String password) throws Exception {
-    Chromium browser = Chromium.start(driver.orElseThrow(), cluster);
-    browser.logIn(cluster.url(server), name, password);
-    browser.open(cluster.url(server) + "/api/cluster/console/");
+  static Chromium page(int server, String name, String password) throws Exception {
+    RealCluster servers = SHARED.cluster();
+    Chromium browser = Chromium.start(LocalProgram.require("chromedriver"), servers);
+    browser.logIn(servers.url(server), name, password);
+    browser.open(servers.url(server) + "/api/cluster/console/");
     return browser;
   }
 
-  private static void awaitText(Chromium browser, String text) throws Exception {
-    cluster.await(text, browser::text, all -> all.contains(text));
+  static void awaitText(Chromium browser, String text) throws Exception {
+    SHARED.cluster().await(text, browser::text, all -> all.contains(text));
   }
 
   private static void press(Chromium browser, String button) throws Exception {
@@ -74,7 +66,17 @@ public class ConsoleCases {
   @Test
   public void administratorsReadTheLogOfAProcessMoveItAndRestartIt() throws Exception {
     try (Chromium browser = page(1, "ann", "spring")) {
+      awaitText(browser, WELL);
+      assertEquals(WELL + " - Cluster", browser.run("return document.title"));
+
       ann.run(2, "%sample echo hi").success();
+      awaitText(browser, "sample for all users");
+      // The row can come from a moment when the process was still starting.
+      cluster.await(
+          "the actions",
+          () -> browser.run(ACTIONS),
+          actions -> actions.contains("Drain") && actions.contains("Stop"));
+
       press(browser, "sample for all users");
       cluster.await("the log", () -> browser.run(LOG), text -> text.contains("finished by"));
       String note = ann.note(2, "log");
@@ -101,81 +103,6 @@ public class ConsoleCases {
               () -> ann.process(1, "sample"),
               p -> p.get("state").getAsString().equals("RUNNING"));
       assertNotEquals(process.get("pid"), next.get("pid"));
-    }
-  }
-
-  @Test
-  public void aStartThatWaitsNamesTheLimitAndOffersAProcessToStop() throws Exception {
-    ann.changeOption(SERVERS, "md", option -> option.addProperty("perNote", "isolated"));
-    try (Chromium browser = page(1, "ann", "spring")) {
-      for (int used = ann.processes(1).size(); used < SERVERS; used++) {
-        ann.run(1, "%md first").success();
-      }
-      String note = ann.note(1, "late", "%md late");
-      String paragraph = ann.paragraphIds(1, note).get(0);
-      ann.start(1, note, paragraph);
-      awaitText(browser, "runs 1 of 1 processes (zeppelin.cluster.placement.max)");
-      press(browser, "Stop this process");
-      awaitText(browser, "Cancel");
-      press(browser, "Stop ");
-      cluster.await(
-          "the end of the run",
-          () -> ann.paragraphOf(1, note, paragraph).get("status").getAsString(),
-          "FINISHED"::equals);
-    } finally {
-      ann.put(1, "/interpreter/setting/restart/md", null);
-    }
-    cluster.await(
-        "the end of the processes",
-        () -> ann.processes(1),
-        all -> all.stream().noneMatch(p -> p.get("setting").getAsString().equals("md")));
-  }
-
-  @Test
-  public void aProcessOfAnotherManagerShowsTheNameOfItsMachine() throws Exception {
-    try (Chromium browser = page(1, "ann", "spring")) {
-      assertEquals(
-          "host2",
-          browser.run(
-              "return import('/api/cluster/console/processes.js').then(list => list.place("
-                  + "{server: 'host1:1', machine: 'host2:1', host: '192.0.2.2'}, id => id.slice(0, -2))[0])"));
-    }
-  }
-
-  /** The id of a process can contain the name of a user, and this name a slash. */
-  @Test
-  public void slashesInIdsAreNotEncoded() throws Exception {
-    try (Chromium browser = page(1, "ann", "spring")) {
-      assertEquals(
-          "processes/sample-ab/ann%20b/stop",
-          browser.run(
-              "return import('/api/cluster/console/api.js')"
-                  + ".then(api => api.path('processes', 'sample-ab/ann b', 'stop'))"));
-    }
-  }
-
-  @Test
-  public void administratorsSeeProcessesAndTheLossOfAServer() throws Exception {
-    try (Chromium browser = page(1, "ann", "spring")) {
-      awaitText(browser, WELL);
-      assertEquals(WELL + " - Cluster", browser.run("return document.title"));
-
-      ann.run(2, "%sample echo hi").success();
-      awaitText(browser, "sample for all users");
-      // The row can come from a moment when the process was still starting.
-      cluster.await(
-          "the actions",
-          () -> browser.run(ACTIONS),
-          actions -> actions.contains("Drain") && actions.contains("Stop"));
-
-      cluster.script("kill", "3");
-      try {
-        awaitText(browser, "does not answer.");
-        awaitText(browser, "Stopped answering");
-      } finally {
-        cluster.script("start", "3");
-      }
-      awaitText(browser, WELL);
     }
   }
 
@@ -216,9 +143,20 @@ public class ConsoleCases {
   }
 
   @Test
-  public void goodBackupsAreOneSmallLineAndSizesHaveTheirUnit() throws Exception {
+  public void machinesIdsBackupsAndSizesAreFormatted() throws Exception {
     try (Chromium browser = page(1, "ann", "spring")) {
       awaitText(browser, WELL);
+      assertEquals(
+          "host2",
+          browser.run(
+              "return import('/api/cluster/console/processes.js').then(list => list.place("
+                  + "{server: 'host1:1', machine: 'host2:1', host: '192.0.2.2'}, id => id.slice(0, -2))[0])"));
+      // The id of a process can contain the name of a user, and this name a slash.
+      assertEquals(
+          "processes/sample-ab/ann%20b/stop",
+          browser.run(
+              "return import('/api/cluster/console/api.js')"
+                  + ".then(api => api.path('processes', 'sample-ab/ann b', 'stop'))"));
       assertEquals(
           "health ok: All is well. | quiet calm: Last good backup: 5 min ago on a, 1 h ago on b.",
           browser.run(
@@ -236,8 +174,14 @@ public class ConsoleCases {
   }
 
   @Test
-  public void aUserCreatesAndRevokesAToken() throws Exception {
+  public void aUserSeesNoActionsButCreatesAndRevokesAToken() throws Exception {
     try (Chromium browser = page(2, "bob", "autumn")) {
+      awaitText(browser, "Users with the role admin see and change the whole cluster.");
+      String actions = browser.run(ACTIONS);
+      for (String action : new String[] {"Drain", "Stop", "Add a server", "Message", "Log"}) {
+        assertFalse(actions, actions.contains(action));
+      }
+
       press(browser, "API tokens");
       awaitText(browser, "There are no tokens.");
       browser.run("return document.querySelector('dialog [name=name]').value = '<i>ci</i>'");
@@ -255,21 +199,10 @@ public class ConsoleCases {
     }
   }
 
-  @Test
-  public void otherUsersSeeNoActions() throws Exception {
-    try (Chromium browser = page(2, "bob", "autumn")) {
-      awaitText(browser, "Users with the role admin see and change the whole cluster.");
-      String actions = browser.run(ACTIONS);
-      for (String action : new String[] {"Drain", "Stop", "Add a server", "Message", "Log"}) {
-        assertFalse(actions, actions.contains(action));
-      }
-    }
-  }
-
   /** The Zeppelin of the tests has a start page without a menu, so the test adds one. */
   @Test
   public void zeppelinsMenuHasALinkToThePage() throws Exception {
-    try (Chromium browser = Chromium.start(driver.orElseThrow(), cluster)) {
+    try (Chromium browser = Chromium.start(LocalProgram.require("chromedriver"), cluster)) {
       browser.open(cluster.url(1) + "/");
       browser.run(
           "document.body.appendChild(document.createElement('ul')).innerHTML ="

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.real;
 
+import static org.junit.Assume.assumeTrue;
+
 import java.io.File;
 import java.io.IOException;
 import java.net.Socket;
@@ -32,6 +34,14 @@ final class LocalProgram implements AutoCloseable {
     }
     places.add("/usr/sbin/" + name);
     return places.stream().filter(p -> !p.isEmpty() && new File(p).canExecute()).findFirst();
+  }
+
+  /** Like {@link #find}, but skips the test if the program is missing. */
+  static String require(String name) {
+    Optional<String> program = find(name);
+    assumeTrue(
+        "not found: " + name + ". Install it, or set -Dcluster." + name, program.isPresent());
+    return program.get();
   }
 
   /** Starts a program in this directory, and waits until it listens on the port. */

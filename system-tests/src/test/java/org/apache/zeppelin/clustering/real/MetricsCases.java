@@ -3,7 +3,6 @@ package org.apache.zeppelin.clustering.real;
 
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertTrue;
-import static org.junit.Assume.assumeTrue;
 
 import com.google.gson.Gson;
 import com.google.gson.JsonArray;
@@ -18,45 +17,30 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import org.junit.Before;
-import org.junit.BeforeClass;
 import org.junit.ClassRule;
+import org.junit.FixMethodOrder;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
+import org.junit.runners.MethodSorters;
 
-/** Tests the metrics with a real Prometheus, and the readiness of real servers. */
+/** Tests what shows the state of servers: readiness, a real Prometheus, and a waiting start. */
+@FixMethodOrder(MethodSorters.NAME_ASCENDING)
 public class MetricsCases {
 
   private static final int SERVERS = 3;
   private static final int NOT_READY = 500;
 
-  @ClassRule public static final UserServers SHARED = MonitoringIT.SHARED;
+  @ClassRule public static final SharedServers SHARED = SurroundingsIT.SHARED;
   @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
 
   private static final HttpClient HTTP = HttpClient.newHttpClient();
-  private static RealCluster cluster;
-
-  @BeforeClass
-  public static void up() throws Exception {
-    cluster = SHARED.as("ann", "spring");
-    // The tests count the notes, and the starts of processes.
-    UserServers.endSampleProcesses(cluster);
-    for (JsonObject note : ZeppelinClient.objects(cluster.get(1, "/notebook"))) {
-      cluster.delete(1, "/notebook/" + note.get("id").getAsString());
-    }
-  }
-
-  /** A login ends with its server. */
-  @Before
-  public void logIn() throws Exception {
-    cluster = SHARED.as("ann", "spring");
-  }
+  
+  private final RealCluster cluster = SHARED.cluster();
 
   private static String drainOfThird() {
-    return "/cluster/servers/" + cluster.id(3) + "/drain";
+    return "/cluster/servers/" + SurroundingsIT.id(3) + "/drain";
   }
 
   @Test
@@ -86,8 +70,36 @@ public class MetricsCases {
   }
 
   @Test
+  public void aLimitThatDelaysAStartIsNamedOnThePageWithAProcessToStop() throws Exception {
+    try (Chromium browser = Chromium.start(LocalProgram.require("chromedriver"), cluster)) {
+      cluster.changeOption(SERVERS, "md", option -> option.addProperty("perNote", "isolated"));
+      for (int used = 0; used < SERVERS; used++) {
+        cluster.run(1, "%md first").success();
+      }
+      browser.open(cluster.url(1) + "/api/cluster/console/");
+      String note = cluster.note(1, "late");
+      String paragraph = cluster.paragraph(1, note, "%md late");
+      cluster.start(1, note, paragraph);
+      press(browser, "runs 1 of 1 processes (zeppelin.cluster.placement.max)", "Stop this process");
+      press(browser, "Cancel", "Stop ");
+      cluster.await(
+          "the end of the run",
+          () -> cluster.paragraphOf(1, note, paragraph).get("status").getAsString(),
+          "FINISHED"::equals);
+    } finally {
+      cluster.put(1, "/interpreter/setting/restart/md", null);
+    }
+    cluster.await("the end of the processes", () -> cluster.processes(1), List::isEmpty);
+  }
+
+  private void press(Chromium browser, String shown, String button) throws Exception {
+    cluster.await(shown, browser::text, all -> all.contains(shown));
+    cluster.await(button, () -> browser.run(ConsoleCases.PRESS, button), "true"::equals);
+  }
+
+  @Test
   public void haproxySendsNoRequestsToADrainedServer() throws Exception {
-    String program = present("haproxy");
+    String program = LocalProgram.require("haproxy");
     try (Balancer balancer =
         Balancer.haproxy(program, cluster, SERVERS, FOLDER.newFolder("haproxy").toPath())) {
       awaitAnswering(balancer, SERVERS);
@@ -98,15 +110,8 @@ public class MetricsCases {
     }
   }
 
-  private static String present(String name) {
-    Optional<String> program = LocalProgram.find(name);
-    assumeTrue(
-        "not found: " + name + ". Install it, or set -Dcluster." + name, program.isPresent());
-    return program.get();
-  }
-
   /** Waits until a few requests through the load balancer reach this number of servers. */
-  private static void awaitAnswering(Balancer balancer, int servers) throws Exception {
+  private void awaitAnswering(Balancer balancer, int servers) throws Exception {
     HttpRequest request =
         HttpRequest.newBuilder(URI.create(balancer.url() + "/api/version")).build();
     cluster.await(
@@ -127,7 +132,7 @@ public class MetricsCases {
   @Test
   public void alertsPassTheirOwnTests() throws Exception {
     Process check =
-        new ProcessBuilder(present("promtool"), "test", "rules", "alerts-test.yml")
+        new ProcessBuilder(LocalProgram.require("promtool"), "test", "rules", "alerts-test.yml")
             .directory(Balancer.conf("monitoring").toFile())
             .redirectErrorStream(true)
             .start();
@@ -135,14 +140,19 @@ public class MetricsCases {
     assertEquals(output, 0, check.waitFor());
   }
 
+  /** This test comes last, because it leaves a server down. */
   @Test
   public void prometheusReportsALostServer() throws Exception {
-    String program = present("prometheus");
+    String program = LocalProgram.require("prometheus");
+    for (JsonObject former : ZeppelinClient.objects(cluster.get(1, "/notebook"))) {
+      cluster.delete(1, "/notebook/" + former.get("id").getAsString());
+    }
     String note = cluster.note(1, "metrics", "%sample echo hi");
     String paragraph = cluster.paragraphIds(1, note).get(0);
     for (int server = 1; server <= SERVERS; server++) {
       cluster.run(server, note, paragraph).success();
     }
+    UserServers.endSampleProcesses(cluster);
     try (Prometheus prometheus =
         Prometheus.start(program, cluster, SERVERS, FOLDER.newFolder("prometheus").toPath())) {
       for (String query : dashboard()) {
@@ -156,19 +166,17 @@ public class MetricsCases {
       awaitSum(prometheus, "zeppelin_cluster_process_start_seconds_count", ">= 1");
       awaitSum(prometheus, "zeppelin_cluster_forwarded_call_seconds_count", ">= 2");
 
-      String lost = "ZeppelinServerDown " + cluster.url(2).replace("http://localhost", "127.0.0.1");
+      String lost = "ZeppelinServerDown " + cluster.url(3).replace("http://localhost", "127.0.0.1");
       awaitNone(prometheus, lost, "ZeppelinNoFailureTolerated");
-      cluster.script("kill", "2");
+      cluster.script("kill", "3");
       cluster.await(
-          "the alerts about server 2",
+          "the alerts about server 3",
           prometheus::alerts,
           alerts -> alerts.containsAll(List.of(lost, "ZeppelinNoFailureTolerated")));
-      cluster.script("start", "2");
-      awaitNone(prometheus, lost, "ZeppelinNoFailureTolerated");
     }
   }
 
-  private static void awaitNone(Prometheus prometheus, String... names) throws Exception {
+  private void awaitNone(Prometheus prometheus, String... names) throws Exception {
     cluster.await(
         "no alert",
         prometheus::alerts,
@@ -176,7 +184,7 @@ public class MetricsCases {
   }
 
   /** Waits, because Prometheus drops the values of a server that answers one request late. */
-  private static void awaitSum(Prometheus prometheus, String metric, String condition)
+  private void awaitSum(Prometheus prometheus, String metric, String condition)
       throws Exception {
     String query = "sum(%1$s) %2$s and count(%1$s) == %3$d";
     cluster.await(
@@ -196,6 +204,9 @@ public class MetricsCases {
       }
     }
     assertTrue(queries.toString(), queries.size() > 10);
+    if (!RealCluster.hasOwnStorageByDefault()) {
+      queries.removeIf(query -> query.contains("zeppelin_cluster_storage_"));
+    }
     return queries;
   }
 }

@@ -1,512 +1,73 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.real;
 
-import static org.junit.Assert.assertEquals;
-import static org.junit.Assert.assertFalse;
-import static org.junit.Assert.assertThrows;
-import static org.junit.Assert.assertTrue;
-import static org.junit.Assume.assumeTrue;
-
-import com.google.gson.JsonObject;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Base64;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
-import org.apache.zeppelin.clustering.cli.client.Trust;
-import org.junit.After;
-import org.junit.AfterClass;
-import org.junit.BeforeClass;
 import org.junit.ClassRule;
-import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
+import org.junit.runner.RunWith;
+import org.junit.runners.Suite;
+import org.junit.runners.Suite.SuiteClasses;
 
 /**
- * Three servers among load balancers, changing host names, HTTPS and a context path. The names are
- * in a file instead of DNS. Between the tests, server 3 is down and its name does not resolve.
+ * Runs the test classes about the programs around a cluster. The host names are in a file instead
+ * of DNS. Each class leaves server 3 down.
  */
+@RunWith(Suite.class)
+@SuiteClasses({MetricsCases.class, SurroundingsCases.class})
 public class SurroundingsIT {
 
-  @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
+  @ClassRule
+  public static final SharedServers SHARED =
+      new SharedServers(
+          // A case counts processes until a start must wait for the limit.
+          Launcher.with(Unusual.NO_WARMING, Unusual.LONG_ELECTIONS),
+          "zeppelin.cluster.placement.max=1",
+          "zeppelin.cluster.interpreter.close.timeout.ms=8000",
+          "zeppelin.metric.enable.prometheus=true") {
+        @Override
+        Map<String, String> environment(TemporaryFolder files) throws IOException {
+          resolve("127.0.0.1 node3");
+          // By default, the JVM keeps an address for 30 s, and a failed lookup for 10 s.
+          Path cache =
+              Files.writeString(
+                  files.newFile().toPath(),
+                  "networkaddress.cache.ttl=1\nnetworkaddress.cache.negative.ttl=1\n");
+          String names = " -Djdk.net.hosts.file=" + hosts() + " -Djava.security.properties=" + cache;
+          return Map.of(
+              "ZEPPELIN_JAVA_OPTS", RealCluster.FAST_START + names,
+              "ZEPPELIN_INTP_JAVA_OPTS", RealCluster.FAST_START + names);
+        }
 
-  private static final int SERVERS = 3;
-  private static final String PASSWORD = "key-store-password";
-  private static final String ELSEWHERE = "127.0.0.5";
+        @Override
+        String[] options(TemporaryFolder files) throws IOException {
+          String slow = SlowInterpreter.install(files.getRoot().toPath());
+          String here = "127.0.0.1,127.0.0.1,127.0.0.1";
+          return settingsAnd("--hosts", here, "--names", "node,process", "--interpreter", slow);
+        }
 
-  private static Path dir;
-  private static Path hosts;
-  private static String site;
-  private static List<String> ids;
-  private static RealCluster cluster;
+        @Override
+        void cleanUp() {}
+      };
 
-  private HttpClient http = HttpClient.newHttpClient();
-  private boolean thirdRuns;
-
-  @BeforeClass
-  public static void start() throws Exception {
-    dir = FOLDER.newFolder("cluster").toPath();
-    hosts = FOLDER.getRoot().toPath().resolve("hosts");
-    resolve("127.0.0.1 node3");
-    // By default, the JVM keeps an address for 30 s, and a failed lookup for 10 s.
-    Path cache =
-        Files.writeString(
-            hosts.resolveSibling("java.security"),
-            "networkaddress.cache.ttl=1\nnetworkaddress.cache.negative.ttl=1\n");
-    String options = " -Djdk.net.hosts.file=" + hosts + " -Djava.security.properties=" + cache;
-    cluster =
-        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
-            .up(
-                dir,
-                SERVERS,
-                Map.of(
-                    "ZEPPELIN_JAVA_OPTS", RealCluster.FAST_START + options,
-                    "ZEPPELIN_INTP_JAVA_OPTS", RealCluster.FAST_START + options),
-                "--hosts",
-                "127.0.0.1,127.0.0.1,127.0.0.1",
-                "--names",
-                "node,process",
-                "--interpreter",
-                SlowInterpreter.install(FOLDER.getRoot().toPath()),
-                "--set",
-                "zeppelin.cluster.interpreter.close.timeout.ms=8000");
-    site = Files.readString(conf(3).resolve("zeppelin-site.xml"));
-    ids = new ArrayList<>();
-    cluster.servers(1).forEach(server -> ids.add(server.get("id").getAsString()));
-    lead(1);
-    loseThird();
+  static String id(int server) {
+    return "node" + server + ":" + SHARED.cluster().raftPort(server);
   }
 
-  @AfterClass
-  public static void stop() throws IOException {
-    if (cluster != null) {
-      cluster.close();
-    }
-  }
-
-  @After
-  public void restore() throws Exception {
-    if (thirdRuns) {
-      loseThird();
-    }
-  }
-
-  @Test
-  public void aFailedRequestTakesNoServerOutOfNginx() throws Exception {
-    try (Balancer nginx = Balancer.nginx(program("nginx"), cluster, SERVERS, folder())) {
-      bothServersStayIn(nginx);
-    }
-  }
-
-  @Test
-  public void aFailedRequestTakesNoServerOutOfHaproxy() throws Exception {
-    try (Balancer haproxy = Balancer.haproxy(program("haproxy"), cluster, SERVERS, folder())) {
-      bothServersStayIn(haproxy);
-    }
-  }
-
-  private void bothServersStayIn(Balancer balancer) throws Exception {
-    Set<String> answered = new HashSet<>();
-    for (int round = 0; round < 3; round++) {
-      HttpResponse<String> log = get(balancer.url() + "/api/cluster/" + logOfThird());
-      for (int request = 0; request < 4; request++) {
-        HttpResponse<String> other = get(balancer.url() + "/api/version");
-        assertEquals(other.body(), 200, other.statusCode());
-        // nginx lists each server that it has tried.
-        answered.add(other.headers().firstValue(Balancer.ANSWERED_BY).get().replaceAll(".* ", ""));
-      }
-      assertEquals(log.body(), 500, log.statusCode());
-      assertContains(log.body(), "The log cannot be read");
-      assertContains(log.body(), "\"SERVICE_UNAVAILABLE\"");
-    }
-    assertEquals(answered.toString(), 2, answered.size());
-  }
-
-  @Test
-  public void doctorFindsANameThatDoesNotResolve() {
-    String output = assertThrows(IOException.class, () -> command(1, "doctor")).getMessage();
-    assertContains(output, "PROBLEM  The name node3 in zeppelin.cluster.addr does not resolve");
-    assertFalse(output, output.contains("firewall"));
-  }
-
-  @Test
-  public void aServerStartsWithoutTheNameOfAnotherWhichReturnsAtANewAddress() throws Exception {
-    cluster.script("kill", "2");
-    cluster.script("start", "2");
-    assertContains(cluster.log(2), "The name node3 in zeppelin.cluster.addr does not resolve");
-    cluster.awaitReadiness(1, 200, "");
-    cluster.awaitReadiness(2, 200, "");
-    lead(1);
-
-    String console = Files.readString(dir.resolve("n1/logs/console.log"));
-    assertFalse("a warning for each lookup", console.contains("Failed to resolve name"));
-
-    startThird("127.0.0.3", Map.of());
-    cluster.awaitOnline(SERVERS);
-    String note = cluster.note(3, "moved", "%md text");
-    for (int server = 1; server <= 2; server++) {
-      int asked = server;
-      cluster.await(
-          "a call to the new address",
-          () -> cluster.raw(asked, "/cluster/" + logOfThird()),
-          answer -> answer.startsWith("200"));
-      assertEquals(cluster.paragraphIds(3, note), cluster.paragraphIds(server, note));
-    }
-  }
-
-  @Test
-  public void aServerWorksWithHttpsAndAContextPath() throws Exception {
-    Path keys = folder().resolve("keys.p12");
-    Path certificate = certificate(keys);
-    http = HttpClient.newBuilder().sslContext(Trust.of(certificate)).build();
-    int port = URI.create(cluster.url(3)).getPort();
-    startThird("127.0.0.4", https(keys));
-    String url = "https://localhost:" + port + "/team/zeppelin";
-    cluster.await(
-        "readiness", () -> get(url + "/health/readiness").statusCode(), status -> status == 200);
-
-    String note = cluster.note(1, "elsewhere", "%md owned by another server");
-    cluster.await(
-        "a forwarded call",
-        () -> get(url + "/api/notebook/" + note).body(),
-        body -> body.contains("owned by another server"));
-    assertContains(get(url + "/api/cluster/console/").body(), "main.js");
-    assertContains(get(url + "/api/cluster/status").body(), "\"majority\":true");
-    assertContains(get(url + "/metrics").body(), "zeppelin_cluster_");
-    throughBalancers(certificate);
-  }
-
-  /** The settings of server 3 for HTTPS and a context path. */
-  private static Map<String, String> https(Path keys) {
-    return Map.of(
-        "zeppelin.server.context.path", "/team/zeppelin",
-        "zeppelin.metric.enable.prometheus", "true",
-        "zeppelin.ssl", "true",
-        "zeppelin.server.ssl.port", String.valueOf(URI.create(cluster.url(3)).getPort()),
-        "zeppelin.ssl.keystore.path", keys.toString(),
-        "zeppelin.ssl.keystore.type", "PKCS12",
-        "zeppelin.ssl.keystore.password", PASSWORD);
-  }
-
-  /** Changes the configurations as their comments say. Only server 3 fits them. */
-  private void throughBalancers(Path certificate) throws Exception {
-    String authority = "/etc/ssl/zeppelin-ca.pem";
-    try (Balancer nginx =
-            Balancer.nginx(
-                program("nginx"),
-                cluster,
-                SERVERS,
-                folder(),
-                text ->
-                    text.replace("proxy_pass http:", "proxy_pass https:")
-                        .replace("#proxy_ssl_", "proxy_ssl_")
-                        .replace("zeppelin.example.com", "localhost")
-                        .replace(authority, certificate.toString()));
-        Balancer haproxy =
-            Balancer.haproxy(
-                program("haproxy"),
-                cluster,
-                SERVERS,
-                folder(),
-                text ->
-                    text.replace("#default-server ssl", "default-server ssl")
-                        .replaceFirst(" http-check send .*", "")
-                        .replace("#http-check send", "http-check send")
-                        .replace("zeppelin.example.com", "localhost")
-                        .replace("uri /health", "uri /team/zeppelin/health")
-                        .replace(authority, certificate.toString()))) {
-      for (Balancer balancer : List.of(nginx, haproxy)) {
-        cluster.await(
-            "an answer through " + balancer.url(),
-            () -> get(balancer.url() + "/team/zeppelin/api/cluster/status").body(),
-            body -> body.contains("\"server\":\"" + ids.get(2) + "\""));
-      }
-    }
-  }
-
-  @Test
-  public void theDropInDrainsAtAnotherAddressWithTlsAndAFailureEndsNoProcess() throws Exception {
-    Path keys = folder().resolve("keys.p12");
-    certificate(keys);
-    Map<String, String> settings = new HashMap<>(https(keys));
-    settings.put("zeppelin.server.addr", ELSEWHERE);
-    String pid = cluster.run(1, "%sample pid").success();
-    String layout = Files.readString(dir.resolve("cluster"));
-    try {
-      // The script waits for the server at this address.
-      Files.writeString(dir.resolve("cluster"), layout.replace("127.0.0.1\n", ELSEWHERE + "\n"));
-      startThird(ELSEWHERE, settings, "--env", dropIn("Environment"));
-    } finally {
-      Files.writeString(dir.resolve("cluster"), layout);
-    }
-    awaitThird("ONLINE");
-    String url = "https://" + ELSEWHERE + ":" + settings.get("zeppelin.server.ssl.port");
-    http =
-        HttpClient.newBuilder()
-            .sslContext(Trust.of(keys.resolveSibling("certificate.pem")))
-            .build();
-    cluster.await(
-        "readiness",
-        () -> get(url + "/team/zeppelin/health/readiness").statusCode(),
-        status -> status == 200);
-    assertContains(execStop(3), ids.get(2) + " is drained");
-    awaitThird("DRAINING");
-    cluster.delete(1, "/cluster/servers/" + ids.get(2) + "/drain");
-
-    String move = "/cluster/processes/sample-shared_process/move";
-    cluster.await(
-        "server 3 as the manager",
-        () -> cluster.call(1, "POST", move, Map.of("server", ids.get(2))).statusCode(),
-        status -> status == 200);
-    Files.delete(keys);
-    assertContains(assertThrows(IOException.class, () -> execStop(3)).getMessage(), url);
-    cluster.script("stop", "3");
-    thirdRuns = false;
-    forgetThird();
-    assertEquals(pid, cluster.run(2, "%sample pid").success());
-    assertContains(cluster.log(3), "Server stopped without a drain");
-  }
-
-  @Test
-  public void systemdKeepsTheServerWhenTheKernelEndsAnInterpreter() throws Exception {
-    assertEquals("continue", dropIn("OOMPolicy"));
-  }
-
-  @Test
-  public void aDrainThatFailsDoesNotLeaveTheUnitFailed() throws Exception {
-    assertTrue(dropIn("ExecStop"), dropIn("ExecStop").startsWith("-"));
-  }
-
-  /** The only value that the systemd drop-in gives to this directive, without helpers of root. */
-  private static String dropIn(String directive) throws IOException {
-    List<String> values =
-        Files.readAllLines(Balancer.conf("zeppelin.service.d/zeppelin-cluster.conf")).stream()
-            .filter(line -> line.matches(directive + "=-?[^-+].*"))
-            .map(line -> line.substring(directive.length() + 1))
-            .collect(Collectors.toList());
-    assertEquals(values.toString(), 1, values.size());
-    return values.get(0);
-  }
-
-  /** Runs the command of the drop-in. Only its two directories are replaced. */
-  private static String execStop(int server) throws Exception {
-    String bin = Path.of(System.getProperty("cluster.script")).getParent().toString();
-    List<String> command = new ArrayList<>(List.of("env", "ZEPPELIN_CONF_DIR=" + conf(server)));
-    command.add("JAVA_HOME=" + System.getProperty("java.home"));
-    command.add("JAVA_TOOL_OPTIONS=" + RealCluster.FAST_START + " -Djdk.net.hosts.file=" + hosts);
-    for (String word : dropIn("ExecStop").replaceAll("^-| \\$AT_SHUTDOWN", "").split(" ", -1)) {
-      command.add(
-          word.equals("/opt/zeppelin") ? home() : word.replace("/opt/zeppelin-cluster/bin", bin));
-    }
-    return cluster.execute(command);
-  }
-
-  @Test
-  public void runsOfAnotherServerAreCancelledBeforeClose() throws Exception {
-    endDuringARun(manager -> cluster.put(manager, "/interpreter/setting/restart/slow", null));
-    endDuringARun(
-        manager ->
-            cluster.changeSetting(
-                manager, "slow", body -> ZeppelinClient.setProperty(body, "colour", "red")));
-    String stop = "/cluster/processes/slow-shared_process/stop";
-    assertContains(
-        endDuringARun(manager -> cluster.post(manager, stop, null)),
-        "an administrator has stopped");
-  }
-
-  private interface End {
-    void at(int manager) throws IOException, InterruptedException;
-  }
-
-  /** Ends a process whose close waits for a run of another server, and returns the paragraph. */
-  private static String endDuringARun(End end) throws Exception {
-    Path files = folder();
-    cluster.run(1, "%slow close 0 " + files.resolve("closed")).success();
-    int manager = cluster.numberOf(1, cluster.process(1, "slow").get("server").getAsString());
-    int other = 3 - manager;
-    String note = cluster.note(other, files.getFileName().toString());
-    String text = "%slow pid " + files.resolve("pid") + "\nhold " + files.resolve("never");
-    String paragraph = cluster.paragraph(other, note, text);
-    cluster.start(other, note, paragraph);
-    cluster.await("the run", () -> Files.exists(files.resolve("pid")), begun -> begun);
-
-    end.at(manager);
-    assertFalse("close has timed out", cluster.log(manager).contains("Interpreters not closed"));
-    assertTrue(Files.exists(files.resolve("closed")));
-    return cluster
-        .await(
-            "the end of the run",
-            () -> cluster.paragraphOf(other, note, paragraph),
-            run -> run.get("status").getAsString().matches("ERROR|ABORT"))
-        .toString();
-  }
-
-  @Test
-  public void theCommandForSystemdFindsAServerWithoutTls() throws Exception {
-    try {
-      // Server 3 is down, so a stop would end the majority.
-      String said = assertThrows(IOException.class, () -> execStop(2)).getMessage();
-      assertContains(said, ids.get(1) + " is drained. Do not stop it");
-    } finally {
-      cluster.delete(1, "/cluster/servers/" + ids.get(1) + "/drain");
-      cluster.awaitReadiness(2, 200, "");
-    }
-  }
-
-  @Test
-  public void aNewLeaderShowsTheEarlierCpuSamples() throws Exception {
-    lead(1);
-    cluster.await("three samples", SurroundingsIT::samplesOfFirst, samples -> samples >= 3);
-    lead(2);
-    // The new leader takes one sample at once, and one more every 15 s.
-    int samples = cluster.await("a chart", SurroundingsIT::samplesOfFirst, count -> count > 1);
-    assertTrue(samples + " samples", samples >= 3);
-  }
-
-  private static int samplesOfFirst() throws IOException, InterruptedException {
-    JsonObject status = cluster.get(2, "/cluster/status").getAsJsonObject();
-    JsonObject first = status.getAsJsonArray("servers").get(0).getAsJsonObject();
-    return first.has("cpuSamples") ? first.getAsJsonArray("cpuSamples").size() : 0;
-  }
-
-  @Test
-  public void zeppelinShowsTheNameOfTheStorage() throws Exception {
-    JsonObject storage =
-        cluster.get(1, "/notebook-repositories").getAsJsonArray().get(0).getAsJsonObject();
-    assertEquals(
-        RealCluster.hasOwnStorageByDefault() ? "ClusterNotebookRepo" : "GitNotebookRepo",
-        storage.get("name").getAsString());
+  static Path hosts() {
+    return SHARED.dir().resolveSibling("hosts");
   }
 
   /** Replaces the hosts file in one step. */
-  private static void resolve(String third) throws IOException {
+  static void resolve(String third) throws IOException {
+    Path hosts = hosts();
     String machine = Files.readString(Path.of("/proc/sys/kernel/hostname")).trim();
     String others = "127.0.0.1 localhost node1 node2 process1 process2 process3 " + machine;
     Path next = Files.write(hosts.resolveSibling("hosts.next"), List.of(others, third));
     Files.move(next, hosts, StandardCopyOption.ATOMIC_MOVE);
-  }
-
-  private static void lead(int server) throws Exception {
-    cluster.await(
-        "server " + server + " as the leader",
-        () -> cluster.call(1, "POST", "/cluster/leader", Map.of("server", ids.get(server - 1))),
-        answer -> answer.statusCode() == 200);
-  }
-
-  private static void loseThird() throws Exception {
-    cluster.script("kill", "3");
-    forgetThird();
-  }
-
-  private static void awaitThird(String state) throws Exception {
-    cluster.await(
-        "server 3 " + state, () -> cluster.server(1, 3).get("state").getAsString(), state::equals);
-  }
-
-  private static void forgetThird() throws Exception {
-    awaitThird("OFFLINE");
-    resolve("");
-    cluster.awaitReadiness(1, 200, "");
-    cluster.awaitReadiness(2, 200, "");
-  }
-
-  /** Starts server 3 with the module's ports at this address, and options of dev/cluster.sh. */
-  private void startThird(String address, Map<String, String> settings, String... options)
-      throws Exception {
-    Map<String, String> all = new HashMap<>(settings);
-    all.put("zeppelin.cluster.bind", address);
-    String text = site;
-    for (Map.Entry<String, String> each : all.entrySet()) {
-      String name = "<name>" + each.getKey() + "</name>";
-      String property = "<property>" + name + "<value>" + each.getValue() + "</value></property>";
-      text =
-          text.replaceFirst("(?s)<property>\\s*" + name + ".*?</property>", "")
-              .replace("</configuration>", property + "\n</configuration>");
-    }
-    Files.writeString(conf(3).resolve("zeppelin-site.xml"), text);
-    resolve(address + " node3");
-    List<String> command = new ArrayList<>(List.of("start", "3"));
-    command.addAll(List.of(options));
-    cluster.script(command.toArray(new String[0]));
-    thirdRuns = true;
-  }
-
-  /** Creates a key store for two hosts, and returns a PEM file with its certificate. */
-  private static Path certificate(Path keys)
-      throws IOException, InterruptedException, GeneralSecurityException {
-    List<String> command = new ArrayList<>(List.of(tool("keytool"), "-keystore", keys.toString()));
-    String key = "-genkeypair -alias web -keyalg EC -dname CN=localhost -ext san=dns:localhost";
-    command.addAll(List.of((key + ",ip:" + ELSEWHERE + " -storepass " + PASSWORD).split(" ")));
-    cluster.execute(command);
-    KeyStore store = KeyStore.getInstance(keys.toFile(), PASSWORD.toCharArray());
-    return Files.write(
-        keys.resolveSibling("certificate.pem"),
-        List.of(
-            "-----BEGIN CERTIFICATE-----",
-            Base64.getMimeEncoder(64, new byte[] {'\n'})
-                .encodeToString(store.getCertificate("web").getEncoded()),
-            "-----END CERTIFICATE-----"));
-  }
-
-  /** Runs the command line with the settings of a server. Adds Zeppelin's directory at the end. */
-  private static String command(int server, String... arguments) throws Exception {
-    List<String> command = new ArrayList<>(List.of("env", "ZEPPELIN_CONF_DIR=" + conf(server)));
-    command.addAll(List.of(tool("java"), "-Djdk.net.hosts.file=" + hosts));
-    command.addAll(List.of(RealCluster.FAST_START.split(" ")));
-    command.addAll(List.of("-jar", System.getProperty("cluster.jar")));
-    command.addAll(List.of(arguments));
-    command.add(home());
-    return cluster.execute(command);
-  }
-
-  private static String home() {
-    String release = System.getProperty("cluster.zeppelin", "");
-    return release.isEmpty() ? System.getProperty("zeppelin.home") : release;
-  }
-
-  private static String tool(String name) {
-    return Path.of(System.getProperty("java.home"), "bin", name).toString();
-  }
-
-  private static String program(String name) {
-    Optional<String> program = LocalProgram.find(name);
-    assumeTrue(name + " is not installed", program.isPresent());
-    return program.get();
-  }
-
-  private static Path conf(int server) {
-    return dir.resolve("n" + server).resolve("conf");
-  }
-
-  private static Path folder() throws IOException {
-    return FOLDER.newFolder().toPath();
-  }
-
-  private static String logOfThird() {
-    return "servers/" + ids.get(2) + "/log";
-  }
-
-  private HttpResponse<String> get(String url) throws IOException, InterruptedException {
-    return http.send(
-        HttpRequest.newBuilder(URI.create(url)).timeout(Duration.ofSeconds(30)).build(),
-        HttpResponse.BodyHandlers.ofString());
-  }
-
-  private static void assertContains(String text, String part) {
-    assertTrue(part + " is missing in: " + text, text.contains(part));
   }
 }
