@@ -43,11 +43,16 @@ final class OldNotes {
   static String writeCopy(Path notebook) throws IOException, GitAPIException {
     write(notebook, "Original_" + ORIGINAL + ".zpln", ORIGINAL, "original");
     write(notebook, "Copy_" + COPY + ".zpln", ORIGINAL, "old copy");
+    String revision = commit(notebook);
+    write(notebook, "Copy_" + COPY + ".zpln", ORIGINAL, "new copy");
+    return revision;
+  }
+
+  /** Commits all files, and returns the id of the revision. */
+  static String commit(Path notebook) throws GitAPIException {
     try (Git git = Git.init().setDirectory(notebook.toFile()).call()) {
       git.add().addFilepattern(".").call();
-      String revision = git.commit().setMessage("copied").call().name();
-      write(notebook, "Copy_" + COPY + ".zpln", ORIGINAL, "new copy");
-      return revision;
+      return git.commit().setMessage("copied").call().name();
     }
   }
 

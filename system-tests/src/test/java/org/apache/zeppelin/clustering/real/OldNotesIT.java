@@ -3,7 +3,6 @@ package org.apache.zeppelin.clustering.real;
 
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
-import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 
 import com.google.gson.JsonElement;
@@ -16,17 +15,23 @@ import java.util.Map;
 import org.junit.AfterClass;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
+import org.junit.FixMethodOrder;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
+import org.junit.runners.MethodSorters;
 
-/** Tests the import of a directory with copied, damaged and oddly named notes. */
+/**
+ * Tests the import from two used servers. The first has copied, damaged and oddly named notes. The
+ * second has lost its file of permissions.
+ */
+@FixMethodOrder(MethodSorters.NAME_ASCENDING)
 public class OldNotesIT {
 
   @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
 
-  private static final String OWN_STORAGE = "zeppelin.cluster.notes.storage=auto";
-  private static final String CRON = "zeppelin.notebook.cron.enable=true";
-  private static final String CUT = "2CUT00001";
+  private static final String REPAIRED = "2REPAIR01";
+  private static final String LISTED = "2LISTED01";
+  private static final String UNLISTED = "2UNLIST01";
   private static final List<String> LEFT_BEHIND =
       List.of(
           "Cut_2CUT00001.zpln",
@@ -43,24 +48,43 @@ public class OldNotesIT {
           "{\"interpreterSettings\":{\"md\":{\"id\":\"md\",\"name\":\"md\",\"group\":\"md\","
               + "\"option\":{},\"properties\":{\"tuned\":{\"name\":\"tuned\",\"value\":\"remote\"}}}}}",
           "notebook-authorization.json",
-          "{\"authInfo\":{\"2REMOVED1\":{\"owners\":[\"remote\"]}}}",
+          "{\"authInfo\":{\"2REMOVED1\":{\"owners\":[\"remote\"]},\"2EQUAL001\":{},\"2OTHER001\":{}}}",
           "credentials.json",
           "{\"credentialsMap\":{\"remote\":{\"userCredentials\":{}}}}");
 
+  private static Path dir;
   private static Path server;
   private static RealCluster cluster;
   private static String revision;
 
   @BeforeClass
   public static void up() throws Exception {
-    Path dir = FOLDER.newFolder("cluster").toPath();
+    dir = FOLDER.newFolder("cluster").toPath();
     server = dir.resolve("n1");
     writeOddNotes(server.resolve("notebook"));
     revision = OldNotes.writeCopy(server.resolve("notebook"));
     RemoteConfigStorage.install(server.resolve("conf"), REMOTE_FILES);
-    cluster =
-        Launcher.with(Unusual.NO_WARMING)
-            .up(dir, 1, "--set", OWN_STORAGE, "--set", RemoteConfigStorage.SETTING);
+    Path second = dir.resolve("n2/notebook");
+    OldNotes.write(second, "Listed_" + LISTED + ".zpln", LISTED, "listed");
+    OldNotes.write(second, "Unlisted_" + UNLISTED + ".zpln", UNLISTED, "unlisted");
+    Files.createFile(second.resolve("Repaired_" + REPAIRED + ".zpln"));
+    OldNotes.commit(second);
+    for (String each : List.of("n1", "n2")) {
+      Path notebook = dir.resolve(each).resolve("notebook");
+      OldNotes.write(notebook, "Equal_2EQUAL001.zpln", "2EQUAL001", "equal");
+      OldNotes.write(notebook, "Other_2OTHER001.zpln", "2OTHER001", "of " + each);
+    }
+    Path shiro = FOLDER.newFile().toPath();
+    Logins.write(shiro);
+    String[] options = {
+      "--shiro", shiro.toString(),
+      "--set", "zeppelin.cluster.notes.storage=auto",
+      "--set", "zeppelin.notebook.cron.enable=true",
+      "--set", "1:" + RemoteConfigStorage.SETTING
+    };
+    // No case needs a process.
+    cluster = Launcher.with(Unusual.NO_WARMING, Unusual.LONG_ELECTIONS).up(dir, 2, options);
+    cluster = cluster.as(1, "ann", "spring");
   }
 
   @AfterClass
@@ -136,117 +160,74 @@ public class OldNotesIT {
     assertEquals(200, cluster.call(1, "DELETE", "/notebook/" + removed, null).statusCode());
 
     cluster.await("the report", this::health, all -> LEFT_BEHIND.stream().allMatch(all::contains));
-    assertListed(assertThrows(IOException.class, () -> CommandLine.run(cluster, 1, "status")));
-    assertListed(assertThrows(IOException.class, () -> doctor(server.resolve("conf"))));
+    Map<String, String> access = Printed.access(dir, cluster.url(1), "ann:spring");
+    assertListed(new Printed(System.getProperty("cluster.jar"), access, "status").exits(1).out);
+    assertListed(CommandLine.at(dir, 1, 1, "doctor"));
 
     Path report = server.resolve("raft/before-cluster/report.txt");
     Files.move(report, report.resolveSibling("read.txt"));
-    cluster.await("no report", this::health, all -> !all.contains(".zpln"));
+    cluster.await("no report", this::health, all -> LEFT_BEHIND.stream().noneMatch(all::contains));
   }
 
   @Test
   public void doctorListsTheFilesBeforeTheFirstStart() throws Exception {
-    Path unused = FOLDER.newFolder("unused").toPath();
+    Path unused = FOLDER.newFolder("unused", "n1").toPath();
     writeOddNotes(unused.resolve("notebook"));
     Path conf = Files.createDirectory(unused.resolve("conf"));
     Files.writeString(
         conf.resolve("zeppelin-site.xml"),
         Files.readString(server.resolve("conf/zeppelin-site.xml"))
             .replace(server.toString(), unused.toString()));
-    assertListed(assertThrows(IOException.class, () -> doctor(conf)));
-  }
-
-  @Test
-  public void aRestartTakesTheSuppliedPermissionsAndARepairedFile() throws Exception {
-    Path dir = FOLDER.newFolder("with-logins").toPath();
-    Path notebook = Files.createDirectories(dir.resolve("n1/notebook"));
-    Files.writeString(notebook.resolve("Cut_" + CUT + ".zpln"), "");
-    OldNotes.writeCopy(notebook);
-    Path shiro = FOLDER.newFile().toPath();
-    Logins.write(shiro);
-    String[] options = {"--shiro", shiro.toString(), "--set", OWN_STORAGE, "--set", CRON};
-    try (RealCluster guarded = Launcher.with(Unusual.NO_WARMING).up(dir, 1, options)) {
-      RealCluster ann = guarded.as(1, "ann", "spring");
-      assertEquals(403, status(ann, OldNotes.ORIGINAL));
-      String health = ann.get(1, "/cluster/status").toString();
-      assertTrue(health, health.contains("3 notes are locked"));
-
-      // Zeppelin writes its own file of permissions at the end.
-      guarded.script("stop", "1");
-      OldNotes.writePublic(dir.resolve("n1/raft/before-cluster"), OldNotes.COPY, CUT);
-      Files.writeString(
-          notebook.resolve("Cut_" + CUT + ".zpln"),
-          "{\"paragraphs\":[],\"config\":{\"cron\":\"* * * * * ?\",\"isZeppelinNotebookCronEnable\":true}}");
-      guarded.script("start", "1");
-      guarded.awaitOnline(1);
-      RealCluster again = guarded.as(1, "ann", "spring");
-      again.await("the unlocked note", () -> status(again, OldNotes.COPY), code -> code == 200);
-      // The file can be an outdated one.
-      assertEquals(403, status(again, OldNotes.ORIGINAL));
-
-      again.await("the repaired note", () -> status(again, CUT), code -> code == 200);
-      assertEquals(1, OldNotes.revisions(again, CUT));
-      again.await(
-          "no report",
-          () -> again.get(1, "/cluster/status").toString(),
-          all -> !all.contains(".zpln"));
-      again.await("its schedule", () -> guarded.log(1), log -> log.contains("Firing taken"));
-    }
+    assertListed(CommandLine.at(unused.getParent(), 1, 1, "doctor"));
   }
 
   @Test
   public void differentNotesWithOneIdOnTwoServersAreReported() throws Exception {
-    Path dir = FOLDER.newFolder("two-used").toPath();
+    String conflict = "Other_2OTHER001.zpln cannot be imported: the cluster has another note";
+    String health = cluster.await("the conflict", this::health, all -> all.contains(conflict));
+    assertFalse(health, health.contains("Equal_"));
     // The server with more notes imports first.
-    OldNotes.writeCopy(dir.resolve("n1/notebook"));
-    for (String each : List.of("n1", "n2")) {
-      Path notebook = dir.resolve(each).resolve("notebook");
-      OldNotes.write(notebook, "Equal_2EQUAL001.zpln", "2EQUAL001", "equal");
-      OldNotes.write(notebook, "Other_2OTHER001.zpln", "2OTHER001", "of " + each);
-    }
-    try (RealCluster two =
-        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
-            .up(dir, 2, "--set", OWN_STORAGE)) {
-      String conflict = "Other_2OTHER001.zpln cannot be imported: the cluster has another note";
-      String health =
-          two.await(
-              "the conflict",
-              () -> two.get(1, "/cluster/status").toString(),
-              all -> all.contains(conflict));
-      assertFalse(health, health.contains("Equal_"));
-      assertEquals("of n1", OldNotes.text(two, "2OTHER001"));
-      String doctor =
-          assertThrows(IOException.class, () -> doctor(dir.resolve("n2/conf"))).getMessage();
-      assertTrue(doctor, doctor.contains(conflict));
-    }
+    assertEquals("of n1", OldNotes.text(cluster, "2OTHER001"));
+    String doctor = CommandLine.at(dir, 2, 1, "doctor");
+    assertTrue(doctor, doctor.contains(conflict));
   }
 
-  private static int status(RealCluster user, String note)
-      throws IOException, InterruptedException {
-    return user.call(1, "GET", "/notebook/" + note, null).statusCode();
+  /** This test comes last, because its schedule goes on. */
+  @Test
+  public void withARestartAServerTakesTheSuppliedPermissionsAndARepairedFile() throws Exception {
+    assertEquals(403, status(LISTED));
+    cluster.awaitHealth(1, "3 notes are locked");
+    cluster.awaitHealth(1, "Repaired_");
+
+    // Zeppelin writes its own file of permissions at the end.
+    cluster.script("stop", "2");
+    OldNotes.writePublic(dir.resolve("n2/raft/before-cluster"), LISTED, REPAIRED);
+    Files.writeString(
+        dir.resolve("n2/notebook/Repaired_" + REPAIRED + ".zpln"),
+        "{\"paragraphs\":[],\"config\":{\"cron\":\"* * * * * ?\",\"isZeppelinNotebookCronEnable\":true}}");
+    cluster.script("start", "2");
+    cluster.awaitOnline(2);
+    cluster.await("the unlocked note", () -> status(LISTED), code -> code == 200);
+    // The file can be an outdated one.
+    assertEquals(403, status(UNLISTED));
+
+    cluster.await("the repaired note", () -> status(REPAIRED), code -> code == 200);
+    assertEquals(1, OldNotes.revisions(cluster, REPAIRED));
+    cluster.await("no report", this::health, all -> !all.contains("Repaired_"));
+    cluster.await(
+        "its schedule", () -> cluster.log(1) + cluster.log(2), log -> log.contains("Firing taken"));
+  }
+
+  private static int status(String note) throws IOException, InterruptedException {
+    return cluster.call(1, "GET", "/notebook/" + note, null).statusCode();
   }
 
   private String health() throws IOException, InterruptedException {
     return cluster.get(1, "/cluster/status").getAsJsonObject().get("health").toString();
   }
 
-  private static void assertListed(IOException failure) {
-    String output = failure.getMessage();
+  private static void assertListed(String output) {
     LEFT_BEHIND.forEach(file -> assertTrue(file + " in " + output, output.contains(file)));
     assertFalse(output, output.contains("Plan_"));
-  }
-
-  private static void doctor(Path conf) throws IOException, InterruptedException {
-    cluster.execute(
-        List.of(
-            "env",
-            "ZEPPELIN_CONF_DIR=" + conf,
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-jar",
-            System.getProperty("cluster.jar"),
-            "doctor",
-            System.getProperty("cluster.zeppelin", "").isEmpty()
-                ? System.getProperty("zeppelin.home")
-                : System.getProperty("cluster.zeppelin")));
   }
 }

@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.real;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
+import static org.junit.Assume.assumeTrue;
 
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
@@ -15,23 +16,25 @@ import java.util.Map;
 import org.junit.AfterClass;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
+import org.junit.FixMethodOrder;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
+import org.junit.runners.MethodSorters;
 
 /**
  * Tests that the files of a used server count although a fresh server has started first. The
  * servers share the directory of notes, so the fresh one finds notes without their permissions.
+ *
+ * <p>Unless a release is given, Zeppelin is patched and built with {@code -Pcluster}, so that its
+ * classes contain the hooks. A third server lacks {@code zeppelin.cluster.addr}.
  */
+@FixMethodOrder(MethodSorters.NAME_ASCENDING)
 public class OldServerIT {
 
   @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
 
   private static final Gson GSON = new Gson();
-  private static final String SHIRO =
-      "[users]\nann = spring, admin\nbob = autumn\n[main]\n"
-          + "sessionManager = org.apache.shiro.web.session.mgt.DefaultWebSessionManager\n"
-          + "securityManager.sessionManager = $sessionManager\nshiro.loginUrl = /api/login\n"
-          + "[roles]\nadmin = *\n[urls]\n/api/version = anon\n/** = authc\n";
+  private static final String RELEASE = System.getProperty("cluster.zeppelin", "");
 
   private static RealCluster cluster;
   private static RealCluster ann;
@@ -46,10 +49,19 @@ public class OldServerIT {
   public static void up() throws Exception {
     Path dir = FOLDER.newFolder("cluster").toPath();
     revision = OldNotes.writeCopy(dir.resolve("notebook"));
-    Path shiro = Files.writeString(FOLDER.newFile().toPath(), SHIRO);
-    cluster =
-        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
-            .up(dir, 2, "--shared-storage", "--shiro", shiro.toString());
+    Path shiro = FOLDER.newFile().toPath();
+    Logins.write(shiro);
+    RealCluster planned =
+        Launcher.with(Unusual.NO_WARMING, Unusual.LONG_ELECTIONS).plan(dir, 3, Map.of());
+    String[] options = {
+      "--zeppelin", RELEASE.isEmpty() ? Released.build("build-zeppelin-0.10.0.sh") : RELEASE,
+      "--shiro", shiro.toString(),
+      "--set", RealCluster.SHARED_STORAGE,
+      "--set", "zeppelin.cluster.addr=" + planned.id(1) + "," + planned.id(2),
+      "--set", "3:zeppelin.cluster.addr=",
+      "--set", "3:zeppelin.notebook.dir=" + FOLDER.newFolder()
+    };
+    cluster = planned.launch(3, options);
     logIn();
     ann.changeSetting(1, "md", md -> ZeppelinClient.setProperty(md, "tuned", "in the cluster"));
     ann.put(1, "/credential", Map.of("entity", "db", "username", "new", "password", "new"));
@@ -73,7 +85,7 @@ public class OldServerIT {
 
   private static void logIn() throws IOException, InterruptedException {
     cluster.awaitOnline(2);
-    ann = cluster.as(2, "ann", "spring");
+    ann = cluster.as(3, "ann", "spring");
     bob = cluster.as(2, "bob", "autumn");
   }
 
@@ -158,5 +170,26 @@ public class OldServerIT {
   public void aRevisionWithTheIdOfAnotherNoteIsRestoredToItsOwnNote() throws Exception {
     ann.await("the permissions", () -> status(ann, OldNotes.COPY), status -> status == 200);
     OldNotes.assertRestoresOnlyTheCopy(ann, revision);
+  }
+
+  /** Comes after the test that waits for the tuned setting, which would restart the process. */
+  @Test
+  public void withBuiltInHooksServersShareAProcessWithoutAnAgent() throws Exception {
+    assumeTrue("ReleaseIT checks a given release", RELEASE.isEmpty());
+    String note = ann.note(1, "built-in");
+    String paragraph = ann.paragraph(1, note, "%sample pid");
+    String pid = ann.run(1, note, paragraph).success();
+    assertEquals(pid, ann.run(2, note, paragraph).success());
+    for (int server = 1; server <= 2; server++) {
+      assertEquals(pid, ann.process(server, "sample").get("pid").getAsString());
+      String command = Files.readString(Path.of("/proc/" + cluster.pid(server) + "/cmdline"));
+      assertTrue(command, command.contains("ZeppelinServer") && !command.contains("-javaagent"));
+    }
+  }
+
+  @Test
+  public void withoutItsSettingTheModuleIsInactive() throws Exception {
+    assertEquals("alone", ann.run(3, "%sample echo alone").success());
+    assertEquals(404, ann.call(3, "GET", "/cluster/servers", null).statusCode());
   }
 }

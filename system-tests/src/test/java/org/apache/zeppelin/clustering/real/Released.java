@@ -34,14 +34,18 @@ final class Released {
 
   /** The first call for a commit builds it. */
   static String jar(String commit) throws IOException, InterruptedException {
-    Path script = ROOT.resolve("dev/released-jar.sh");
-    Process build =
-        new ProcessBuilder(script.toString(), commit)
-            .redirectError(ProcessBuilder.Redirect.INHERIT)
-            .start();
-    String jar = new String(build.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    return build("released-jar.sh", commit);
+  }
+
+  /** Runs a script in dev, and returns the path that it prints. */
+  static String build(String script, String... arguments) throws IOException, InterruptedException {
+    ProcessBuilder builder = new ProcessBuilder(ROOT.resolve("dev").resolve(script).toString());
+    builder.command().addAll(List.of(arguments));
+    Process build = builder.redirectError(ProcessBuilder.Redirect.INHERIT).start();
+    build.getOutputStream().close();
+    String path = new String(build.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertEquals("exit status of " + script, 0, build.waitFor());
-    return jar.trim();
+    return path.trim();
   }
 
   /** Waits for servers of a released commit, which have a login for ann. */
