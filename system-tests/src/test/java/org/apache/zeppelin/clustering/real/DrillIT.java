@@ -12,6 +12,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.Rule;
@@ -24,7 +25,7 @@ import org.junit.rules.TemporaryFolder;
  */
 public class DrillIT {
 
-  /** The module of the installation, which the upgrade replaces by this build. */
+  /** The module of the installation, which the upgrade replaces; empty for the last release. */
   private static final String FIRST = System.getProperty("drill.first", "");
 
   private static final int SERVERS = 3;
@@ -56,9 +57,9 @@ public class DrillIT {
 
     Path first = dir("first");
     try (RealCluster cluster = install(old, first)) {
+      Released.awaitImport(team.ann());
       compare("It becomes three servers", SERVERS);
       work("before");
-      compare("The team works", SERVERS);
       upgrade(cluster, first);
       team.remove(3, draft);
       work("after");
@@ -83,7 +84,6 @@ public class DrillIT {
       team.ann().run(1, plan, paragraph).success();
       String report = manage(cluster, 2, "backup", backup.toString());
       assertTrue(report, report.contains("is complete"));
-      compare("A backup is written", SERVERS);
     }
 
     Path elsewhere = dir("elsewhere");
@@ -167,31 +167,40 @@ public class DrillIT {
   private RealCluster install(Path old, Path dir) throws Exception {
     Files.move(
         old.resolve("notebook"), Files.createDirectories(dir.resolve("n3")).resolve("notebook"));
-    List<String> more = new ArrayList<>();
+    Path conf = Files.createDirectories(dir.resolve("n3/conf"));
+    for (String name : ZEPPELINS_FILES) {
+      Files.copy(old.resolve("n1/conf").resolve(name), conf.resolve(name));
+    }
+    String jar = FIRST.isEmpty() ? Released.jar(Released.LAST) : FIRST;
+    // During the upgrade, a server of each release must start a process.
+    List<String> more =
+        new ArrayList<>(List.of("--set", "zeppelin.cluster.placement.policy=local-first"));
     for (int server = 1; server <= SERVERS; server++) {
-      // Earlier releases can replace tuned settings by the defaults of a fresh server.
-      if (server == 3 || !FIRST.isEmpty()) {
-        Path conf = Files.createDirectories(dir.resolve("n" + server + "/conf"));
-        for (String name : ZEPPELINS_FILES) {
-          Files.copy(old.resolve("n1/conf").resolve(name), conf.resolve(name));
-        }
-      }
-      String jar = FIRST.isEmpty() ? System.getProperty("cluster.jar") : FIRST;
       more.addAll(List.of("--module", server + ":" + jar));
     }
     return online(cluster(dir).up(SERVERS, options(sharedLogins, more.toArray(new String[0]))));
   }
 
+  /** Only one server is drained first. Each release leads while the releases are mixed. */
   private void upgrade(RealCluster cluster, Path dir) throws Exception {
-    for (int server = 1; server <= SERVERS; server++) {
-      String id = "localhost:" + cluster.raftPort(server);
-      manage(cluster, server % SERVERS + 1, "drain", id, "--wait");
-      cluster.script("stop", String.valueOf(server));
-      // Without a jar of its own, a server gets that of this build.
-      Files.delete(dir.resolve("module/" + server + "/zeppelin-cluster.jar"));
-      cluster.script("start", String.valueOf(server));
-      cluster.awaitOnline(SERVERS);
-    }
+    RealCluster ann = team.ann();
+    ann.changeOption(SERVERS, "sample", option -> option.addProperty("perNote", "isolated"));
+    RollingUpgrade upgrade = new RollingUpgrade(ann, dir);
+    upgrade.roll(
+        note(1, "busy"),
+        server -> {
+          if (server == 2) {
+            manage(cluster, 3, "drain", cluster.id(server), "--wait");
+          }
+        },
+        server -> {
+          if (server < SERVERS) {
+            ann.lead(server == 1 ? SERVERS : 1);
+            assertServersWorkTogether(cluster);
+            team.rename(3, team.note(1, "bob", "/during/" + server, true), "/renamed/" + server);
+          }
+        });
+    ann.changeOption(SERVERS, "sample", option -> option.addProperty("perNote", "shared"));
     String report =
         team.ann()
             .await(
@@ -199,6 +208,36 @@ public class DrillIT {
                 () -> team.ann().get(1, "/cluster/status").toString(),
                 status -> status.contains(DAMAGED));
     assertFalse(report, report.contains("another note with this id"));
+  }
+
+  private String note(int server, String name) throws Exception {
+    String id = team.ann().note(server, name);
+    team.expect(id, "/" + name);
+    return id;
+  }
+
+  /**
+   * The upgraded server 1 and the older server 3 each own a note and start a process. A login at
+   * server 1 uses them through all servers, as behind a load balancer with round robin.
+   */
+  private void assertServersWorkTogether(RealCluster cluster) throws Exception {
+    RealCluster ann = team.ann();
+    String cookie = "JSESSIONID=" + cluster.as(1, "ann", "spring").sessionId(1);
+    RestClient roaming = new RestClient(cluster.port, Map.of(1, cookie, 2, cookie, 3, cookie));
+    String ticket =
+        roaming.get(1, "/security/ticket").getAsJsonObject().get("ticket").getAsString();
+    for (int owner : List.of(1, SERVERS)) {
+      String note = note(owner, "together-" + UUID.randomUUID());
+      String paragraph = ann.paragraph(owner, note, "%sample echo started");
+      assertEquals("started", ann.run(owner, note, paragraph).success());
+      for (int server = 1; server <= SERVERS; server++) {
+        String processes = roaming.get(server, "/cluster/processes").toString();
+        assertTrue(processes, processes.contains(note));
+        try (Browser browser = Browser.of(ann, cluster.url(server), "ann", ticket)) {
+          browser.open(note);
+        }
+      }
+    }
   }
 
   private RealCluster recover(Path survivor, Path dir) throws Exception {

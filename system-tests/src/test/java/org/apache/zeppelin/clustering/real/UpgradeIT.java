@@ -5,29 +5,21 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 
-import com.google.gson.JsonElement;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.zeppelin.clustering.metadata.Format;
-import org.apache.zeppelin.clustering.metadata.raft.MetadataServer;
-import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
 
 /**
  * Upgrades three servers of the last release one at a time, with unchanged settings, while a user
- * works. Nobody logs in again.
+ * works. Nobody logs in again. The servers share a storage; {@link DrillIT} upgrades the own one.
  */
 public class UpgradeIT {
 
@@ -36,46 +28,7 @@ public class UpgradeIT {
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
 
-  private volatile RealCluster ann;
-
-  /** The server that the working user's load balancer selects. */
-  private volatile int entrance = 2;
-
-  private final Belongings team = new Belongings();
-
-  private volatile boolean working = true;
-  private final List<String> accepted = new CopyOnWriteArrayList<>();
-
-  private interface Step {
-    void at(int server) throws Exception;
-  }
-
-  /** Each mix of releases is used under a leader of either release. */
-  @Test
-  public void withOwnStorageAndWithoutDrains() throws Exception {
-    try (RealCluster cluster =
-        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
-            .up(dir(), SERVERS, options())) {
-      team.logIn(cluster, SERVERS);
-      ann = team.ann();
-      Released.awaitImport(ann);
-      // Each note starts a process of its own.
-      ann.changeOption(SERVERS, "sample", option -> option.addProperty("perNote", "isolated"));
-      team.fill();
-      roll(
-          cluster,
-          server -> {},
-          server -> {
-            if (server < SERVERS) {
-              ann.lead(server == 1 ? SERVERS : 1);
-              assertServersWorkTogether(cluster);
-              team.rename(
-                  SERVERS, team.note(1, "bob", "/during/" + server, true), "/renamed/" + server);
-            }
-          });
-      team.compare(SERVERS);
-    }
-  }
+  private RealCluster ann;
 
   /** A used and a warm process of the older release pass through managers of both releases. */
   @Test
@@ -111,10 +64,12 @@ public class UpgradeIT {
       }
       String warmPid = ann.process(1, "warm").get("pid").getAsString();
 
-      roll(
-          cluster,
+      RollingUpgrade upgrade = new RollingUpgrade(ann, dir());
+      upgrade.roll(
+          ann.note(1, "busy"),
           this::drain,
           server -> {
+            assertTrue(cluster.log(server).contains(FRAME + " has no effect any more"));
             assertProcessesKept(pid);
             if (server == 1) {
               // An older server reads the record of an upgraded one.
@@ -125,7 +80,7 @@ public class UpgradeIT {
             }
           });
       assertTrue(
-          "the directory is still in use", contains(notes, accepted.get(accepted.size() - 1)));
+          "the directory is still in use", contains(notes, upgrade.lastEdit()));
       assertProcessesKept(pid);
       assertEquals(warmPid, bob.run(1, "%warm pid").success());
       assertFalse(ann.statusOfProcess("warm").get("warm").getAsBoolean());
@@ -170,74 +125,8 @@ public class UpgradeIT {
     assertTrue(ann.statusOfProcess("warm").get("warm").getAsBoolean());
   }
 
-  private void roll(RealCluster cluster, Step beforeStop, Step afterStart) throws Exception {
-    String busy = note(1, "busy");
-    FutureTask<Void> user = new FutureTask<>(() -> work(busy));
-    DaemonThreads.start("user", user);
-    try {
-      for (int server = 1; server <= SERVERS; server++) {
-        entrance = server % SERVERS + 1;
-        beforeStop.at(server);
-        cluster.script("stop", String.valueOf(server));
-        awaitWork();
-        startUpgraded(cluster, server);
-        ann.awaitOnline(SERVERS);
-        afterStart.at(server);
-        awaitWork();
-      }
-    } finally {
-      working = false;
-    }
-    user.get();
-    for (int server = 1; server <= SERVERS; server++) {
-      List<String> found = texts(ann.get(server, "/notebook/" + busy));
-      found.retainAll(accepted);
-      assertEquals(accepted, found);
-    }
-    ann.await(
-        "the present format",
-        () -> MetadataServer.storedFormat(dir().resolve("n1/raft")).orElseThrow(),
-        format -> format >= Format.UNDERSTOOD - 1);
-  }
-
-  private String note(int server, String name) throws Exception {
-    String id = ann.note(server, name);
-    team.expect(id, "/" + name);
-    return id;
-  }
-
-  /**
-   * The upgraded server 1 and the older server 3 each own a note and start a process. A login at
-   * server 1 uses them through all servers, as behind a load balancer with round robin.
-   */
-  private void assertServersWorkTogether(RealCluster cluster) throws Exception {
-    String cookie = "JSESSIONID=" + cluster.as(1, "ann", "spring").sessionId(1);
-    RestClient roaming = new RestClient(cluster.port, Map.of(1, cookie, 2, cookie, 3, cookie));
-    String ticket =
-        roaming.get(1, "/security/ticket").getAsJsonObject().get("ticket").getAsString();
-    for (int owner : List.of(1, SERVERS)) {
-      String note = note(owner, "together-" + UUID.randomUUID());
-      String paragraph = ann.paragraph(owner, note, "%sample echo started");
-      assertEquals("started", ann.run(owner, note, paragraph).success());
-      for (int server = 1; server <= SERVERS; server++) {
-        String processes = roaming.get(server, "/cluster/processes").toString();
-        assertTrue(processes, processes.contains(note));
-        try (Browser browser = Browser.of(ann, cluster.url(server), "ann", ticket)) {
-          browser.open(note);
-        }
-      }
-    }
-  }
-
   private Path dir() {
     return folder.getRoot().toPath().resolve("cluster");
-  }
-
-  private void startUpgraded(RealCluster cluster, int server) throws Exception {
-    // Without a jar of its own, a server gets that of this build.
-    Files.delete(dir().resolve("module/" + server + "/zeppelin-cluster.jar"));
-    cluster.script("start", String.valueOf(server));
-    assertTrue(cluster.log(server).contains(FRAME + " has no effect any more"));
   }
 
   private static boolean contains(Path notes, String text) throws IOException {
@@ -266,42 +155,5 @@ public class UpgradeIT {
     all.add(FRAME + "=33554432");
     all.forEach(setting -> options.addAll(List.of("--set", setting)));
     return options.toArray(new String[0]);
-  }
-
-  private static List<String> texts(JsonElement note) {
-    List<String> texts = new ArrayList<>();
-    for (JsonElement paragraph : note.getAsJsonObject().getAsJsonArray("paragraphs")) {
-      JsonElement text = paragraph.getAsJsonObject().get("text");
-      if (text != null) {
-        texts.add(text.getAsString());
-      }
-    }
-    return texts;
-  }
-
-  /** Adds paragraphs. A request may fail while a server stops, but an accepted one must be kept. */
-  private Void work(String note) throws Exception {
-    AtomicInteger number = new AtomicInteger();
-    // The pauses of await leave processor time to the servers.
-    while (working) {
-      int until = accepted.size() + 20;
-      ann.await(
-          "accepted paragraphs",
-          () -> {
-            String text = "%md edit " + number.incrementAndGet() + ".";
-            String path = "/notebook/" + note + "/paragraph";
-            if (ann.call(entrance, "POST", path, Map.of("text", text)).statusCode() == 200) {
-              accepted.add(text);
-            }
-            return accepted.size();
-          },
-          count -> count >= until || !working);
-    }
-    return null;
-  }
-
-  private void awaitWork() throws Exception {
-    int before = accepted.size();
-    ann.await("the user can work", accepted::size, count -> count > before + 1);
   }
 }
