@@ -2,11 +2,15 @@
 package org.apache.zeppelin.clustering.real;
 
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertTrue;
 
 import com.google.gson.Gson;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +18,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.eclipse.jgit.api.Git;
+import org.eclipse.jgit.lib.ObjectId;
+import org.eclipse.jgit.revwalk.RevCommit;
 
 /**
  * What ann and bob have put into a Zeppelin. It records what they send, not what a server answers,
@@ -242,6 +249,54 @@ final class Belongings {
           .forEach(entity -> passwords.put(entity.getKey(), text(entity.getValue(), "password")));
       assertEquals(user.getKey() + " on server " + server, user.getValue(), passwords);
     }
+  }
+
+  /** Compares everything with the files of a backup or an export. */
+  void compareBackup(Path backup) throws Exception {
+    for (String id : notes.keySet()) {
+      compareFile(backup.resolve("notebook"), id);
+      JsonObject rights = json(backup.resolve("conf/notebook-authorization.json"), "authInfo", id);
+      for (String right : RIGHTS) {
+        assertEquals(new Gson().toJsonTree(notes.get(id).users(right)), rights.get(right));
+      }
+    }
+    JsonObject found =
+        json(backup.resolve("conf/interpreter.json"), "interpreterSettings", "md", "properties");
+    properties.forEach((name, value) -> assertEquals(name, value, text(found.get(name), "value")));
+    for (Map.Entry<String, Map<String, String>> user : credentials.entrySet()) {
+      Path file = backup.resolve("conf/credentials.json");
+      JsonObject own = json(file, "credentialsMap", user.getKey(), "userCredentials");
+      user.getValue().forEach((name, word) -> assertEquals(word, text(own.get(name), "password")));
+    }
+  }
+
+  private void compareFile(Path notebook, String id) throws Exception {
+    Note note = notes.get(id);
+    String file = note.path.substring(1) + "_" + id + ".zpln";
+    JsonObject found = json(notebook.resolve(file));
+    assertEquals(note.texts, texts(found));
+    assertEquals(note.schedule, text(found.get("config"), "cron"));
+    for (String result : note.results.values()) {
+      assertTrue(found.toString(), found.toString().contains("\"data\":\"" + result));
+    }
+    List<Object> revisions = new ArrayList<>();
+    try (Git git = Git.open(notebook.toFile())) {
+      for (RevCommit commit : git.log().addPath(file).call()) {
+        ObjectId blob = git.getRepository().resolve(commit.name() + ":" + file);
+        String old = new String(git.getRepository().open(blob).getBytes(), StandardCharsets.UTF_8);
+        revisions.add(
+            List.of(commit.getShortMessage(), texts(new Gson().fromJson(old, JsonObject.class))));
+      }
+    }
+    assertEquals(note.revisions, revisions);
+  }
+
+  private static JsonObject json(Path file, String... fields) throws IOException {
+    JsonObject found = new Gson().fromJson(Files.readString(file), JsonObject.class);
+    for (String field : fields) {
+      found = found.getAsJsonObject(field);
+    }
+    return found;
   }
 
   private String lastRun() throws IOException, InterruptedException {

@@ -26,8 +26,9 @@ import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
 
 /**
- * Starts servers on the files that stopped servers of each commit before 0.2.0 have left. Each
- * recording is a zip file in Base64, with the {@link Belongings} of their users.
+ * Opens the files that stopped servers of each commit before 0.2.0 have left. Each recording is a
+ * zip file in Base64, with the {@link Belongings} of their users. Servers start on the oldest and
+ * the newest one, and the others are exported. ReleasedDataTest starts the module on each format.
  */
 public class ReleasedDataIT {
 
@@ -56,18 +57,13 @@ public class ReleasedDataIT {
   }
 
   @Test
-  public void format2() throws Exception {
-    open("59e6c84c", true, 1, 8_410, () -> {}).close();
-  }
-
-  @Test
   public void format3() throws Exception {
-    open("59e6c84c", false, 1, 8_420, () -> {}).close();
+    export("59e6c84c", 8_420);
   }
 
   @Test
   public void format5() throws Exception {
-    open("c87ebdd7", false, 1, 8_430, () -> {}).close();
+    export("c87ebdd7", 8_430);
   }
 
   /**
@@ -122,13 +118,20 @@ public class ReleasedDataIT {
     return team.ann().get(1, "/notebook/" + id(path)).toString();
   }
 
+  private void export(String commit, int port) throws Exception {
+    Path dir = recorded(commit, false, 1, port, () -> {});
+    Path export = dir.resolve("export");
+    CommandLine.at(dir, 1, 0, "export", dir.resolve("n1/raft").toString(), export.toString());
+    team.compareBackup(export);
+  }
+
   /**
-   * Returns the upgraded servers, on which everything is there and can be changed.
+   * Returns the folder of the stopped servers.
    *
    * @param port fixed, because the address of a server is part of its data
    * @param more what the users do in addition, for a new recording
    */
-  private RealCluster open(String commit, boolean shared, int servers, int port, Step more)
+  private Path recorded(String commit, boolean shared, int servers, int port, Step more)
       throws Exception {
     Path recording = Released.recording(commit + (shared ? "-shared" : "-own") + ".txt");
     if (Released.isRecordedAgain(commit)) {
@@ -162,6 +165,13 @@ public class ReleasedDataIT {
     Path dir = folder.newFolder("cluster").toPath();
     unpack(recording, dir);
     team = new Gson().fromJson(Files.readString(dir.resolve(BELONGINGS)), Belongings.class);
+    return dir;
+  }
+
+  /** Returns the upgraded servers, on which everything is there and can be changed. */
+  private RealCluster open(String commit, boolean shared, int servers, int port, Step more)
+      throws Exception {
+    Path dir = recorded(commit, shared, servers, port, more);
     RealCluster cluster =
         Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
             .at(dir, server -> "localhost", port, JVM)
