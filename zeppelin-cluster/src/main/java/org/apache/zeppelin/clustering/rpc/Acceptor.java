@@ -10,8 +10,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import org.apache.zeppelin.clustering.shaded.thrift.transport.TServerTransport;
-import org.apache.zeppelin.clustering.shaded.thrift.transport.TTransport;
 import org.apache.zeppelin.clustering.shaded.thrift.transport.TTransportException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * <p>A connection over the limit waits until another one ends. If it were closed instead, the
  * caller could not tell whether its call was executed.
  */
-final class Acceptor extends TServerTransport {
+final class Acceptor {
 
   private static final Logger LOG = LoggerFactory.getLogger(Acceptor.class);
   private static final long PAUSE_AFTER_FAILURE_MILLIS = 100;
@@ -56,37 +54,24 @@ final class Acceptor extends TServerTransport {
     this.nanoTicker = nanoTicker;
   }
 
-  @Override
-  public void listen() {
-    // The bound socket already listens.
-  }
-
-  /**
-   * @throws ClosedException after {@link #close}
-   */
-  @Override
-  public TTransport accept() throws TTransportException {
-    while (true) {
-      try {
-        Socket accepted = socket.accept();
+  /** Returns null after {@link #close}, or if the thread is interrupted while it pauses. */
+  RpcConnection accept() {
+    try {
+      while (!closed) {
         try {
-          awaitPlace();
-          return admit(accepted);
-        } catch (TTransportException | Error e) {
-          accepted.close();
-          throw e;
+          return admit(socket.accept());
+        } catch (IOException | TTransportException | Error e) {
+          badConnections.report(null, e);
+          pause(PAUSE_AFTER_FAILURE_MILLIS);
         }
-      } catch (IOException | Error e) {
-        if (closed) {
-          throw new ClosedException();
-        }
-        badConnections.report(null, e);
-        pause(PAUSE_AFTER_FAILURE_MILLIS);
       }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     }
+    return null;
   }
 
-  private synchronized void awaitPlace() throws TTransportException {
+  private synchronized void awaitPlace() throws InterruptedException {
     boolean told = false;
     while (!closed && connections.stream().filter(c -> !c.isCarrying()).count() >= maxConnections) {
       if (closeIdle()) {
@@ -119,14 +104,21 @@ final class Acceptor extends TServerTransport {
     notifyAll();
   }
 
-  private RpcConnection admit(Socket accepted) throws IOException, TTransportException {
-    RpcConnection connection =
-        new RpcConnection(accepted, handshake.accepted(accepted), nanoTicker, this::ended);
-    connections.add(connection);
-    if (closed) {
-      connection.close();
+  private RpcConnection admit(Socket accepted)
+      throws IOException, TTransportException, InterruptedException {
+    try {
+      awaitPlace();
+      RpcConnection connection =
+          new RpcConnection(accepted, handshake.accepted(accepted), nanoTicker, this::ended);
+      connections.add(connection);
+      if (closed) {
+        connection.close();
+      }
+      return connection;
+    } catch (IOException | TTransportException | InterruptedException | Error e) {
+      accepted.close();
+      throw e;
     }
-    return connection;
   }
 
   /**
@@ -145,12 +137,9 @@ final class Acceptor extends TServerTransport {
   }
 
   /** Waits for the given time, or until a connection ends. */
-  private synchronized void pause(long millis) throws TTransportException {
-    try {
+  private synchronized void pause(long millis) throws InterruptedException {
+    if (!closed) {
       wait(millis);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new TTransportException(TTransportException.NOT_OPEN, "interrupted");
     }
   }
 
@@ -158,13 +147,7 @@ final class Acceptor extends TServerTransport {
     return socket.getLocalPort();
   }
 
-  @Override
-  public void interrupt() {
-    close();
-  }
-
-  @Override
-  public void close() {
+  void close() {
     closed = true;
     try {
       socket.close();
@@ -172,16 +155,5 @@ final class Acceptor extends TServerTransport {
       badConnections.report(null, e);
     }
     connections.forEach(RpcConnection::close);
-  }
-
-  /**
-   * Ends the accept loop of Thrift's server. The server's own stop flag is not enough: {@code
-   * serve()} resets it. A server that is stopped before it serves would then loop for ever on a
-   * closed socket.
-   */
-  static final class ClosedException extends RuntimeException {
-    ClosedException() {
-      super("the socket is closed");
-    }
   }
 }

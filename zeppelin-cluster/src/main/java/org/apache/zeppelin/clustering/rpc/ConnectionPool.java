@@ -114,8 +114,9 @@ final class ConnectionPool {
   }
 
   void giveBack(PooledConnection connection) {
+    // Starts the idle time.
+    connection.expect(0, 0);
     long now = nanoTicker.getAsLong();
-    connection.idleSince(now);
     List<PooledConnection> surplus = new ArrayList<>();
     synchronized (this) {
       Deque<PooledConnection> waiting =

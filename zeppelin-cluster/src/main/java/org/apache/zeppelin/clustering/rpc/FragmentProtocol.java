@@ -5,15 +5,12 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import org.apache.zeppelin.clustering.config.Config;
-import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.shaded.thrift.TException;
 import org.apache.zeppelin.clustering.shaded.thrift.protocol.TBinaryProtocol;
 import org.apache.zeppelin.clustering.shaded.thrift.protocol.TField;
 import org.apache.zeppelin.clustering.shaded.thrift.protocol.TMessage;
 import org.apache.zeppelin.clustering.shaded.thrift.protocol.TMessageType;
 import org.apache.zeppelin.clustering.shaded.thrift.protocol.TProtocolException;
-import org.apache.zeppelin.clustering.shaded.thrift.protocol.TProtocolFactory;
 
 /**
  * Thrift's strict binary protocol for messages of any size. It encodes long strings in parts, and
@@ -42,16 +39,6 @@ final class FragmentProtocol extends TBinaryProtocol {
     this.identity = identity;
     this.transport = transport;
     this.maxStringBytes = maxStringBytes;
-  }
-
-  /** Creates the protocols for a server's connections. */
-  static TProtocolFactory factory(Config limits, CallIdentity identity) {
-    return transport ->
-        new FragmentProtocol(
-            (FragmentTransport) transport,
-            limits.get(Settings.RPC_CALL_MAX_BYTES),
-            limits.get(Settings.RPC_ELEMENTS_MAX),
-            identity);
   }
 
   @Override

@@ -5,7 +5,6 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.apache.zeppelin.clustering.shaded.thrift.transport.TTransport;
 import org.apache.zeppelin.clustering.shaded.thrift.transport.TTransportException;
-import org.apache.zeppelin.clustering.shaded.thrift.transport.TTransportFactory;
 import org.apache.zeppelin.clustering.shaded.thrift.transport.layered.TLayeredTransport;
 
 /**
@@ -51,16 +50,6 @@ final class FragmentTransport extends TLayeredTransport {
   FragmentTransport(TTransport connection, int maxStringBytes) {
     super(connection);
     this.maxMessageBytes = (long) maxStringBytes + ENVELOPE_BYTES;
-  }
-
-  /** Creates the transports for a server's connections. */
-  static TTransportFactory factory(int maxStringBytes) {
-    return new TTransportFactory() {
-      @Override
-      public TTransport getTransport(TTransport connection) {
-        return new FragmentTransport(connection, maxStringBytes);
-      }
-    };
   }
 
   @Override

@@ -9,12 +9,10 @@ import org.apache.zeppelin.clustering.rpc.wire.ClusterService;
 import org.apache.zeppelin.clustering.shaded.thrift.transport.TTransportException;
 
 /** A connection to another server, with its Thrift client. Used by one thread at a time. */
-final class PooledConnection {
+final class PooledConnection extends RpcConnection {
 
   private final InetSocketAddress peer;
-  private final RpcConnection connection;
   private final ClusterService.Client client;
-  private long idleSinceNanos;
   private volatile boolean cut;
 
   PooledConnection(
@@ -26,48 +24,25 @@ final class PooledConnection {
       LongSupplier nanoTicker,
       Consumer<PooledConnection> onClose)
       throws TTransportException {
+    super(connected, spoken, nanoTicker, closed -> onClose.accept((PooledConnection) closed));
     this.peer = peer;
-    this.connection =
-        new RpcConnection(connected, spoken, nanoTicker, closed -> onClose.accept(this));
     this.client =
         new ClusterService.Client(
             new FragmentProtocol(
-                new FragmentTransport(connection, maxCallBytes),
+                new FragmentTransport(this, maxCallBytes),
                 maxCallBytes,
                 Integer.MAX_VALUE,
                 identity));
   }
 
+  /** As dialled, not resolved. */
+  @Override
   InetSocketAddress peer() {
     return peer;
   }
 
   ClusterService.Iface client() {
     return client;
-  }
-
-  void begin(long timeoutMillis) {
-    connection.expect(timeoutMillis, 0);
-  }
-
-  boolean sent() {
-    return connection.sent();
-  }
-
-  boolean isStuck(long now, long patienceNanos) {
-    return connection.isStuck(now, patienceNanos);
-  }
-
-  boolean isStale() {
-    return connection.isStale();
-  }
-
-  void idleSince(long nanos) {
-    idleSinceNanos = nanos;
-  }
-
-  long idleNanos(long now) {
-    return now - idleSinceNanos;
   }
 
   /** Closes the connection during a call, which then fails. Any thread can call this. */
@@ -78,9 +53,5 @@ final class PooledConnection {
 
   boolean isCut() {
     return cut;
-  }
-
-  void close() {
-    connection.close();
   }
 }

@@ -74,7 +74,7 @@ public final class RpcClients implements AutoCloseable {
     pool.opening(peer);
     PooledConnection connection = connect(peer);
     try {
-      connection.begin(timeoutMillis);
+      connection.expect(timeoutMillis, 0);
       return call.call(connection.client());
     } catch (TTransportException | TProtocolException e) {
       throw new RpcUnreachableException(host, port, false, false, e);
@@ -121,7 +121,7 @@ public final class RpcClients implements AutoCloseable {
   private <R> R callOn(PooledConnection connection, long timeoutMillis, RpcCall<R> call)
       throws TException {
     boolean reusable = false;
-    connection.begin(timeoutMillis);
+    connection.expect(timeoutMillis, 0);
     try {
       R answer = call.call(connection.client());
       reusable = true;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.rpc;
 
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
@@ -20,7 +19,7 @@ import org.apache.zeppelin.clustering.shaded.thrift.transport.TTransportExceptio
  * <p>Used by one thread at a time. Other threads can call {@link #close} and the methods that say
  * so.
  */
-final class RpcConnection extends TSocket {
+class RpcConnection extends TSocket {
 
   private static final long MEBIBYTE = 1024L * 1024;
   private static final long NANOS_PER_MEBIBYTE = TimeUnit.SECONDS.toNanos(10);
@@ -43,7 +42,6 @@ final class RpcConnection extends TSocket {
   private final long openedNanos;
   private volatile boolean admitted;
   private volatile boolean carries;
-  private boolean heard;
 
   /**
    * @param connected the TCP socket
@@ -83,10 +81,8 @@ final class RpcConnection extends TSocket {
 
   /** Performs the handshake before the first call. */
   void admit(Handshake handshake, int timeoutMillis) throws IOException {
-    if (!admitted) {
-      handshake.admit(socket, timeoutMillis);
-      admitted = true;
-    }
+    handshake.admit(socket, timeoutMillis);
+    admitted = true;
   }
 
   /** True if the handshake was not completed within that time. Any thread can call this. */
@@ -94,22 +90,17 @@ final class RpcConnection extends TSocket {
     return !admitted && now - openedNanos > patienceNanos;
   }
 
-  /**
-   * Waits for the first byte of the next message, without consuming it.
-   *
-   * @return true if it is the first message on this connection and begins with {@code mark}
-   */
-  boolean beginsWith(int mark, int timeoutMillis) throws IOException {
-    socket.setSoTimeout(timeoutMillis);
-    inputStream_.mark(1);
-    int first = inputStream_.read();
-    if (first < 0) {
-      throw new EOFException("the client has closed the connection");
+  /** Returns the first byte of the next message, without consuming it; -1 if none arrives. */
+  int peek(int timeoutMillis) {
+    try {
+      socket.setSoTimeout(timeoutMillis);
+      inputStream_.mark(1);
+      int first = inputStream_.read();
+      inputStream_.reset();
+      return first;
+    } catch (IOException idleOrBroken) {
+      return -1;
     }
-    inputStream_.reset();
-    boolean marked = !heard && first == mark;
-    heard = true;
-    return marked;
   }
 
   /**
@@ -224,7 +215,7 @@ final class RpcConnection extends TSocket {
    * Closes the TCP socket. This comes first, because closing the TLS socket sends a message and
    * would wait for a peer that does not read it.
    */
-  private void cut() {
+  private void closeTcp() {
     if (connected != null) { // null if the constructor of the base class fails
       try {
         connected.close();
@@ -236,7 +227,7 @@ final class RpcConnection extends TSocket {
 
   @Override
   public void close() {
-    cut();
+    closeTcp();
     super.close();
     if (onClose != null) { // null if the constructor of the base class fails
       onClose.accept(this);

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.rpc;
 
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -14,7 +16,9 @@ import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Fixed;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.rpc.wire.ClusterService;
-import org.apache.zeppelin.clustering.shaded.thrift.server.TThreadPoolServer;
+import org.apache.zeppelin.clustering.shaded.thrift.TException;
+import org.apache.zeppelin.clustering.shaded.thrift.TProcessor;
+import org.apache.zeppelin.clustering.shaded.thrift.protocol.TProtocol;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,7 +36,7 @@ public final class RpcServer implements AutoCloseable {
   private static final int STOP_SECONDS = 5;
 
   private final InetSocketAddress address;
-  private final ClusterService.Iface handler;
+  private final TProcessor service;
   private final Config limits;
   private final RpcSockets sockets;
   private final LongSupplier nanoTicker;
@@ -41,7 +45,6 @@ public final class RpcServer implements AutoCloseable {
 
   private boolean closed;
   private Acceptor acceptor;
-  private TThreadPoolServer server;
   private ExecutorService workers;
   private ScheduledExecutorService checks;
   private Thread acceptThread;
@@ -60,7 +63,7 @@ public final class RpcServer implements AutoCloseable {
       LongSupplier nanoTicker,
       Optional<TunnelServer> tunnels) {
     this.address = Objects.requireNonNull(address, "address");
-    this.handler = Objects.requireNonNull(handler, "handler");
+    this.service = new ClusterService.Processor<>(Objects.requireNonNull(handler, "handler"));
     this.limits = Objects.requireNonNull(limits, "limits");
     this.sockets = Objects.requireNonNull(sockets, "sockets");
     this.nanoTicker = Objects.requireNonNull(nanoTicker, "nanoTicker");
@@ -85,22 +88,7 @@ public final class RpcServer implements AutoCloseable {
             badConnections,
             nanoTicker);
     workers = newWorkers();
-    server =
-        new TThreadPoolServer(
-            new TThreadPoolServer.Args(acceptor)
-                .processorFactory(
-                    new GuardedProcessors(
-                        new ClusterService.Processor<>(handler),
-                        limits,
-                        sockets.handshake(),
-                        badConnections,
-                        tunnels))
-                .transportFactory(
-                    FragmentTransport.factory(limits.get(Settings.RPC_CALL_MAX_BYTES)))
-                .protocolFactory(FragmentProtocol.factory(limits, sockets.identity()))
-                .executorService(workers)
-                .stopTimeoutVal(STOP_SECONDS));
-    acceptThread = DaemonThreads.start("zeppelin-cluster-rpc-accept", this::serve);
+    acceptThread = DaemonThreads.start("zeppelin-cluster-rpc-accept", this::accept);
     checks = DaemonThreads.scheduler("zeppelin-cluster-rpc-checks");
     // Each read of a handshake has a timeout. This check limits the handshake as a whole.
     long patience = TimeUnit.MILLISECONDS.toNanos(limits.get(Fixed.RPC_READ_MS));
@@ -110,11 +98,49 @@ public final class RpcServer implements AutoCloseable {
     LOG.info("Cluster service started address={}:{}", address.getHostString(), port());
   }
 
-  private void serve() {
-    try {
-      server.serve();
-    } catch (Acceptor.ClosedException e) {
-      LOG.debug("Accept loop ended", e);
+  private void accept() {
+    for (RpcConnection next = acceptor.accept(); next != null; next = acceptor.accept()) {
+      RpcConnection connection = next;
+      try {
+        workers.execute(() -> serve(connection));
+      } catch (RejectedExecutionException e) {
+        badConnections.report(connection.peer(), e);
+        connection.close();
+      }
+    }
+  }
+
+  /** Answers calls, or carries a tunnel, until the connection ends. */
+  private void serve(RpcConnection connection) {
+    int readMillis = limits.get(Fixed.RPC_READ_MS);
+    try (connection) {
+      connection.admit(sockets.handshake(), readMillis);
+      int maxBytes = limits.get(Settings.RPC_CALL_MAX_BYTES);
+      TProtocol protocol =
+          new FragmentProtocol(
+              new FragmentTransport(connection, maxBytes),
+              maxBytes,
+              limits.get(Settings.RPC_ELEMENTS_MAX),
+              sockets.identity());
+      for (boolean first = true; !Thread.currentThread().isInterrupted(); first = false) {
+        connection.expect(limits.get(Fixed.RPC_IDLE_MS), readMillis);
+        int mark = connection.peek(limits.get(Fixed.RPC_IDLE_MS));
+        if (mark < 0) {
+          return;
+        }
+        // The client may have been removed from the cluster while the connection was idle.
+        sockets.handshake().check(connection.spoken());
+        if (first && mark == TunnelRequest.MARK && tunnels.isPresent()) {
+          tunnels.get().serve(connection, readMillis);
+          return;
+        }
+        service.process(protocol, protocol);
+      }
+    } catch (IOException | TException | RuntimeException | StackOverflowError e) {
+      // A client that only checks whether the port is open is not logged.
+      if (connection.begun() || !(e.getCause() instanceof EOFException)) {
+        badConnections.report(connection.peer(), e);
+      }
     }
   }
 
@@ -169,7 +195,6 @@ public final class RpcServer implements AutoCloseable {
     }
     badConnections.silence();
     checks.shutdownNow();
-    server.stop();
     acceptor.close();
     workers.shutdownNow();
     try {

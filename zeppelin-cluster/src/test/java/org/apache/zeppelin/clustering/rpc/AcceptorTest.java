@@ -28,7 +28,7 @@ public class AcceptorTest {
         Socket next = new Socket(loopback, acceptor.port())) {
       acceptor.accept();
       nanos.addAndGet(TimeUnit.MINUTES.toNanos(1));
-      // In an interrupted thread, a pause throws an exception.
+      // In an interrupted thread, a pause ends the wait without a connection.
       Thread.currentThread().interrupt();
       TTransport accepted = acceptor.accept();
       assertTrue(Thread.interrupted());

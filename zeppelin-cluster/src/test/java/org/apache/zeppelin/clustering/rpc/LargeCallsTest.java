@@ -237,7 +237,7 @@ public class LargeCallsTest {
         .filter(
             thread ->
                 Arrays.stream(thread.getValue())
-                    .anyMatch(frame -> frame.getClassName().contains("TThreadPoolServer")))
+                    .anyMatch(frame -> frame.getClassName().equals(RpcServer.class.getName())))
         .count();
   }
 }

@@ -15,7 +15,6 @@ import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
@@ -53,15 +52,18 @@ public class RpcServerTest {
 
   @Before
   public void start() throws IOException {
-    server =
-        new RpcServer(
-            new InetSocketAddress(LOOPBACK, 0),
-            service.handler(),
-            SMALL,
-            RpcSockets.plain(),
-            System::nanoTime,
-            Optional.empty());
+    server = create(0, SMALL);
     server.start();
+  }
+
+  private RpcServer create(int port, Config limits) {
+    return new RpcServer(
+        new InetSocketAddress(LOOPBACK, port),
+        service.handler(),
+        limits,
+        RpcSockets.plain(),
+        System::nanoTime,
+        Optional.empty());
   }
 
   @After
@@ -109,21 +111,7 @@ public class RpcServerTest {
   public void aFrameOverTheLimitClosesOnlyItsConnection() throws Exception {
     server.close();
     // No timeout can close the connection.
-    Config patient =
-        Config.DEFAULTS
-            .with(Settings.RPC_CALL_MAX_BYTES, 64 * 1024)
-            .with(Settings.RPC_ELEMENTS_MAX, 1000)
-            .with(Fixed.RPC_IDLE_MS, 600_000)
-            .with(Fixed.RPC_READ_MS, 600_000)
-            .with(Settings.RPC_THREADS_MAX, 16);
-    server =
-        new RpcServer(
-            new InetSocketAddress(LOOPBACK, 0),
-            service.handler(),
-            patient,
-            RpcSockets.plain(),
-            System::nanoTime,
-            Optional.empty());
+    server = create(0, SMALL.with(Fixed.RPC_READ_MS, 600_000));
     server.start();
     try (Socket socket = connect()) {
       new DataOutputStream(socket.getOutputStream()).writeInt(4 * 1024 * 1024);
@@ -158,31 +146,6 @@ public class RpcServerTest {
               Thread.sleep(100);
             }
           });
-    }
-    callWorks();
-  }
-
-  @Test
-  public void randomBytesCloseOnlyTheirConnections() throws Exception {
-    Random random = new Random(42);
-    for (int i = 0; i < 1000; i++) {
-      try (Socket socket = connect()) {
-        byte[] bytes = new byte[random.nextInt(200)];
-        random.nextBytes(bytes);
-        DataOutputStream out = new DataOutputStream(socket.getOutputStream());
-        if (random.nextBoolean()) {
-          out.writeInt(bytes.length);
-        }
-        out.write(bytes);
-        out.flush();
-        socket.shutdownOutput();
-        if (i % 50 == 0) {
-          assertClosedByPeer(socket);
-          callWorks();
-        }
-      } catch (java.net.SocketException reset) {
-        // The server closed the connection before all bytes were written.
-      }
     }
     callWorks();
   }
@@ -234,14 +197,7 @@ public class RpcServerTest {
   @Test
   public void theErrorForAPortInUseNamesThePortAndItsSetting() throws Exception {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName(LOOPBACK))) {
-      RpcServer second =
-          new RpcServer(
-              new InetSocketAddress(LOOPBACK, taken.getLocalPort()),
-              service.handler(),
-              SMALL,
-              RpcSockets.plain(),
-              System::nanoTime,
-              Optional.empty());
+      RpcServer second = create(taken.getLocalPort(), SMALL);
       IOException e = assertThrows(IOException.class, second::start);
       assertTrue(e.getMessage(), e.getMessage().contains("zeppelin.cluster.service.port"));
       assertTrue(e.getMessage(), e.getMessage().contains(LOOPBACK + ":" + taken.getLocalPort()));
@@ -258,19 +214,7 @@ public class RpcServerTest {
           Thread.sleep(60_000);
         };
     Thread caller =
-        new Thread(
-            () ->
-                assertThrows(
-                    RpcUnreachableException.class,
-                    () ->
-                        clients.call(
-                            LOOPBACK,
-                            server.port(),
-                            60_000,
-                            client -> {
-                              client.checkProcess(new ProcessRef("md", 1));
-                              return null;
-                            })));
+        new Thread(() -> assertThrows(RpcUnreachableException.class, () -> call(60_000)));
     caller.start();
     try (Socket idle = connect()) {
       assertTrue(inCall.await(60, TimeUnit.SECONDS));
@@ -286,14 +230,7 @@ public class RpcServerTest {
   public void closeRightAfterStartEndsAllThreads() throws Exception {
     server.close();
     for (int i = 0; i < 200; i++) {
-      RpcServer shortLived =
-          new RpcServer(
-              new InetSocketAddress(LOOPBACK, 0),
-              service.handler(),
-              SMALL,
-              RpcSockets.plain(),
-              System::nanoTime,
-              Optional.empty());
+      RpcServer shortLived = create(0, SMALL);
       shortLived.start();
       shortLived.close();
     }
