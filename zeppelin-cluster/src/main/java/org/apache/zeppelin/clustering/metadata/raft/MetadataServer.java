@@ -146,7 +146,6 @@ public final class MetadataServer implements AutoCloseable {
             appliedState,
             writes,
             reads,
-            router,
             () -> Optional.ofNullable(answers).filter(LeaderAnswers::leads));
     changes =
         new MemberChanges(

@@ -7,7 +7,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
-import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.metadata.LeaderReply;
 import org.apache.zeppelin.clustering.metadata.Metadata;
@@ -17,7 +16,6 @@ import org.apache.zeppelin.clustering.metadata.MetadataStatus;
 import org.apache.zeppelin.clustering.metadata.MetadataUnavailableException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.Watch;
-import org.apache.zeppelin.clustering.metadata.state.Codec;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.LeaderAnswer;
@@ -41,7 +39,6 @@ public final class RaftMetadata implements Metadata {
   private final Writes writes;
 
   private final Reads reads;
-  private final LeaderRouter router;
   private final Supplier<Optional<LeaderAnswers>> here;
   private final OperationMetrics commits = new OperationMetrics(System::nanoTime);
   private volatile Operations operations = new Operations(System::nanoTime);
@@ -56,7 +53,6 @@ public final class RaftMetadata implements Metadata {
       AppliedState appliedState,
       Writes writes,
       Reads reads,
-      LeaderRouter router,
       Supplier<Optional<LeaderAnswers>> here) {
     this.serverId = serverId;
     this.status = status;
@@ -65,7 +61,6 @@ public final class RaftMetadata implements Metadata {
     this.writes = writes;
 
     this.reads = reads;
-    this.router = router;
     this.here = here;
   }
 
@@ -184,27 +179,9 @@ public final class RaftMetadata implements Metadata {
                         .thenCompose(
                             answer ->
                                 answer.isNotLeader()
-                                    ? elsewhere(query)
-                                    : CompletableFuture.completedFuture(checked(answer)))))
-        .orElseGet(() -> elsewhere(query));
-  }
-
-  private CompletableFuture<LeaderAnswer> elsewhere(LeaderQuery query) {
-    return router.send(
-        RaftClientRequest.readRequestType(), Codec.encode(query), RaftMetadata::answer);
-  }
-
-  /** Returns null if the server that answered does not lead. */
-  private static LeaderAnswer answer(byte[] reply) {
-    LeaderAnswer answer = Codec.decode(reply, new LeaderAnswer());
-    return answer.isNotLeader() ? null : checked(answer);
-  }
-
-  private static LeaderAnswer checked(LeaderAnswer answer) {
-    if (answer.isSetError()) {
-      throw new MetadataException(answer.getError());
-    }
-    return answer;
+                                    ? reads.send(query)
+                                    : CompletableFuture.completedFuture(Reads.checked(answer)))))
+        .orElseGet(() -> reads.send(query));
   }
 
   private static byte[] payload(LeaderAnswer answer) {

@@ -2,8 +2,8 @@
 package org.apache.zeppelin.clustering.metadata.raft;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
-import org.apache.zeppelin.clustering.threads.SafeCall;
 
 /**
  * Provides the log index up to which a reader must wait to see everything that was committed before
@@ -14,52 +14,50 @@ import org.apache.zeppelin.clustering.threads.SafeCall;
 final class ReadPoint {
 
   private final Supplier<CompletableFuture<Long>> mark;
-  private CompletableFuture<Long> running;
-  private CompletableFuture<Long> next;
+  private final BiConsumer<CompletableFuture<Long>, Runnable> schedule;
+
+  /** Completes just before the query of {@code next} is sent. */
+  private CompletableFuture<Void> due = CompletableFuture.completedFuture(null);
+
+  private CompletableFuture<Long> next = CompletableFuture.completedFuture(null);
 
   /**
    * @param mark queries the index; it covers everything that was committed before the query
    */
   ReadPoint(Supplier<CompletableFuture<Long>> mark) {
+    this(mark, (former, send) -> former.whenComplete((index, failure) -> send.run()));
+  }
+
+  /**
+   * @param schedule gets the former query, and decides when the next one is sent
+   */
+  ReadPoint(
+      Supplier<CompletableFuture<Long>> mark,
+      BiConsumer<CompletableFuture<Long>, Runnable> schedule) {
     this.mark = mark;
+    this.schedule = schedule;
   }
 
   /** Returns a log index that covers everything committed before this call. */
   CompletableFuture<Long> take() {
-    CompletableFuture<Long> mine;
+    CompletableFuture<Void> start = new CompletableFuture<>();
+    CompletableFuture<Long> mine = start.thenCompose(now -> mark.get());
+    CompletableFuture<Long> former;
     synchronized (this) {
-      if (running != null) {
-        // The running query may have been answered before this reader arrived.
-        if (next == null) {
-          next = new CompletableFuture<>();
-        }
+      // A query that was sent may have been answered before this reader arrived.
+      if (!due.isDone()) {
         return next;
       }
-      running = new CompletableFuture<>();
-      mine = running;
+      former = next;
+      due = start;
+      next = mine;
     }
-    run(mine);
+    try {
+      schedule.accept(former, () -> start.complete(null));
+    } catch (RuntimeException | Error e) {
+      // The server is stopping, or its memory is full. All later readers would wait for ever.
+      start.complete(null);
+    }
     return mine;
-  }
-
-  private void run(CompletableFuture<Long> point) {
-    SafeCall.start(mark)
-        .whenComplete(
-            (index, failure) -> {
-              CompletableFuture<Long> following;
-              synchronized (this) {
-                following = next;
-                running = following;
-                next = null;
-              }
-              if (following != null) {
-                run(following);
-              }
-              if (failure == null) {
-                point.complete(index);
-              } else {
-                point.completeExceptionally(failure);
-              }
-            });
   }
 }

@@ -51,7 +51,7 @@ final class Reads {
   private final ScheduledExecutorService clock;
   private final LeaderConfirmation confirmation;
   private final ReadPoint rounds;
-  private final RequestBatcher patientRounds;
+  private final ReadPoint patientRounds;
   private final ReadPoint readPoint = new ReadPoint(this::readIndex);
   private final CommitIndexRequest nudge;
 
@@ -78,7 +78,10 @@ final class Reads {
             this::termOf,
             this::afterAWhile);
     rounds = new ReadPoint(confirmation::confirm);
-    patientRounds = new RequestBatcher(confirmation::confirm, this::whenGathered);
+    patientRounds =
+        new ReadPoint(
+            confirmation::confirm,
+            (former, send) -> clock.schedule(send, GATHER_MILLIS, TimeUnit.MILLISECONDS));
     nudge = new CommitIndexRequest(clock, node::stored, this::askToBeTold, NUDGE_MILLIS);
   }
 
@@ -107,7 +110,7 @@ final class Reads {
    */
   CompletableFuture<Long> confirm(LeaderQuery query) {
     Supplier<CompletableFuture<Long>> others =
-        query.isPatient() ? patientRounds::join : rounds::take;
+        query.isPatient() ? patientRounds::take : rounds::take;
     CompletableFuture<Long> confirmed =
         query.isSetAsker() && query.isSetAskersTerm()
             ? confirmation
@@ -118,15 +121,6 @@ final class Reads {
     return query.isSetAskersIndex()
         ? confirmed.whenComplete((index, failure) -> tell(query, index))
         : confirmed;
-  }
-
-  private void whenGathered(Runnable ask) {
-    try {
-      clock.schedule(ask, GATHER_MILLIS, TimeUnit.MILLISECONDS);
-    } catch (RejectedExecutionException e) {
-      LOG.debug("Closed, query sent at once", e);
-      ask.run();
-    }
   }
 
   private void tell(LeaderQuery query, Long index) {
@@ -176,16 +170,25 @@ final class Reads {
   }
 
   private CompletableFuture<Long> ask(LeaderQuery query) {
-    return router.send(RaftClientRequest.readRequestType(), Codec.encode(query), Reads::readIndex);
+    return send(query).thenApply(LeaderAnswer::getReadIndex);
   }
 
-  /** Returns null if the server that answered does not lead. */
-  private static Long readIndex(byte[] reply) {
-    LeaderAnswer answer = Codec.decode(reply, new LeaderAnswer());
+  /** Sends the query through Ratis, and again while the server that answers does not lead. */
+  CompletableFuture<LeaderAnswer> send(LeaderQuery query) {
+    return router.send(
+        RaftClientRequest.readRequestType(),
+        Codec.encode(query),
+        reply -> {
+          LeaderAnswer answer = checked(Codec.decode(reply, new LeaderAnswer()));
+          return answer.isNotLeader() || !answer.isSetReadIndex() ? null : answer;
+        });
+  }
+
+  static LeaderAnswer checked(LeaderAnswer answer) {
     if (answer.isSetError()) {
       throw new MetadataException(answer.getError());
     }
-    return answer.isSetReadIndex() ? answer.getReadIndex() : null;
+    return answer;
   }
 
   private Future<?> afterAWhile(Runnable task) {

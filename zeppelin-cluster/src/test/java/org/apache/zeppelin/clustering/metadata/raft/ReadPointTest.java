@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.metadata.raft;
 
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 
 import java.util.ArrayDeque;
@@ -35,6 +36,24 @@ public class ReadPointTest {
     queries.getLast().complete(8L);
     assertEquals(8L, (long) second.join());
     assertEquals(8L, (long) third.join());
+  }
+
+  @Test
+  public void patientReadersShareAQueryThatIsSentAfterTheirCalls() {
+    Deque<Runnable> timers = new ArrayDeque<>();
+    ReadPoint patient = new ReadPoint(this::query, (former, send) -> timers.add(send));
+    CompletableFuture<Long> first = patient.take();
+    CompletableFuture<Long> second = patient.take();
+    assertEquals(1, timers.size());
+    assertEquals(0, queries.size());
+    timers.remove().run();
+    CompletableFuture<Long> late = patient.take();
+    queries.remove().completeExceptionally(new IllegalStateException("test"));
+    assertTrue(first.isCompletedExceptionally() && second.isCompletedExceptionally());
+    assertFalse("the first answer may be older than the call", late.isDone());
+    timers.remove().run();
+    queries.remove().complete(8L);
+    assertEquals(8L, (long) late.getNow(0L));
   }
 
   @Test
