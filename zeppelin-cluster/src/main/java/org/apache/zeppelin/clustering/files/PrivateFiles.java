@@ -3,11 +3,12 @@ package org.apache.zeppelin.clustering.files;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.file.FileVisitResult;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileAttribute;
@@ -34,40 +35,30 @@ public final class PrivateFiles {
    * protect new files. Does nothing on file systems without POSIX permissions.
    */
   public static void make(Path top) throws IOException {
-    if (!Files.getFileStore(top).supportsFileAttributeView(PosixFileAttributeView.class)) {
-      return;
+    if (Files.getFileStore(top).supportsFileAttributeView(PosixFileAttributeView.class)) {
+      restrict(top);
     }
-    Files.walkFileTree(
-        top,
-        new SimpleFileVisitor<Path>() {
-          @Override
-          public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes)
-              throws IOException {
-            set(folder, FOLDER);
-            return FileVisitResult.CONTINUE;
-          }
+  }
 
-          @Override
-          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
-              throws IOException {
-            if (attributes.isRegularFile()) {
-              set(file, FILE);
-            }
-            return FileVisitResult.CONTINUE;
+  private static void restrict(Path path) throws IOException {
+    try {
+      BasicFileAttributes kind =
+          Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+      if (kind.isRegularFile()) {
+        set(path, FILE);
+      } else if (kind.isDirectory()) {
+        try (DirectoryStream<Path> content = Files.newDirectoryStream(path)) {
+          set(path, FOLDER);
+          for (Path each : content) {
+            restrict(each);
           }
-
-          @Override
-          public FileVisitResult visitFileFailed(Path file, IOException failure)
-              throws IOException {
-            return goOn(failure);
-          }
-
-          @Override
-          public FileVisitResult postVisitDirectory(Path folder, IOException failure)
-              throws IOException {
-            return goOn(failure);
-          }
-        });
+        } catch (DirectoryIteratorException e) {
+          throw e.getCause();
+        }
+      }
+    } catch (NoSuchFileException e) {
+      // A file that was deleted meanwhile needs no protection.
+    }
   }
 
   /** Creates a file for the current user only, and opens it for writing. It must not exist. */
@@ -87,21 +78,9 @@ public final class PrivateFiles {
         : new FileAttribute<?>[0];
   }
 
-  /** A file that was deleted meanwhile needs no protection. */
-  private static FileVisitResult goOn(IOException failure) throws IOException {
-    if (failure == null || failure instanceof NoSuchFileException) {
-      return FileVisitResult.CONTINUE;
-    }
-    throw failure;
-  }
-
   private static void set(Path path, Set<PosixFilePermission> wanted) throws IOException {
-    try {
-      if (!Files.getPosixFilePermissions(path).equals(wanted)) {
-        Files.setPosixFilePermissions(path, wanted);
-      }
-    } catch (NoSuchFileException e) {
-      goOn(e);
+    if (!Files.getPosixFilePermissions(path).equals(wanted)) {
+      Files.setPosixFilePermissions(path, wanted);
     }
   }
 }

@@ -70,13 +70,8 @@ final class LoginEntries {
     this.freshness = new Freshness(() -> metadata.get(NOTHING), nanoTicker);
   }
 
-  /** Returns the entry, to decide whether a login is accepted. */
-  Optional<Entry> read(String key) {
-    return read(key, settings.get(Fixed.USER_WAIT_MS));
-  }
-
   /**
-   * Like {@link #read(String)}, with another limit.
+   * Returns the entry, to decide whether a login is accepted.
    *
    * @param waitMillis longest time to wait for a majority
    */

@@ -17,6 +17,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Fixed;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
@@ -127,7 +128,7 @@ final class UserLogins {
 
   /** Returns the login or token; empty if it has ended or its account was removed. */
   Optional<Entry> read(String key) {
-    return unlessRemoved(entries.read(key));
+    return read(key, settings.get(Fixed.USER_WAIT_MS));
   }
 
   /**
@@ -136,10 +137,7 @@ final class UserLogins {
    * @param waitMillis longest time to wait for a majority
    */
   Optional<Entry> read(String key, long waitMillis) {
-    return unlessRemoved(entries.read(key, waitMillis));
-  }
-
-  private Optional<Entry> unlessRemoved(Optional<Entry> entry) {
+    Optional<Entry> entry = entries.read(key, waitMillis);
     if (entry.filter(this::isRemoved).isPresent()) {
       endRemoved();
       return Optional.empty();

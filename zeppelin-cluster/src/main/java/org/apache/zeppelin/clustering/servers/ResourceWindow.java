@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.servers;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Map;
 import org.apache.zeppelin.clustering.servers.wire.Load;
 
 /**
@@ -12,7 +13,7 @@ import org.apache.zeppelin.clustering.servers.wire.Load;
 public final class ResourceWindow {
 
   private final long windowNanos;
-  private final Deque<Timed> samples = new ArrayDeque<>();
+  private final Deque<Map.Entry<Long, Load>> samples = new ArrayDeque<>();
   private long cpuUsedSum;
   private long memoryUsedSum;
 
@@ -27,11 +28,11 @@ public final class ResourceWindow {
    * @param nowNanos monotonic nanoseconds, not lower than in the last call
    */
   public void add(long nowNanos, Load sample) {
-    samples.addLast(new Timed(nowNanos, sample));
+    samples.addLast(Map.entry(nowNanos, sample));
     cpuUsedSum += sample.getCpuUsed();
     memoryUsedSum += sample.getMemoryUsed();
-    while (nowNanos - samples.peekFirst().nanos > windowNanos) {
-      Load old = samples.removeFirst().sample;
+    while (nowNanos - samples.peekFirst().getKey() > windowNanos) {
+      Load old = samples.removeFirst().getValue();
       cpuUsedSum -= old.getCpuUsed();
       memoryUsedSum -= old.getMemoryUsed();
     }
@@ -42,20 +43,9 @@ public final class ResourceWindow {
     if (samples.isEmpty()) {
       return new Load(0, 0, 0, 0);
     }
-    Load last = samples.peekLast().sample;
+    Load last = samples.peekLast().getValue();
     int count = samples.size();
     return new Load(
         last.getCpuCapacity(), cpuUsedSum / count, last.getMemoryCapacity(), memoryUsedSum / count);
-  }
-
-  private static final class Timed {
-
-    private final long nanos;
-    private final Load sample;
-
-    private Timed(long nanos, Load sample) {
-      this.nanos = nanos;
-      this.sample = sample;
-    }
   }
 }

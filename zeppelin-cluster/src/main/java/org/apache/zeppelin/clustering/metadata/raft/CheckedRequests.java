@@ -3,6 +3,8 @@ package org.apache.zeppelin.clustering.metadata.raft;
 
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
@@ -23,6 +25,17 @@ final class CheckedRequests<Q> extends SimpleForwardingServerCallListener<Q> {
     super(ratis);
     this.call = call;
     this.check = check;
+  }
+
+  /** Returns a call that passes each reply of Ratis through a function, which keeps its type. */
+  static <Q, A> ServerCall<Q, A> replying(ServerCall<Q, A> call, UnaryOperator<Object> change) {
+    return new SimpleForwardingServerCall<>(call) {
+      @Override
+      @SuppressWarnings("unchecked")
+      public void sendMessage(A reply) {
+        super.sendMessage((A) change.apply(reply));
+      }
+    };
   }
 
   @Override

@@ -9,7 +9,6 @@ import org.apache.ratis.proto.RaftProtos.GroupInfoReplyProto;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnknownFieldSet;
-import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
@@ -76,19 +75,12 @@ final class DiskGuard implements ServerInterceptor {
           next.startCall(call, headers),
           request -> own.get().withdrawn() ? Optional.of(REFUSAL) : Optional.empty());
     }
-    return next.startCall("groupInfo".equals(method) ? new Marked<>(call) : call, headers);
+    return next.startCall(
+        "groupInfo".equals(method) ? CheckedRequests.replying(call, this::marked) : call, headers);
   }
 
-  private final class Marked<Q, A> extends SimpleForwardingServerCall<Q, A> {
-    private Marked(ServerCall<Q, A> call) {
-      super(call);
-    }
-
-    @Override
-    @SuppressWarnings("unchecked")
-    public void sendMessage(A reply) {
-      GroupInfoReplyProto status = (GroupInfoReplyProto) reply;
-      super.sendMessage((A) status.toBuilder().setRole(mark(status.getRole(), own.get())).build());
-    }
+  private Object marked(Object reply) {
+    GroupInfoReplyProto status = (GroupInfoReplyProto) reply;
+    return status.toBuilder().setRole(mark(status.getRole(), own.get())).build();
   }
 }

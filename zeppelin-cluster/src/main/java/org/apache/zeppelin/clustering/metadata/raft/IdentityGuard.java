@@ -14,7 +14,6 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.Message;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnknownFieldSet;
-import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
@@ -133,21 +132,12 @@ final class IdentityGuard implements ServerInterceptor {
       ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
     String method = call.getMethodDescriptor().getBareMethodName();
     return STATUS.equals(method)
-        ? next.startCall(new Marked<>(call), headers)
+        ? next.startCall(CheckedRequests.replying(call, this::marked), headers)
         : new CheckedRequests<>(
             call, next.startCall(call, headers), request -> refusal(method, (Message) request));
   }
 
-  private final class Marked<Q, A> extends SimpleForwardingServerCall<Q, A> {
-    private Marked(ServerCall<Q, A> call) {
-      super(call);
-    }
-
-    @Override
-    @SuppressWarnings("unchecked")
-    public void sendMessage(A reply) {
-      super.sendMessage(
-          (A) markStatus((GroupInfoReplyProto) reply, own.reported(membership.belongs())));
-    }
+  private Object marked(Object reply) {
+    return markStatus((GroupInfoReplyProto) reply, own.reported(membership.belongs()));
   }
 }

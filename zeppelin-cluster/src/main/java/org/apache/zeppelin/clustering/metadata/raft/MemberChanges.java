@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.metadata.raft;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -236,35 +237,33 @@ final class MemberChanges implements Members {
         }
         RaftPeerId leader = local.leader();
         if (leader != null) {
-          last = attempt(rpc, leader, request.to(calls.incrementAndGet(), leader), last);
+          RaftClientRequest next = request.to(calls.incrementAndGet(), leader);
+          last = Objects.requireNonNullElse(attempt(rpc, next, failure), last);
         }
         pause();
       }
-    } catch (Refused e) {
-      throw new MetadataException(failure + ": " + e.getMessage(), e);
     } catch (IOException e) {
       LOG.debug("Connection to the leader not closed", e);
     }
   }
 
-  /** Sends a request once, and returns its outcome as a text for people. */
-  private String attempt(
-      RaftClientRpc rpc, RaftPeerId leader, RaftClientRequest request, String last) throws Refused {
+  /** Sends a request once, and returns its outcome as a text for people; null if it has none. */
+  private String attempt(RaftClientRpc rpc, RaftClientRequest request, String failure) {
+    RaftPeerId leader = request.getServerId();
     try {
       RaftClientReply reply =
           leader.equals(self) ? local.change(request) : rpc.sendRequest(request);
       if (reply.isSuccess()) {
         return "the leader has accepted the change, but this server has not received it yet";
       }
-      Throwable cause = reply.getException();
-      return refusal(cause, last);
+      return refusal(reply.getException(), failure);
     } catch (IOException | CompletionException e) {
       rpc.handleException(leader, e, false);
-      return refusal(e instanceof CompletionException ? e.getCause() : e, last);
+      return refusal(e instanceof CompletionException ? e.getCause() : e, failure);
     }
   }
 
-  private static String refusal(Throwable cause, String last) throws Refused {
+  private static String refusal(Throwable cause, String failure) {
     boolean passing =
         cause instanceof NotLeaderException
             || cause instanceof LeaderNotReadyException
@@ -273,9 +272,10 @@ final class MemberChanges implements Members {
             || cause instanceof TransferLeadershipException;
     LOG.info("Leader refused it{} reason={}", passing ? " for now" : "", String.valueOf(cause));
     if (cause instanceof ReconfigurationTimeoutException) {
-      throw new Refused("it does not answer. Start it with a member in its zeppelin.cluster.addr");
+      throw new MetadataException(
+          failure + ": it does not answer. Start it with a member in its zeppelin.cluster.addr");
     }
-    return cause == null || cause.getMessage() == null ? last : cause.getMessage();
+    return cause == null ? null : cause.getMessage();
   }
 
   private static void pause() {
@@ -284,15 +284,6 @@ final class MemberChanges implements Members {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new MetadataException("Interrupted during a change of the members", e);
-    }
-  }
-
-  /** The leader rejected the change, and a retry does not help. */
-  private static final class Refused extends IOException {
-    private static final long serialVersionUID = 1L;
-
-    private Refused(String message) {
-      super(message);
     }
   }
 }

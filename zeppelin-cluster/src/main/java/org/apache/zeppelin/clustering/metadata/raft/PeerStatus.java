@@ -37,16 +37,6 @@ final class PeerStatus {
       long leadingTerm,
       long committed,
       boolean hasLog,
-      ClusterIdentity identity) {
-    this(by, members, leadingTerm, committed, hasLog, identity, DiskState.WORKING);
-  }
-
-  private PeerStatus(
-      String by,
-      Membership members,
-      long leadingTerm,
-      long committed,
-      boolean hasLog,
       ClusterIdentity identity,
       DiskState disk) {
     this.disk = disk;

@@ -5,14 +5,14 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 import org.apache.ratis.client.RaftClientRpc;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.GroupInfoReply;
@@ -130,28 +130,17 @@ final class PeerStatusClient {
   /** Asks all servers at the same time, and returns the answers that arrive in time. */
   List<PeerStatus> askAll(List<String> servers, long waitMillis) {
     ExecutorService threads = DaemonThreads.pool("metadata-ask", Math.max(1, servers.size()));
-    List<CompletableFuture<PeerStatus>> answers = new ArrayList<>();
-    List<PeerStatus> told = new ArrayList<>();
+    Map<String, PeerStatus> answers = new ConcurrentHashMap<>();
+    List<Callable<PeerStatus>> queries = new ArrayList<>();
+    servers.forEach(server -> queries.add(() -> answers.put(server, answer(server))));
     try {
-      for (String server : servers) {
-        answers.add(CompletableFuture.supplyAsync(() -> answer(server), threads));
-      }
-      CompletableFuture.allOf(answers.toArray(new CompletableFuture<?>[0]))
-          .get(waitMillis, TimeUnit.MILLISECONDS);
-    } catch (TimeoutException | ExecutionException e) {
-      LOG.debug("Some servers did not answer in time", e);
+      threads.invokeAll(queries, waitMillis, TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
       threads.shutdownNow();
     }
-    for (CompletableFuture<PeerStatus> answer : answers) {
-      PeerStatus present = answer.isCompletedExceptionally() ? null : answer.getNow(null);
-      if (present != null) {
-        told.add(present);
-      }
-    }
-    return told;
+    return servers.stream().map(answers::get).filter(Objects::nonNull).collect(Collectors.toList());
   }
 
   /**
@@ -179,8 +168,7 @@ final class PeerStatusClient {
         == Probe.Outcome.ANSWERS;
   }
 
-  /** Returns null if the server does not answer. */
-  private PeerStatus answer(String server) {
+  private PeerStatus answer(String server) throws IOException {
     try {
       errors.remove(server);
       return ask(server);
@@ -188,7 +176,7 @@ final class PeerStatusClient {
       errors.put(server, Reachability.reason(e));
       LOG.debug("Server does not answer server={}", server, e);
       failed(server, e);
-      return null;
+      throw e;
     }
   }
 

@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.metadata.raft;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import org.apache.zeppelin.clustering.metadata.Membership;
 
 /**
  * Selects the servers to poll in each round: in a small cluster all others, in a large one some of
@@ -16,23 +17,12 @@ final class PollingSchedule {
   /** Rounds that a listener skips after each poll while all servers answer. */
   private static final int LEFT_WHEN_CALM = 2;
 
-  private final int all;
-  private final int voters;
-  private final int listeners;
+  /** Up to this number of other servers, all are polled in each round. */
+  private static final int ALL = Membership.MAX_VOTERS;
+
   private int nextVoter;
   private int nextListener;
   private int left;
-
-  /**
-   * @param all up to this number of other servers, all are polled in each round
-   * @param voters in a larger cluster, how many voters a listener polls in a round
-   * @param listeners in a larger cluster, how many listeners are polled in a round
-   */
-  PollingSchedule(int all, int voters, int listeners) {
-    this.all = all;
-    this.voters = voters;
-    this.listeners = listeners;
-  }
 
   /**
    * Returns the servers to poll in this round.
@@ -44,7 +34,7 @@ final class PollingSchedule {
    */
   List<String> take(
       Collection<String> others, Collection<String> voting, boolean votes, boolean calm) {
-    if (others.size() <= all) {
+    if (others.size() <= ALL) {
       return List.copyOf(others);
     }
     if (calm && !votes && left > 0) {
@@ -55,22 +45,12 @@ final class PollingSchedule {
     List<String> voterOnes = new ArrayList<>();
     List<String> listenerOnes = new ArrayList<>();
     others.forEach(server -> (voting.contains(server) ? voterOnes : listenerOnes).add(server));
-    int first = nextVoter;
-    int asked = votes ? voterOnes.size() : Math.min(voters, voterOnes.size());
-    nextVoter += asked;
-    List<String> turn = new ArrayList<>(some(voterOnes, first, asked));
-    first = nextListener;
-    asked = Math.min(listeners, listenerOnes.size());
-    nextListener += asked;
-    turn.addAll(some(listenerOnes, first, asked));
+    List<String> turn = new ArrayList<>(votes ? voterOnes : one(voterOnes, nextVoter++));
+    turn.addAll(one(listenerOnes, nextListener++));
     return turn;
   }
 
-  private static List<String> some(List<String> servers, int first, int count) {
-    List<String> some = new ArrayList<>();
-    for (int i = 0; i < count; i++) {
-      some.add(servers.get(Math.floorMod(first + i, servers.size())));
-    }
-    return some;
+  private static List<String> one(List<String> servers, int turn) {
+    return servers.isEmpty() ? servers : List.of(servers.get(Math.floorMod(turn, servers.size())));
   }
 }

@@ -17,7 +17,6 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLException;
 import org.apache.zeppelin.clustering.config.Settings;
-import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,12 +29,6 @@ import org.slf4j.LoggerFactory;
 final class Reachability {
 
   private static final int ASK_EVERY_MILLIS = 1_000;
-
-  /** Up to this number of other servers, each server polls all others. */
-  private static final int ALL = Membership.MAX_VOTERS;
-
-  private static final int VOTERS_AT_ONCE = 1;
-  private static final int LISTENERS_AT_ONCE = 1;
 
   private static final Logger LOG = LoggerFactory.getLogger(Reachability.class);
 
@@ -52,7 +45,7 @@ final class Reachability {
   private final String self;
   private final Supplier<List<String>> others;
   private final Supplier<? extends Collection<String>> voters;
-  private final PollingSchedule turns = new PollingSchedule(ALL, VOTERS_AT_ONCE, LISTENERS_AT_ONCE);
+  private final PollingSchedule turns = new PollingSchedule();
   private final PeerStatusClient statusClient;
   private final Consumer<PeerStatus> told;
   private final Consumer<String> back;

@@ -197,24 +197,18 @@ final class ReplicatedMachine extends BaseStateMachine {
   public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
     LogEntryProto entry = transaction.getLogEntry();
     try {
-      ApplyResult applied = apply(entry);
+      ApplyResult applied = entries.apply(appliedState.state(), entry);
       updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
       appliedState.publish(applied.state(), applied.changes());
       notices.applied(applied);
       byte[] results = Codec.encode(new Results(applied.results()));
       return CompletableFuture.completedFuture(
           Message.valueOf(UnsafeByteOperations.unsafeWrap(results)));
-    } catch (Error e) {
-      failure = restart(e);
-      throw e;
-    }
-  }
-
-  private ApplyResult apply(LogEntryProto entry) {
-    try {
-      return entries.apply(appliedState.state(), entry);
     } catch (MetadataException e) {
       failure = e;
+      throw e;
+    } catch (Error e) {
+      failure = restart(e);
       throw e;
     }
   }

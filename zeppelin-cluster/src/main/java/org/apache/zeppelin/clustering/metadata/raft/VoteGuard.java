@@ -7,7 +7,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.protocol.RaftPeerId;
-import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
@@ -83,7 +82,10 @@ final class VoteGuard implements ServerInterceptor {
   public <Q, A> ServerCall.Listener<Q> interceptCall(
       ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
     return REQUEST_VOTE.equals(call.getMethodDescriptor().getBareMethodName())
-        ? new CheckedRequests<>(call, next.startCall(new Flushed<>(call), headers), this::refusal)
+        ? new CheckedRequests<>(
+            call,
+            next.startCall(CheckedRequests.replying(call, this::flushed), headers),
+            this::refusal)
         : next.startCall(call, headers);
   }
 
@@ -98,15 +100,8 @@ final class VoteGuard implements ServerInterceptor {
     return Optional.of("This server has no log yet");
   }
 
-  private final class Flushed<Q, A> extends SimpleForwardingServerCall<Q, A> {
-    private Flushed(ServerCall<Q, A> call) {
-      super(call);
-    }
-
-    @Override
-    public void sendMessage(A reply) {
-      flush.run();
-      super.sendMessage(reply);
-    }
+  private Object flushed(Object reply) {
+    flush.run();
+    return reply;
   }
 }

@@ -50,7 +50,7 @@ public final class RetryQueue implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RetryQueue.class);
 
   private final Committer committer;
-  private final ScheduledExecutorService thread;
+  private final ScheduledExecutorService thread = DaemonThreads.scheduler("metadata-retry");
   private final int maxEntries;
   private final long maxBytes;
   private final RequestIds ids = new RequestIds("queue-" + UUID.randomUUID());
@@ -63,15 +63,7 @@ public final class RetryQueue implements AutoCloseable {
   private boolean closed;
 
   public RetryQueue(Config settings, Committer committer) {
-    this(settings, committer, DaemonThreads.scheduler("metadata-retry"));
-  }
-
-  /**
-   * @param thread used only by this queue, which shuts it down
-   */
-  RetryQueue(Config settings, Committer committer, ScheduledExecutorService thread) {
     this.committer = committer;
-    this.thread = thread;
     maxEntries = settings.get(Settings.RETRY_MAX_ENTRIES);
     maxBytes = settings.get(Settings.RETRY_MAX_BYTES);
   }
@@ -101,8 +93,6 @@ public final class RetryQueue implements AutoCloseable {
       if (!add(write)) {
         return CompletableFuture.failedFuture(new MetadataException(full()));
       }
-      // A delayed copy of an earlier attempt may still arrive. After this write it is rejected.
-      write.abandoned.forEach(ids::done);
       if (trying == null && !waiting) {
         waiting = true;
         thread.execute(this::tryFirst);
@@ -132,9 +122,9 @@ public final class RetryQueue implements AutoCloseable {
         w -> {
           remove(w);
           write.waiting.addAll(w.waiting);
-          write.abandoned.addAll(w.abandoned);
           if (w.id != null) {
-            write.abandoned.add(w.id);
+            // A delayed copy of its attempt may still arrive. After the new write it is rejected.
+            ids.done(w.id);
           }
         });
     backlog.add(write);
@@ -155,21 +145,6 @@ public final class RetryQueue implements AutoCloseable {
         + backlogBytes
         + " bytes), so this write was rejected. Last error: "
         + lastError;
-  }
-
-  /** Number of waiting writes, including the one that is being committed. */
-  synchronized int depth() {
-    return backlog.size();
-  }
-
-  /** Encoded size of the waiting writes in bytes. */
-  synchronized long bytes() {
-    return backlogBytes;
-  }
-
-  /** Message of the last failed attempt; empty once a majority has answered again. */
-  synchronized Optional<String> lastError() {
-    return Optional.ofNullable(lastError);
   }
 
   @Override
@@ -266,9 +241,6 @@ public final class RetryQueue implements AutoCloseable {
     final List<Command> commands;
     final long bytes;
     final List<CompletableFuture<Result>> waiting = new ArrayList<>();
-
-    /** Ids of replaced writes that were already attempted. They are not attempted again. */
-    final List<RequestId> abandoned = new ArrayList<>();
 
     /** Set at the first attempt and kept for retries, so that the write is applied only once. */
     RequestId id;

@@ -69,10 +69,10 @@ public final class SnapshotFile {
         header.setRelease(state.format().release());
       }
       writeStruct(out, header);
-      for (Entry entry : all(state.entryTree())) {
+      for (Entry entry : state.entryTree().values()) {
         writeStruct(out, entry);
       }
-      for (Session session : all(state.sessionTree())) {
+      for (Session session : state.sessionTree().values()) {
         writeStruct(out, session);
       }
       for (ClientResults client : clients) {
@@ -166,12 +166,6 @@ public final class SnapshotFile {
     for (int i = 0; i < count; i++) {
       all.add(Codec.decodeWhole(readBytes(in, limit), empty.get()));
     }
-    return all;
-  }
-
-  private static <T> List<T> all(SortedTree<String, T> tree) {
-    List<T> all = new ArrayList<>(tree.size());
-    tree.visit((key, value) -> all.add(value));
     return all;
   }
 }

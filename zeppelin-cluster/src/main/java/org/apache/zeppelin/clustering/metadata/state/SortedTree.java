@@ -2,7 +2,9 @@
 package org.apache.zeppelin.clustering.metadata.state;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiPredicate;
@@ -86,6 +88,13 @@ final class SortedTree<K extends Comparable<K>, V> {
    */
   void visitFrom(K from, BiPredicate<K, V> visitor) {
     visit(root, from, visitor);
+  }
+
+  /** In the order of their keys. */
+  List<V> values() {
+    List<V> all = new ArrayList<>(size());
+    visit((key, value) -> all.add(value));
+    return all;
   }
 
   void visit(BiPredicate<K, V> visitor) {

@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.metadata.state;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.Session;
 
 /**
  * Determines which changes to report to listeners after this server has caught up with a snapshot.
@@ -20,42 +21,31 @@ public final class StateDiff {
   public static List<StateChange> between(MetadataState before, MetadataState after) {
     long index = after.index();
     List<StateChange> changes = new ArrayList<>();
-    before
-        .entryTree()
-        .visit(
-            (key, old) -> {
-              Entry now = after.entryTree().get(key);
-              return (now != null && now.getEpoch() == old.getEpoch())
-                  || changes.add(StateChange.entry(index, old, null));
-            });
-    before
-        .sessionTree()
-        .visit(
-            (id, session) ->
-                session.equals(after.sessionTree().get(id))
-                    || changes.add(
-                        StateChange.sessionExpired(
-                            index,
-                            session,
-                            "it ended before index " + index + "; see the log of the leader")));
-    after
-        .sessionTree()
-        .visit(
-            (id, session) ->
-                session.equals(before.sessionTree().get(id))
-                    || changes.add(StateChange.sessionOpened(index, session)));
-    after
-        .entryTree()
-        .visit((key, now) -> addIfNew(changes, index, before.entryTree().get(key), now));
+    for (Entry old : before.entryTree().values()) {
+      Entry now = after.entryTree().get(old.getKey());
+      if (now == null || now.getEpoch() != old.getEpoch()) {
+        changes.add(StateChange.entry(index, old, null));
+      }
+    }
+    for (Session session : before.sessionTree().values()) {
+      if (!session.equals(after.sessionTree().get(session.getId()))) {
+        String reason = "it ended before index " + index + "; see the log of the leader";
+        changes.add(StateChange.sessionExpired(index, session, reason));
+      }
+    }
+    for (Session session : after.sessionTree().values()) {
+      if (!session.equals(before.sessionTree().get(session.getId()))) {
+        changes.add(StateChange.sessionOpened(index, session));
+      }
+    }
+    for (Entry now : after.entryTree().values()) {
+      Entry old = before.entryTree().get(now.getKey());
+      if (old == null || old.getVersion() != now.getVersion()) {
+        boolean sameLife = old != null && old.getEpoch() == now.getEpoch();
+        changes.add(StateChange.entry(index, sameLife ? old : null, now));
+      }
+    }
     changes.add(StateChange.skippedTo(index));
     return changes;
-  }
-
-  private static boolean addIfNew(List<StateChange> changes, long index, Entry old, Entry now) {
-    if (old != null && old.getVersion() == now.getVersion()) {
-      return true;
-    }
-    boolean sameLife = old != null && old.getEpoch() == now.getEpoch();
-    return changes.add(StateChange.entry(index, sameLife ? old : null, now));
   }
 }

@@ -10,6 +10,7 @@ import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
+import org.apache.zeppelin.clustering.metadata.DiskState;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.security.TestAuthority;
 import org.junit.Before;
@@ -53,7 +54,7 @@ public class CertificateAdmissionTest {
             PeerStatus.NOT_LEADING,
             committed,
             true,
-            ClusterIdentity.NONE));
+            ClusterIdentity.NONE, DiskState.WORKING));
   }
 
   @Test

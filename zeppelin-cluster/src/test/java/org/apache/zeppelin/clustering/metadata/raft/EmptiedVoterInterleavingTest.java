@@ -13,6 +13,7 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
+import org.apache.zeppelin.clustering.metadata.DiskState;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.junit.Test;
 
@@ -136,7 +137,7 @@ public class EmptiedVoterInterleavingTest {
           server.leads ? server.term : PeerStatus.NOT_LEADING,
           0,
           !server.log.isEmpty(),
-          ClusterIdentity.NONE);
+          ClusterIdentity.NONE, DiskState.WORKING);
     }
 
     private void stand(Server candidate) {

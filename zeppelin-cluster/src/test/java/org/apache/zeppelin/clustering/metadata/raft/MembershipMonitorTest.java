@@ -14,6 +14,7 @@ import org.apache.ratis.server.RaftConfiguration;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
+import org.apache.zeppelin.clustering.metadata.DiskState;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.junit.Test;
@@ -44,7 +45,7 @@ public class MembershipMonitorTest {
         leadingTerm,
         COMMITTED,
         true,
-        ClusterIdentity.NONE);
+        ClusterIdentity.NONE, DiskState.WORKING);
   }
 
   @Test
@@ -64,12 +65,12 @@ public class MembershipMonitorTest {
   public void theLeaderOfAClusterThatHasJustFormedRemovesNobody() {
     own = ClusterIdentity.NEW.completed(7);
     Membership others = Membership.of(List.of("b:1", "c:1"), List.of());
-    PeerStatus stranger = new PeerStatus("b:1", others, 5, COMMITTED, true, ClusterIdentity.NEW);
+    PeerStatus stranger = new PeerStatus("b:1", others, 5, COMMITTED, true, ClusterIdentity.NEW, DiskState.WORKING);
     MembershipMonitor membershipMonitor = membershipMonitor(5);
     assertFalse(membershipMonitor.joins(true, List.of(stranger)));
     membershipMonitor.received(stranger);
     assertEquals(0, ended);
-    membershipMonitor.received(new PeerStatus("b:1", others, 5, COMMITTED, true, own));
+    membershipMonitor.received(new PeerStatus("b:1", others, 5, COMMITTED, true, own, DiskState.WORKING));
     assertEquals(1, ended);
   }
 
@@ -80,7 +81,7 @@ public class MembershipMonitorTest {
     membershipMonitor.received(told(4, "b:1", "c:1"));
     membershipMonitor.received(
         new PeerStatus(
-            "x:1", Membership.of(List.of(), List.of("x:1")), 9, 99, true, ClusterIdentity.NONE));
+            "x:1", Membership.of(List.of(), List.of("x:1")), 9, 99, true, ClusterIdentity.NONE, DiskState.WORKING));
     assertTrue(membershipMonitor.gone().isEmpty());
     assertEquals(0, ended);
   }

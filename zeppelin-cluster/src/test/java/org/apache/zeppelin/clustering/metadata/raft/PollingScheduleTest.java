@@ -16,7 +16,7 @@ public class PollingScheduleTest {
 
   private static final List<String> VOTERS = List.of("a", "b", "c", "d");
 
-  private final PollingSchedule turns = new PollingSchedule(6, 2, 3);
+  private final PollingSchedule turns = new PollingSchedule();
 
   private static List<String> listeners(int count) {
     return IntStream.range(0, count).mapToObj(i -> "l" + i).collect(Collectors.toList());
@@ -33,7 +33,7 @@ public class PollingScheduleTest {
 
   @Test
   public void inASmallClusterAllServersArePolledInEachRound() {
-    for (int count = 0; count <= 2; count++) {
+    for (int count = 0; count <= 3; count++) {
       for (boolean votes : new boolean[] {true, false}) {
         assertEquals(VOTERS.size() + count, take(listeners(count), votes).size());
       }
@@ -44,9 +44,9 @@ public class PollingScheduleTest {
   public void aVoterPollsAllVotersInEachRound() {
     List<String> listeners = listeners(10);
     Set<String> asked = new HashSet<>();
-    for (int round = 0; round < 4; round++) {
+    for (int round = 0; round < 10; round++) {
       Set<String> turn = take(listeners, true);
-      assertEquals(VOTERS.size() + 3, turn.size());
+      assertEquals(VOTERS.size() + 1, turn.size());
       assertTrue(turn.containsAll(VOTERS));
       asked.addAll(turn);
     }
@@ -58,13 +58,13 @@ public class PollingScheduleTest {
     List<String> listeners = listeners(10);
     Set<String> voters = new HashSet<>();
     Set<String> asked = new HashSet<>();
-    for (int round = 0; round < 4; round++) {
+    for (int round = 0; round < 10; round++) {
       Set<String> turn = take(listeners, false);
-      assertEquals(2 + 3, turn.size());
+      assertEquals(2, turn.size());
       asked.addAll(turn);
       voters.addAll(turn);
       voters.retainAll(VOTERS);
-      assertEquals(Math.min(4, 2 * (round + 1)), voters.size());
+      assertEquals(Math.min(4, round + 1), voters.size());
     }
     assertTrue(asked.containsAll(listeners));
   }
@@ -76,12 +76,12 @@ public class PollingScheduleTest {
     for (int turn = 0; turn < 7; turn++) {
       asked.add(turns.take(all, List.of(), false, true).size());
     }
-    assertEquals(List.of(3, 0, 0, 3, 0, 0, 3), asked);
-    assertEquals("a server is missing", 3, turns.take(all, List.of(), false, false).size());
-    assertEquals("it is still missing", 3, turns.take(all, List.of(), false, false).size());
+    assertEquals(List.of(1, 0, 0, 1, 0, 0, 1), asked);
+    assertEquals("a server is missing", 1, turns.take(all, List.of(), false, false).size());
+    assertEquals("it is still missing", 1, turns.take(all, List.of(), false, false).size());
     assertEquals("all servers answer again", 0, turns.take(all, List.of(), false, true).size());
-    assertEquals("a voter", 3, turns.take(all, List.of(), true, true).size());
-    assertEquals("a voter skips no round", 3, turns.take(all, List.of(), true, true).size());
+    assertEquals("a voter", 1, turns.take(all, List.of(), true, true).size());
+    assertEquals("a voter skips no round", 1, turns.take(all, List.of(), true, true).size());
     assertEquals("a small cluster", 2, turns.take(listeners(2), List.of(), false, true).size());
     assertEquals("it skips no round", 2, turns.take(listeners(2), List.of(), false, true).size());
   }
@@ -90,8 +90,8 @@ public class PollingScheduleTest {
   public void theScheduleContinuesWhenServersAreRemoved() {
     take(listeners(10), false);
     take(listeners(10), false);
-    assertEquals(2 + 3, take(listeners(3), false).size());
-    assertEquals(VOTERS.size() + 3, take(listeners(3), true).size());
+    assertEquals(2, take(listeners(4), false).size());
+    assertEquals(VOTERS.size() + 1, take(listeners(4), true).size());
     assertEquals(VOTERS.size(), take(List.of(), false).size());
   }
 }

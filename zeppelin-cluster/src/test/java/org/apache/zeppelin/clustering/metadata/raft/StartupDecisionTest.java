@@ -5,6 +5,7 @@ import static org.junit.Assert.assertEquals;
 
 import java.util.List;
 import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
+import org.apache.zeppelin.clustering.metadata.DiskState;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.junit.Test;
 
@@ -12,7 +13,7 @@ public class StartupDecisionTest {
 
   private static PeerStatus told(long term, String... voters) {
     return new PeerStatus(
-        "a", Membership.of(List.of(voters), List.of()), term, 10, term > 0, ClusterIdentity.NONE);
+        "a", Membership.of(List.of(voters), List.of()), term, 10, term > 0, ClusterIdentity.NONE, DiskState.WORKING);
   }
 
   private static final PeerStatus WAITING =
@@ -22,7 +23,7 @@ public class StartupDecisionTest {
           PeerStatus.NOT_LEADING,
           10,
           true,
-          ClusterIdentity.NONE);
+          ClusterIdentity.NONE, DiskState.WORKING);
 
   private static final PeerStatus FOLLOWER =
       new PeerStatus(
@@ -31,7 +32,7 @@ public class StartupDecisionTest {
           PeerStatus.NOT_LEADING,
           0,
           true,
-          ClusterIdentity.NONE);
+          ClusterIdentity.NONE, DiskState.WORKING);
 
   @Test
   public void withoutAClusterTheServersFormOne() {

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.Await;
@@ -53,7 +52,7 @@ public class RetryQueueTest {
   }
 
   private final List<Attempt> attempts = new ArrayList<>();
-  private RetryQueue queue = queue(3, 1_000_000);
+  private RetryQueue queue = queue(3, 1_000);
 
   private RetryQueue queue(int maxEntries, long maxBytes) {
     Config settings =
@@ -63,7 +62,7 @@ public class RetryQueueTest {
             .with(Settings.DIR, Path.of("unused"))
             .with(Settings.RETRY_MAX_ENTRIES, maxEntries)
             .with(Settings.RETRY_MAX_BYTES, maxBytes);
-    return new RetryQueue(settings, this::commit, new ScheduledThreadPoolExecutor(1));
+    return new RetryQueue(settings, this::commit);
   }
 
   private synchronized CompletableFuture<Result> commit(RequestId id, List<Command> commands) {
@@ -93,6 +92,15 @@ public class RetryQueueTest {
     assertTrue(failure.getMessage(), failure.getMessage().contains(part));
   }
 
+  /** The refusal of a write that never fits describes the queue. */
+  private String refusal() {
+    return submit("note/" + "x".repeat(1_000)).handle((result, e) -> e.getMessage()).getNow("");
+  }
+
+  private void assertWaiting(String amount) {
+    assertTrue(refusal(), refusal().contains("(" + amount));
+  }
+
   @After
   public void close() {
     queue.close();
@@ -110,8 +118,7 @@ public class RetryQueueTest {
     assertEquals(ResultCode.OK, b.get(60, SECONDS).getCode());
     assertEquals("note/a", attempt(1).key);
     assertEquals("note/b", attempt(2).key);
-    assertEquals(0, queue.depth());
-    assertEquals(0, queue.bytes());
+    assertWaiting("0 writes, 0 bytes");
   }
 
   @Test
@@ -138,7 +145,7 @@ public class RetryQueueTest {
     CompletableFuture<Result> earlier = submit("note/a");
     submit("note/b");
     CompletableFuture<Result> later = submit("note/a");
-    assertEquals(3, queue.depth());
+    assertWaiting("3 writes");
     for (int i = 1; i <= 3; i++) {
       attempt(i).succeed();
     }
@@ -154,7 +161,7 @@ public class RetryQueueTest {
     CompletableFuture<Result> first = submit("note/a");
     attempt(1);
     CompletableFuture<Result> second = submit("note/a");
-    assertEquals(2, queue.depth());
+    assertWaiting("2 writes");
     attempt(1).succeed();
     attempt(2).succeed();
     first.get(60, SECONDS);
@@ -165,7 +172,7 @@ public class RetryQueueTest {
   public void aReplacedWriteIsNotAppliedAfterItsSuccessor() throws Exception {
     submit("note/a");
     attempt(1).lose();
-    Await.until("the error is recorded", () -> queue.lastError().isPresent());
+    Await.until("the error is recorded", () -> refusal().endsWith("no majority: server b does not answer"));
     // The first write is either replaced before its retry, or already retried.
     submit("note/a");
     attempt(2).succeed();
@@ -194,11 +201,11 @@ public class RetryQueueTest {
     submit("note/b");
     submit("note/c");
     assertFails("full", submit("note/d"));
-    assertEquals(3, queue.depth());
+    assertWaiting("3 writes");
     assertFalse("a write that replaces another needs no space", submit("note/c").isDone());
     attempt(1).succeed();
     attempt(2);
-    assertEquals(2, queue.depth());
+    assertWaiting("2 writes");
   }
 
   @Test
@@ -206,9 +213,8 @@ public class RetryQueueTest {
     queue.close();
     queue = queue(1000, 200);
     submit("note/a");
-    assertTrue(queue.bytes() > 0 && queue.bytes() <= 200);
     assertFails("full", submit("note/" + "b".repeat(200)));
-    assertEquals(1, queue.depth());
+    assertWaiting("1 writes");
   }
 
   @Test
@@ -224,13 +230,12 @@ public class RetryQueueTest {
   @Test
   public void theLastErrorIsKeptUntilAWriteIsCommitted() throws Exception {
     submit("note/a");
-    assertEquals(Optional.empty(), queue.lastError());
+    assertFalse(refusal().contains("no majority"));
     attempt(1).lose();
-    Await.until("the error is recorded", () -> queue.lastError().isPresent());
-    assertEquals("no majority: server b does not answer", queue.lastError().get());
+    Await.until("the error is recorded", () -> refusal().endsWith("no majority: server b does not answer"));
     attempt(2).succeed();
-    Await.until("the queue is empty", () -> queue.depth() == 0);
-    assertEquals(Optional.empty(), queue.lastError());
+    Await.until("the queue is empty", () -> refusal().contains("(0 writes"));
+    assertFalse(refusal().contains("no majority"));
   }
 
   @Test
