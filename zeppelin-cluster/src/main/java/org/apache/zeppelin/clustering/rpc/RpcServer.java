@@ -113,7 +113,7 @@ public final class RpcServer implements AutoCloseable {
   /** Answers calls, or carries a tunnel, until the connection ends. */
   private void serve(RpcConnection connection) {
     int readMillis = limits.get(Fixed.RPC_READ_MS);
-    try (connection) {
+    try {
       connection.admit(sockets.handshake(), readMillis);
       int maxBytes = limits.get(Settings.RPC_CALL_MAX_BYTES);
       TProtocol protocol =
@@ -141,6 +141,8 @@ public final class RpcServer implements AutoCloseable {
       if (connection.begun() || !(e.getCause() instanceof EOFException)) {
         badConnections.report(connection.peer(), e);
       }
+    } finally {
+      connection.close();
     }
   }
 

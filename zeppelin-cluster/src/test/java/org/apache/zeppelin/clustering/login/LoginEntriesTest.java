@@ -12,8 +12,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.apache.zeppelin.clustering.config.Config;
-import org.apache.zeppelin.clustering.config.Fixed;
-import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.Await;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataUnavailableException;
@@ -29,17 +27,7 @@ public class LoginEntriesTest {
       new LoginEntries(
           metadata,
           mock(RetryingWriter.class),
-          Config.DEFAULTS
-              .with(Settings.LOGIN_STALE_MAX_MS, 0)
-              .with(Settings.LOGIN_TOUCH_INTERVAL_MS, 0)
-              .with(Fixed.CLOCK_DIFFERENCE_MS, 0)
-              .with(Fixed.USER_WAIT_MS, WAIT_MILLIS)
-              .with(Settings.LOGIN_MAX_PER_USER, 1)
-              .with(Settings.LOGIN_MAX_BYTES, 1)
-              .with(Settings.LOGIN_BEGUN_WRITES_PER_MINUTE, 1)
-              .with(Settings.LOGIN_BEGUN_MAX, 1)
-              .with(Settings.TOKEN_MAX_PER_USER, 1)
-              .with(Settings.TOKEN_MAX_DAYS, 1),
+          Config.DEFAULTS,
           System::nanoTime);
 
   /** Otherwise the pages of some hundred users occupy all threads of the web server. */
@@ -48,7 +36,7 @@ public class LoginEntriesTest {
     when(metadata.get(any())).thenReturn(new CompletableFuture<>());
     List<Thread> patient = new ArrayList<>();
     for (int i = 0; i < LoginEntries.PATIENT; i++) {
-      Thread thread = new Thread(new FutureTask<>(() -> entries.read("login/a")));
+      Thread thread = new Thread(new FutureTask<>(() -> entries.read("login/a", WAIT_MILLIS)));
       thread.setDaemon(true);
       thread.start();
       patient.add(thread);
@@ -56,7 +44,7 @@ public class LoginEntriesTest {
     Await.until(
         "all of them wait",
         () -> patient.stream().allMatch(t -> t.getState() == Thread.State.TIMED_WAITING));
-    assertThrows(MetadataUnavailableException.class, () -> entries.read("login/b"));
+    assertThrows(MetadataUnavailableException.class, () -> entries.read("login/b", WAIT_MILLIS));
     patient.forEach(Thread::interrupt);
   }
 }
