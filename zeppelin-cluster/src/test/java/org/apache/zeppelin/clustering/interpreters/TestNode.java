@@ -15,6 +15,7 @@ import org.apache.zeppelin.clustering.interpreters.placement.Placement;
 import org.apache.zeppelin.clustering.interpreters.placement.TestPlacement;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.raft.MetadataServer;
+import org.apache.zeppelin.clustering.metadata.raft.QuickClose;
 import org.apache.zeppelin.clustering.probe.ConnectProbe;
 import org.apache.zeppelin.clustering.rpc.CronCalls;
 import org.apache.zeppelin.clustering.rpc.DeferredService;
@@ -176,7 +177,7 @@ public final class TestNode {
   public void cutOff() {
     leader.close();
     if (memory == null) {
-      metadataServer.close();
+      QuickClose.of(metadataServer);
     } else {
       memory.stop(id);
     }

@@ -169,7 +169,7 @@ final class TestCluster implements AutoCloseable {
   }
 
   void stop(String id) {
-    running.remove(id).close();
+    QuickClose.of(running.remove(id));
   }
 
   MetadataServer server(String id) {
@@ -228,7 +228,7 @@ final class TestCluster implements AutoCloseable {
     starting.forEach(Thread::interrupt);
     starting.forEach(Uninterruptibles::joinUninterruptibly);
     // Together: each would wait for the others, which do not answer any more.
-    DaemonThreads.forEach("close", running.values(), MetadataServer::close);
+    DaemonThreads.forEach("close", running.values(), QuickClose::of);
     running.clear();
   }
 
