@@ -53,7 +53,7 @@ final class SecretAuthority {
 
   private static final String CURVE = "secp256r1";
   private static final String SIGNATURE = "SHA256withECDSA";
-  private static final int ITERATIONS = 310_000;
+  static final int ITERATIONS = 310_000;
 
   /** 64 bits more than the curve needs, so that the remainder is distributed almost evenly. */
   private static final int KEY_BITS = 256 + 64;
@@ -67,16 +67,18 @@ final class SecretAuthority {
   private final X500Name name;
   private final KeyPair keys;
 
-  SecretAuthority(char[] secret, String clusterName) throws GeneralSecurityException {
+  SecretAuthority(char[] secret, String clusterName, int iterations)
+      throws GeneralSecurityException {
     this.name = new X500Name("CN=zeppelin-cluster");
-    this.keys = keys(secret, clusterName);
+    this.keys = keys(secret, clusterName, iterations);
   }
 
-  private static KeyPair keys(char[] secret, String clusterName) throws GeneralSecurityException {
+  private static KeyPair keys(char[] secret, String clusterName, int iterations)
+      throws GeneralSecurityException {
     byte[] salt = ("zeppelin-cluster/" + clusterName).getBytes(StandardCharsets.UTF_8);
     byte[] bits =
         SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256")
-            .generateSecret(new PBEKeySpec(secret, salt, ITERATIONS, KEY_BITS))
+            .generateSecret(new PBEKeySpec(secret, salt, iterations, KEY_BITS))
             .getEncoded();
     X9ECParameters curve = ECNamedCurveTable.getByName(CURVE);
     BigInteger scalar =

@@ -22,14 +22,16 @@ final class SecretSource implements CredentialSource {
   private final Path file;
   private final String clusterName;
   private final String host;
+  private final int iterations;
 
   /**
    * @param host name or address of this server in {@code zeppelin.cluster.addr}
    */
-  SecretSource(Path file, String clusterName, String host) {
+  SecretSource(Path file, String clusterName, String host, int iterations) {
     this.file = file;
     this.clusterName = clusterName;
     this.host = host;
+    this.iterations = iterations;
   }
 
   static boolean hasStrayCharacters(Path file) {
@@ -55,11 +57,11 @@ final class SecretSource implements CredentialSource {
               + LEAST_CHARACTERS
               + " characters and can be guessed: create a secret with 'openssl rand -base64 32'");
     }
-    SecretAuthority authority = new SecretAuthority(secret.toCharArray(), clusterName);
+    SecretAuthority authority = new SecretAuthority(secret.toCharArray(), clusterName, iterations);
     String meant = secret.replaceFirst("^\ufeff", "").replaceAll("\r\n?", "\n").trim();
     return meant.equals(secret)
         ? authority.certify(host)
-        : authority.certify(host, new SecretAuthority(meant.toCharArray(), clusterName));
+        : authority.certify(host, new SecretAuthority(meant.toCharArray(), clusterName, iterations));
   }
 
   @Override

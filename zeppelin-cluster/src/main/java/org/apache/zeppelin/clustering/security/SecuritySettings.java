@@ -22,7 +22,7 @@ public final class SecuritySettings {
   private final Optional<Path> keyFile;
   private final long reloadMillis;
 
-  private SecuritySettings(Kind kind, CredentialSource source, Path keyFile, long reloadMillis) {
+  SecuritySettings(Kind kind, CredentialSource source, Path keyFile, long reloadMillis) {
     this.kind = kind;
     this.source = Optional.ofNullable(source);
     this.keyFile = Optional.ofNullable(keyFile);
@@ -59,8 +59,8 @@ public final class SecuritySettings {
    */
   public static SecuritySettings secret(
       Path file, String clusterName, String host, long reloadMillis) {
-    return new SecuritySettings(
-        Kind.SECRET, new SecretSource(file, clusterName, host), file, reloadMillis);
+    SecretSource source = new SecretSource(file, clusterName, host, SecretAuthority.ITERATIONS);
+    return new SecuritySettings(Kind.SECRET, source, file, reloadMillis);
   }
 
   /**

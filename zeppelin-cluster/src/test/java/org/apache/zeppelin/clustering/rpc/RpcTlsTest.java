@@ -49,13 +49,7 @@ public class RpcTlsTest {
           .with(Settings.RPC_THREADS_MAX, 16);
 
   /** With a short timeout for the handshake. */
-  private static final Config HASTY =
-      Config.DEFAULTS
-          .with(Settings.RPC_CALL_MAX_BYTES, 64 * 1024)
-          .with(Settings.RPC_ELEMENTS_MAX, 1000)
-          .with(Fixed.RPC_IDLE_MS, 5_000)
-          .with(Fixed.RPC_READ_MS, 500)
-          .with(Settings.RPC_THREADS_MAX, 16);
+  private static final Config HASTY = LIMITS.with(Fixed.RPC_IDLE_MS, 5_000).with(Fixed.RPC_READ_MS, 500);
 
   private static final String HOST = "localhost";
   private static final String SECRET = "0123456789abcdefghij";
@@ -305,11 +299,7 @@ public class RpcTlsTest {
   }
 
   private ClusterTls bySecret(String name, String text) throws IOException {
-    java.nio.file.Path file = folder.getRoot().toPath().resolve(name);
-    java.nio.file.Files.writeString(file, text);
-    java.nio.file.Files.setPosixFilePermissions(
-        file, java.nio.file.attribute.PosixFilePermissions.fromString("rw-------"));
-    return ClusterTls.open(SecuritySettings.secret(file, "zeppelin", HOST, 1_000)).get();
+    return TestAuthority.bySecret(folder.getRoot().toPath().resolve(name), text, "zeppelin", HOST);
   }
 
   /**

@@ -74,7 +74,7 @@ public class ClusterTlsTest {
 
   private ClusterTls bySecret(String name, String text, String cluster, String host)
       throws IOException {
-    return ClusterTls.open(SecuritySettings.secret(secret(name, text), cluster, host, 50)).get();
+    return TestAuthority.bySecret(folder.newFile(name).toPath(), text, cluster, host);
   }
 
   private static boolean trusts(ClusterTls one, ClusterTls other) {
@@ -352,7 +352,7 @@ public class ClusterTlsTest {
     String saved = "\ufeff" + SECRET + "\r\n" + SECRET;
     Credentials windows = credentials(saved);
     // Release 0.2.0 takes each character of the file.
-    Credentials released = new SecretAuthority(saved.toCharArray(), "c").certify("localhost");
+    Credentials released = new SecretAuthority(saved.toCharArray(), "c", 1).certify("localhost");
     for (Credentials peer : List.of(windows, released, credentials(SECRET + "\n" + SECRET))) {
       accept(windows, peer);
       accept(peer, windows);
@@ -363,7 +363,7 @@ public class ClusterTlsTest {
   }
 
   private Credentials credentials(String text) throws Exception {
-    return new SecretSource(secret("secret", text), "c", "localhost").load();
+    return new SecretSource(secret("secret", text), "c", "localhost", 1).load();
   }
 
   private static void accept(Credentials here, Credentials peer) throws CertificateException {

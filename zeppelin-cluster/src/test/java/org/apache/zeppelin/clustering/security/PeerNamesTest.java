@@ -39,7 +39,7 @@ public class PeerNamesTest {
 
   @Test
   public void aSecretCreatesCertificatesForEveryKindOfAddress() throws Exception {
-    SecretAuthority authority = new SecretAuthority("open sesame".toCharArray(), "test");
+    SecretAuthority authority = new SecretAuthority("open sesame".toCharArray(), "test", 1);
     for (String host : List.of("host1.example.com", "10.0.0.1", "[fe80::1]")) {
       X509Certificate one = authority.certify(host).certificate();
       assertTrue(host, PeerNames.oneOf(one, List.of(host)));

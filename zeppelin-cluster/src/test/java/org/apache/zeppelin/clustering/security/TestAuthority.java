@@ -133,6 +133,16 @@ public final class TestAuthority {
     return SecuritySettings.pem(file(name), file(name + "-key"), authority, Optional.empty(), 50);
   }
 
+  /** Writes the secret to the file. Derives its key in one iteration, because all take seconds. */
+  public static ClusterTls bySecret(Path file, String text, String cluster, String host)
+      throws IOException {
+    Files.writeString(file, text);
+    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+    SecretSource source = new SecretSource(file, cluster, host, 1);
+    return ClusterTls.open(new SecuritySettings(SecuritySettings.Kind.SECRET, source, file, 50))
+        .get();
+  }
+
   public ClusterTls open(String name) {
     return ClusterTls.open(settings(name)).get();
   }

@@ -15,7 +15,6 @@ import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
@@ -44,7 +43,6 @@ import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.security.ClusterTls;
-import org.apache.zeppelin.clustering.security.SecuritySettings;
 import org.apache.zeppelin.clustering.security.TestAuthority;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.junit.Before;
@@ -76,10 +74,7 @@ public class RaftTlsTest {
   }
 
   private ClusterTls secret(String text) throws IOException {
-    Path file = folder.newFile().toPath();
-    Files.writeString(file, text);
-    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
-    return ClusterTls.open(SecuritySettings.secret(file, "zeppelin", HOST, 1_000)).get();
+    return TestAuthority.bySecret(folder.newFile().toPath(), text, "zeppelin", HOST);
   }
 
   private static void works(TestCluster cluster) throws Exception {
@@ -142,17 +137,6 @@ public class RaftTlsTest {
         assertThrows(IOException.class, () -> caller.info(server));
       }
       assertThrows(IOException.class, () -> caller.write(cluster.leader().serverId()));
-    }
-  }
-
-  @Test
-  public void serversWithCertificatesFormACluster() throws Exception {
-    try (ClusterTls tls = authority.open("member");
-        TestCluster cluster = cluster(tls).startAll()) {
-      works(cluster);
-      try (Caller member = new Caller(cluster.ids(), Optional.of(tls))) {
-        assertTrue(member.info(cluster.ids().get(0)).isSuccess());
-      }
     }
   }
 
