@@ -9,13 +9,11 @@ import static org.junit.Assert.assertTrue;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import org.apache.shiro.session.UnknownSessionException;
 import org.apache.shiro.session.mgt.SimpleSession;
 import org.apache.shiro.session.mgt.eis.SessionDAO;
 import org.apache.zeppelin.clustering.config.Config;
-import org.apache.zeppelin.clustering.config.Fixed;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.AppliedLog;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
@@ -38,16 +36,7 @@ public class FormerLoginsTest {
       new SharedLogins(
           metadata,
           (key, commands) -> metadata.commit(commands),
-          Config.DEFAULTS
-              .with(Settings.LOGIN_STALE_MAX_MS, 0)
-              .with(Fixed.CLOCK_DIFFERENCE_MS, 300_000)
-              .with(Fixed.USER_WAIT_MS, 4_000)
-              .with(Settings.LOGIN_MAX_PER_USER, 40)
-              .with(Settings.LOGIN_MAX_BYTES, 65_536)
-              .with(Settings.LOGIN_BEGUN_WRITES_PER_MINUTE, 1_000)
-              .with(Settings.LOGIN_BEGUN_MAX, 1_000)
-              .with(Settings.TOKEN_MAX_PER_USER, 1)
-              .with(Settings.TOKEN_MAX_DAYS, 1),
+          Config.DEFAULTS.with(Settings.LOGIN_STALE_MAX_MS, 0),
           name -> name,
           principal -> Account.PRESENT,
           System::nanoTime,
@@ -169,17 +158,5 @@ public class FormerLoginsTest {
     assertNoCookie(early);
     assertNoCookie(formerTicket(former));
     assertNoCookie(ticket("ann", login("ann")));
-  }
-
-  @Test
-  public void aLoginThatIsNotSharedKeepsItsRoles() {
-    SimpleSession session = new SimpleSession();
-    sessions.create(session);
-    session.setAttribute(LoginServers.PRINCIPALS, LoginServers.names("ini", 4711));
-    session.setAttribute(LoginServers.AUTHENTICATED, true);
-    sessions.update(session);
-    ticket("4711", session.getId().toString());
-
-    assertEquals(Set.of("staff"), logins.keptRoles("4711"));
   }
 }

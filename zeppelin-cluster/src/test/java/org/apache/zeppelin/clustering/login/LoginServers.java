@@ -1,11 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.login;
 
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.Mockito.doAnswer;
+
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.shiro.session.Session;
@@ -17,17 +21,12 @@ import org.apache.shiro.subject.support.DefaultSubjectContext;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Fixed;
 import org.apache.zeppelin.clustering.config.Settings;
-import org.apache.zeppelin.clustering.interpreters.FakeWorld;
-import org.apache.zeppelin.clustering.interpreters.TestNode;
-import org.apache.zeppelin.clustering.interpreters.TestNodes;
+import org.apache.zeppelin.clustering.metadata.AppliedLog;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.junit.After;
 import org.junit.Before;
-import org.junit.Rule;
-import org.junit.rules.TemporaryFolder;
 
-/** Three servers with real Raft that share logins. */
+/** Three servers that share logins. Each applies the log only when it reads or writes. */
 abstract class LoginServers {
 
   static final String PRINCIPALS = DefaultSubjectContext.PRINCIPALS_SESSION_KEY;
@@ -39,9 +38,8 @@ abstract class LoginServers {
   static final int MAX_WRITES = 20;
   static final int MAX_BEGUN = 50;
 
-  @Rule public final TemporaryFolder folder = new TemporaryFolder();
-
-  final List<TestNode> nodes = new ArrayList<>();
+  final AppliedLog log = new AppliedLog();
+  private final List<Metadata> servers = new ArrayList<>();
   final List<SharedLogins> logins = new ArrayList<>();
 
   /** For each server, the accounts that were missing in its configuration when it started. */
@@ -64,11 +62,21 @@ abstract class LoginServers {
   final AtomicLong namings = new AtomicLong();
 
   @Before
-  public void up() throws Exception {
-    nodes.addAll(TestNodes.three(folder, new FakeWorld(), message -> message));
-    // With 0 ms for stale logins, the tests detect a server that is behind.
-    nodes.forEach(node -> add(node.metadata, 0));
-    TestNodes.start(nodes);
+  public void up() {
+    for (int i = 0; i < 3; i++) {
+      Metadata server = log.server(true);
+      doAnswer(
+              call -> {
+                // The answer to a write can arrive before this server has applied it.
+                server.latest();
+                return CompletableFuture.completedFuture(log.apply(call.getArgument(0)));
+              })
+          .when(server)
+          .commit(any());
+      servers.add(server);
+      // With 0 ms for stale logins, the tests detect a server that is behind.
+      add(server, 0);
+    }
   }
 
   void add(Metadata metadata, long staleMillis) {
@@ -77,7 +85,7 @@ abstract class LoginServers {
             .with(Settings.LOGIN_STALE_MAX_MS, staleMillis)
             .with(Settings.LOGIN_TOUCH_INTERVAL_MS, TOUCH_MILLIS)
             .with(Fixed.CLOCK_DIFFERENCE_MS, CLOCKS_MILLIS)
-            .with(Fixed.USER_WAIT_MS, 4_000)
+            .with(Fixed.USER_WAIT_MS, 1)
             .with(Settings.LOGIN_MAX_PER_USER, MAX_LOGINS)
             .with(Settings.LOGIN_MAX_BYTES, MAX_BYTES)
             .with(Settings.LOGIN_BEGUN_WRITES_PER_MINUTE, MAX_WRITES)
@@ -109,9 +117,10 @@ abstract class LoginServers {
     return missing.contains(name) ? Account.ABSENT_AT_START : Account.PRESENT;
   }
 
-  @After
-  public void down() {
-    TestNodes.crash(nodes);
+  /** From this call on, the reads and writes of server 0 get no answer. */
+  void loseMajority() {
+    doAnswer(call -> new CompletableFuture<>()).when(servers.get(0)).get(any());
+    doAnswer(call -> new CompletableFuture<>()).when(servers.get(0)).commit(any());
   }
 
   SessionDAO sessions(int server) {
@@ -119,7 +128,7 @@ abstract class LoginServers {
   }
 
   List<Entry> entries(String prefix) {
-    return nodes.get(0).metadata.list(prefix).join();
+    return servers.get(0).list(prefix).join();
   }
 
   static SimplePrincipalCollection names(String realm, Object... names) {

@@ -17,7 +17,6 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.apache.shiro.session.UnknownSessionException;
 import org.apache.shiro.session.mgt.SimpleSession;
-import org.apache.zeppelin.clustering.metadata.AppliedLog;
 import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
@@ -29,8 +28,6 @@ public class SealedSessionsTest extends LoginServers {
 
   private static final String STATE = "OidcClient$stateSessionParameter";
   private static final URI OBJECT = URI.create("token:of-the-provider");
-
-  private final AppliedLog log = new AppliedLog();
 
   @Before
   @Override

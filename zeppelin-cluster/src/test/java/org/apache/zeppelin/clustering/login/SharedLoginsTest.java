@@ -18,15 +18,11 @@ import org.apache.shiro.session.mgt.SimpleSession;
 import org.apache.shiro.session.mgt.ValidatingSession;
 import org.apache.shiro.subject.PrincipalCollection;
 import org.apache.shiro.subject.SimplePrincipalCollection;
-import org.apache.zeppelin.clustering.Slow;
-import org.apache.zeppelin.clustering.interpreters.TestNodes;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataUnavailableException;
 import org.junit.Test;
-import org.junit.experimental.categories.Category;
 
 /** Shiro's sessions on three servers. */
-@Category(Slow.class)
 public class SharedLoginsTest extends LoginServers {
 
   @Test
@@ -110,7 +106,7 @@ public class SharedLoginsTest extends LoginServers {
   }
 
   @Test
-  public void theUseOfASessionIsWrittenOncePerMinute() throws Exception {
+  public void theUseOfASessionIsWrittenOncePerMinute() {
     Serializable id = login(0, "ann");
     long before = entries("login/").get(0).getVersion();
     Date start = sessions(0).readSession(id).getLastAccessTime();
@@ -121,11 +117,8 @@ public class SharedLoginsTest extends LoginServers {
         sessions(0).readSession(id).getLastAccessTime().getTime());
 
     use(0, id, new Date(start.getTime() + TOUCH_MILLIS));
-    TestNodes.await(
-        "the use is visible on another server",
-        () ->
-            sessions(2).readSession(id).getLastAccessTime().getTime()
-                == start.getTime() + TOUCH_MILLIS);
+    assertEquals(
+        start.getTime() + TOUCH_MILLIS, sessions(2).readSession(id).getLastAccessTime().getTime());
   }
 
   private void use(int server, Serializable id, Date when) {
@@ -135,7 +128,7 @@ public class SharedLoginsTest extends LoginServers {
   }
 
   @Test
-  public void onlySessionsThatNoServerUsesExpire() throws Exception {
+  public void onlySessionsThatNoServerUsesExpire() {
     Serializable id = login(0, "ann");
     long timeout = sessions(1).readSession(id).getTimeout();
     wallClock.addAndGet(timeout + CLOCKS_MILLIS);
@@ -148,11 +141,8 @@ public class SharedLoginsTest extends LoginServers {
 
     // The session was used on another server before this server reports its end, so it stays.
     use(2, id, new Date(wallClock.get()));
-    TestNodes.await(
-        "the use is written",
-        () ->
-            entries("login/").get(0).getValue().getLogin().getLastAccessMillis()
-                == wallClock.get());
+    assertEquals(
+        wallClock.get(), entries("login/").get(0).getValue().getLogin().getLastAccessMillis());
     sessions(1).update(idle);
     sessions(1).delete(idle);
     assertTrue(knows(1, id));
@@ -191,8 +181,7 @@ public class SharedLoginsTest extends LoginServers {
   public void withoutAMajorityLoginsAreNotAccepted() {
     Serializable id = login(0, "ann");
     String ticket = ticket(0, "ann", id);
-    nodes.get(1).crash();
-    nodes.get(2).crash();
+    loseMajority();
     LoginUnavailableException thrown =
         assertThrows(LoginUnavailableException.class, () -> sessions(0).readSession(id));
     assertEquals(503, thrown.getCode());
@@ -211,8 +200,7 @@ public class SharedLoginsTest extends LoginServers {
     Serializable bob = login(1, "bob");
     Serializable cleo = login(0, "cleo");
     assertEquals("logins that server 0 has applied", 3, entries("login/").size());
-    nodes.get(1).crash();
-    nodes.get(2).crash();
+    loseMajority();
     readsStatus = true;
     assertTrue(knows(0, ann));
     use(0, ann, new Date(wallClock.get() + TOUCH_MILLIS));
@@ -232,8 +220,7 @@ public class SharedLoginsTest extends LoginServers {
   @Test
   public void aLoginThatWasNotCommittedIsNotValid() {
     Serializable id = sessions(0).create(new SimpleSession());
-    nodes.get(1).crash();
-    nodes.get(2).crash();
+    loseMajority();
     SimpleSession session = (SimpleSession) sessions(0).readSession(id);
     session.setAttribute(PRINCIPALS, new SimplePrincipalCollection("ann", "ini"));
     session.setAttribute(AUTHENTICATED, true);

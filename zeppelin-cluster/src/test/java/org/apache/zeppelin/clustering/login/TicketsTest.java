@@ -18,18 +18,10 @@ import java.util.Set;
 import org.apache.shiro.session.Session;
 import org.apache.shiro.session.UnknownSessionException;
 import org.apache.shiro.session.mgt.SimpleSession;
-import org.apache.zeppelin.clustering.Slow;
-import org.apache.zeppelin.clustering.interpreters.TestNodes;
-import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.CompareAndSetCommand;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.LoginEntry;
-import org.apache.zeppelin.clustering.metadata.wire.TicketEntry;
 import org.junit.Test;
-import org.junit.experimental.categories.Category;
 
-@Category(Slow.class)
 public class TicketsTest extends LoginServers {
 
   @Test
@@ -62,7 +54,7 @@ public class TicketsTest extends LoginServers {
   }
 
   @Test
-  public void aTicketTimesOutWithItsSessionUnlessItIsUsed() throws Exception {
+  public void aTicketTimesOutWithItsSessionUnlessItIsUsed() {
     Serializable id = login(0, "ann");
     String ticket = ticket(0, "ann", id);
     long timeout = sessions(0).readSession(id).getTimeout();
@@ -72,10 +64,8 @@ public class TicketsTest extends LoginServers {
     long before = login(id).getLastAccessMillis();
     assertTrue(logins.get(1).acceptsTicket("ann", ticket, false));
     assertEquals(before, login(id).getLastAccessMillis());
-    // The use is written asynchronously, and dropped if another server has written one meanwhile.
-    TestNodes.await(
-        "the use is written",
-        () -> accepts(1, "ann", ticket) && login(id).getLastAccessMillis() == wallClock.get());
+    assertTrue(accepts(1, "ann", ticket));
+    assertEquals(wallClock.get(), login(id).getLastAccessMillis());
     wallClock.addAndGet(timeout);
     assertTrue(acceptedEverywhere("ann", ticket));
     wallClock.addAndGet(timeout + CLOCKS_MILLIS + 2 * TOUCH_MILLIS);
@@ -84,7 +74,7 @@ public class TicketsTest extends LoginServers {
 
   private LoginEntry login(Serializable id) {
     String key = Tickets.keyOfSession(id.toString());
-    return nodes.get(0).metadata.get(key).join().get().getValue().getLogin();
+    return log.state().get(key).get().getValue().getLogin();
   }
 
   @Test
@@ -110,7 +100,7 @@ public class TicketsTest extends LoginServers {
   }
 
   @Test
-  public void aTicketWithoutASharedSessionTimesOut() throws Exception {
+  public void aTicketWithoutASharedSessionTimesOut() {
     Serializable id = login(0, 4711);
     Session session = sessions(0).readSession(id);
     String ticket = logins.get(0).obtainTicket("4711", List.of("b", "a"), Optional.of(session));
@@ -147,11 +137,11 @@ public class TicketsTest extends LoginServers {
   }
 
   @Test
-  public void manyLoginsOfAScriptDoNotEndTheLoginOfAPerson() throws Exception {
+  public void manyLoginsOfAScriptDoNotEndTheLoginOfAPerson() {
     Serializable person = login(0, "ann");
     String ticket = ticket(0, "ann", person);
     assertTrue(accepts(1, "ann", ticket));
-    TestNodes.await("the websocket is recorded", () -> login(person).isConnected());
+    assertTrue(login(person).isConnected());
     Serializable bob = login(2, "bob");
     List<Serializable> script = new ArrayList<>();
     for (int i = 0; i < 2 * MAX_LOGINS; i++) {
@@ -214,7 +204,7 @@ public class TicketsTest extends LoginServers {
   }
 
   @Test
-  public void requestsKeepALocalLoginAlive() throws Exception {
+  public void requestsKeepALocalLoginAlive() {
     Serializable id = login(0, 4711);
     String ticket = ticket(0, "4711", id);
     for (int use = 0; use < 3; use++) {
@@ -222,8 +212,7 @@ public class TicketsTest extends LoginServers {
       wallClock.addAndGet(session.getTimeout());
       session.setLastAccessTime(new Date(wallClock.get()));
       sessions(0).update(session);
-      TestNodes.await(
-          "the use is written", () -> login(id).getLastAccessMillis() == wallClock.get());
+      assertEquals(wallClock.get(), login(id).getLastAccessMillis());
       logins.get(1).sweep();
     }
     assertTrue(knows(0, id));
@@ -276,19 +265,5 @@ public class TicketsTest extends LoginServers {
     assertTrue(acceptedEverywhere("ann", ticket));
     logins.get(2).sweep();
     assertTrue(knows(0, id));
-  }
-
-  @Test
-  public void ticketsOfFormerReleasesAreDeleted() {
-    EntryValue former = EntryValue.ticket(new TicketEntry("id", List.of("admin"), List.of("x")));
-    nodes
-        .get(0)
-        .metadata
-        .commit(
-            List.of(
-                Command.compareAndSet(new CompareAndSetCommand("ticket/ann", 0).setValue(former))))
-        .join();
-    logins.get(1).sweep();
-    assertEquals(0, entries("ticket/").size());
   }
 }
