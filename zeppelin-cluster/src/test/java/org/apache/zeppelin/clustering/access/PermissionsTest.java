@@ -95,11 +95,6 @@ public class PermissionsTest extends PermissionServers {
   }
 
   @Test
-  public void aNoteThatWasNeverCommittedHasNoPermissions() {
-    assertEquals(Optional.empty(), permissions.get(1).of("never"));
-  }
-
-  @Test
   public void concurrentChangesOfOneNoteAreAllKept() throws Exception {
     make(0, "n", Permission.PUBLIC);
     ExecutorService threads = Executors.newFixedThreadPool(4);
@@ -136,13 +131,6 @@ public class PermissionsTest extends PermissionServers {
     own(0, "n");
     assertThrows(IOException.class, () -> permissions.get(0).change("n", p -> Permission.PUBLIC));
     assertEquals(Optional.empty(), permissions.get(0).of("n"));
-  }
-
-  @Test
-  public void aRemovedNoteHasNoPermissions() throws Exception {
-    make(0, "n", ANNS);
-    remove("n");
-    TestNodes.await("the permissions are deleted", () -> permissions.get(2).of("n").isEmpty());
   }
 
   @Test

@@ -25,11 +25,13 @@ import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.CredentialEntry;
+import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.junit.After;
 import org.junit.Before;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.experimental.categories.Category;
+import org.junit.function.ThrowingRunnable;
 import org.junit.rules.TemporaryFolder;
 
 /** Three servers with real Raft that share the credentials of users. */
@@ -176,8 +178,11 @@ public class SharedCredentialsTest {
     put(0, "ann", "db", "v");
     nodes.get(1).crash();
     nodes.get(2).crash();
-    assertThrows(IOException.class, () -> shared.get(0).of("ann"));
-    assertThrows(IOException.class, () -> put(0, "ann", "db", "w"));
+    // Together, because each waits for the timeout.
+    DaemonThreads.forEach(
+        "user",
+        List.<ThrowingRunnable>of(() -> shared.get(0).of("ann"), () -> put(0, "ann", "db", "w")),
+        call -> assertThrows(IOException.class, call));
   }
 
   @Test

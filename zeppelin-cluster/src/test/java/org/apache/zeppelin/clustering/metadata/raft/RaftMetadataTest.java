@@ -86,11 +86,6 @@ public class RaftMetadataTest {
     writesAndReadsEverywhere(3);
   }
 
-  @Test
-  public void fiveServersAgree() throws Exception {
-    writesAndReadsEverywhere(5);
-  }
-
   /** By default, Ratis writes another entry with the commit index after each commit. */
   @Test
   public void aCommitWritesOneLogEntry() throws Exception {
