@@ -86,6 +86,7 @@ public final class TestNode {
             .with(Settings.BIND, "localhost")
             .with(Settings.DIR, dir)
             .with(Settings.NAME, "test")
+            .with(MetadataServer.FIRST_ELECTION_MS, 150)
             .with(Settings.REQUEST_TIMEOUT_MS, 5_000);
     this.metadataServer = memory == null ? new MetadataServer(raft, Optional.empty()) : null;
     this.leader = new LeaderSessions(SERVER_SETTINGS, new ConnectProbe(500));

@@ -22,6 +22,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Fixed;
 import org.apache.zeppelin.clustering.config.ServerIds;
+import org.apache.zeppelin.clustering.config.Setting;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.files.DurableFiles;
 import org.apache.zeppelin.clustering.metadata.Blocking;
@@ -47,6 +48,9 @@ import org.slf4j.LoggerFactory;
  * started again.
  */
 public final class MetadataServer implements AutoCloseable {
+
+  /** Tests shorten the election timeout until the first leader; 0 keeps the usual one. */
+  public static final Setting<Integer> FIRST_ELECTION_MS = Setting.fixed(0);
 
   private static final Logger LOG = LoggerFactory.getLogger(MetadataServer.class);
 

@@ -127,6 +127,12 @@ final class RaftOptions {
         properties,
         TimeDuration.valueOf(
             settings.get(Settings.ELECTION_TIMEOUT_MAX_MS), TimeUnit.MILLISECONDS));
+    TimeDuration first =
+        TimeDuration.valueOf(settings.get(MetadataServer.FIRST_ELECTION_MS), TimeUnit.MILLISECONDS);
+    if (first.getDuration() > 0) {
+      RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, first);
+      RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, first.multiply(2));
+    }
     // A server that was away must not depose a leader that the others can reach.
     RaftServerConfigKeys.LeaderElection.setPreVote(properties, true);
     // After the loss of its majority, a leader cannot stand for election for this time. The default

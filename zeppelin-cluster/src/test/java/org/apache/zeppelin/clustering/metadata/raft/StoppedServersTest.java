@@ -99,6 +99,7 @@ public class StoppedServersTest {
                 3,
                 settings ->
                     settings
+                        .with(MetadataServer.FIRST_ELECTION_MS, 1_000)
                         .with(Settings.ELECTION_TIMEOUT_MIN_MS, 12_000)
                         .with(Settings.ELECTION_TIMEOUT_MAX_MS, 13_000))
             .startAll()) {
