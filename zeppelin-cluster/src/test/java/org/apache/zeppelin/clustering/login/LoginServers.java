@@ -22,6 +22,8 @@ import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Fixed;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.AppliedLog;
+import org.apache.zeppelin.clustering.metadata.Commands;
+import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.junit.Before;
@@ -63,6 +65,7 @@ abstract class LoginServers {
 
   @Before
   public void up() {
+    log.commit(Commands.raise(Format.UNDERSTOOD, "test"));
     for (int i = 0; i < 3; i++) {
       Metadata server = log.server(true);
       doAnswer(
