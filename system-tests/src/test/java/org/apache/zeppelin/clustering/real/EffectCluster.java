@@ -185,10 +185,13 @@ final class EffectCluster implements AutoCloseable {
             .replace("JOURNAL", journal.toString());
   }
 
-  /** A paragraph that calls {@code z.run}, for an interpreter with a queue. */
+  /**
+   * A paragraph of this note that calls {@code z.run}, for an interpreter with a queue. Python's own
+   * {@code z.run} fails on a plain Zeppelin too, because the thread of Py4J has no context.
+   */
   String call(String interpreter, String note, List<String> ids) {
     return ids.stream()
-        .map(id -> real ? "z.run('" + note + "', '" + id + "')" : "call " + note + " " + id)
+        .map(id -> real ? "z.z.run('" + id + "')" : "call " + note + " " + id)
         .collect(Collectors.joining("\n", "%" + interpreter + "\n", ""));
   }
 
