@@ -26,14 +26,8 @@ class SharedServers extends ExternalResource {
   /** Two suites run at a time. No case depends on warming, or on a note that stays. */
   private static final Launcher LAUNCHER = Launcher.with(Unusual.LONG_ELECTIONS);
 
-  static final SharedServers THREE =
-      new SharedServers(
-          "zeppelin.jobmanager.enable=true",
-          "zeppelin.cluster.note.idle.ms=3000",
-          "zeppelin.cluster.placement.threshold.together=1");
-
   /** Servers with the usual settings. */
-  static final SharedServers USUAL = new SharedServers();
+  static final SharedServers THREE = new SharedServers();
 
   static final int SERVERS = 3;
 
