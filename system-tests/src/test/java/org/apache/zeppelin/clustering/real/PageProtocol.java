@@ -26,7 +26,7 @@ final class PageProtocol {
 
   private final String id = UUID.randomUUID().toString().replace("-", "");
   private final Map<String, String> texts = new HashMap<>();
-  private final Map<String, String> parts = new HashMap<>();
+  private final Map<String, StringBuilder> parts = new HashMap<>();
   private final Map<Long, CompletableFuture<Long>> unsaved = new HashMap<>();
   private CompletableFuture<Long> done = CompletableFuture.completedFuture(0L);
   private CompletableFuture<Long> saved = done;
@@ -87,11 +87,11 @@ final class PageProtocol {
       beats++;
     } else if (text.startsWith("+") || text.startsWith(".")) {
       String[] part = text.substring(1).split(" ", 2);
-      parts.merge(part[0], part[1], String::concat);
+      parts.computeIfAbsent(part[0], any -> new StringBuilder()).append(part[1]);
       if (text.startsWith("+")) {
         return Optional.empty();
       }
-      message = parts.remove(part[0]);
+      message = parts.remove(part[0]).toString();
     }
     if (message.equals(PageLinks.REOPEN)) {
       throw failure(message);

@@ -79,11 +79,17 @@ public final class StartBench {
 
   private static final int SERVERS = 3;
   private static final int OWNER = 1;
+  private static final int MAX_FAILURES = 5;
   private static final int SHORT_RUNS = 40;
   private static final int SHORT_RUN_SECONDS = 10;
+  private static final int RUN_ALL_SECONDS = 30;
   private static final int SETTLING_RUNS = 1_500;
   private static final int TABLE_CHARS = 50_000;
-  private static final int OPENINGS = 9;
+  private static final int OPENINGS = 25;
+
+  /** Outlasts the sleep of a plain Zeppelin between two paragraphs. */
+  private static final int PAUSE_MILLIS = 150;
+
   private static final int WARM_RUNS = 100;
   private static final int SHORT_READING_SECONDS = 5;
   private static final int LONG_READING_SECONDS = 60;
@@ -237,12 +243,12 @@ public final class StartBench {
       try {
         measure(row);
       } catch (IOException e) {
-        if (!plain) {
+        if (!plain || failures == MAX_FAILURES) {
           throw e;
         }
         failures++;
         System.err.println("Repeating the row " + row + ": " + e + "; cause: " + e.getCause());
-        measure(row);
+        measureWhole(row);
       }
     }
 
@@ -270,7 +276,7 @@ public final class StartBench {
           runAll(Figure.ALL_MD, ShortText.MD);
           break;
         case SETTLED:
-          for (int runs = 0; runs < SETTLING_RUNS + SHORT_RUNS; runs += SHORT_RUNS) {
+          while (marks < SETTLING_RUNS + SHORT_RUNS) {
             runAll(Figure.SETTLED, ShortText.CODE);
           }
           break;
@@ -339,10 +345,10 @@ public final class StartBench {
     /** Returns the median of the runs, which follow one that may have to start the process. */
     private double repeated(ShortText kind, int server, int runs)
         throws IOException, InterruptedException {
-      return repeated(new Page(List.of(kind.text(WORD))), kind, server, runs);
+      return repeated(new Page(List.of(kind.text(WORD))), kind, server, runs, 0);
     }
 
-    private double repeated(Page page, ShortText kind, int server, int runs)
+    private double repeated(Page page, ShortText kind, int server, int runs, int pause)
         throws IOException, InterruptedException {
       try (Watcher user = page.open(server)) {
         page.runFirst(user, kind.text(WORD));
@@ -350,6 +356,7 @@ public final class StartBench {
         for (int i = 0; i < runs; i++) {
           String mark = "mark-" + ++marks;
           CompletableFuture<Long> shown = user.next(PARAGRAPH, FINISHED, kind.shown(mark));
+          TimeUnit.MILLISECONDS.sleep(pause);
           long begin = System.nanoTime();
           Watcher.at(user.done());
           user.run(page.id, page.paragraphs.get(0), kind.text(mark));
@@ -363,7 +370,7 @@ public final class StartBench {
     private void large(int megabytes, Figure edit, Figure run, Figure open)
         throws IOException, InterruptedException {
       Page page = new Page(noteWithTables(megabytes), List.of(ShortText.CODE.text(WORD)));
-      millis.put(run, repeated(page, ShortText.CODE, browser, SHORT_RUNS));
+      millis.put(run, repeated(page, ShortText.CODE, browser, SHORT_RUNS, PAUSE_MILLIS));
       try (Watcher user = page.open(browser)) {
         long[] edits = new long[SHORT_RUNS];
         for (int i = 0; i < edits.length; i++) {
@@ -378,8 +385,7 @@ public final class StartBench {
         long[] openings = new long[OPENINGS];
         for (int i = 0; i < openings.length; i++) {
           long begin = System.nanoTime();
-          user.open(page.id);
-          openings[i] = System.nanoTime() - begin;
+          openings[i] = user.open(page.id) - begin;
         }
         millis.put(open, new Samples(openings).median());
       }
@@ -418,6 +424,7 @@ public final class StartBench {
         CompletableFuture<Long> shown = user.next(FINISHED, kind.shown("mark-" + marks));
         long begin = System.nanoTime();
         user.runAll(page.id, page.paragraphs, texts);
+        shown.orTimeout(RUN_ALL_SECONDS, TimeUnit.SECONDS);
         millis.put(figure, ServedNote.millis(Watcher.at(shown) - begin));
         page.check(user, browser, results);
       }

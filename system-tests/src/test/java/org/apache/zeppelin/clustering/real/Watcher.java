@@ -101,13 +101,13 @@ final class Watcher implements AutoCloseable {
         .getAsJsonObject("note");
   }
 
-  /** Opens the note and waits until the browser has received it. */
-  void open(String noteId) throws IOException, InterruptedException {
+  /** Opens the note, and returns when it arrived ({@link System#nanoTime}). */
+  long open(String noteId) throws IOException, InterruptedException {
     CompletableFuture<Long> open = next("\"op\":\"NOTE\"", noteId);
     JsonObject note = new JsonObject();
     note.addProperty("id", noteId);
     say("GET_NOTE", note);
-    at(open);
+    return at(open);
   }
 
   /** Sends a new text of the paragraph, as the page does shortly after the user has typed. */
