@@ -242,7 +242,12 @@ final class StorageDirectory {
       throw new MetadataException("Cannot set the permissions in " + raftDir() + ": " + e, e);
     }
     if (!Files.exists(home.resolve(MARKER))) {
-      disk.flushPath(logDir());
+      try {
+        disk.flushNames(group);
+        disk.flushNames(raftDir());
+      } catch (IOException e) {
+        throw new MetadataException("Cannot write " + raftDir() + " to disk: " + e, e);
+      }
       writeMarker();
     }
   }
