@@ -17,7 +17,7 @@ with what went in. This takes about five minutes. The exit status is 0 if nothin
   --zeppelin DIR   unpacked binary release, which is not changed (default: Zeppelin 0.10.0, assembled
                    from the Maven repository)
   --from COMMIT    install the module of this commit, such as 69ab17c2, and upgrade it to this build
-                   (default: this build, so that the upgrade is a rolling restart)
+                   (default: the last release)
 USAGE
 }
 

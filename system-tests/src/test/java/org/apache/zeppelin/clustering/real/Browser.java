@@ -20,7 +20,6 @@ public final class Browser implements AutoCloseable {
 
   private final RealCluster cluster;
   private final List<JsonObject> heard = new CopyOnWriteArrayList<>();
-  private final List<Long> arrivals = new CopyOnWriteArrayList<>();
   private final Line line;
 
   private Browser(RealCluster cluster, int server) throws IOException, InterruptedException {
@@ -39,10 +38,7 @@ public final class Browser implements AutoCloseable {
             HttpClient.newHttpClient(),
             url,
             ticket,
-            message -> {
-              arrivals.add(System.nanoTime());
-              heard.add(GSON.fromJson(message, JsonObject.class));
-            });
+            message -> heard.add(GSON.fromJson(message, JsonObject.class)));
   }
 
   /** Connects to a URL with the ticket of a user. */
@@ -136,11 +132,6 @@ public final class Browser implements AutoCloseable {
   /** Returns all messages received so far, in order. */
   public List<JsonObject> messages() {
     return List.copyOf(heard);
-  }
-
-  /** Returns the {@link System#nanoTime} at which the message with this index was received. */
-  long arrivalNanos(int index) {
-    return arrivals.get(index);
   }
 
   /** Returns the data of all messages with this operation so far, in order. */

@@ -21,8 +21,8 @@ import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
 
 /**
- * Tests that interpreters get the time to close, whatever ends their process. Each cause has its own
- * setting and process, and all run at the same time on one server.
+ * Tests that interpreters get the time to close, whatever ends their process. Each cause has its
+ * own setting and process, and all run at the same time on one server.
  */
 public class ClosingCases {
 

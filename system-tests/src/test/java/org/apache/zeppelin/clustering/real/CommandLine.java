@@ -40,7 +40,9 @@ final class CommandLine {
   static int runHere(List<String> arguments, Writer out, Writer err) throws IOException {
     try {
       Method create =
-          jar().loadClass("org.apache.zeppelin.clustering.cli.Main").getDeclaredMethod("commandLine");
+          jar()
+              .loadClass("org.apache.zeppelin.clustering.cli.Main")
+              .getDeclaredMethod("commandLine");
       create.setAccessible(true);
       Object line = create.invoke(null);
       line.getClass().getMethod("setOut", PrintWriter.class).invoke(line, new PrintWriter(out));

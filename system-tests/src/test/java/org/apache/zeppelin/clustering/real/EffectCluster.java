@@ -186,8 +186,8 @@ final class EffectCluster implements AutoCloseable {
   }
 
   /**
-   * A paragraph of this note that calls {@code z.run}, for an interpreter with a queue. Python's own
-   * {@code z.run} fails on a plain Zeppelin too, because the thread of Py4J has no context.
+   * A paragraph of this note that calls {@code z.run}, for an interpreter with a queue. Python's
+   * own {@code z.run} fails on a plain Zeppelin too, because the thread of Py4J has no context.
    */
   String call(String interpreter, String note, List<String> ids) {
     return ids.stream()

@@ -206,8 +206,7 @@ public class HiddenSecretCases {
   }
 
   /** Runs nothing unless the accounts, homes and Zeppelin's files are those of the machine. */
-  private static String asRoot(String commands)
-      throws IOException, InterruptedException {
+  private static String asRoot(String commands) throws IOException, InterruptedException {
     return Shell.run(
         RealCluster.machineScript(),
         "run-as-root",

@@ -25,8 +25,7 @@ final class LoginServers extends SharedServers {
       "[users]\nann = spring, role1\nbob = autumn, role2\ncat = winter, role1\n"
           + "dan = summer, admin\neve = rain, role1\nfay = snow\n";
   private static final String RULES =
-      "[roles]\nrole1 = *\nrole2 = *\nadmin = *\n"
-          + "[urls]\n/api/version = anon\n/** = authc\n";
+      "[roles]\nrole1 = *\nrole2 = *\nadmin = *\n" + "[urls]\n/api/version = anon\n/** = authc\n";
 
   private LoginServers() {}
 

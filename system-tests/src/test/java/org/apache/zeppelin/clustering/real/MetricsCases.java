@@ -36,7 +36,7 @@ public class MetricsCases {
   @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
 
   private static final HttpClient HTTP = HttpClient.newHttpClient();
-  
+
   private final RealCluster cluster = SHARED.cluster();
 
   private static String drainOfThird() {
@@ -184,8 +184,7 @@ public class MetricsCases {
   }
 
   /** Waits, because Prometheus drops the values of a server that answers one request late. */
-  private void awaitSum(Prometheus prometheus, String metric, String condition)
-      throws Exception {
+  private void awaitSum(Prometheus prometheus, String metric, String condition) throws Exception {
     String query = "sum(%1$s) %2$s and count(%1$s) == %3$d";
     cluster.await(
         "sum of " + metric + " " + condition,

@@ -77,10 +77,14 @@ public class OldNotesIT {
     Path shiro = FOLDER.newFile().toPath();
     Logins.write(shiro);
     String[] options = {
-      "--shiro", shiro.toString(),
-      "--set", "zeppelin.cluster.notes.storage=auto",
-      "--set", "zeppelin.notebook.cron.enable=true",
-      "--set", "1:" + RemoteConfigStorage.SETTING
+      "--shiro",
+      shiro.toString(),
+      "--set",
+      "zeppelin.cluster.notes.storage=auto",
+      "--set",
+      "zeppelin.notebook.cron.enable=true",
+      "--set",
+      "1:" + RemoteConfigStorage.SETTING
     };
     // No case needs a process.
     cluster = Launcher.with(Unusual.NO_WARMING, Unusual.LONG_ELECTIONS).up(dir, 2, options);

@@ -54,12 +54,18 @@ public class OldServerIT {
     RealCluster planned =
         Launcher.with(Unusual.NO_WARMING, Unusual.LONG_ELECTIONS).plan(dir, 3, Map.of());
     String[] options = {
-      "--zeppelin", RELEASE.isEmpty() ? Released.build("build-zeppelin-0.10.0.sh") : RELEASE,
-      "--shiro", shiro.toString(),
-      "--set", RealCluster.SHARED_STORAGE,
-      "--set", "zeppelin.cluster.addr=" + planned.id(1) + "," + planned.id(2),
-      "--set", "3:zeppelin.cluster.addr=",
-      "--set", "3:zeppelin.notebook.dir=" + FOLDER.newFolder()
+      "--zeppelin",
+      RELEASE.isEmpty() ? Released.build("build-zeppelin-0.10.0.sh") : RELEASE,
+      "--shiro",
+      shiro.toString(),
+      "--set",
+      RealCluster.SHARED_STORAGE,
+      "--set",
+      "zeppelin.cluster.addr=" + planned.id(1) + "," + planned.id(2),
+      "--set",
+      "3:zeppelin.cluster.addr=",
+      "--set",
+      "3:zeppelin.notebook.dir=" + FOLDER.newFolder()
     };
     cluster = planned.launch(3, options);
     logIn();

@@ -124,8 +124,7 @@ public class OrdinaryMachineCases {
     }
   }
 
-  private void awaitEndOfFlood(Browser browser, String paragraph, int times)
-      throws Exception {
+  private void awaitEndOfFlood(Browser browser, String paragraph, int times) throws Exception {
     cluster.await(
         "the last line",
         () -> browser.pieces(paragraph).stream().filter(text -> text.endsWith("last\n")).count(),

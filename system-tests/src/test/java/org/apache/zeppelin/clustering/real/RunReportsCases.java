@@ -261,7 +261,16 @@ public class RunReportsCases {
     String paragraph = bob.paragraph(1, note, "%sample echo word ${word=own}");
     String login = "--login=" + file("parameters-login", "bob:s3cret-b");
     CommandLine.run(
-        cluster, 2, "runs", note, "--start", "--wait", "--param", "word=given", "--timeout=60", login);
+        cluster,
+        2,
+        "runs",
+        note,
+        "--start",
+        "--wait",
+        "--param",
+        "word=given",
+        "--timeout=60",
+        login);
     assertContains(bob.paragraphOf(1, note, paragraph).get("results").toString(), "word given");
 
     runToItsEnd(note);

@@ -62,8 +62,7 @@ public class SettingsCases {
    * The setting from the list of the server, or null. A request for one unknown setting would get a
    * 404 without a body.
    */
-  private JsonObject listed(int server, String name)
-      throws IOException, InterruptedException {
+  private JsonObject listed(int server, String name) throws IOException, InterruptedException {
     for (JsonElement each : cluster.get(server, "/interpreter/setting").getAsJsonArray()) {
       if (each.getAsJsonObject().get("id").getAsString().equals(name)) {
         return each.getAsJsonObject();
@@ -148,8 +147,7 @@ public class SettingsCases {
     }
   }
 
-  private boolean hasRepository(int server, String id)
-      throws IOException, InterruptedException {
+  private boolean hasRepository(int server, String id) throws IOException, InterruptedException {
     for (JsonElement each : cluster.get(server, "/interpreter/repository").getAsJsonArray()) {
       if (each.getAsJsonObject().get("id").getAsString().equals(id)) {
         return true;

@@ -25,8 +25,8 @@ import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
 
 /**
- * Tests state that plain Zeppelin keeps on one server: revisions, Helium packages
- * and the folder of notes.
+ * Tests state that plain Zeppelin keeps on one server: revisions, Helium packages and the folder of
+ * notes.
  */
 public class SharedStateCases {
 

@@ -274,7 +274,8 @@ public class SilentMachineCases {
     }
 
     awaitManager3("walled");
-    cluster.await("its memory", () -> cluster.statusOfProcess("walled"), it -> it.has("memoryUsed"));
+    cluster.await(
+        "its memory", () -> cluster.statusOfProcess("walled"), it -> it.has("memoryUsed"));
     assertEquals("42", new Started(1, note, get("walled")).awaitEnd("FINISHED"));
   }
 

@@ -73,14 +73,16 @@ public class SurroundingsCases {
 
   @Test
   public void aFailedRequestTakesNoServerOutOfNginx() throws Exception {
-    try (Balancer nginx = Balancer.nginx(LocalProgram.require("nginx"), cluster, SERVERS, folder())) {
+    try (Balancer nginx =
+        Balancer.nginx(LocalProgram.require("nginx"), cluster, SERVERS, folder())) {
       bothServersStayIn(nginx);
     }
   }
 
   @Test
   public void aFailedRequestTakesNoServerOutOfHaproxy() throws Exception {
-    try (Balancer haproxy = Balancer.haproxy(LocalProgram.require("haproxy"), cluster, SERVERS, folder())) {
+    try (Balancer haproxy =
+        Balancer.haproxy(LocalProgram.require("haproxy"), cluster, SERVERS, folder())) {
       bothServersStayIn(haproxy);
     }
   }
@@ -110,7 +112,8 @@ public class SurroundingsCases {
   }
 
   @Test
-  public void aServerStartsWithoutTheNameOfAnotherWhichReturnsElsewhereWithHttps() throws Exception {
+  public void aServerStartsWithoutTheNameOfAnotherWhichReturnsElsewhereWithHttps()
+      throws Exception {
     cluster.script("kill", "2");
     cluster.script("start", "2");
     assertContains(cluster.log(2), "The name node3 in zeppelin.cluster.addr does not resolve");
@@ -160,7 +163,8 @@ public class SurroundingsCases {
   public void aServerWhoseZeppelinDoesNotFitAHookDoesNotStart() throws Exception {
     String other = UnfitZeppelin.create(folder());
     String said =
-        assertThrows(IOException.class, () -> startThird("127.0.0.1", Map.of(), "--zeppelin", other))
+        assertThrows(
+                IOException.class, () -> startThird("127.0.0.1", Map.of(), "--zeppelin", other))
             .getMessage();
     assertContains(said, "cannot hook into " + UnfitZeppelin.CHANGED);
     assertContains(said, "remove zeppelin.cluster.addr");
@@ -169,12 +173,18 @@ public class SurroundingsCases {
   /** The settings of server 3 for HTTPS and a context path. */
   private static Map<String, String> https(Path keys) {
     return Map.of(
-        "zeppelin.server.context.path", "/team/zeppelin",
-        "zeppelin.ssl", "true",
-        "zeppelin.server.ssl.port", String.valueOf(URI.create(cluster.url(3)).getPort()),
-        "zeppelin.ssl.keystore.path", keys.toString(),
-        "zeppelin.ssl.keystore.type", "PKCS12",
-        "zeppelin.ssl.keystore.password", PASSWORD);
+        "zeppelin.server.context.path",
+        "/team/zeppelin",
+        "zeppelin.ssl",
+        "true",
+        "zeppelin.server.ssl.port",
+        String.valueOf(URI.create(cluster.url(3)).getPort()),
+        "zeppelin.ssl.keystore.path",
+        keys.toString(),
+        "zeppelin.ssl.keystore.type",
+        "PKCS12",
+        "zeppelin.ssl.keystore.password",
+        PASSWORD);
   }
 
   /** Changes the configurations as their comments say. Only server 3 fits them. */

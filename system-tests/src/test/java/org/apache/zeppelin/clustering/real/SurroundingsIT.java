@@ -37,7 +37,8 @@ public class SurroundingsIT {
               Files.writeString(
                   files.newFile().toPath(),
                   "networkaddress.cache.ttl=1\nnetworkaddress.cache.negative.ttl=1\n");
-          String names = " -Djdk.net.hosts.file=" + hosts() + " -Djava.security.properties=" + cache;
+          String names =
+              " -Djdk.net.hosts.file=" + hosts() + " -Djava.security.properties=" + cache;
           return Map.of(
               "ZEPPELIN_JAVA_OPTS", RealCluster.FAST_START + names,
               "ZEPPELIN_INTP_JAVA_OPTS", RealCluster.FAST_START + names);

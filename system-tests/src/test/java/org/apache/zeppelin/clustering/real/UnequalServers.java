@@ -88,7 +88,10 @@ final class UnequalServers extends SharedServers {
     runner = Files.writeString(files.newFile("runner.sh").toPath(), RUNNER);
     Files.setPosixFilePermissions(runner, PosixFilePermissions.fromString("rwxr-xr-x"));
     return settingsAnd(
-        "--interpreter", SparkCases.INTERPRETER, "--set", "zeppelin.interpreter.remoterunner=" + runner);
+        "--interpreter",
+        SparkCases.INTERPRETER,
+        "--set",
+        "zeppelin.interpreter.remoterunner=" + runner);
   }
 
   @Override

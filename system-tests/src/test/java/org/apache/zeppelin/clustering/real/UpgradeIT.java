@@ -79,8 +79,7 @@ public class UpgradeIT {
               assertTrue(reason, reason.contains("was restarted"));
             }
           });
-      assertTrue(
-          "the directory is still in use", contains(notes, upgrade.lastEdit()));
+      assertTrue("the directory is still in use", contains(notes, upgrade.lastEdit()));
       assertProcessesKept(pid);
       assertEquals(warmPid, bob.run(1, "%warm pid").success());
       assertFalse(ann.statusOfProcess("warm").get("warm").getAsBoolean());

@@ -128,8 +128,7 @@ public class VisitsCases {
         owned -> !owned.contains(note));
   }
 
-  private List<String> awaitParagraphs(String note, String status, int count)
-      throws Exception {
+  private List<String> awaitParagraphs(String note, String status, int count) throws Exception {
     return cluster.await(
         count + " paragraphs with status " + status,
         () -> {

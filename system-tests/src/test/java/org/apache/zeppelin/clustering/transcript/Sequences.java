@@ -81,11 +81,14 @@ final class Sequences implements AutoCloseable {
     site.prepare();
   }
 
-  /** Plays {@link LoginScenario}, which needs servers without notes, and returns the differences. */
+  /**
+   * Plays {@link LoginScenario}, which needs servers without notes, and returns the differences.
+   */
   List<Difference> playLogins() throws Exception {
     List<Transcript> transcripts = new ArrayList<>();
     for (Site site : sites) {
-      transcripts.add(new LoginScenario(Duration.ofNanos(patienceNanos)).play(site.stage, null, out));
+      transcripts.add(
+          new LoginScenario(Duration.ofNanos(patienceNanos)).play(site.stage, null, out));
       site.logIn();
     }
     return Comparison.of(transcripts.get(0), transcripts.get(1));

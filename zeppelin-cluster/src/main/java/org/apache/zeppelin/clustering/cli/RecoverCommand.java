@@ -56,7 +56,6 @@ final class RecoverCommand extends Subcommand {
                 from.toString(),
                 String.valueOf(force)));
     command.addAll(Settings.ADDR.parse(String.join(",", members), from));
-    return new ZeppelinJvm(home == null ? from.getParent() : home)
-        .run(command, "", out());
+    return new ZeppelinJvm(home == null ? from.getParent() : home).run(command, "", out());
   }
 }

@@ -61,7 +61,8 @@ final class SecretSource implements CredentialSource {
     String meant = secret.replaceFirst("^\ufeff", "").replaceAll("\r\n?", "\n").trim();
     return meant.equals(secret)
         ? authority.certify(host)
-        : authority.certify(host, new SecretAuthority(meant.toCharArray(), clusterName, iterations));
+        : authority.certify(
+            host, new SecretAuthority(meant.toCharArray(), clusterName, iterations));
   }
 
   @Override

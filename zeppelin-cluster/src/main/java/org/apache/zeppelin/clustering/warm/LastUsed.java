@@ -37,8 +37,8 @@ public final class LastUsed {
   }
 
   /**
-   * The commands that put it first in the user's list, which drops its oldest. None if it is in
-   * the newer half, so that a note with two interpreters does not commit for each paragraph.
+   * The commands that put it first in the user's list, which drops its oldest. None if it is in the
+   * newer half, so that a note with two interpreters does not commit for each paragraph.
    */
   public static List<Command> add(MetadataView view, String user, UsedInterpreter used) {
     Optional<Entry> entry = view.get(PREFIX + user);

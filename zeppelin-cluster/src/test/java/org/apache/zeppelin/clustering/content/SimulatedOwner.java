@@ -137,7 +137,8 @@ final class SimulatedOwner {
       return false;
     }
     ContentEntry content = base.map(ContentEntry::new).orElseGet(ContentEntry::new);
-    SegmentRef ref = new SegmentRef(new SegmentId(claim, ++number), 1, HashCode.fromBytes(new byte[32]));
+    SegmentRef ref =
+        new SegmentRef(new SegmentId(claim, ++number), 1, HashCode.fromBytes(new byte[32]));
     if (checkpoint) {
       saving = Set.of();
       segment = new SimulatedSegment(ref, revisions(base.get(), older), Set.of(), base, turn);

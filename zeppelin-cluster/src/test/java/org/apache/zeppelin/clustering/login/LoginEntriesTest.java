@@ -24,11 +24,7 @@ public class LoginEntriesTest {
 
   private final Metadata metadata = mock(Metadata.class);
   private final LoginEntries entries =
-      new LoginEntries(
-          metadata,
-          mock(RetryingWriter.class),
-          Config.DEFAULTS,
-          System::nanoTime);
+      new LoginEntries(metadata, mock(RetryingWriter.class), Config.DEFAULTS, System::nanoTime);
 
   /** Otherwise the pages of some hundred users occupy all threads of the web server. */
   @Test(timeout = 60_000)

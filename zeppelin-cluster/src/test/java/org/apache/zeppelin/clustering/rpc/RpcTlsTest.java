@@ -49,7 +49,8 @@ public class RpcTlsTest {
           .with(Settings.RPC_THREADS_MAX, 16);
 
   /** With a short timeout for the handshake. */
-  private static final Config HASTY = LIMITS.with(Fixed.RPC_IDLE_MS, 5_000).with(Fixed.RPC_READ_MS, 500);
+  private static final Config HASTY =
+      LIMITS.with(Fixed.RPC_IDLE_MS, 5_000).with(Fixed.RPC_READ_MS, 500);
 
   private static final String HOST = "localhost";
   private static final String SECRET = "0123456789abcdefghij";

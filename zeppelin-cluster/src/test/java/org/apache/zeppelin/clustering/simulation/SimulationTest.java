@@ -135,7 +135,10 @@ public class SimulationTest {
   @Test
   public void ownStorageShowsAFoldThatLosesANewerPatch() throws Exception {
     assertFinds(
-        StorageScenario.class, FEW_STEPS, " has lost the changes ", "PlantedDefects.foldsUnconditionally");
+        StorageScenario.class,
+        FEW_STEPS,
+        " has lost the changes ",
+        "PlantedDefects.foldsUnconditionally");
   }
 
   @Category(Slow.class)
@@ -238,7 +241,8 @@ public class SimulationTest {
   public void theSameSeedGivesTheSameRun() throws Exception {
     for (Class<? extends LongConsumer> scenario : List.of(Scenario.class, StorageScenario.class)) {
       Outcome first = new Simulation(scenario, STEPS_OF_A_SEED).run(SEED);
-      assertEquals(first.fingerprint, new Simulation(scenario, STEPS_OF_A_SEED).run(SEED).fingerprint);
+      assertEquals(
+          first.fingerprint, new Simulation(scenario, STEPS_OF_A_SEED).run(SEED).fingerprint);
     }
   }
 }

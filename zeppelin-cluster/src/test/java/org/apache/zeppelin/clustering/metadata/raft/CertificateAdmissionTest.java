@@ -54,7 +54,8 @@ public class CertificateAdmissionTest {
             PeerStatus.NOT_LEADING,
             committed,
             true,
-            ClusterIdentity.NONE, DiskState.WORKING));
+            ClusterIdentity.NONE,
+            DiskState.WORKING));
   }
 
   @Test

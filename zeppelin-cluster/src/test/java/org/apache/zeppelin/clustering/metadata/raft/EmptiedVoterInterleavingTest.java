@@ -137,7 +137,8 @@ public class EmptiedVoterInterleavingTest {
           server.leads ? server.term : PeerStatus.NOT_LEADING,
           0,
           !server.log.isEmpty(),
-          ClusterIdentity.NONE, DiskState.WORKING);
+          ClusterIdentity.NONE,
+          DiskState.WORKING);
     }
 
     private void stand(Server candidate) {

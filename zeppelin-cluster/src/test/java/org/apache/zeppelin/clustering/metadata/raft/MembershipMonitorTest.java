@@ -45,7 +45,8 @@ public class MembershipMonitorTest {
         leadingTerm,
         COMMITTED,
         true,
-        ClusterIdentity.NONE, DiskState.WORKING);
+        ClusterIdentity.NONE,
+        DiskState.WORKING);
   }
 
   @Test
@@ -65,12 +66,14 @@ public class MembershipMonitorTest {
   public void theLeaderOfAClusterThatHasJustFormedRemovesNobody() {
     own = ClusterIdentity.NEW.completed(7);
     Membership others = Membership.of(List.of("b:1", "c:1"), List.of());
-    PeerStatus stranger = new PeerStatus("b:1", others, 5, COMMITTED, true, ClusterIdentity.NEW, DiskState.WORKING);
+    PeerStatus stranger =
+        new PeerStatus("b:1", others, 5, COMMITTED, true, ClusterIdentity.NEW, DiskState.WORKING);
     MembershipMonitor membershipMonitor = membershipMonitor(5);
     assertFalse(membershipMonitor.joins(true, List.of(stranger)));
     membershipMonitor.received(stranger);
     assertEquals(0, ended);
-    membershipMonitor.received(new PeerStatus("b:1", others, 5, COMMITTED, true, own, DiskState.WORKING));
+    membershipMonitor.received(
+        new PeerStatus("b:1", others, 5, COMMITTED, true, own, DiskState.WORKING));
     assertEquals(1, ended);
   }
 
@@ -81,7 +84,13 @@ public class MembershipMonitorTest {
     membershipMonitor.received(told(4, "b:1", "c:1"));
     membershipMonitor.received(
         new PeerStatus(
-            "x:1", Membership.of(List.of(), List.of("x:1")), 9, 99, true, ClusterIdentity.NONE, DiskState.WORKING));
+            "x:1",
+            Membership.of(List.of(), List.of("x:1")),
+            9,
+            99,
+            true,
+            ClusterIdentity.NONE,
+            DiskState.WORKING));
     assertTrue(membershipMonitor.gone().isEmpty());
     assertEquals(0, ended);
   }

@@ -13,7 +13,13 @@ public class StartupDecisionTest {
 
   private static PeerStatus told(long term, String... voters) {
     return new PeerStatus(
-        "a", Membership.of(List.of(voters), List.of()), term, 10, term > 0, ClusterIdentity.NONE, DiskState.WORKING);
+        "a",
+        Membership.of(List.of(voters), List.of()),
+        term,
+        10,
+        term > 0,
+        ClusterIdentity.NONE,
+        DiskState.WORKING);
   }
 
   private static final PeerStatus WAITING =
@@ -23,7 +29,8 @@ public class StartupDecisionTest {
           PeerStatus.NOT_LEADING,
           10,
           true,
-          ClusterIdentity.NONE, DiskState.WORKING);
+          ClusterIdentity.NONE,
+          DiskState.WORKING);
 
   private static final PeerStatus FOLLOWER =
       new PeerStatus(
@@ -32,7 +39,8 @@ public class StartupDecisionTest {
           PeerStatus.NOT_LEADING,
           0,
           true,
-          ClusterIdentity.NONE, DiskState.WORKING);
+          ClusterIdentity.NONE,
+          DiskState.WORKING);
 
   @Test
   public void withoutAClusterTheServersFormOne() {

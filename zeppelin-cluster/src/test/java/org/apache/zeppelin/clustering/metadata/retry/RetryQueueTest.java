@@ -172,7 +172,8 @@ public class RetryQueueTest {
   public void aReplacedWriteIsNotAppliedAfterItsSuccessor() throws Exception {
     submit("note/a");
     attempt(1).lose();
-    Await.until("the error is recorded", () -> refusal().endsWith("no majority: server b does not answer"));
+    Await.until(
+        "the error is recorded", () -> refusal().endsWith("no majority: server b does not answer"));
     // The first write is either replaced before its retry, or already retried.
     submit("note/a");
     attempt(2).succeed();
@@ -232,7 +233,8 @@ public class RetryQueueTest {
     submit("note/a");
     assertFalse(refusal().contains("no majority"));
     attempt(1).lose();
-    Await.until("the error is recorded", () -> refusal().endsWith("no majority: server b does not answer"));
+    Await.until(
+        "the error is recorded", () -> refusal().endsWith("no majority: server b does not answer"));
     attempt(2).succeed();
     Await.until("the queue is empty", () -> refusal().contains("(0 writes"));
     assertFalse(refusal().contains("no majority"));
