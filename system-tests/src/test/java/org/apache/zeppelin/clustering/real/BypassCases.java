@@ -57,6 +57,7 @@ public class BypassCases {
     String folder = "kept-" + number;
     String kept = ann.note(1, folder + "/plan");
     Path files = SHARED.dir().resolve("notebook");
+    Path git = Files.createDirectories(files.resolve(".git"));
     String file = folder + "/plan_" + kept + ".zpln";
     cluster.await("the file", () -> Files.exists(files.resolve(file)), there -> there);
     try (Browser browser = Browser.connect(bob, 2)) {
@@ -77,6 +78,7 @@ public class BypassCases {
     }
     assertTrue(Files.exists(files.resolve(file)));
     assertTrue(Files.exists(files.resolve(".zeppelin-cluster")));
+    assertTrue(Files.deleteIfExists(git));
     String path = "/.zeppelin-cluster/x" + number;
     String said = bob.refused(2, "/notebook", Map.of("name", path, "notePath", path));
     assertTrue(said, said.contains("must not begin with a dot"));

@@ -21,7 +21,7 @@ import org.junit.rules.TemporaryFolder;
 
 /**
  * A plain server with local files grows into a cluster of three machines, and its notes keep their
- * results. The notes use Python if the release has it.
+ * results. The notes use a shared process and one per user, which is Python if the release has it.
  */
 public class FirstDayIT {
 
@@ -107,6 +107,7 @@ public class FirstDayIT {
       } else {
         ann.sampleSetting(READER, Map.of());
       }
+      ann.changeOption(1, READER, option -> option.addProperty("perUser", "isolated"));
       ann.await(
           "the setting", () -> ann.setting(1, READER).get("status").getAsString(), "READY"::equals);
       create("file", "42", "%sample cat " + DATA + "put", read("put"));

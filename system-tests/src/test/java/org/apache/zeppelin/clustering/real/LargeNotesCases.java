@@ -176,13 +176,18 @@ public class LargeNotesCases {
     }
   }
 
-  /** The manager of the process, the owner of the note and the page have a server each. */
+  /** The owner of the note is first the manager of the process, and then another server. */
   @Test
   public void aResultOf17MegabytesIsShownByEveryServer() throws Exception {
-    String html = "%html <div>" + "0123456789".repeat(17 * MEGABYTE / 10) + "</div>";
     cluster.run(1, "%sample pid").success();
-    int owner = cluster.manager(1, "sample") % SERVERS + 1;
-    String noteId = cluster.note(owner, "html");
+    int manager = cluster.manager(1, "sample");
+    showLargeResult(manager);
+    showLargeResult(manager % SERVERS + 1);
+  }
+
+  private void showLargeResult(int owner) throws Exception {
+    String html = "%html <div>" + "0123456789".repeat(17 * MEGABYTE / 10) + "</div>";
+    String noteId = cluster.note(owner, "html-" + owner);
     String paragraphId = cluster.paragraph(owner, noteId, "");
     try (Browser browser = Browser.open(cluster, owner % SERVERS + 1, noteId)) {
       browser.run(paragraphId, "%sample echo " + html);

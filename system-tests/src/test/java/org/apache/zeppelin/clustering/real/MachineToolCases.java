@@ -6,6 +6,7 @@ import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertNotEquals;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
+import static org.junit.Assume.assumeTrue;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -73,6 +74,38 @@ public class MachineToolCases {
       }
       assertEquals('x', echo.getInputStream().read());
     }
+  }
+
+  @Test
+  public void fsyncWaitsUntilItsDelayIsOver() throws Exception {
+    assumeTrue("gcc is not installed", LocalProgram.find("gcc").isPresent());
+    assertRefused("milliseconds, or hang", "fsync", "3", "slow");
+    cluster.script("lead", "1");
+    cluster.script("fsync", "3", "3600000");
+    try {
+      on(3, "(sync . && touch synced) >/dev/null 2>&1 &");
+      on(2, "sync .");
+      on(3, "test ! -e synced");
+      cluster.script("fsync", "3", "50");
+      cluster.await("the end of fsync", () -> on(3, "ls synced"), "synced"::equals);
+    } finally {
+      cluster.script("fsync", "3", "0");
+    }
+  }
+
+  @Test
+  public void theKernelKillsTheLargestProcessAtTheMemoryLimit() throws Exception {
+    assumeTrue("no cgroup v1", Files.isWritable(Path.of("/sys/fs/cgroup/memory/cgroup.procs")));
+    assertRefused("the machine uses", "memory", "3", "1");
+    // The score makes dd count as the largest process.
+    String allocate = "choom -n 1000 -- dd if=/dev/zero of=/dev/null bs=1G count=1; echo status $?";
+    cluster.script("memory", "3", "1024");
+    try {
+      assertContains("status 137", on(3, allocate));
+    } finally {
+      cluster.script("memory", "3", "unlimited");
+    }
+    assertContains("status 0", on(3, allocate));
   }
 
   /** The last test by its name. */

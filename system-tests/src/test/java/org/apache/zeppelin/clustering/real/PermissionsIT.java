@@ -15,6 +15,7 @@ import org.junit.runners.Suite.SuiteClasses;
 @SuiteClasses({
   BypassCases.class,
   RevocationCases.class,
+  PlainFoldersCases.class,
   BindingModesCases.class,
   ImpersonationCases.class,
   SecretCases.class,

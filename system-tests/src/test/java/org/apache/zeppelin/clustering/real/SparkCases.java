@@ -53,6 +53,9 @@ public class SparkCases {
     int manager = cluster.numberOf(3, process.get("server").getAsString());
     int owner = manager % SERVERS + 1;
     int third = owner % SERVERS + 1;
+    long pid = Long.parseLong(cluster.run(1, "%sample pid").success());
+    ProcessHandle neighbour = ProcessHandle.of(pid).orElseThrow();
+    assertEquals(manager, cluster.manager(1, "sample"));
     // The query returns a row about every 250 ms.
     String note = cluster.note(owner, "long");
     String query = "%spark select id, pause(250 + id) from range(0, " + ROWS + ", 1, " + ROWS + ")";
@@ -77,9 +80,15 @@ public class SparkCases {
     assertEquals("45", cluster.run(third, "%spark select sum(id) from numbers").success());
     assertEquals(driver.pid(), cluster.process(third, "spark").get("pid").getAsLong());
     assertNotEquals(process.get("server"), cluster.process(third, "spark").get("server"));
+
+    // A restart of the interpreter also ends a process that was taken over.
+    assertEquals(String.valueOf(pid), cluster.run(third, "%sample pid").success());
+    cluster.put(third, "/interpreter/setting/restart/sample", null);
+    cluster.await("end of the other process", neighbour::isAlive, alive -> !alive);
     cluster.script("start", String.valueOf(manager));
     cluster.awaitOnline(SERVERS);
     int next = cluster.manager(third, "spark");
+    assertNotEquals(manager, next);
     drainDuringAStreamingQuery(cluster.id(next), next == third ? owner : third);
     cluster.await("end of the driver", driver::isAlive, alive -> !alive);
   }

@@ -26,7 +26,7 @@ import org.junit.rules.TemporaryFolder;
 import org.junit.runners.MethodSorters;
 
 /**
- * Users type and run in Chromium while machines are drained, restarted and lost. Two work alone in
+ * Users type and run in Chromium while machines are drained, stopped and lost. Two work alone in
  * their notes, and two in one paragraph. With {@code -Dcluster.zeppelin}, they use both web
  * interfaces of that release.
  */
@@ -163,9 +163,8 @@ public class TypingIT {
   }
 
   @Test
-  public void pagesAndNotesLeaveADrainedServer() throws Exception {
+  public void pagesAndNotesLeaveADrainedServerBeforeItStops() throws Exception {
     seatAll(2, 2);
-    repairs.add(() -> office.undrain(2));
     Office.typeDuring(ALL, () -> office.drain(2));
     for (Typist typist : ALL) {
       typist.await(
@@ -173,7 +172,9 @@ public class TypingIT {
           () -> typist.count("probe.port()"),
           port -> port > 0 && port != cluster.port + 1);
     }
+    repairs.add(() -> office.machine("start", 2));
     runAll();
+    Office.typeDuring(ALL, () -> office.machine("stop", 2));
     finish(1);
   }
 

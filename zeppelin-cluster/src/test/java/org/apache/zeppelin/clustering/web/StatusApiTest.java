@@ -156,6 +156,7 @@ public class StatusApiTest {
     assertEquals(
         "10.0.0.2 has the data of another cluster than 10.0.0.1.",
         first(status("ann", true), "health").get("title").getAsString());
+    assertTrue(first(status("ann", true), "health").toString().contains("cluster recover"));
     assertFalse(status("bob", false).get("health").toString().contains("10.0.0."));
   }
 

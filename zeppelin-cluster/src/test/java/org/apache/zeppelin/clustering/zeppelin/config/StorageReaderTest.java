@@ -58,6 +58,7 @@ public class StorageReaderTest {
   public void notesOfOtherStoragesStayThereByDefault() {
     assertFalse(own(Map.of(ZEPPELIN, REPO + "S3NotebookRepo")));
     assertFalse(own(Map.of(ZEPPELIN, REPO + "GitHubNotebookRepo")));
+    assertFalse(own(Map.of(ZEPPELIN, REPO + "GitNotebookRepo," + REPO + "S3NotebookRepo")));
     assertFalse(own(Map.of(ZEPPELIN, REPO + "S3NotebookRepo," + REPO + "GitNotebookRepo")));
     assertFalse(own(Map.of(ZEPPELIN, REPO + "VFSNotebookRepo", DIRECTORY, "sftp://host/notes")));
   }

@@ -10,6 +10,7 @@ import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
 import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.doReturn;
 import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
 import io.micrometer.core.instrument.Metrics;
@@ -42,6 +43,14 @@ public class ZeppelinCronTest {
 
   private static final Instant SPRING = Instant.parse("2024-03-31T01:00:00Z");
   private static final Instant AUTUMN = Instant.parse("2024-10-27T01:00:00Z");
+
+  @Test
+  public void aMissedFiringGoesToTheHistory() {
+    ClusterServices services = mock(ClusterServices.class, RETURNS_DEEP_STUBS);
+    ZeppelinRuns runs = mock(ZeppelinRuns.class, RETURNS_DEEP_STUBS);
+    new ZeppelinCron(null, services, null, null, null, null, runs).missed("N", 1_000);
+    verify(runs.coordinator()).missed("N", 1_000);
+  }
 
   @Test
   public void theMetricNamesOnlyPublicNotes() {
