@@ -18,6 +18,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.zeppelin.clustering.fixtures.TestFiles;
 import org.junit.Before;
 import org.junit.Test;
 
@@ -51,14 +52,12 @@ public class PackageTableTest {
     table = groups(ROW, section).flatMap(row -> groups(NAME, row)).collect(Collectors.toList());
     for (String module : MODULES) {
       Path top = ROOT.resolve(module).resolve("src/main/java");
-      try (Stream<Path> files = Files.walk(top)) {
-        for (Path file : files.filter(Files::isRegularFile).collect(Collectors.toList())) {
-          String name = top.relativize(file.getParent()).toString().replace('/', '.') + ".";
-          sources.merge(
-              name.substring(PREFIX.length(), name.length() - 1),
-              Files.readString(file),
-              String::concat);
-        }
+      for (Path file : TestFiles.below(top)) {
+        String name = top.relativize(file.getParent()).toString().replace('/', '.') + ".";
+        sources.merge(
+            name.substring(PREFIX.length(), name.length() - 1),
+            Files.readString(file),
+            String::concat);
       }
     }
   }

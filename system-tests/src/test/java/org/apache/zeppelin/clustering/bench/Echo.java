@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import org.apache.zeppelin.clustering.threads.DaemonThreads;
 
 /** A server that returns each block of bytes, to measure plain round trips. */
 final class Echo implements AutoCloseable {
@@ -17,9 +18,7 @@ final class Echo implements AutoCloseable {
   Echo(int block) throws IOException {
     this.block = block;
     listening = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-    Thread thread = new Thread(this::serve, "echo");
-    thread.setDaemon(true);
-    thread.start();
+    DaemonThreads.start("echo", this::serve);
   }
 
   int port() {

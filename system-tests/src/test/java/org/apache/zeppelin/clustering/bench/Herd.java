@@ -83,10 +83,6 @@ public final class Herd {
         return new long[0];
       case "index":
         return new long[] {index()};
-      case "cpu":
-        return new long[] {
-          ProcessHandle.current().info().totalCpuDuration().orElseThrow().toNanos()
-        };
       case "memory":
         return Conversation.memory();
       case "fill":

@@ -81,20 +81,10 @@ final class MemberProcess implements AutoCloseable {
 
   /** Sends a command and returns the numbers of its answer. */
   long[] ask(String command) throws IOException {
-    say(command);
-    return numbers(command);
-  }
-
-  /** Sends a command, whose answer {@link #numbers} reads later. */
-  void say(String command) throws IOException {
     OutputStream out = process.getOutputStream();
     out.write((command + "\n").getBytes(StandardCharsets.UTF_8));
     out.flush();
-  }
-
-  /** Reads the answer to a command that {@link #say} has sent. */
-  long[] numbers(String of) throws IOException {
-    String line = answer(of);
+    String line = answer(command);
     return line.isEmpty()
         ? new long[0]
         : Arrays.stream(line.split(" ")).mapToLong(Long::parseLong).toArray();

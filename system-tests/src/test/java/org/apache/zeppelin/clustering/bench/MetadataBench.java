@@ -16,13 +16,14 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.apache.zeppelin.clustering.figures.Report;
 import org.apache.zeppelin.clustering.figures.Samples;
+import org.apache.zeppelin.clustering.real.Bench;
 
 /**
  * Measures the replicated map on three servers without Zeppelin. The baseline F is measured in each
  * round: the time to append 256 bytes to a file and flush them to disk, plus a round trip of 256
  * bytes to another process.
  */
-final class MetadataBench {
+final class MetadataBench extends Bench {
 
   private static final int VALUE_BYTES = 256;
   private static final int SAMPLES = 1_000;
@@ -42,14 +43,8 @@ final class MetadataBench {
   private static final String RESTART_OF_ONE =
       "restart of one of three with 100,000 entries, to a linearizable read";
 
-  private final Path dir;
-  private final int rounds;
-  private final Report report;
-
   MetadataBench(Path dir, int rounds, Report report) {
-    this.dir = dir;
-    this.rounds = rounds;
-    this.report = report;
+    super(dir, rounds, report);
   }
 
   /**
@@ -81,11 +76,7 @@ final class MetadataBench {
     goals(certificates.isPresent());
   }
 
-  private interface Work {
-    void run() throws Exception;
-  }
-
-  private static double seconds(Work work) throws Exception {
+  private static double seconds(Conversation.Work work) throws Exception {
     long begin = System.nanoTime();
     work.run();
     return (System.nanoTime() - begin) / 1e9;

@@ -8,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
@@ -89,16 +90,12 @@ final class Requests {
     many(inFlight, request, sent -> sent < count);
   }
 
-  private interface More {
-    boolean more(int sent);
-  }
-
-  private long many(int inFlight, IntFunction<List<Command>> request, More until)
+  private long many(int inFlight, IntFunction<List<Command>> request, IntPredicate more)
       throws ExecutionException, InterruptedException {
     Semaphore free = new Semaphore(inFlight);
     AtomicLong done = new AtomicLong();
     AtomicReference<Throwable> failed = new AtomicReference<>();
-    for (int sent = 0; until.more(sent); sent++) {
+    for (int sent = 0; more.test(sent); sent++) {
       free.acquire();
       metadata
           .commit(request.apply(sent))

@@ -12,13 +12,14 @@ import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.figures.Report;
 import org.apache.zeppelin.clustering.figures.Samples;
 import org.apache.zeppelin.clustering.ports.FreePorts;
+import org.apache.zeppelin.clustering.real.Bench;
 
 /**
  * Measures a cluster of 53 servers on one machine. Metadata, sessions and heartbeats are real, but
  * there is no Zeppelin and no interpreter process. The three voters have their own JVMs, and one of
  * them leads. The other servers share one JVM.
  */
-final class ScaleBench {
+final class ScaleBench extends Bench {
 
   private static final int OWN = 3;
   private static final int SERVERS = 53;
@@ -35,14 +36,8 @@ final class ScaleBench {
   private static final int WARM_UP_SECONDS = 60;
   private static final double NANOS_PER_MILLI = 1e6;
 
-  private final Path dir;
-  private final int rounds;
-  private final Report report;
-
   ScaleBench(Path dir, int rounds, Report report) {
-    this.dir = dir;
-    this.rounds = rounds;
-    this.report = report;
+    super(dir, rounds, report);
   }
 
   void run() throws Exception {
@@ -85,11 +80,11 @@ final class ScaleBench {
     TimeUnit.SECONDS.sleep(SETTLE_SECONDS);
     for (int round = 0; round < rounds; round++) {
       long index = flock.leader().ask("index")[0];
-      long cpu = flock.leader().ask("cpu")[0];
+      long cpu = flock.leader().cpuNanos();
       long begin = System.nanoTime();
       TimeUnit.SECONDS.sleep(IDLE_SECONDS);
       double passed = System.nanoTime() - begin;
-      double used = flock.leader().ask("cpu")[0] - cpu;
+      double used = flock.leader().cpuNanos() - cpu;
       // Without the entry that the command "index" commits.
       double entries = flock.leader().ask("index")[0] - index - 1;
       report.add("leader with " + what + ": CPU", "% of a core", 100 * used / passed);

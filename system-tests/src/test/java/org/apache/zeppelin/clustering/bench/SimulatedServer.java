@@ -14,8 +14,6 @@ import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
 import org.apache.zeppelin.clustering.metadata.raft.MetadataServer;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.Session;
 import org.apache.zeppelin.clustering.probe.ConnectProbe;
 import org.apache.zeppelin.clustering.rpc.DeferredService;
 import org.apache.zeppelin.clustering.rpc.RpcServer;
@@ -114,18 +112,10 @@ final class SimulatedServer implements AutoCloseable {
   }
 
   private final class Ear implements MetadataListener {
-    @Override
-    public void changed(long index, String key, Optional<Entry> before, Optional<Entry> after) {}
-
-    @Override
-    public void sessionExpired(long index, Session session, String reason) {}
 
     @Override
     public void published(long index, String topic, byte[] payload) {
       heardNanos.set(System.nanoTime());
     }
-
-    @Override
-    public void skippedTo(long index) {}
   }
 }

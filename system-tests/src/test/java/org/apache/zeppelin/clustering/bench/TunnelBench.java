@@ -5,12 +5,12 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.figures.Report;
 import org.apache.zeppelin.clustering.figures.Samples;
+import org.apache.zeppelin.clustering.fixtures.TestFiles;
+import org.apache.zeppelin.clustering.real.Bench;
 import org.apache.zeppelin.clustering.rpc.DeferredService;
 import org.apache.zeppelin.clustering.rpc.RpcServer;
 import org.apache.zeppelin.clustering.rpc.RpcSockets;
@@ -23,7 +23,7 @@ import org.apache.zeppelin.clustering.security.ClusterTls;
 import org.apache.zeppelin.clustering.security.SecuritySettings;
 
 /** Compares TLS connections to a process through the service port with direct, unencrypted ones. */
-public final class TunnelBench {
+public final class TunnelBench extends Bench {
 
   private static final String HOST = "localhost";
   private static final String DIRECT = "a direct connection";
@@ -34,20 +34,12 @@ public final class TunnelBench {
   private static final int LARGE_TRIPS = 5;
   private static final int OPENED = 100;
 
-  private final Path dir;
-  private final int rounds;
-  private final Report report;
-
   public TunnelBench(Path dir, int rounds, Report report) {
-    this.dir = dir;
-    this.rounds = rounds;
-    this.report = report;
+    super(dir, rounds, report);
   }
 
   public void run() throws IOException {
-    Path secret = dir.resolve("secret");
-    Files.writeString(secret, "AnExampleOfASecret0123456789");
-    Files.setPosixFilePermissions(secret, PosixFilePermissions.fromString("rw-------"));
+    Path secret = TestFiles.writePrivate(dir.resolve("secret"), "AnExampleOfASecret0123456789");
     try (ClusterTls tls =
             ClusterTls.open(SecuritySettings.secret(secret, "bench", HOST, TIMEOUT_MILLIS)).get();
         TunnelClients clients = new TunnelClients(sockets(tls), TIMEOUT_MILLIS, TIMEOUT_MILLIS)) {

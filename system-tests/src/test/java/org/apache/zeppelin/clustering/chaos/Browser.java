@@ -6,6 +6,7 @@ import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -58,9 +59,7 @@ final class Browser implements AutoCloseable {
     } catch (IOException e) {
       return null;
     }
-    JsonObject data = new JsonObject();
-    data.addProperty("id", note);
-    browser.say("GET_NOTE", data);
+    browser.say("GET_NOTE", Map.of("id", note));
     if (browser.await(10, m -> op(m).equals("NOTE"))) {
       browser.clear();
       return browser;
@@ -104,9 +103,9 @@ final class Browser implements AutoCloseable {
   }
 
   /** Sends a message. Returns false if that fails; the message may have arrived nevertheless. */
-  boolean say(String op, JsonObject data) {
+  boolean say(String op, Object data) {
     try {
-      line.say(op, data);
+      line.say(op, GSON.toJsonTree(data).getAsJsonObject());
       return true;
     } catch (CompletionException | IllegalStateException e) {
       line.close();
@@ -172,5 +171,12 @@ final class Browser implements AutoCloseable {
   public void close() {
     line.close();
     api.servers().browsers().remove(this);
+  }
+
+  /** The data with which a page saves or runs a paragraph. */
+  static Map<String, Object> paragraph(String id, String title, String text) {
+    return new HashMap<>(
+        Map.of(
+            "id", id, "title", title, "paragraph", text, "config", Map.of(), "params", Map.of()));
   }
 }

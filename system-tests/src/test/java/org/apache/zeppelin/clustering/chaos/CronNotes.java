@@ -9,20 +9,15 @@ import java.util.List;
 import java.util.Map;
 
 /** Scheduled notes that append a line to a file in each run. */
-final class CronNotes {
+final class CronNotes extends Workload {
 
   private static final String SCHEDULE = "0/8 * * * * ?";
   private static final int NOTES = 2;
 
-  private final TestServers servers;
-  private final Api api;
-  private final Findings findings;
   private final List<String> notes = new ArrayList<>();
 
   CronNotes(TestServers servers, Api api, Findings findings) {
-    this.servers = servers;
-    this.api = api;
-    this.findings = findings;
+    super(servers, api, findings);
   }
 
   /** Creates the notes. All servers must be online. */

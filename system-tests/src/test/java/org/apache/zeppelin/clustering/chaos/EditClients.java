@@ -20,7 +20,7 @@ import org.apache.zeppelin.clustering.real.StoredNotes;
  * acknowledged when REST returns its id. An edit without an acknowledgement can appear at any time,
  * or never.
  */
-final class EditClients {
+final class EditClients extends Workload {
 
   private static final int ACKNOWLEDGE_SECONDS = 3;
   private static final int RUN_SECONDS = 15;
@@ -32,21 +32,16 @@ final class EditClients {
   /** Average number of edits before a user continues with another note. */
   private static final int STAY = 40;
 
-  private final TestServers servers;
-  private final Api api;
   private final Folders folders;
   private final ExistingNotes existing;
-  private final Findings findings;
   private final HttpClient http = HttpClient.newHttpClient();
   private final List<EditedNote> notes = new CopyOnWriteArrayList<>();
 
   EditClients(
       TestServers servers, Api api, Folders folders, ExistingNotes existing, Findings findings) {
-    this.servers = servers;
-    this.api = api;
+    super(servers, api, findings);
     this.folders = folders;
     this.existing = existing;
-    this.findings = findings;
   }
 
   void start(Work work, long seed) {
@@ -152,13 +147,8 @@ final class EditClients {
 
     private void edit() throws InterruptedException {
       String text = "%sample echo " + name + " says " + ++count;
-      JsonObject data = new JsonObject();
-      data.addProperty("id", paragraph);
-      data.addProperty("noteId", note.id());
-      data.addProperty("title", "");
-      data.addProperty("paragraph", text);
-      data.add("params", new JsonObject());
-      data.add("config", new JsonObject());
+      Map<String, Object> data = Browser.paragraph(paragraph, "", text);
+      data.put("noteId", note.id());
       browser.clear();
       note.said(paragraph, text);
       findings.count("edits");

@@ -36,21 +36,14 @@ public class EditedFolderTest {
   public void afterAnUnacknowledgedMoveTheNoteMayBeAtEitherPath() {
     folder.add(note);
     folder.mayMove("g");
+    assertFalse(folder.isDone(note));
     folder.lost();
+    assertTrue("users continue in a new note", folder.isDone(note));
     assertEquals("", note.misplaced(List.of("f-1/note")));
     assertEquals("", note.misplaced(List.of("g/note")));
     assertFalse(note.misplaced(List.of("h/note")).isEmpty());
     assertNotEquals("new notes get another folder", "f-1", folder.path());
     assertEquals(List.of(), folder.notes());
-  }
-
-  @Test
-  public void usersContinueInANewNoteWhenTheirsIsNotMovedAgain() {
-    folder.add(note);
-    folder.mayMove("g");
-    assertFalse(folder.isDone(note));
-    folder.lost();
-    assertTrue(folder.isDone(note));
   }
 
   @Test

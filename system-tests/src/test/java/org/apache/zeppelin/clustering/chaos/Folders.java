@@ -15,21 +15,16 @@ import java.util.concurrent.TimeUnit;
 import org.apache.zeppelin.clustering.real.StoredNotes;
 
 /** Creates notes in folders, and moves the folders while users edit the notes. */
-final class Folders {
+final class Folders extends Workload {
 
   private static final int MOVE_SECONDS = 10;
   private static final int LIST_SECONDS = 20;
 
-  private final TestServers servers;
-  private final Api api;
-  private final Findings findings;
   private final HttpClient http = HttpClient.newHttpClient();
   private final List<EditedFolder> folders = new CopyOnWriteArrayList<>();
 
   Folders(TestServers servers, Api api, Findings findings) {
-    this.servers = servers;
-    this.api = api;
-    this.findings = findings;
+    super(servers, api, findings);
   }
 
   EditedFolder make(String name) {
@@ -93,17 +88,12 @@ final class Folders {
   }
 
   private static void say(Browser browser, String from, String to) {
-    JsonObject data = new JsonObject();
     if (to.startsWith(EditedFolder.TRASH)) {
-      data.addProperty("id", from);
-      browser.say("MOVE_FOLDER_TO_TRASH", data);
+      browser.say("MOVE_FOLDER_TO_TRASH", Map.of("id", from));
     } else if (from.startsWith(EditedFolder.TRASH)) {
-      data.addProperty("id", from);
-      browser.say("RESTORE_FOLDER", data);
+      browser.say("RESTORE_FOLDER", Map.of("id", from));
     } else {
-      data.addProperty("id", "/" + from);
-      data.addProperty("name", "/" + to);
-      browser.say("FOLDER_RENAME", data);
+      browser.say("FOLDER_RENAME", Map.of("id", "/" + from, "name", "/" + to));
     }
   }
 

@@ -33,7 +33,7 @@ import org.apache.zeppelin.clustering.effects.EffectRules;
  * <p>A note runs again only after a success. A paragraph of a failed run may still write, and its
  * lines would count for the next run.
  */
-final class NoteRunClients {
+final class NoteRunClients extends Workload {
 
   private static final String PROMISE =
       "a run executes each paragraph once, and has a true outcome";
@@ -66,16 +66,11 @@ final class NoteRunClients {
   private static final DateTimeFormatter CRON =
       DateTimeFormatter.ofPattern("s m H d M ?").withZone(ZoneId.systemDefault());
 
-  private final TestServers servers;
-  private final Api api;
-  private final Findings findings;
   private final HttpClient http = HttpClient.newHttpClient();
   private final List<Note> notes = new CopyOnWriteArrayList<>();
 
   NoteRunClients(TestServers servers, Api api, Findings findings) {
-    this.servers = servers;
-    this.api = api;
-    this.findings = findings;
+    super(servers, api, findings);
   }
 
   private enum Way {
@@ -278,8 +273,7 @@ final class NoteRunClients {
     for (JsonElement each : read.body().getAsJsonObject().getAsJsonArray("paragraphs")) {
       String id = each.getAsJsonObject().get("id").getAsString();
       String text = each.getAsJsonObject().get("text").getAsString();
-      note.page.add(
-          Map.of("id", id, "title", "", "paragraph", text, "config", Map.of(), "params", Map.of()));
+      note.page.add(Browser.paragraph(id, "", text));
     }
     notes.add(note);
     return note;

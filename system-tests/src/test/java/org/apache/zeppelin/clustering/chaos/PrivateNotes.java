@@ -85,13 +85,12 @@ final class PrivateNotes {
 
     /** Writes the secret into the title, the text and the output of a paragraph. */
     private void work(String secret) throws InterruptedException {
-      JsonObject data = new JsonObject();
-      data.addProperty("id", note.paragraphs.get(0));
-      data.addProperty("noteId", note.id);
-      data.addProperty("title", secret);
-      data.addProperty("paragraph", "%sample\necho " + secret + "\nsleep 100\necho " + secret);
-      data.add("params", new JsonObject());
-      data.add("config", new JsonObject());
+      Map<String, Object> data =
+          Browser.paragraph(
+              note.paragraphs.get(0),
+              secret,
+              "%sample\necho " + secret + "\nsleep 100\necho " + secret);
+      data.put("noteId", note.id);
       browser.clear();
       browser.say("COMMIT_PARAGRAPH", data);
       browser.say("RUN_PARAGRAPH", data);

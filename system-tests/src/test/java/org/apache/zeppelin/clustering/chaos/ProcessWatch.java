@@ -106,8 +106,6 @@ final class ProcessWatch {
       return "server " + server + " does not list the processes";
     }
     Map<Long, String> alive = new TreeMap<>(processes.interpreters());
-    Map<String, Integer> count = new HashMap<>();
-    alive.values().forEach(group -> count.merge(group, 1, Integer::sum));
     StringBuilder difference = new StringBuilder();
     for (JsonObject each : named) {
       long pid = each.get("pid").getAsLong();

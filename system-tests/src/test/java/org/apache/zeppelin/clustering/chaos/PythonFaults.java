@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** A user whose paragraphs kill Python or exhaust its machine, one at a time. Thread-safe. */
-final class PythonFaults {
+final class PythonFaults extends Workload {
 
   private static final int RUN_SECONDS = 40;
 
@@ -32,17 +32,12 @@ final class PythonFaults {
   private static final String LOCATE = "import os\nprint('located', os.uname()[1])";
   private static final Pattern LOCATED = Pattern.compile("located machine([0-9])");
 
-  private final TestServers servers;
-  private final Api api;
-  private final Findings findings;
   private final boolean installed;
   private boolean harmed;
 
   /** All servers must be online. */
   PythonFaults(TestServers servers, Api api, Findings findings) throws InterruptedException {
-    this.servers = servers;
-    this.api = api;
-    this.findings = findings;
+    super(servers, api, findings);
     this.installed =
         Files.isExecutable(Path.of("/usr/bin/python3"))
             && api.get(1, "/interpreter/setting/python").ok();

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.net.http.HttpClient;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
@@ -96,9 +97,7 @@ final class ReadClients {
           Browser.listen(
               http, api, 1 + random.nextInt(api.servers().count()), m -> hear(m, note, shown));
       browser.say("LIST_NOTES", new JsonObject());
-      JsonObject data = new JsonObject();
-      data.addProperty("id", ExistingNotes.id(note));
-      browser.say("GET_NOTE", data);
+      browser.say("GET_NOTE", Map.of("id", ExistingNotes.id(note)));
       findings.count(
           shown.await(OPEN_SECONDS, TimeUnit.SECONDS)
               ? SHOWN

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
  * note; all runs share the processes of one interpreter group. Only runs that end as FINISHED must
  * have the full output.
  */
-final class RunClients {
+final class RunClients extends Workload {
 
   /** The session timeout of 5 s, and time for the other servers to react. */
   private static final long NOTICED_NANOS = TimeUnit.SECONDS.toNanos(8);
@@ -33,16 +33,11 @@ final class RunClients {
   private static final int MOST_CHARS = 300;
   static final String GROUP = "sample-shared_process";
 
-  private final TestServers servers;
-  private final Api api;
-  private final Findings findings;
   private final HttpClient http = HttpClient.newHttpClient();
   private final List<Run> runs = new CopyOnWriteArrayList<>();
 
   RunClients(TestServers servers, Api api, Findings findings) {
-    this.servers = servers;
-    this.api = api;
-    this.findings = findings;
+    super(servers, api, findings);
   }
 
   void start(Work work, long seed) {
@@ -146,7 +141,7 @@ final class RunClients {
       try {
         runs.add(run);
         findings.count("runs");
-        browser.say("RUN_PARAGRAPH", request(run, text));
+        browser.say("RUN_PARAGRAPH", Browser.paragraph(run.paragraph, "", text));
         watch(run, browser, expected(id, lines));
       } finally {
         browser.close();
@@ -260,16 +255,6 @@ final class RunClients {
 
   private static JsonObject shown(JsonObject message) {
     return message.getAsJsonObject("data").getAsJsonObject("paragraph");
-  }
-
-  private static JsonObject request(Run run, String text) {
-    JsonObject request = new JsonObject();
-    request.addProperty("id", run.paragraph);
-    request.addProperty("title", "");
-    request.addProperty("paragraph", text);
-    request.add("config", new JsonObject());
-    request.add("params", new JsonObject());
-    return request;
   }
 
   private static List<String> expected(String id, int lines) {

@@ -8,7 +8,6 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -21,6 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.fixtures.TestFiles;
 import org.apache.zeppelin.clustering.real.Launcher;
 import org.apache.zeppelin.clustering.real.Logins;
 import org.apache.zeppelin.clustering.real.RealCluster;
@@ -270,10 +270,7 @@ final class TestServers {
    * Creates the shared secret. With it, the servers encrypt their connections, as in production.
    */
   private Path secret() throws IOException {
-    Path file = shared().resolve("secret");
-    Files.writeString(file, UUID.randomUUID().toString());
-    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
-    return file;
+    return TestFiles.writePrivate(shared().resolve("secret"), UUID.randomUUID().toString());
   }
 
   /**

@@ -10,9 +10,8 @@ import org.apache.zeppelin.clustering.figures.Report;
  * and on three servers with and without sticky sessions. The servers run without the C2 compiler,
  * so that they hardly compile after a minute.
  */
-public final class CostBench {
+public final class CostBench extends Bench {
 
-  private static final int SERVERS = 3;
   private static final long WARM_UP_SECONDS = 60;
   private static final long SECONDS = 120;
   private static final String WITHOUT_C2 = "-XX:TieredStopAtLevel=1";
@@ -23,18 +22,12 @@ public final class CostBench {
    */
   private static final int SHARED_CHARS = 10;
 
-  private static final String PLAIN = "processor time of the servers for a note, plain vs ";
+  private static final String COST = "processor time of the servers for a note, plain vs ";
   private static final String RANDOM = "a random server for each page";
   private static final String STICKY = "sticky sessions";
 
-  private final Path dir;
-  private final int rounds;
-  private final Report report;
-
   public CostBench(Path dir, int rounds, Report report) {
-    this.dir = dir;
-    this.rounds = rounds;
-    this.report = report;
+    super(dir, rounds, report);
   }
 
   /** Starts the servers, measures, and stops the servers. */
@@ -44,12 +37,12 @@ public final class CostBench {
       compare(plain, RANDOM, millisPerNote(SERVERS, false));
       compare(plain, STICKY, millisPerNote(SERVERS, true));
     }
-    report.atLeastTimes(PLAIN + RANDOM, 0.7);
-    report.atLeastTimes(PLAIN + STICKY, 0.7);
+    report.atLeastTimes(COST + RANDOM, 0.7);
+    report.atLeastTimes(COST + STICKY, 0.7);
   }
 
   private void compare(double plain, String which, double cluster) {
-    report.add(PLAIN + which, "ms", plain, "three servers, " + which, cluster);
+    report.add(COST + which, "ms", plain, "three servers, " + which, cluster);
   }
 
   private double millisPerNote(int servers, boolean sticky)
@@ -62,14 +55,5 @@ public final class CostBench {
       long nanos = cpuNanos(cluster, servers) - before;
       return ServedNote.millis(nanos) / done.of("completed notes");
     }
-  }
-
-  private static long cpuNanos(RealCluster cluster, int servers)
-      throws IOException, InterruptedException {
-    long sum = 0;
-    for (int server = 1; server <= servers; server++) {
-      sum += ServedNote.cpuNanos(cluster, server);
-    }
-    return sum;
   }
 }

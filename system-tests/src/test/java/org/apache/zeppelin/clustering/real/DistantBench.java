@@ -2,9 +2,7 @@
 package org.apache.zeppelin.clustering.real;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -14,6 +12,7 @@ import java.util.concurrent.Future;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.figures.Report;
 import org.apache.zeppelin.clustering.figures.Samples;
+import org.apache.zeppelin.clustering.fixtures.TestFiles;
 
 /**
  * Measures short paragraphs whose interpreter process runs on another machine. Server 2 calls the
@@ -21,7 +20,7 @@ import org.apache.zeppelin.clustering.figures.Samples;
  *
  * <p>Each server has its own IP address, so the module treats them as separate machines.
  */
-public final class DistantBench {
+public final class DistantBench extends Bench {
 
   private static final int OVER_TLS = 2;
   private static final int IN_CLEAR = 3;
@@ -30,21 +29,13 @@ public final class DistantBench {
   private static final String CLEAR = "in clear";
   private static final String SETTING = "sample";
 
-  private final Path dir;
-  private final int rounds;
-  private final Report report;
-
   public DistantBench(Path dir, int rounds, Report report) {
-    this.dir = dir;
-    this.rounds = rounds;
-    this.report = report;
+    super(dir, rounds, report);
   }
 
   /** Starts the servers, measures, and stops the servers. */
   public void run() throws Exception {
-    Path secret = dir.resolve("secret");
-    Files.writeString(secret, "AnExampleOfASecret0123456789");
-    Files.setPosixFilePermissions(secret, PosixFilePermissions.fromString("rw-------"));
+    Path secret = TestFiles.writePrivate(dir.resolve("secret"), "AnExampleOfASecret0123456789");
     try (RealCluster cluster =
         Launcher.USUAL.up(
             dir.resolve("cluster"),

@@ -1,12 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.real;
 
-import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 import org.apache.zeppelin.clustering.figures.Report;
 
 /**
@@ -15,9 +12,8 @@ import org.apache.zeppelin.clustering.figures.Report;
  *
  * <p>Each figure is compared with the same action before the loss.
  */
-public final class FailoverBench {
+public final class FailoverBench extends Bench {
 
-  private static final int SERVERS = 3;
   private static final String SETTING = "sample";
   private static final long RETRY_MILLIS = 10;
   private static final long GIVE_UP_SECONDS = 60;
@@ -29,15 +25,10 @@ public final class FailoverBench {
   private static final String SILENCE = "run in a note after its owner fell silent";
   private static final String CHANGE = "new note after a crash of the leader";
 
-  private final Path dir;
-  private final int rounds;
-  private final Report report;
   private RealCluster cluster;
 
   public FailoverBench(Path dir, int rounds, Report report) {
-    this.dir = dir;
-    this.rounds = rounds;
-    this.report = report;
+    super(dir, rounds, report);
   }
 
   /** Starts the servers, measures, and stops the servers. */
@@ -123,7 +114,7 @@ public final class FailoverBench {
   }
 
   private void crashOfTheLeader() throws Exception {
-    int leader = leader();
+    int leader = leader(cluster);
     int other = leader % SERVERS + 1;
     double usual = until(() -> cluster.note(other, name()) != null);
     ProcessHandle server = ProcessHandle.of(cluster.pid(leader)).orElseThrow();
@@ -136,18 +127,5 @@ public final class FailoverBench {
 
   private static String name() {
     return "change-" + System.nanoTime();
-  }
-
-  private int leader() throws Exception {
-    List<JsonObject> servers =
-        cluster.await(
-            "a leader",
-            () -> cluster.servers(1),
-            all -> all.stream().anyMatch(s -> s.get("leader").getAsBoolean()));
-    return IntStream.range(0, servers.size())
-            .filter(i -> servers.get(i).get("leader").getAsBoolean())
-            .findFirst()
-            .orElseThrow()
-        + 1;
   }
 }

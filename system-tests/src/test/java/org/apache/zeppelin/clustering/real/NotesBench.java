@@ -22,12 +22,10 @@ import org.apache.zeppelin.clustering.figures.Samples;
  *
  * <p>If the servers keep the notes on their own disks, edits of a note of 30 MB are measured, too.
  */
-public final class NotesBench {
+public final class NotesBench extends Bench {
 
-  private static final int SERVERS = 3;
   private static final int RUNS = 100;
   private static final int EDITS = 500;
-  private static final String PLAIN = "a plain Zeppelin";
   private static final String RUN = "warm %md paragraph through another server";
   private static final String OWN_RUN = "warm %md paragraph through the owner";
   private static final String OPEN = "opening a note through another server";
@@ -44,18 +42,13 @@ public final class NotesBench {
   private static final String SENT = "data to each other server for this edit";
   private static final double BYTES_PER_MEGABYTE = 1 << 20;
 
-  private final Path dir;
-  private final int rounds;
-  private final Report report;
   private final boolean ownStorage;
 
   /**
    * @param ownStorage true if the servers of the cluster keep the notes on their own disks
    */
   public NotesBench(Path dir, int rounds, Report report, boolean ownStorage) {
-    this.dir = dir;
-    this.rounds = rounds;
-    this.report = report;
+    super(dir, rounds, report);
     this.ownStorage = ownStorage;
   }
 
@@ -133,9 +126,9 @@ public final class NotesBench {
         Samples plainEdits = edits(plainNote, plainUser, plainOther);
         double plainCpu = ServedNote.millis(ServedNote.cpuNanos(plain, 1) - begin) / EDITS;
         edits(EDIT, edits(note, atOwner, second), plainEdits);
-        begin = cpuNanos(cluster);
+        begin = cpuNanos(cluster, SERVERS);
         edits(FAR_EDIT, edits(note, second, third), plainEdits);
-        double cpu = ServedNote.millis(cpuNanos(cluster) - begin) / EDITS;
+        double cpu = ServedNote.millis(cpuNanos(cluster, SERVERS) - begin) / EDITS;
         report.add(CPU, "ms", cpu, PLAIN, plainCpu);
       }
     }
@@ -171,14 +164,6 @@ public final class NotesBench {
         megabytes.get(megabytes.size() - 1),
         "after 100",
         megabytes.get(0));
-  }
-
-  private static long cpuNanos(RealCluster cluster) throws IOException, InterruptedException {
-    long sum = 0;
-    for (int server = 1; server <= SERVERS; server++) {
-      sum += ServedNote.cpuNanos(cluster, server);
-    }
-    return sum;
   }
 
   private void edits(String name, Samples edits, Samples plain) {

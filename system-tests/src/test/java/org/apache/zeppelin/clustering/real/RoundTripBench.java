@@ -16,21 +16,15 @@ import org.apache.zeppelin.clustering.figures.Samples;
  * Counts the round trips between machines for which a REST call waits: the time that a slow network
  * adds, divided by its round-trip time. Each pair of called server and owner gives one value.
  */
-public final class RoundTripBench {
-  private static final int SERVERS = 3;
+public final class RoundTripBench extends Bench {
   private static final int ROUND_TRIP_MILLIS = 40;
   private static final String RUN = "a blocking REST run";
   private static final String EDIT = "an edit";
 
-  private final Path dir;
-  private final int rounds;
-  private final Report report;
   private final List<String> notes = new ArrayList<>();
 
   public RoundTripBench(Path dir, int rounds, Report report) {
-    this.dir = dir;
-    this.rounds = rounds;
-    this.report = report;
+    super(dir, rounds, report);
   }
 
   /** Starts the servers, measures, and stops the servers. */

@@ -15,13 +15,11 @@ import org.apache.zeppelin.clustering.figures.Report;
  * cluster of three, and one that has the module without its setting. Compares each with a plain
  * Zeppelin.
  */
-public final class ServerBench {
+public final class ServerBench extends Bench {
 
-  private static final int SERVERS = 3;
   private static final double BYTES_PER_MEGABYTE = 1 << 20;
   private static final long POLL_MILLIS = 10;
   private static final long SETTLING_SECONDS = 10;
-  private static final String PLAIN = "a plain Zeppelin";
   private static final String ONE_OF_THREE = "one of three servers: ";
   private static final String NOT_SET = "the module without its setting: ";
   private static final String START = "start, until /api/version answers";
@@ -29,14 +27,8 @@ public final class ServerBench {
   private static final String HEAP = "live objects of an idle server";
   private static final String THREADS = "Java threads";
 
-  private final Path dir;
-  private final int rounds;
-  private final Report report;
-
   public ServerBench(Path dir, int rounds, Report report) {
-    this.dir = dir;
-    this.rounds = rounds;
-    this.report = report;
+    super(dir, rounds, report);
   }
 
   /** Starts the servers, measures, and stops the servers. */

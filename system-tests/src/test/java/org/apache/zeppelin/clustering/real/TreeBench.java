@@ -26,11 +26,9 @@ import org.apache.zeppelin.clustering.figures.Samples;
  * one plain Zeppelin, then on three servers. Prints each figure at once. A row that fails is
  * reported, and the others are still measured.
  */
-public final class TreeBench {
+public final class TreeBench extends Bench {
 
   private static final Gson GSON = new Gson();
-  private static final String PLAIN = "a plain Zeppelin";
-  private static final int SERVERS = 3;
   private static final int PAGES = 20;
   private static final int IN_FOLDER = 50;
   private static final int PARAGRAPHS = 3;
@@ -81,9 +79,6 @@ public final class TreeBench {
     void run(int round, int server) throws Exception;
   }
 
-  private final Path dir;
-  private final int rounds;
-  private final Report report;
   private int written;
   private int failures;
 
@@ -91,9 +86,7 @@ public final class TreeBench {
    * @param rounds samples of each row, apart from the starts
    */
   public TreeBench(Path dir, int rounds, Report report) {
-    this.dir = dir;
-    this.rounds = rounds;
-    this.report = report;
+    super(dir, rounds, report);
   }
 
   /**

@@ -3,7 +3,6 @@ package org.apache.zeppelin.clustering.real;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.figures.Report;
 
 /**
@@ -11,23 +10,18 @@ import org.apache.zeppelin.clustering.figures.Report;
  * colleague has the note open, so the page sends each key. The rounds alternate between the web
  * interfaces and between the load balancers. Fails if a character is lost.
  */
-public final class TypingBench {
+public final class TypingBench extends Bench {
   private static final String DRAIN = "the note's owner is drained";
   private static final String STOP = "the server of page and note is drained and stopped";
   private static final String CRASH = "the note's owner crashes";
   private static final String POWER = "the machine of page and note loses power";
   private static final String LEADER = "the same, and it was the leader";
 
-  private final Path dir;
-  private final int rounds;
-  private final Report report;
   private Office office;
   private List<Typist> team;
 
   public TypingBench(Path dir, int rounds, Report report) {
-    this.dir = dir;
-    this.rounds = rounds;
-    this.report = report;
+    super(dir, rounds, report);
   }
 
   public void run() throws Exception {
@@ -53,10 +47,10 @@ public final class TypingBench {
   }
 
   private void round() throws Exception {
-    int first = leader();
+    int first = leader(office.cluster);
     measure(DRAIN, first, next(first), () -> office.drain(first));
     office.undrain(first);
-    int second = leader();
+    int second = leader(office.cluster);
     measure(
         STOP,
         second,
@@ -66,11 +60,11 @@ public final class TypingBench {
           office.machine("stop", second);
         });
     bringBack("start", second);
-    int third = next(leader());
+    int third = next(leader(office.cluster));
     measure(CRASH, third, next(third), () -> office.machine("kill", third));
     bringBack("start", third);
     for (String row : List.of(POWER, LEADER)) {
-      int lost = row.equals(LEADER) ? leader() : next(leader());
+      int lost = row.equals(LEADER) ? leader(office.cluster) : next(leader(office.cluster));
       measure(row, lost, lost, () -> office.machine("power-off", lost));
       bringBack("boot", lost);
     }
@@ -83,18 +77,6 @@ public final class TypingBench {
 
   private static int next(int server) {
     return server % Office.SERVERS + 1;
-  }
-
-  private int leader() throws Exception {
-    return office.cluster.await(
-        "a leader",
-        () ->
-            office.cluster.servers(1).stream()
-                    .map(server -> server.get("leader").getAsBoolean())
-                    .collect(Collectors.toList())
-                    .indexOf(true)
-                + 1,
-        number -> number > 0);
   }
 
   private void measure(String row, int owner, int server, Office.Event fault) throws Exception {

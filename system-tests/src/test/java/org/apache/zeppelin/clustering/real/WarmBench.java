@@ -22,9 +22,8 @@ import org.apache.zeppelin.clustering.figures.Samples;
  * A hundred users with a process each open their notes at once. Measures a run in a running process
  * and a real start meanwhile, and compares them with the same before.
  */
-public final class WarmBench {
+public final class WarmBench extends Bench {
 
-  private static final int SERVERS = 3;
   private static final int CROWD = 100;
   private static final String PASSWORD = "spring";
   private static final long KIBIBYTES_PER_MEGABYTE = 1_024;
@@ -46,9 +45,6 @@ public final class WarmBench {
   private static final String START = "first result of a process that is not warm";
   private static final String BEFORE = "before the users came";
 
-  private final Path dir;
-  private final int rounds;
-  private final Report report;
   private final AtomicLong lastNoteNanos = new AtomicLong();
   private final ScheduledExecutorService pace = Executors.newSingleThreadScheduledExecutor();
   private long nineOClock;
@@ -57,9 +53,7 @@ public final class WarmBench {
   private long mostStarting;
 
   public WarmBench(Path dir, int rounds, Report report) {
-    this.dir = dir;
-    this.rounds = rounds;
-    this.report = report;
+    super(dir, rounds, report);
   }
 
   /** Starts the servers, measures, and stops the servers. */

@@ -3,7 +3,6 @@ package org.apache.zeppelin.clustering.access;
 
 import static org.junit.Assert.assertEquals;
 import static org.mockito.ArgumentMatchers.any;
-import static org.mockito.ArgumentMatchers.anyLong;
 import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
@@ -11,9 +10,8 @@ import static org.mockito.Mockito.when;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.concurrent.CompletableFuture;
+import org.apache.zeppelin.clustering.metadata.AppliedLog;
 import org.apache.zeppelin.clustering.metadata.Metadata;
-import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.notes.OwnerAction;
 import org.apache.zeppelin.clustering.servers.Servers;
@@ -34,11 +32,8 @@ public class PermissionChangeTest {
             })
         .when(owners)
         .whileOwned(any(), any());
-    Metadata metadata = mock(Metadata.class);
-    MetadataView view = mock(MetadataView.class);
-    when(metadata.local()).thenReturn(view);
+    Metadata metadata = new AppliedLog().metadata();
     when(metadata.update(any(), any())).thenReturn(OptionalLong.of(7));
-    when(metadata.applied(anyLong())).thenReturn(CompletableFuture.completedFuture(view));
     Permissions permissions =
         new Permissions(metadata, mock(Servers.class), owners, note -> events.add("checked"));
     permissions.change("n", before -> before);

@@ -12,9 +12,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.interpreters.TestNodes;
+import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.rpc.wire.RestCall;
 import org.junit.Test;
 import org.junit.experimental.categories.Category;
@@ -35,12 +37,7 @@ public class PermissionCopiesTest extends PermissionServers {
       // This reads the local replica, which must have the change by now.
       assertEquals(
           Optional.of(wanted.entry()),
-          nodes
-              .get(next)
-              .metadata
-              .local()
-              .get("permission/n")
-              .map(e -> e.getValue().getPermission()));
+          nodes.get(next).applied("permission/n").map(EntryValue::getPermission));
       assertEquals(Optional.of(wanted), permissions.get(next).of("n"));
     }
   }
@@ -103,7 +100,7 @@ public class PermissionCopiesTest extends PermissionServers {
             });
     for (int i = 0; i < 30; i++) {
       make(0, "n" + i, ANNS);
-      nodes.get(0).metadata.commit(List.of(Publish.of("n" + i))).join();
+      nodes.get(0).metadata.commit(List.of(Commands.publish("n" + i, ""))).join();
     }
     TestNodes.await("all messages have arrived", () -> heard.size() == 30);
     assertEquals(List.of(), unknown);

@@ -14,6 +14,7 @@ import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ScheduledExecutorService;
+import org.apache.zeppelin.clustering.fixtures.Timers;
 import org.apache.zeppelin.clustering.metadata.AppliedLog;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
@@ -32,12 +33,6 @@ public class PermissionFollowerTest {
   private MetadataListener listener;
   private int saves;
 
-  private void runTasks() {
-    while (!tasks.isEmpty()) {
-      tasks.remove().run();
-    }
-  }
-
   private PermissionFollower start() throws InterruptedException {
     Watch watch = mock(Watch.class);
     when(watch.start()).thenAnswer(call -> log.metadata().local());
@@ -47,19 +42,13 @@ public class PermissionFollowerTest {
               listener = call.getArgument(0);
               return watch;
             });
-    ScheduledExecutorService executor = mock(ScheduledExecutorService.class);
+    ScheduledExecutorService executor = Timers.into(tasks);
     doAnswer(call -> tasks.add(call.getArgument(0))).when(executor).execute(any());
-    when(executor.schedule(any(Runnable.class), anyLong(), any()))
-        .thenAnswer(
-            call -> {
-              tasks.add(call.getArgument(0));
-              return null;
-            });
     when(executor.awaitTermination(anyLong(), any())).thenReturn(true);
     doAnswer(call -> saves++).when(local).save();
     PermissionFollower follower = new PermissionFollower(log.metadata(), local, executor);
     follower.start();
-    runTasks();
+    Timers.runAll(tasks);
     return follower;
   }
 
@@ -73,17 +62,17 @@ public class PermissionFollowerTest {
 
     for (int i = 0; i < 12; i++) {
       listener.changed(0, Keys.permission("n" + i), Optional.empty(), Optional.empty());
-      runTasks();
+      Timers.runAll(tasks);
     }
     assertEquals(3, saves);
     follower.close();
-    runTasks();
+    Timers.runAll(tasks);
     assertEquals(4, saves);
   }
 
   private void follow(String noteId) {
     listener.changed(0, Keys.permission(noteId), Optional.empty(), Optional.empty());
-    runTasks();
+    Timers.runAll(tasks);
   }
 
   @Test

@@ -9,13 +9,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.zeppelin.clustering.access.Permission.Kind;
-import org.apache.zeppelin.clustering.config.Config;
-import org.apache.zeppelin.clustering.config.Fixed;
-import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.config.TestConfig;
 import org.apache.zeppelin.clustering.interpreters.FakeWorld;
 import org.apache.zeppelin.clustering.interpreters.TestNode;
 import org.apache.zeppelin.clustering.interpreters.TestNodes;
-import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
@@ -57,13 +54,7 @@ public abstract class PermissionServers {
                 throw new IllegalStateException("no REST here");
               },
               (key, commands) -> node.metadata.commit(commands),
-              Config.DEFAULTS
-                  .with(Fixed.USER_WAIT_MS, 4_000)
-                  .with(Fixed.HANDLING_MS, 4_000)
-                  .with(Fixed.WAITING_TEXTS_MAX, 100)
-                  .with(Settings.RPC_THREADS_MAX, 80)
-                  .with(Settings.NOTE_IDLE_MS, 600_000)
-                  .with(Settings.NOTE_IDLE_MAX_BYTES, Long.MAX_VALUE),
+              TestConfig.OPEN_NOTES,
               "test",
               System::nanoTime);
       open.add(notes);
@@ -93,8 +84,7 @@ public abstract class PermissionServers {
 
   /** Deletes the permissions, as the removal of a note does. */
   void remove(String noteId) {
-    Blocking.await(
-        nodes.get(0).metadata.commit(List.of(EntryCommands.remove(Keys.permission(noteId)))));
+    nodes.get(0).commit(List.of(EntryCommands.remove(Keys.permission(noteId))));
   }
 
   static Permission readers(Permission permission, String... names) {

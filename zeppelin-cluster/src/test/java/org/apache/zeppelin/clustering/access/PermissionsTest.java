@@ -7,25 +7,24 @@ import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.access.Permission.Kind;
+import org.apache.zeppelin.clustering.fixtures.TestThreads;
 import org.apache.zeppelin.clustering.interpreters.TestNodes;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.junit.Rule;
 import org.junit.Test;
 import org.junit.experimental.categories.Category;
 
 /** Tests reads and changes of permissions on three servers. */
 @Category(Slow.class)
 public class PermissionsTest extends PermissionServers {
+
+  @Rule public final TestThreads threads = new TestThreads();
 
   @Test
   public void theListenerIsCalledOnlyForRealChanges() throws Exception {
@@ -97,22 +96,11 @@ public class PermissionsTest extends PermissionServers {
   @Test
   public void concurrentChangesOfOneNoteAreAllKept() throws Exception {
     make(0, "n", Permission.PUBLIC);
-    ExecutorService threads = Executors.newFixedThreadPool(4);
-    try {
-      List<Callable<Void>> work = new ArrayList<>();
-      for (Kind kind : Kind.values()) {
-        work.add(
-            () -> {
-              permissions.get(0).change("n", p -> p.with(kind, Set.of(kind.name())));
-              return null;
-            });
-      }
-      for (Future<Void> each : threads.invokeAll(work)) {
-        each.get();
-      }
-    } finally {
-      threads.shutdownNow();
-    }
+    Kind[] kinds = Kind.values();
+    threads.runAll(
+        kinds.length,
+        4,
+        i -> permissions.get(0).change("n", p -> p.with(kinds[i], Set.of(kinds[i].name()))));
     Permission seen = permissions.get(2).of("n").get();
     for (Kind kind : Kind.values()) {
       assertEquals(Set.of(kind.name()), seen.names(kind));

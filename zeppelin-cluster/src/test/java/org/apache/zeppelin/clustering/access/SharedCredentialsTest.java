@@ -9,18 +9,14 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import org.apache.zeppelin.clustering.Slow;
+import org.apache.zeppelin.clustering.fixtures.TestThreads;
 import org.apache.zeppelin.clustering.install.InstallReport;
 import org.apache.zeppelin.clustering.install.OriginalFiles;
 import org.apache.zeppelin.clustering.interpreters.FakeWorld;
 import org.apache.zeppelin.clustering.interpreters.TestNode;
 import org.apache.zeppelin.clustering.interpreters.TestNodes;
-import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
@@ -39,6 +35,7 @@ import org.junit.rules.TemporaryFolder;
 public class SharedCredentialsTest {
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
+  @Rule public final TestThreads threads = new TestThreads();
 
   private final List<TestNode> nodes = new ArrayList<>();
   private final List<SharedCredentials> shared = new ArrayList<>();
@@ -129,7 +126,7 @@ public class SharedCredentialsTest {
       put(round % 3, "ann", "db", "v" + round);
       int reader = (round + 1) % 3;
       List<Command> any = List.of(EntryCommands.remove(Keys.note("n")));
-      long index = Blocking.await(nodes.get(reader).metadata.commit(any)).getIndex();
+      long index = nodes.get(reader).commit(any).getIndex();
       assertEquals(Map.of("db", "v" + round), shared.get(reader).at("ann", index));
     }
   }
@@ -150,25 +147,11 @@ public class SharedCredentialsTest {
   @Test
   public void concurrentChangesAreAllKept() throws Exception {
     TestNodes.start(nodes);
-    ExecutorService threads = Executors.newFixedThreadPool(6);
     Map<String, String> wanted = new HashMap<>();
-    try {
-      List<Callable<Void>> work = new ArrayList<>();
-      for (int i = 0; i < 12; i++) {
-        int number = i;
-        wanted.put("db" + i, "v" + i);
-        work.add(
-            () -> {
-              put(number % 3, "ann", "db" + number, "v" + number);
-              return null;
-            });
-      }
-      for (Future<Void> each : threads.invokeAll(work)) {
-        each.get();
-      }
-    } finally {
-      threads.shutdownNow();
+    for (int i = 0; i < 12; i++) {
+      wanted.put("db" + i, "v" + i);
     }
+    threads.runAll(12, 6, i -> put(i % 3, "ann", "db" + i, "v" + i));
     assertEquals(wanted, shared.get(0).of("ann"));
   }
 

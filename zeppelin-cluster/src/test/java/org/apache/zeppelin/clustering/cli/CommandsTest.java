@@ -6,7 +6,6 @@ import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 
 import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -15,13 +14,12 @@ import org.apache.zeppelin.clustering.cli.client.ClusterClient;
 import org.apache.zeppelin.clustering.cli.client.ExitStatus;
 import org.apache.zeppelin.clustering.cli.client.FakeServer;
 import org.apache.zeppelin.clustering.cli.client.Json;
-import org.junit.After;
 import org.junit.Before;
 import org.junit.Test;
 import picocli.CommandLine;
 
 /** Runs the commands with a server that has fixed answers. */
-public class CommandsTest {
+public class CommandsTest extends Terminal {
 
   private static final Instant START = Instant.now().minus(Duration.ofHours(300));
 
@@ -46,27 +44,15 @@ public class CommandsTest {
           + "\"notes\":[{\"id\":\"2A\",\"path\":\"/a\\u001b[31m/b\",\"owner\":\"host1:6000\","
           + "\"browsers\":2,\"runs\":1}],\"events\":[],\"notice\":null}";
 
-  private final StringWriter out = new StringWriter();
-  private final StringWriter err = new StringWriter();
-  private FakeServer server;
-
   @Before
   public void start() throws Exception {
-    server = new FakeServer().on("GET servers", SERVERS);
-  }
-
-  @After
-  public void stop() {
-    server.close();
+    server.on("GET servers", SERVERS);
   }
 
   private int run(String... arguments) {
     List<String> all = new ArrayList<>(List.of(arguments));
     all.addAll(List.of("--url", server.url() + "/"));
-    return Main.commandLine(new FakeTicker())
-        .setOut(new PrintWriter(out))
-        .setErr(new PrintWriter(err))
-        .execute(all.toArray(new String[0]));
+    return execute(Main.commandLine(new FakeTicker()), all.toArray(new String[0]));
   }
 
   private String status(String level) {
@@ -391,10 +377,7 @@ public class CommandsTest {
   private int runAsTyped(String line) {
     out.getBuffer().setLength(0);
     err.getBuffer().setLength(0);
-    return Main.commandLine()
-        .setOut(new PrintWriter(out))
-        .setErr(new PrintWriter(err))
-        .execute(line.replace("URL", server.url()).split(" "));
+    return execute(Main.commandLine(), line.replace("URL", server.url()).split(" "));
   }
 
   @Test

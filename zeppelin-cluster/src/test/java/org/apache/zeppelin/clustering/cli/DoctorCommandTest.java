@@ -4,7 +4,6 @@ package org.apache.zeppelin.clustering.cli;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertTrue;
 
-import java.io.File;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.ServerSocket;
@@ -40,11 +39,8 @@ public class DoctorCommandTest {
     folder.newFolder("notebook");
     folder.newFolder("interpreter", "md");
     Path lib = folder.newFolder("lib").toPath();
-    for (String entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
-      Path jar = Path.of(entry).toAbsolutePath();
-      if (entry.endsWith(".jar")) {
-        Files.createSymbolicLink(lib.resolve(jar.getFileName()), jar);
-      }
+    for (Path jar : MembersPageTest.jars()) {
+      Files.createSymbolicLink(lib.resolve(jar.getFileName()), jar);
     }
   }
 

@@ -6,7 +6,6 @@ import static org.junit.Assert.assertTrue;
 
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,39 +15,26 @@ import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.cli.client.ExitStatus;
 import org.apache.zeppelin.clustering.cli.client.FakeServer;
 import org.apache.zeppelin.clustering.cli.client.Json;
+import org.apache.zeppelin.clustering.fixtures.TestFiles;
 import org.apache.zeppelin.clustering.storage.transfer.ImportMarker;
-import org.junit.After;
 import org.junit.Before;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
 
 /** Which files the command sends to a server that has a fixed answer. */
-public class ImportCommandTest {
+public class ImportCommandTest extends Terminal {
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
 
-  private final StringWriter out = new StringWriter();
-  private FakeServer server;
-
   @Before
   public void start() throws IOException {
-    server =
-        new FakeServer()
-            .on(
-                "POST import",
-                "{\"result\":\"added\",\"backup\":true,\"plans\":true,\"maxBytes\":1000}");
-  }
-
-  @After
-  public void stop() {
-    server.close();
+    server.on(
+        "POST import", "{\"result\":\"added\",\"backup\":true,\"plans\":true,\"maxBytes\":1000}");
   }
 
   private Path write(String name, String text) throws IOException {
-    Path file = folder.getRoot().toPath().resolve(name);
-    Files.createDirectories(file.getParent());
-    return Files.writeString(file, text);
+    return TestFiles.write(folder.getRoot().toPath().resolve(name), text);
   }
 
   private int run(String directory, String... options) {

@@ -76,7 +76,7 @@ public class MembersPageTest {
     return tree;
   }
 
-  private static List<Path> jars() {
+  static List<Path> jars() {
     return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
         .filter(entry -> entry.endsWith(".jar"))
         .map(entry -> Path.of(entry).toAbsolutePath())

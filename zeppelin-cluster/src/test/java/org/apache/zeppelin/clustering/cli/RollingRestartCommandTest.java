@@ -5,42 +5,23 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.cli.client.CommandException;
 import org.apache.zeppelin.clustering.cli.client.ExitStatus;
-import org.apache.zeppelin.clustering.cli.client.FakeServer;
-import org.junit.After;
-import org.junit.Before;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Runs the command with a server that has fixed answers. */
-public class RollingRestartCommandTest {
+public class RollingRestartCommandTest extends Terminal {
 
   private static final String EMPTY = ",\"left\":{\"notes\":0,\"processes\":0,\"runs\":0}";
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
-
-  private final StringWriter out = new StringWriter();
-  private final StringWriter err = new StringWriter();
-  private FakeServer server;
-
-  @Before
-  public void start() throws Exception {
-    server = new FakeServer();
-  }
-
-  @After
-  public void stop() {
-    server.close();
-  }
 
   private static String servers(String state, int start, String fields) {
     return String.format(
@@ -48,10 +29,14 @@ public class RollingRestartCommandTest {
   }
 
   private int run(String command) {
-    return Main.commandLine(new FakeTicker())
-        .setOut(new PrintWriter(out))
-        .setErr(new PrintWriter(err))
-        .execute("rolling-restart", "--command", command, "--timeout=5", "--url", server.url());
+    return execute(
+        Main.commandLine(new FakeTicker()),
+        "rolling-restart",
+        "--command",
+        command,
+        "--timeout=5",
+        "--url",
+        server.url());
   }
 
   @Test

@@ -5,8 +5,6 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -15,34 +13,18 @@ import java.util.List;
 import org.apache.zeppelin.clustering.cli.client.ExitStatus;
 import org.apache.zeppelin.clustering.cli.client.FakeServer;
 import org.apache.zeppelin.clustering.cli.client.Json;
-import org.junit.After;
-import org.junit.Before;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
 
 /** Runs the command {@code runs} with servers that have fixed answers. */
-public class RunsCommandTest {
+public class RunsCommandTest extends Terminal {
 
   private static final String RUN = "GET runs/A/r1";
   private static final String FAILURE =
       run("failed", ",\"failedParagraph\":\"p\",\"error\":\"no \\u001b[2J\\u009b \\n\\u00e4\"");
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
-
-  private final StringWriter out = new StringWriter();
-  private final StringWriter err = new StringWriter();
-  private FakeServer server;
-
-  @Before
-  public void start() throws Exception {
-    server = new FakeServer();
-  }
-
-  @After
-  public void stop() {
-    server.close();
-  }
 
   private static String run(String outcome, String more) {
     return "{\"id\":\"r1\",\"noteId\":\"A\",\"done\":1,\"paragraphs\":3,\"outcome\":\""
@@ -56,10 +38,7 @@ public class RunsCommandTest {
     out.getBuffer().setLength(0);
     List<String> all = new ArrayList<>(List.of("runs", "--url", server.url()));
     all.addAll(List.of(arguments));
-    return Main.commandLine(new FakeTicker())
-        .setOut(new PrintWriter(out))
-        .setErr(new PrintWriter(err))
-        .execute(all.toArray(new String[0]));
+    return execute(Main.commandLine(new FakeTicker()), all.toArray(new String[0]));
   }
 
   private void assertPrinted(String... parts) {

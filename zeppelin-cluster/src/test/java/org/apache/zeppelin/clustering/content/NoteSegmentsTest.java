@@ -13,10 +13,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.apache.zeppelin.clustering.metadata.AppliedLog;
 import org.apache.zeppelin.clustering.metadata.Commands;
-import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
-import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
 import org.apache.zeppelin.clustering.metadata.wire.SegmentPointer;
 import org.apache.zeppelin.clustering.segments.SegmentId;
 import org.apache.zeppelin.clustering.segments.SegmentRef;
@@ -36,7 +34,7 @@ public class NoteSegmentsTest {
   }
 
   private void save(ContentEntry content) {
-    log.commit(Command.put(new PutCommand("content/n", EntryValue.content(content))));
+    log.commit(Commands.put("content/n", EntryValue.content(content)));
   }
 
   private NoteSegments segments() {

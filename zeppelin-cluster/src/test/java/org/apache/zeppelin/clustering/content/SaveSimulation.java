@@ -11,13 +11,12 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.DeleteCommand;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.ExpireSessionCommand;
-import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
 import org.apache.zeppelin.clustering.metadata.wire.StoreEntry;
 import org.apache.zeppelin.clustering.segments.SegmentRef;
 
@@ -87,10 +86,7 @@ final class SaveSimulation {
     }
     voters = List.of("s0", "s1", "s2");
     log.commit(
-        List.of(
-            Command.put(
-                new PutCommand(
-                    Keys.NOTE_STORE, EntryValue.store(new StoreEntry("store", voters))))));
+        List.of(Commands.put(Keys.NOTE_STORE, EntryValue.store(new StoreEntry("store", voters)))));
     servers.forEach(SimulatedServer::join);
   }
 
@@ -186,8 +182,8 @@ final class SaveSimulation {
   private void removeNote() {
     log.commit(
         List.of(
-            Command.remove(new DeleteCommand(Keys.content(SimulatedLog.NOTE))),
-            Command.remove(new DeleteCommand(Keys.note(SimulatedLog.NOTE)))));
+            Commands.delete(Keys.content(SimulatedLog.NOTE)),
+            Commands.delete(Keys.note(SimulatedLog.NOTE))));
   }
 
   /** The server may have an old copy of the entry. */

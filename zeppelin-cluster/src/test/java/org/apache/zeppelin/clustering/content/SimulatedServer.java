@@ -8,11 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.zeppelin.clustering.content.SaveSimulation.Defect;
+import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.OpenSessionCommand;
 import org.apache.zeppelin.clustering.segments.SegmentRef;
 
 /** A server of {@link SaveSimulation}. Each call is one step. */
@@ -107,7 +106,7 @@ final class SimulatedServer {
 
   void join() {
     session = id + "#" + cluster.turn() + "#" + log.latest().index();
-    log.commit(List.of(Command.openSession(new OpenSessionCommand(session, id, 5_000))));
+    log.commit(List.of(Commands.open(session, id)));
     owner = null;
   }
 

@@ -15,31 +15,26 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.apache.zeppelin.clustering.Slow;
+import org.apache.zeppelin.clustering.fixtures.TestThreads;
 import org.apache.zeppelin.clustering.interpreters.FakeWorld;
 import org.apache.zeppelin.clustering.interpreters.NodesOfCase;
 import org.apache.zeppelin.clustering.interpreters.NodesOfCase.OnRaft;
 import org.apache.zeppelin.clustering.interpreters.TestNode;
 import org.apache.zeppelin.clustering.interpreters.TestNodes;
 import org.apache.zeppelin.clustering.metadata.Blocking;
+import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.CompareAndSetCommand;
-import org.apache.zeppelin.clustering.metadata.wire.DeleteCommand;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
-import org.apache.zeppelin.clustering.metadata.wire.ExpireSessionCommand;
 import org.apache.zeppelin.clustering.metadata.wire.FiringEntry;
 import org.apache.zeppelin.clustering.metadata.wire.NoteEntry;
-import org.apache.zeppelin.clustering.metadata.wire.RequireSessionCommand;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.junit.After;
@@ -58,8 +53,10 @@ public class CronCoordinatorTest {
   private static final String LONG = "long";
 
   private static final long WAIT_MILLIS = 200;
+  private static final long LATE = 2 + FiringChange.LATE_MILLIS;
 
   @Rule public final NodesOfCase ofCase = new NodesOfCase();
+  @Rule public final TestThreads threads = new TestThreads();
 
   private final List<TestNode> nodes = new ArrayList<>();
   private final List<Local> locals = new ArrayList<>();
@@ -139,14 +136,8 @@ public class CronCoordinatorTest {
       if (entry.isEmpty()) {
         String session = node.servers.requireSession();
         EntryValue value = EntryValue.note(new NoteEntry(node.id, session));
-        Blocking.await(
-            node.metadata.commit(
-                List.of(
-                    Command.requireSession(new RequireSessionCommand(session)),
-                    Command.compareAndSet(
-                        new CompareAndSetCommand(Keys.note(noteId), 0)
-                            .setValue(value)
-                            .setSession(session)))));
+        Command claim = EntryCommands.set(Keys.note(noteId), 0, value, session);
+        node.commit(List.of(Commands.require(session), claim));
         return otherOwner(noteId, true);
       }
       return Optional.of(entry.get().getValue().getNote().getOwner())
@@ -300,26 +291,10 @@ public class CronCoordinatorTest {
   @Test
   @OnRaft
   public void eachFiringRunsOnceWhenAllServersFireTogether() throws Exception {
-    ExecutorService clocks = Executors.newFixedThreadPool(nodes.size());
-    try {
-      for (long time = 1; time <= 20; time++) {
-        long point = time;
-        List<Future<?>> come = new ArrayList<>();
-        for (Local local : locals) {
-          come.add(
-              clocks.submit(
-                  () -> {
-                    local.onFiring(point);
-                    return null;
-                  }));
-        }
-        for (Future<?> each : come) {
-          each.get();
-        }
-        awaitRun(point);
-      }
-    } finally {
-      clocks.shutdownNow();
+    for (long time = 1; time <= 20; time++) {
+      long point = time;
+      threads.runAll(3, 3, server -> local(server).onFiring(point));
+      awaitRun(point);
     }
     assertEquals(upTo(20), runs);
   }
@@ -343,33 +318,28 @@ public class CronCoordinatorTest {
   public void onlyFiringsThatNoServerHasDecidedAreMissed() throws Exception {
     local(0).onFiring(1);
     awaitRun(1);
-    long late = 2 + FiringChange.LATE_MILLIS;
     locals.forEach(local -> local.unreachable = true);
     for (Local local : locals) {
-      for (long time : List.of(2L, 1L, late)) {
+      for (long time : List.of(2L, 1L, LATE)) {
         local.onFiring(time);
       }
     }
 
     locals.forEach(local -> local.unreachable = false);
 
-    awaitRun(late);
-    assertEquals(List.of(1L, late), runs);
+    awaitRun(LATE);
+    assertEquals(List.of(1L, LATE), runs);
     TestNodes.await("the report of each server", () -> missed.size() >= locals.size());
     assertEquals(List.of(2L, 2L, 2L), missed);
   }
 
   @Test
   public void aFiringOfAFormerScheduleIsNotMissed() throws Exception {
-    local(0).onFiring(1);
-    awaitRun(1);
-    long late = 2 + FiringChange.LATE_MILLIS;
-    local(1).unreachable = true;
-    local(1).onFiring(2);
-    local(1).onFiring(late);
+    leaveTheSecondFiringUndecided();
+    local(1).onFiring(LATE);
 
     local(0).firings.scheduleChanged(NOTE, "changed");
-    local(0).onFiring(late);
+    local(0).onFiring(LATE);
 
     // The server has followed the decision when it has the schedule that was published after it.
     local(0).firings.scheduleChanged(LONG, "later");
@@ -379,16 +349,12 @@ public class CronCoordinatorTest {
 
   @Test
   public void aFiringThatWasStillDueWhenItsScheduleChangedIsNotMissed() throws Exception {
-    local(0).onFiring(1);
-    awaitRun(1);
-    long late = 2 + FiringChange.LATE_MILLIS;
-    local(1).unreachable = true;
-    local(1).onFiring(2);
+    leaveTheSecondFiringUndecided();
     local(0).firings.scheduleChanged(NOTE, "changed");
     TestNodes.await("the schedule", () -> local(1).schedules.containsKey(NOTE));
 
-    local(1).onFiring(late);
-    local(0).onFiring(late);
+    local(1).onFiring(LATE);
+    local(0).onFiring(LATE);
 
     local(0).firings.scheduleChanged(LONG, "later");
     TestNodes.await("the schedule", () -> local(1).schedules.containsKey(LONG));
@@ -397,15 +363,11 @@ public class CronCoordinatorTest {
 
   @Test
   public void aFiringIsMissedAlsoIfItsScheduleIsSavedAgain() throws Exception {
-    local(0).onFiring(1);
-    awaitRun(1);
-    long late = 2 + FiringChange.LATE_MILLIS;
-    local(1).unreachable = true;
-    local(1).onFiring(2);
-    local(1).onFiring(late);
+    leaveTheSecondFiringUndecided();
+    local(1).onFiring(LATE);
 
     local(0).firings.scheduleChanged(NOTE, "the same");
-    local(0).onFiring(late);
+    local(0).onFiring(LATE);
 
     local(0).firings.scheduleChanged(LONG, "later");
     TestNodes.await("the schedule", () -> local(1).schedules.containsKey(LONG));
@@ -415,14 +377,10 @@ public class CronCoordinatorTest {
   /** As after an outage of two servers, one of which has become the owner. */
   @Test
   public void aFiringIsMissedAlsoIfOnlyAnotherServerThanTheOwnerHadIt() throws Exception {
-    local(0).onFiring(1);
-    awaitRun(1);
-    long late = 2 + FiringChange.LATE_MILLIS;
-    local(1).unreachable = true;
-    local(1).onFiring(2);
-    local(1).onFiring(late);
+    leaveTheSecondFiringUndecided();
+    local(1).onFiring(LATE);
 
-    local(0).onFiring(late);
+    local(0).onFiring(LATE);
 
     TestNodes.await("the report", () -> !missed.isEmpty());
     assertEquals(List.of(2L), missed);
@@ -433,7 +391,7 @@ public class CronCoordinatorTest {
   public void aNoteThatIsRemovedWhileItRunsIsNoLongerInUse() throws Exception {
     local(0).hold(NOTE, 1);
     // The state machine deletes the firing together with the note.
-    Blocking.await(nodes.get(0).metadata.commit(List.of(EntryCommands.remove(Keys.firing(NOTE)))));
+    nodes.get(0).commit(List.of(EntryCommands.remove(Keys.firing(NOTE))));
     local(0).ended(NOTE);
     assertEquals(0, local(0).uses.size());
   }
@@ -471,8 +429,7 @@ public class CronCoordinatorTest {
     }
     assertEquals(List.of(), runs);
     crash(0);
-    awaitRun(2);
-    assertEquals(upTo(2), runs);
+    assertRunsUpTo(2);
   }
 
   /** A drained server gives away its notes after a time limit, also while a process starts. */
@@ -481,8 +438,7 @@ public class CronCoordinatorTest {
     local(0).hold(NOTE, 1);
     loseNote();
     local(0).ended(NOTE);
-    awaitRun(1);
-    assertEquals(upTo(1), runs);
+    assertRunsUpTo(1);
   }
 
   @Test
@@ -496,8 +452,7 @@ public class CronCoordinatorTest {
   }
 
   private void loseNote() {
-    Blocking.await(
-        nodes.get(0).metadata.commit(List.of(Command.remove(new DeleteCommand(Keys.note(NOTE))))));
+    nodes.get(0).commit(List.of(Commands.delete(Keys.note(NOTE))));
   }
 
   @Test
@@ -508,18 +463,14 @@ public class CronCoordinatorTest {
     crash(0);
     local(1).onFiring(2);
     local(2).onFiring(2);
-    awaitRun(2);
-    assertEquals(upTo(2), runs);
+    assertRunsUpTo(2);
   }
 
   @Test
   public void aServerThatLostItsSessionCannotBeginARun() throws Exception {
     local(0).hold(NOTE, 1);
-    Local other = local(1);
     String taken = local(0).entry().getRunnerSession();
-    Blocking.await(
-        other.node.metadata.commit(
-            List.of(Command.expireSession(new ExpireSessionCommand(taken, "a test")))));
+    nodes.get(1).commit(List.of(Commands.expire(taken)));
     awaitRun(1);
     assertThrows(IOException.class, () -> local(0).firings.begins(NOTE));
     assertEquals(upTo(1), runs);
@@ -564,8 +515,7 @@ public class CronCoordinatorTest {
     local(0).onFiring(7_200_000);
     local(0).onFiring(1);
     local(0).unreachable = false;
-    awaitRun(1);
-    assertEquals(List.of(1L), runs);
+    assertRunsUpTo(1);
   }
 
   @Test
@@ -629,8 +579,7 @@ public class CronCoordinatorTest {
 
     local(0).ended(LONG);
 
-    awaitRun(1);
-    assertEquals(List.of(1L), runs);
+    assertRunsUpTo(1);
     assertEquals(List.of(2L, late), skipped);
     assertEquals(List.of(), missed);
   }
@@ -642,8 +591,7 @@ public class CronCoordinatorTest {
     local(0).decide(NOTE, 1);
     local(0).firings.begins(NOTE);
     crash(0);
-    awaitRun(1);
-    assertEquals(upTo(1), runs);
+    assertRunsUpTo(1);
   }
 
   @Test
@@ -660,8 +608,7 @@ public class CronCoordinatorTest {
     TestNodes.await("the schedule", () -> local(1).schedules.containsKey(LONG));
     local(1).unreachable = false;
 
-    awaitRun(1);
-    assertEquals(upTo(1), runs);
+    assertRunsUpTo(1);
   }
 
   @Test
@@ -671,8 +618,7 @@ public class CronCoordinatorTest {
     loseNote();
     assertEquals(Optional.empty(), local(1).otherOwner(NOTE, true));
     local(0).ended(LONG);
-    awaitRun(1);
-    assertEquals(upTo(1), runs);
+    assertRunsUpTo(1);
   }
 
   @Test
@@ -683,8 +629,7 @@ public class CronCoordinatorTest {
     local(0).ended(LONG);
     assertEquals(List.of(), runs);
     crash(0);
-    awaitRun(1);
-    assertEquals(upTo(1), runs);
+    assertRunsUpTo(1);
   }
 
   @Test
@@ -707,16 +652,12 @@ public class CronCoordinatorTest {
     Entry taken = Blocking.await(nodes.get(0).metadata.get(Keys.firing(NOTE))).get();
     FiringEntry firing = taken.getValue().getFiring();
     FiringEntry changed = FiringChange.skip(Optional.of(firing), 2);
-    Blocking.await(
-        nodes
-            .get(0)
-            .metadata
-            .commit(
-                FiringChange.commands(
-                    NOTE, firing.getRunnerSession(), taken.getVersion(), changed)));
+    nodes
+        .get(0)
+        .commit(
+            FiringChange.commands(NOTE, firing.getRunnerSession(), taken.getVersion(), changed));
     local(0).ended(LONG);
-    awaitRun(1);
-    assertEquals(upTo(1), runs);
+    assertRunsUpTo(1);
   }
 
   @Test
@@ -728,5 +669,17 @@ public class CronCoordinatorTest {
     local(1).firings.scheduleChanged(NOTE, null);
     TestNodes.await("the schedule is removed", () -> "never".equals(local(0).schedules.get(NOTE)));
     assertTrue(local(1).schedules.isEmpty());
+  }
+
+  private void leaveTheSecondFiringUndecided() throws Exception {
+    local(0).onFiring(1);
+    awaitRun(1);
+    local(1).unreachable = true;
+    local(1).onFiring(2);
+  }
+
+  private void assertRunsUpTo(long last) throws Exception {
+    awaitRun(last);
+    assertEquals(upTo(last), runs);
   }
 }

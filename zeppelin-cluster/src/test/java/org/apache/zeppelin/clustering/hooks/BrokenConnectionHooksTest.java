@@ -13,11 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import net.bytebuddy.ByteBuddy;
-import net.bytebuddy.agent.ByteBuddyAgent;
-import net.bytebuddy.description.type.TypeDescription;
-import net.bytebuddy.dynamic.ClassFileLocator;
-import net.bytebuddy.dynamic.loading.ClassReloadingStrategy;
 import org.apache.thrift.transport.TTransportException;
 import org.apache.zeppelin.interpreter.Interpreter;
 import org.apache.zeppelin.interpreter.InterpreterContext;
@@ -27,6 +22,7 @@ import org.apache.zeppelin.interpreter.remote.RemoteInterpreterProcess;
 import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterContext;
 import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterResult;
 import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterService;
+import org.junit.Rule;
 import org.junit.Test;
 
 /**
@@ -34,6 +30,8 @@ import org.junit.Test;
  * hook must run before each attempt.
  */
 public class BrokenConnectionHooksTest {
+
+  @Rule public final TestHooks hooks = new TestHooks();
 
   private final List<Map<String, String>> sent = new ArrayList<>();
 
@@ -74,10 +72,6 @@ public class BrokenConnectionHooksTest {
 
   @Test
   public void hookRunsBeforeEachAttemptToSendAParagraph() throws Exception {
-    ClassFileLocator files =
-        ClassFileLocator.ForClassLoader.of(RemoteInterpreter.class.getClassLoader());
-    ByteBuddyAgent.install();
-    ClassReloadingStrategy reloading = ClassReloadingStrategy.fromInstalledAgent();
     Cluster cluster = mock(Cluster.class);
     ClusterRuns runs = mock(ClusterRuns.class);
     when(cluster.runs()).thenReturn(runs);
@@ -93,19 +87,9 @@ public class BrokenConnectionHooksTest {
         .sends(any());
     RemoteInterpreter interpreter = interpreter();
     InterpreterContext context = InterpreterContext.builder().build();
-    new Weaving(files)
-        .apply(
-            new ByteBuddy().redefine(RemoteInterpreter.class, files),
-            TypeDescription.ForLoadedType.of(RemoteInterpreter.class))
-        .make()
-        .load(RemoteInterpreter.class.getClassLoader(), reloading);
-    PresentCluster present = new PresentCluster(cluster);
-    try {
-      interpreter.interpret("text", context);
-    } finally {
-      present.close();
-      reloading.reset(RemoteInterpreter.class);
-    }
+    hooks.weave(RemoteInterpreter.class);
+    hooks.call(cluster);
+    interpreter.interpret("text", context);
     assertEquals(3, asked.size());
     assertEquals(List.of(Map.of("time", "1"), Map.of("time", "2"), Map.of("time", "3")), sent);
   }

@@ -7,49 +7,30 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.mockingDetails;
 import static org.mockito.Mockito.when;
 
-import net.bytebuddy.ByteBuddy;
-import net.bytebuddy.agent.ByteBuddyAgent;
-import net.bytebuddy.description.type.TypeDescription;
-import net.bytebuddy.dynamic.ClassFileLocator;
-import net.bytebuddy.dynamic.loading.ClassReloadingStrategy;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.socket.ConnectionManager;
 import org.apache.zeppelin.socket.NotebookServer;
+import org.junit.Rule;
 import org.junit.Test;
 
 /** Runs can end on a server after it has lost their note. Its browsers must not see that. */
 public class FormerOwnerHooksTest {
 
+  @Rule public final TestHooks hooks = new TestHooks();
+
   @Test
   public void onlyParagraphsOfThePresentCopyOfANoteAreSent() throws Exception {
-    ClassFileLocator files =
-        ClassFileLocator.ForClassLoader.of(NotebookServer.class.getClassLoader());
-    ByteBuddyAgent.install();
-    ClassReloadingStrategy reloading = ClassReloadingStrategy.fromInstalledAgent();
-    new Weaving(files)
-        .apply(
-            new ByteBuddy().redefine(NotebookServer.class, files),
-            TypeDescription.ForLoadedType.of(NotebookServer.class))
-        .make()
-        .load(NotebookServer.class.getClassLoader(), reloading);
+    hooks.weave(NotebookServer.class);
     ClusterNotes notes = mock(ClusterNotes.class);
     when(notes.keepsLoaded("own")).thenReturn(true);
     Cluster cluster = mock(Cluster.class);
     when(cluster.notes()).thenReturn(notes);
-    try {
-      assertTrue("without the module", isSent("lost", false));
-      PresentCluster present = new PresentCluster(cluster);
-      try {
-        assertTrue(isSent("own", false));
-        assertFalse("another server owns the note", isSent("lost", false));
-        assertFalse("this server has claimed and read the note again", isSent("own", true));
-      } finally {
-        present.close();
-      }
-    } finally {
-      reloading.reset(NotebookServer.class);
-    }
+    assertTrue("without the module", isSent("lost", false));
+    hooks.call(cluster);
+    assertTrue(isSent("own", false));
+    assertFalse("another server owns the note", isSent("lost", false));
+    assertFalse("this server has claimed and read the note again", isSent("own", true));
   }
 
   private static boolean isSent(String noteId, boolean replaced) {

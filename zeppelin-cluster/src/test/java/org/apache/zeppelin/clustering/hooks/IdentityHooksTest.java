@@ -8,20 +8,18 @@ import static org.mockito.Mockito.when;
 
 import java.lang.reflect.Field;
 import java.util.List;
-import net.bytebuddy.ByteBuddy;
-import net.bytebuddy.agent.ByteBuddyAgent;
-import net.bytebuddy.description.type.TypeDescription;
-import net.bytebuddy.dynamic.ClassFileLocator;
-import net.bytebuddy.dynamic.loading.ClassReloadingStrategy;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.repo.NotebookRepoSync;
 import org.apache.zeppelin.notebook.repo.VFSNotebookRepo;
 import org.apache.zeppelin.user.AuthenticationInfo;
+import org.junit.Rule;
 import org.junit.Test;
 import org.objenesis.ObjenesisStd;
 
 /** Storages such as S3 return a note with the id in its text. */
 public class IdentityHooksTest {
+
+  @Rule public final TestHooks hooks = new TestHooks();
 
   /** A storage with a file that was copied by hand. */
   private static final class Copied extends VFSNotebookRepo {
@@ -40,24 +38,14 @@ public class IdentityHooksTest {
     Field repos = type.getDeclaredField("repos");
     repos.setAccessible(true);
     repos.set(storages, List.of(new Copied()));
-    ClassFileLocator files = ClassFileLocator.ForClassLoader.of(type.getClassLoader());
-    ByteBuddyAgent.install();
-    ClassReloadingStrategy reloading = ClassReloadingStrategy.fromInstalledAgent();
-    new Weaving(files)
-        .apply(new ByteBuddy().redefine(type, files), TypeDescription.ForLoadedType.of(type))
-        .make()
-        .load(type.getClassLoader(), reloading);
+    hooks.weave(type);
     Cluster cluster = mock(Cluster.class, RETURNS_DEEP_STUBS);
     when(cluster.storages().place("copy", "/copy")).thenReturn("/former");
-    PresentCluster present = new PresentCluster(cluster);
-    try {
-      Note note = storages.get("copy", "/copy", AuthenticationInfo.ANONYMOUS);
-      assertEquals("copy", note.getId());
-      assertEquals("/copy", note.getPath());
-    } finally {
-      present.close();
-      reloading.reset(type);
-    }
+    hooks.call(cluster);
+    Note note = storages.get("copy", "/copy", AuthenticationInfo.ANONYMOUS);
+    assertEquals("copy", note.getId());
+    assertEquals("/copy", note.getPath());
+    hooks.after();
     assertEquals("original", storages.get("copy", "/copy", AuthenticationInfo.ANONYMOUS).getId());
   }
 }

@@ -17,6 +17,7 @@ import net.bytebuddy.dynamic.ClassFileLocator;
 import net.bytebuddy.dynamic.loading.ByteArrayClassLoader;
 import net.bytebuddy.implementation.FieldAccessor;
 import net.bytebuddy.implementation.MethodCall;
+import org.junit.Rule;
 import org.junit.Test;
 
 /** Hooks for methods that Zeppelin has since 0.13. The tests create classes with such methods. */
@@ -26,6 +27,8 @@ public class LaterReleaseHooksTest {
       "org.apache.zeppelin.interpreter.lifecycle.IdleInterpreterReclaimer";
   private static final String INDEX = "org.apache.zeppelin.search.LuceneSearch";
   private static final String NOTES = "org.apache.zeppelin.notebook.NoteManager";
+
+  @Rule public final TestHooks hooks = new TestHooks();
 
   private static Object woven(String type, byte[] file) throws ReflectiveOperationException {
     Weaving weaving =
@@ -52,12 +55,9 @@ public class LaterReleaseHooksTest {
             .make()
             .getBytes();
     Object reclaimer = woven(RECLAIMER, file);
-    PresentCluster present = new PresentCluster(mock(Cluster.class));
-    try {
-      reclaimer.getClass().getMethod("start").invoke(reclaimer);
-    } finally {
-      present.close();
-    }
+    hooks.call(mock(Cluster.class));
+    reclaimer.getClass().getMethod("start").invoke(reclaimer);
+    hooks.after();
     assertEquals(false, reclaimer.getClass().getField("started").get(reclaimer));
     reclaimer.getClass().getMethod("start").invoke(reclaimer);
     assertEquals("no cluster", true, reclaimer.getClass().getField("started").get(reclaimer));
@@ -76,12 +76,9 @@ public class LaterReleaseHooksTest {
             .make()
             .getBytes();
     Object notes = woven(NOTES, file);
-    PresentCluster present = new PresentCluster(mock(Cluster.class));
-    try {
-      assertEquals(List.of(), listed(notes));
-    } finally {
-      present.close();
-    }
+    hooks.call(mock(Cluster.class));
+    assertEquals(List.of(), listed(notes));
+    hooks.after();
     assertEquals("no cluster", List.of("note"), listed(notes));
   }
 
@@ -105,13 +102,9 @@ public class LaterReleaseHooksTest {
     Cluster cluster = mock(Cluster.class);
     when(cluster.found("walrus", List.of())).thenReturn(hits);
     Predicate<String> readable = "open"::equals;
-    PresentCluster present = new PresentCluster(cluster);
-    try {
-      Method query = index.getClass().getMethod("query", String.class, Predicate.class);
-      assertEquals(hits.subList(0, 2), query.invoke(index, "walrus", readable));
-    } finally {
-      present.close();
-    }
+    hooks.call(cluster);
+    Method query = index.getClass().getMethod("query", String.class, Predicate.class);
+    assertEquals(hits.subList(0, 2), query.invoke(index, "walrus", readable));
   }
 
   private static Object listed(Object notes) throws ReflectiveOperationException {

@@ -12,14 +12,10 @@ import static org.mockito.Mockito.when;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.Map;
-import net.bytebuddy.ByteBuddy;
-import net.bytebuddy.agent.ByteBuddyAgent;
-import net.bytebuddy.description.type.TypeDescription;
-import net.bytebuddy.dynamic.ClassFileLocator;
-import net.bytebuddy.dynamic.loading.ClassReloadingStrategy;
 import org.apache.zeppelin.notebook.NoteInfo;
 import org.apache.zeppelin.notebook.NoteManager;
 import org.apache.zeppelin.notebook.repo.NotebookRepo;
+import org.junit.Rule;
 import org.junit.Test;
 
 /**
@@ -27,6 +23,8 @@ import org.junit.Test;
  * time. The hooks replace Zeppelin's maps by concurrent ones, so that the listing does not fail.
  */
 public class ListingHooksTest {
+
+  @Rule public final TestHooks hooks = new TestHooks();
 
   private static NoteManager manager() throws Exception {
     Map<String, NoteInfo> stored = new HashMap<>();
@@ -40,31 +38,19 @@ public class ListingHooksTest {
 
   @Test
   public void notesCanBeListedWhileOthersAreAdded() throws Exception {
-    ClassFileLocator files = ClassFileLocator.ForClassLoader.of(NoteManager.class.getClassLoader());
-    ByteBuddyAgent.install();
-    ClassReloadingStrategy reloading = ClassReloadingStrategy.fromInstalledAgent();
-    for (Class<?> type : new Class<?>[] {NoteManager.class, NoteManager.Folder.class}) {
-      new Weaving(files)
-          .apply(new ByteBuddy().redefine(type, files), TypeDescription.ForLoadedType.of(type))
-          .make()
-          .load(type.getClassLoader(), reloading);
-    }
-    PresentCluster present = new PresentCluster(mock(Cluster.class));
-    try {
-      NoteManager notes = manager();
-      assertListedWhileChanged(notes.getNotesInfo(), "new", "/folder/new");
-      NoteManager.Folder folder = notes.getOrCreateFolder("/folder");
-      assertListedWhileChanged(folder.getNotes(), "new", folder.getNote("a"));
-      assertListedWhileChanged(folder.getFolders(), "new", folder);
-      assertFalse(notes.getNotesInfo().containsKey(null));
-      assertNull(notes.getNotesInfo().get(null));
-      assertNull(notes.getNotesInfo().remove(null));
-      notes.reloadNotes();
-      assertListedWhileChanged(notes.getNotesInfo(), "new", "/folder/new");
-    } finally {
-      present.close();
-      reloading.reset(NoteManager.class, NoteManager.Folder.class);
-    }
+    hooks.weave(NoteManager.class);
+    hooks.weave(NoteManager.Folder.class);
+    hooks.call(mock(Cluster.class));
+    NoteManager notes = manager();
+    assertListedWhileChanged(notes.getNotesInfo(), "new", "/folder/new");
+    NoteManager.Folder folder = notes.getOrCreateFolder("/folder");
+    assertListedWhileChanged(folder.getNotes(), "new", folder.getNote("a"));
+    assertListedWhileChanged(folder.getFolders(), "new", folder);
+    assertFalse(notes.getNotesInfo().containsKey(null));
+    assertNull(notes.getNotesInfo().get(null));
+    assertNull(notes.getNotesInfo().remove(null));
+    notes.reloadNotes();
+    assertListedWhileChanged(notes.getNotesInfo(), "new", "/folder/new");
   }
 
   private static <T> void assertListedWhileChanged(Map<String, T> listed, String key, T value) {

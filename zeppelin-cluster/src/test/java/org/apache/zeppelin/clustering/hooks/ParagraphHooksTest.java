@@ -12,11 +12,6 @@ import static org.mockito.Mockito.when;
 
 import java.util.Properties;
 import java.util.Set;
-import net.bytebuddy.ByteBuddy;
-import net.bytebuddy.agent.ByteBuddyAgent;
-import net.bytebuddy.description.type.TypeDescription;
-import net.bytebuddy.dynamic.ClassFileLocator;
-import net.bytebuddy.dynamic.loading.ClassReloadingStrategy;
 import org.apache.zeppelin.display.AngularObjectRegistry;
 import org.apache.zeppelin.interpreter.ExecutionContext;
 import org.apache.zeppelin.interpreter.Interpreter;
@@ -26,37 +21,22 @@ import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.scheduler.Job;
 import org.apache.zeppelin.user.AuthenticationInfo;
-import org.junit.After;
 import org.junit.Before;
+import org.junit.Rule;
 import org.junit.Test;
 
 /** Runs Zeppelin's paragraphs with the hooks. */
 public class ParagraphHooksTest {
 
+  @Rule public final TestHooks hooks = new TestHooks();
+
   private final Cluster cluster = mock(Cluster.class, RETURNS_DEEP_STUBS);
   private final Interpreter interpreter = mock(Interpreter.class);
-  private ClassReloadingStrategy reloading;
-  private PresentCluster present;
 
   @Before
   public void weave() throws Exception {
-    ByteBuddyAgent.install();
-    reloading = ClassReloadingStrategy.fromInstalledAgent();
-    ClassLoader loader = Paragraph.class.getClassLoader();
-    ClassFileLocator files = ClassFileLocator.ForClassLoader.of(loader);
-    new Weaving(files)
-        .apply(
-            new ByteBuddy().redefine(Paragraph.class, files),
-            TypeDescription.ForLoadedType.of(Paragraph.class))
-        .make()
-        .load(loader, reloading);
-    present = new PresentCluster(cluster);
-  }
-
-  @After
-  public void reset() throws Exception {
-    present.close();
-    reloading.reset(Paragraph.class);
+    hooks.weave(Paragraph.class);
+    hooks.call(cluster);
   }
 
   private Paragraph paragraph() throws Exception {

@@ -24,6 +24,7 @@ import net.bytebuddy.dynamic.ClassFileLocator;
 import net.bytebuddy.dynamic.loading.ByteArrayClassLoader;
 import net.bytebuddy.implementation.MethodCall;
 import org.apache.zeppelin.socket.NotebookSocket;
+import org.junit.Rule;
 import org.junit.Test;
 
 /**
@@ -33,6 +34,8 @@ import org.junit.Test;
 public class SendHooksTest {
 
   private static final String TYPE = "org.apache.zeppelin.socket.NotebookSocket";
+
+  @Rule public final TestHooks hooks = new TestHooks();
 
   private final Session session = mock(Session.class);
   private final RemoteEndpoint.Basic waiting = mock(RemoteEndpoint.Basic.class);
@@ -79,13 +82,10 @@ public class SendHooksTest {
     Optional<byte[]> woven = weaving.weave(TYPE, connection());
     Cluster cluster = mock(Cluster.class);
     when(cluster.holds(any(), eq("held"))).thenReturn(true);
-    PresentCluster present = new PresentCluster(cluster);
-    try {
-      send(woven.orElseThrow(), "held");
-      send(woven.orElseThrow(), "with hooks");
-    } finally {
-      present.close();
-    }
+    hooks.call(cluster);
+    send(woven.orElseThrow(), "held");
+    send(woven.orElseThrow(), "with hooks");
+    hooks.after();
     verify(later, never()).sendText("held");
     verify(waiting, never()).sendText("held");
     verify(later).sendText("with hooks");

@@ -11,16 +11,12 @@ import static org.mockito.Mockito.when;
 
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import net.bytebuddy.ByteBuddy;
-import net.bytebuddy.agent.ByteBuddyAgent;
-import net.bytebuddy.description.type.TypeDescription;
-import net.bytebuddy.dynamic.ClassFileLocator;
-import net.bytebuddy.dynamic.loading.ClassReloadingStrategy;
 import org.apache.zeppelin.clustering.metadata.Await;
 import org.apache.zeppelin.socket.NotebookSocket;
 import org.apache.zeppelin.socket.NotebookSocketListener;
 import org.eclipse.jetty.websocket.api.RemoteEndpoint;
 import org.eclipse.jetty.websocket.api.Session;
+import org.junit.Rule;
 import org.junit.Test;
 
 /**
@@ -28,6 +24,8 @@ import org.junit.Test;
  * hooks, another thread handles the close without that lock, which avoids a deadlock.
  */
 public class SocketHooksTest {
+
+  @Rule public final TestHooks hooks = new TestHooks();
 
   private final NotebookSocketListener zeppelin = mock(NotebookSocketListener.class);
   private final NotebookSocket socket = new NotebookSocket(null, "", zeppelin);
@@ -55,10 +53,6 @@ public class SocketHooksTest {
 
   @Test
   public void closeDuringSendIsHandledWithoutTheLockOfTheSocket() throws Exception {
-    ClassFileLocator files =
-        ClassFileLocator.ForClassLoader.of(NotebookSocket.class.getClassLoader());
-    ByteBuddyAgent.install();
-    ClassReloadingStrategy reloading = ClassReloadingStrategy.fromInstalledAgent();
     Cluster cluster = mock(Cluster.class);
     doAnswer(
             call -> {
@@ -72,22 +66,12 @@ public class SocketHooksTest {
     socket.send("without hooks");
     assertEquals(List.of("locked"), told);
 
-    new Weaving(files)
-        .apply(
-            new ByteBuddy().redefine(NotebookSocket.class, files),
-            TypeDescription.ForLoadedType.of(NotebookSocket.class))
-        .make()
-        .load(NotebookSocket.class.getClassLoader(), reloading);
-    PresentCluster present = new PresentCluster(cluster);
-    try {
-      socket.send("with hooks");
-      Await.until("the close is handled", () -> told.size() == 2);
-      assertEquals(List.of("locked", "free"), told);
-      socket.onWebSocketClose(1000, "by itself");
-      assertEquals(List.of("locked", "free", "free"), told);
-    } finally {
-      present.close();
-      reloading.reset(NotebookSocket.class);
-    }
+    hooks.weave(NotebookSocket.class);
+    hooks.call(cluster);
+    socket.send("with hooks");
+    Await.until("the close is handled", () -> told.size() == 2);
+    assertEquals(List.of("locked", "free"), told);
+    socket.onWebSocketClose(1000, "by itself");
+    assertEquals(List.of("locked", "free", "free"), told);
   }
 }

@@ -8,12 +8,8 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
 import java.util.Set;
-import net.bytebuddy.ByteBuddy;
-import net.bytebuddy.agent.ByteBuddyAgent;
-import net.bytebuddy.description.type.TypeDescription;
-import net.bytebuddy.dynamic.ClassFileLocator;
-import net.bytebuddy.dynamic.loading.ClassReloadingStrategy;
 import org.apache.zeppelin.notebook.Note;
+import org.junit.Rule;
 import org.junit.Test;
 
 /**
@@ -21,6 +17,8 @@ import org.junit.Test;
  * paragraph in such a note, its result is lost.
  */
 public class UnloadHooksTest {
+
+  @Rule public final TestHooks hooks = new TestHooks();
 
   private static Note loaded() {
     Note note = new Note();
@@ -30,9 +28,6 @@ public class UnloadHooksTest {
 
   @Test
   public void ownedNoteIsNotUnloaded() throws Exception {
-    ClassFileLocator files = ClassFileLocator.ForClassLoader.of(Note.class.getClassLoader());
-    ByteBuddyAgent.install();
-    ClassReloadingStrategy reloading = ClassReloadingStrategy.fromInstalledAgent();
     Note owned = loaded();
     Note other = loaded();
     Cluster cluster = mock(Cluster.class);
@@ -40,22 +35,13 @@ public class UnloadHooksTest {
     when(cluster.notes()).thenReturn(notes);
     Set<String> ours = Set.of(owned.getId());
     when(notes.keepsLoaded(anyString())).thenAnswer(call -> ours.contains(call.getArgument(0)));
-    new Weaving(files)
-        .apply(
-            new ByteBuddy().redefine(Note.class, files),
-            TypeDescription.ForLoadedType.of(Note.class))
-        .make()
-        .load(Note.class.getClassLoader(), reloading);
-    PresentCluster present = new PresentCluster(cluster);
-    try {
-      owned.unLoad();
-      assertTrue(owned.isLoaded());
-      other.unLoad();
-      assertFalse(other.isLoaded());
-    } finally {
-      present.close();
-      reloading.reset(Note.class);
-    }
+    hooks.weave(Note.class);
+    hooks.call(cluster);
+    owned.unLoad();
+    assertTrue(owned.isLoaded());
+    other.unLoad();
+    assertFalse(other.isLoaded());
+    hooks.after();
     owned.unLoad();
     assertFalse("without hooks", owned.isLoaded());
   }

@@ -16,7 +16,6 @@ import static org.mockito.Mockito.when;
 import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.Instrumentation;
 import java.lang.instrument.UnmodifiableClassException;
-import java.security.ProtectionDomain;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -46,18 +45,7 @@ public class WeaveIfWantedTest {
         wanted,
         () -> {
           made.add("a weaver");
-          return new ClassFileTransformer() {
-            @Override
-            public byte[] transform(
-                Module module,
-                ClassLoader loader,
-                String name,
-                Class<?> redefined,
-                ProtectionDomain domain,
-                byte[] file) {
-              return WOVEN;
-            }
-          };
+          return mock(ClassFileTransformer.class, call -> WOVEN);
         },
         refusals::add);
   }

@@ -46,10 +46,7 @@ public class EvictionsTest {
     when(servers.loads().getServers()).thenReturn(List.of());
     IdleProcesses here = mock(IdleProcesses.class);
     Config settings =
-        Config.DEFAULTS
-            .with(Settings.IDLE_WARM_TIMEOUT_MS, 0)
-            .with(Settings.IDLE_NOTICE_MS, 0)
-            .with(Settings.IDLE_CHECK_MS, 1);
+        Config.DEFAULTS.with(Settings.IDLE_WARM_TIMEOUT_MS, 0).with(Settings.IDLE_NOTICE_MS, 0);
     Evictions evictions =
         new Evictions(metadata, servers, null, here, mock(LocalIdle.class), settings, 1);
     GroupRequest start = mock(GroupRequest.class);

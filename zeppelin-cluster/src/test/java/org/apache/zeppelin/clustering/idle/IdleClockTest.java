@@ -77,10 +77,7 @@ public class IdleClockTest {
   @Test
   public void onlyWarmProcessesHaveALimitUnlessOneIsSet() {
     Config settings =
-        Config.DEFAULTS
-            .with(Settings.IDLE_WARM_TIMEOUT_MS, 600)
-            .with(Settings.IDLE_NOTICE_MS, 900)
-            .with(Settings.IDLE_CHECK_MS, 1);
+        Config.DEFAULTS.with(Settings.IDLE_WARM_TIMEOUT_MS, 600).with(Settings.IDLE_NOTICE_MS, 900);
     IdleClock clock = idleSinceZero();
     assertEquals(
         IdleClock.Step.NOTHING, clock.next(IdleLimit.ofUsed(settings, Map.of(), true), 1L << 40));
@@ -96,8 +93,7 @@ public class IdleClockTest {
         Config.DEFAULTS
             .with(Settings.IDLE_TIMEOUT_MS, 5)
             .with(Settings.IDLE_WARM_TIMEOUT_MS, 0)
-            .with(Settings.IDLE_NOTICE_MS, 0)
-            .with(Settings.IDLE_CHECK_MS, 1);
+            .with(Settings.IDLE_NOTICE_MS, 0);
     assertEquals(
         5,
         IdleLimit.ofUsed(settings, Map.of(Settings.IDLE_TIMEOUT_MS.key(), " "), true).stopMillis);

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.fixtures.Sample;
 import org.apache.zeppelin.clustering.interpreters.placement.Candidate;
 import org.apache.zeppelin.clustering.interpreters.placement.Placement;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
@@ -58,17 +59,14 @@ public class CandidatesTest {
   }
 
   private void claimed(String manager, String user) {
-    ProcessEntry claim =
-        new ProcessEntry(
-            GROUP, "sample", "sample", user, "note", ProcessState.STARTING, manager, "session");
+    ProcessEntry claim = Sample.process(GROUP, user, ProcessState.STARTING, manager);
     when(metadata.get(ProcessCommands.key(GROUP)))
         .thenReturn(
             Optional.of(new Entry(ProcessCommands.key(GROUP), EntryValue.process(claim), 1, 1, 1)));
   }
 
   private List<String> counts() {
-    GroupRequest request =
-        new GroupRequest(GROUP, "sample", "sample", "ann", "note", Map.of(), Set.of());
+    GroupRequest request = Sample.request(GROUP, "ann", "note");
     return candidates.present(request, List.of()).stream()
         .map(CandidatesTest::counts)
         .collect(Collectors.toList());
@@ -101,8 +99,7 @@ public class CandidatesTest {
     when(busy.load()).thenReturn(Optional.of(new Load(1_000, 1_000, 0, 0)));
     ClusterView view = servers.view();
     when(view.servers()).thenReturn(List.of(busy));
-    GroupRequest request =
-        new GroupRequest(GROUP, "sample", "sample", "ann", "note", Map.of(), Set.of());
+    GroupRequest request = Sample.request(GROUP, "ann", "note");
     assertEquals(1, candidates.present(request, List.of()).get(0).cpu(), 0);
     when(metadata.get("warm-up/host")).thenReturn(Optional.of(new Entry()));
     assertEquals(0.5, candidates.present(request, List.of()).get(0).cpu(), 0);
@@ -191,7 +188,7 @@ public class CandidatesTest {
             metrics,
             new WaitingStarts(() -> 0, metrics))
         .next(
-            new GroupRequest(GROUP, "sample", "sample", "ann", "note", Map.of(), Set.of()),
+            Sample.request(GROUP, "ann", "note"),
             Set.of(server),
             List.of(new LaunchFailure(server, "no Java")),
             reason -> {});

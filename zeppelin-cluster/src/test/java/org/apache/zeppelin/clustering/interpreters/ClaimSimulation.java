@@ -13,6 +13,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.state.ApplyResult;
 import org.apache.zeppelin.clustering.metadata.state.MetadataState;
@@ -20,7 +21,6 @@ import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.LogRecord;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
-import org.apache.zeppelin.clustering.metadata.wire.RaiseFormatCommand;
 import org.apache.zeppelin.clustering.metadata.wire.Request;
 import org.apache.zeppelin.clustering.metadata.wire.RequestId;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
@@ -91,7 +91,7 @@ final class ClaimSimulation {
   ClaimSimulation(long seed, int serverCount, Defect defect) {
     this.random = new Random(seed);
     this.defect = defect;
-    commit(List.of(Command.raiseFormat(new RaiseFormatCommand(Format.UNDERSTOOD, "test"))));
+    commit(List.of(Commands.raise(Format.UNDERSTOOD, "test")));
     for (int i = 0; i < serverCount; i++) {
       servers.add(new ClaimingServer(this, "s" + i + ":6000"));
       servers.get(i).recover();

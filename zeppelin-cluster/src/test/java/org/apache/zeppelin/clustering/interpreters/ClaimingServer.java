@@ -8,11 +8,10 @@ import static org.junit.Assert.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.apache.zeppelin.clustering.fixtures.Sample;
 import org.apache.zeppelin.clustering.interpreters.ClaimSimulation.Defect;
 import org.apache.zeppelin.clustering.interpreters.ClaimSimulation.Running;
 import org.apache.zeppelin.clustering.interpreters.life.Effect;
@@ -21,15 +20,14 @@ import org.apache.zeppelin.clustering.interpreters.life.Lives;
 import org.apache.zeppelin.clustering.interpreters.life.ProcessLife;
 import org.apache.zeppelin.clustering.interpreters.life.Situation;
 import org.apache.zeppelin.clustering.interpreters.life.StopCause;
+import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ExpireSessionCommand;
-import org.apache.zeppelin.clustering.metadata.wire.OpenSessionCommand;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
-import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
@@ -41,8 +39,7 @@ import org.apache.zeppelin.clustering.shaded.thrift.TException;
  * executes the effects of its lives on simulated processes, whose port is their epoch.
  */
 final class ClaimingServer {
-  private static final GroupRequest REQUEST =
-      new GroupRequest(GROUP, "sample", "sample", "user", "note", Map.of(), Set.of());
+  private static final GroupRequest REQUEST = Sample.request(GROUP, "user", "note");
 
   private final ClaimSimulation world;
   private final String id;
@@ -68,7 +65,7 @@ final class ClaimingServer {
     plugged = true;
     if (lives == null || world.state().session(session).isEmpty()) {
       session = id + "#" + ++sessions;
-      world.commit(List.of(Command.openSession(new OpenSessionCommand(session, id, 5_000))));
+      world.commit(List.of(Commands.open(session, id)));
     }
     if (lives == null) {
       view = world.state();
@@ -294,7 +291,7 @@ final class ClaimingServer {
       case WRITE:
         if (world.defect == Defect.ADDRESS_WITHOUT_FENCE
             && read().filter(it -> it.getValue().getProcess().isSetHost()).isPresent()) {
-          world.commit(List.of(Command.put(new PutCommand(KEY, effect.entry.getValue()))));
+          world.commit(List.of(Commands.put(KEY, effect.entry.getValue())));
         }
         return commit(ProcessCommands.write(view, effect.entry));
       case DELETE:

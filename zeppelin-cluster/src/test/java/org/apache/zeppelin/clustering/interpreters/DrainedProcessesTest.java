@@ -10,8 +10,6 @@ import static org.junit.Assert.assertTrue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.zeppelin.clustering.Slow;
@@ -38,9 +36,7 @@ public class DrainedProcessesTest extends ProcessServers {
     assertEquals(nodes.get(0).id, process.manager());
     create(2, process, "one", "Sample");
     drain(0, Drain.STAY);
-    TestNodes.await(
-        "the server manages no process",
-        () -> nodes.get(0).cluster.giveAway(Drain.STAY, false) == 0);
+    giveAllAway(Drain.STAY, false);
     RunningProcess now = find(2);
     assertEquals(process.epoch(), now.epoch());
     assertNotEquals(nodes.get(0).id, now.manager());
@@ -66,7 +62,6 @@ public class DrainedProcessesTest extends ProcessServers {
   public void callsSucceedWhileTheProcessIsHandedOver() throws Exception {
     RunningProcess process = find(0);
     AtomicBoolean using = new AtomicBoolean(true);
-    ExecutorService threads = Executors.newFixedThreadPool(3);
     List<Future<Integer>> work = new ArrayList<>();
     try {
       for (int node = 0; node < 3; node++) {
@@ -74,9 +69,7 @@ public class DrainedProcessesTest extends ProcessServers {
         work.add(threads.submit(() -> use(from, process, using)));
       }
       drain(0, Drain.STAY);
-      TestNodes.await(
-          "the server manages no process",
-          () -> nodes.get(0).cluster.giveAway(Drain.STAY, true) == 0);
+      giveAllAway(Drain.STAY, true);
       int created = world.all().get(0).created.size();
       TestNodes.await(
           "the process is still used", () -> world.all().get(0).created.size() > created + 20);
@@ -89,7 +82,6 @@ public class DrainedProcessesTest extends ProcessServers {
       assertEquals(1, world.all().size());
     } finally {
       using.set(false);
-      threads.shutdownNow();
     }
   }
 
@@ -112,9 +104,7 @@ public class DrainedProcessesTest extends ProcessServers {
     assertEquals(1, nodes.get(0).cluster.giveAway(Drain.STAY, false));
     assertEquals(nodes.get(0).id, find(1).manager());
     nodes.get(0).cluster.runs().ended();
-    TestNodes.await(
-        "the server manages no process",
-        () -> nodes.get(0).cluster.giveAway(Drain.STAY, false) == 0);
+    giveAllAway(Drain.STAY, false);
   }
 
   @Test
@@ -129,9 +119,7 @@ public class DrainedProcessesTest extends ProcessServers {
       assertEquals(1, nodes.get(0).cluster.giveAway(Drain.RESTART, false));
     }
     nodes.get(2).cluster.runs().ended();
-    TestNodes.await(
-        "the server manages no process",
-        () -> nodes.get(0).cluster.giveAway(Drain.RESTART, false) == 0);
+    giveAllAway(Drain.RESTART, false);
     assertFalse(world.all().get(0).alive());
     RunningProcess next = find(0);
     assertNotEquals(process.epoch(), next.epoch());
@@ -153,9 +141,7 @@ public class DrainedProcessesTest extends ProcessServers {
     assertEquals(1, world.alive().size());
 
     nodes.get(0).local.work = Optional.empty();
-    TestNodes.await(
-        "the server manages no process",
-        () -> nodes.get(0).cluster.giveAway(Drain.RESTART, false) == 0);
+    giveAllAway(Drain.RESTART, false);
     assertEquals(List.of(), world.alive());
   }
 
@@ -176,9 +162,7 @@ public class DrainedProcessesTest extends ProcessServers {
   public void aShutdownSparesAProcessOfAnotherMachine() throws Exception {
     RunningProcess process = processOfAnotherMachine();
     drain(0, Drain.RESTART);
-    TestNodes.await(
-        "the server manages no process",
-        () -> nodes.get(0).cluster.giveAway(Drain.RESTART, false) == 0);
+    giveAllAway(Drain.RESTART, false);
     assertHasAnotherManager(process);
   }
 
@@ -195,9 +179,7 @@ public class DrainedProcessesTest extends ProcessServers {
     find(0);
     nodes.get(1).local.reachable = false;
     drain(0, Drain.STAY);
-    TestNodes.await(
-        "the server manages no process",
-        () -> nodes.get(0).cluster.giveAway(Drain.STAY, false) == 0);
+    giveAllAway(Drain.STAY, false);
     assertEquals(nodes.get(2).id, find(1).manager());
   }
 
@@ -229,5 +211,10 @@ public class DrainedProcessesTest extends ProcessServers {
 
   private Entry entry() {
     return Blocking.await(nodes.get(1).metadata.get(ProcessCommands.key(GROUP))).orElseThrow();
+  }
+
+  private void giveAllAway(Drain drain, boolean all) throws Exception {
+    InterpreterCluster drained = nodes.get(0).cluster;
+    TestNodes.await("the server manages no process", () -> drained.giveAway(drain, all) == 0);
   }
 }

@@ -10,11 +10,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.zeppelin.clustering.Slow;
+import org.apache.zeppelin.clustering.metadata.Await;
 import org.apache.zeppelin.clustering.rpc.wire.EventCall;
 import org.junit.Test;
 import org.junit.experimental.categories.Category;
 
 public class EventInboxTest {
+
+  private final AtomicInteger taken = new AtomicInteger();
 
   private static EventCall call(String sender, long sequence, byte... message) {
     return new EventCall("group", sender, sequence, ByteBuffer.wrap(message));
@@ -22,7 +25,6 @@ public class EventInboxTest {
 
   @Test
   public void repeatedEventIsHandledOnceAndGetsTheSameAnswer() {
-    AtomicInteger taken = new AtomicInteger();
     EventInbox inbox = new EventInbox(m -> new byte[] {(byte) taken.incrementAndGet()}, 10);
     assertArrayEquals(new byte[] {1}, inbox.take(call("a", 1)));
     assertArrayEquals(new byte[] {1}, inbox.take(call("a", 1)));
@@ -34,7 +36,6 @@ public class EventInboxTest {
   /** A first attempt can arrive after its repetition. */
   @Test
   public void eventThatArrivesAfterItsSuccessorIsNotHandled() {
-    AtomicInteger taken = new AtomicInteger();
     EventInbox inbox = new EventInbox(m -> new byte[] {(byte) taken.incrementAndGet()}, 10);
     inbox.take(call("a", 2));
     assertThrows(IllegalStateException.class, () -> inbox.take(call("a", 1)));
@@ -45,13 +46,12 @@ public class EventInboxTest {
   public void repeatedEventWaitsUntilTheFirstIsHandled() throws Exception {
     CountDownLatch entered = new CountDownLatch(1);
     CountDownLatch release = new CountDownLatch(1);
-    AtomicInteger taken = new AtomicInteger();
     EventInbox inbox =
         new EventInbox(
             m -> {
               taken.incrementAndGet();
               entered.countDown();
-              await(release);
+              Await.open(release);
               return new byte[] {7};
             },
             10);
@@ -69,7 +69,6 @@ public class EventInboxTest {
   @Category(Slow.class)
   @Test
   public void onlyTheLastLargeAnswersAreKept() {
-    AtomicInteger taken = new AtomicInteger();
     EventInbox inbox =
         new EventInbox(
             m -> {
@@ -96,13 +95,5 @@ public class EventInboxTest {
             10);
     assertThrows(IllegalStateException.class, () -> inbox.take(call("a", 1)));
     assertThrows(IllegalStateException.class, () -> inbox.take(call("a", 1)));
-  }
-
-  private static void await(CountDownLatch latch) {
-    try {
-      latch.await();
-    } catch (InterruptedException e) {
-      throw new IllegalStateException(e);
-    }
   }
 }

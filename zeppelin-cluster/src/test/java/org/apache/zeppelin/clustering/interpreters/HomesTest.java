@@ -24,18 +24,17 @@ import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.interpreters.placement.Placement;
 import org.apache.zeppelin.clustering.interpreters.placement.TestPlacement;
+import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.HomeEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
-import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
 import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ServerState;
 import org.apache.zeppelin.clustering.servers.ClusterView;
@@ -83,12 +82,8 @@ public class HomesTest {
             new Placement(
                 new TestPlacement().with("weight.processes", 0.0).with("max", SLOTS).build()),
             Config.DEFAULTS
-                .with(Settings.START_TIMEOUT_MS, 1)
-                .with(Settings.CALL_TIMEOUT_MS, 1)
                 .with(Settings.PLACEMENT_WAIT_MS, 0)
-                .with(Settings.PLACEMENT_RECHECK_MS, 0)
-                .with(Settings.INTERPRETER_CLOSE_TIMEOUT_MS, 1)
-                .with(Settings.INTERPRETER_GRACE_MS, 1_000),
+                .with(Settings.PLACEMENT_RECHECK_MS, 0),
             () -> 0,
             metrics,
             new WaitingStarts(() -> 0, metrics));
@@ -108,7 +103,7 @@ public class HomesTest {
   }
 
   private void put(String key, EntryValue value) {
-    metadata.apply(Command.put(new PutCommand(key, value)));
+    metadata.apply(Commands.put(key, value));
   }
 
   private void bring(String machine, String note, String owner) {

@@ -9,20 +9,20 @@ import static org.junit.Assert.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.Slow;
+import org.apache.zeppelin.clustering.fixtures.Sample;
 import org.apache.zeppelin.clustering.interpreters.NodesOfCase.OnRaft;
+import org.apache.zeppelin.clustering.metadata.Await;
 import org.apache.zeppelin.clustering.metadata.MetadataUnavailableException;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
+import org.apache.zeppelin.clustering.rpc.FakeService;
+import org.apache.zeppelin.clustering.rpc.RpcCall;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.rpc.wire.StaleException;
 import org.junit.Test;
@@ -38,22 +38,10 @@ public class InterpreterClusterTest extends ProcessServers {
   @Test
   @OnRaft
   public void serversThatLaunchAtOnceGetOneProcess() throws Exception {
-    ExecutorService threads = Executors.newFixedThreadPool(30);
-    try {
-      List<Callable<RunningProcess>> searches = new ArrayList<>();
-      for (int i = 0; i < 30; i++) {
-        int node = i % 3;
-        searches.add(() -> find(node));
-      }
-      Set<String> found = new TreeSet<>();
-      for (Future<RunningProcess> search : threads.invokeAll(searches)) {
-        found.add(search.get().toString());
-      }
-      assertEquals(found.toString(), 1, found.size());
-      assertEquals(1, world.all().size());
-    } finally {
-      threads.shutdownNow();
-    }
+    Set<String> found = ConcurrentHashMap.newKeySet();
+    threads.runAll(30, 30, i -> found.add(find(i % 3).toString()));
+    assertEquals(found.toString(), 1, found.size());
+    assertEquals(1, world.all().size());
   }
 
   @Test
@@ -141,20 +129,10 @@ public class InterpreterClusterTest extends ProcessServers {
   public void callWithAnOldEpochIsRejected() throws Exception {
     RunningProcess process = find(0);
     ProcessRef old = new ProcessRef(GROUP, process.epoch() - 1);
+    int port = nodes.get(0).rpc.port();
+    RpcCall<Boolean> check = FakeService.checkOf(old);
     assertThrows(
-        StaleException.class,
-        () ->
-            nodes
-                .get(1)
-                .clients
-                .call(
-                    "localhost",
-                    nodes.get(0).rpc.port(),
-                    3_000,
-                    client -> {
-                      client.checkProcess(old);
-                      return null;
-                    }));
+        StaleException.class, () -> nodes.get(1).clients.call("localhost", port, 3_000, check));
   }
 
   @Test
@@ -185,17 +163,11 @@ public class InterpreterClusterTest extends ProcessServers {
     RunningProcess first = find(0);
     String forgotten = GROUP + "@" + first.epoch();
     CountDownLatch ended = new CountDownLatch(1);
-    world.whileStopping(() -> awaitUninterruptibly(ended));
+    world.whileStopping(() -> Await.open(ended));
     List<TestNode> others =
         nodes.stream().filter(n -> !n.id.equals(first.manager())).collect(Collectors.toList());
-    ExecutorService threads = Executors.newFixedThreadPool(2);
     try {
-      Future<?> stop =
-          threads.submit(
-              () -> {
-                others.get(0).cluster.use().stop(GROUP);
-                return null;
-              });
+      Future<?> stop = threads.start(() -> others.get(0).cluster.use().stop(GROUP));
       await(
           "the other servers have removed the running process",
           () -> others.stream().allMatch(n -> n.local.forgotten.contains(forgotten)));
@@ -207,27 +179,19 @@ public class InterpreterClusterTest extends ProcessServers {
       stop.get(30, TimeUnit.SECONDS);
     } finally {
       ended.countDown();
-      threads.shutdownNow();
     }
   }
 
   @Test
   public void aSlowCloseKeepsItsGroupAndDelaysNoOtherOne() throws Exception {
     create(0, find(0), "session", "a.B");
-    GroupRequest other =
-        new GroupRequest("sample-z", "sample", "sample", "z", "note", Map.of(), Set.of());
+    GroupRequest other = Sample.request("sample-z", "z", "note");
     nodes.get(0).cluster.find(other, reason -> {});
     FakeWorld.FakeProcess slow = world.all().get(0);
     CountDownLatch closed = new CountDownLatch(1);
-    slow.whileClosing = () -> awaitUninterruptibly(closed);
-    ExecutorService threads = Executors.newFixedThreadPool(2);
+    slow.whileClosing = () -> Await.open(closed);
     try {
-      Future<?> restart =
-          threads.submit(
-              () -> {
-                nodes.get(1).cluster.use().stopSetting("sample");
-                return null;
-              });
+      Future<?> restart = threads.start(() -> nodes.get(1).cluster.use().stopSetting("sample"));
       await("the other process has ended", () -> world.alive().equals(List.of(slow)));
       await(
           "the stop is announced", () -> nodes.get(2).cluster.processes().running(GROUP).isEmpty());
@@ -243,13 +207,12 @@ public class InterpreterClusterTest extends ProcessServers {
       restart.get(30, TimeUnit.SECONDS);
     } finally {
       closed.countDown();
-      threads.shutdownNow();
     }
   }
 
   @Test
   public void aProcessFromBeforeTheInstallationIsUsedUnlessItsGroupHasOne() throws Exception {
-    GroupRequest request = new GroupRequest(GROUP, "sample", "sample", "", "", Map.of(), Set.of());
+    GroupRequest request = Sample.request(GROUP, "", "");
     List<ProcessEntry> plain = new ArrayList<>();
     for (TestNode node : nodes.subList(0, 2)) {
       LocalProcess process = node.local.start(request, 0);
@@ -271,13 +234,5 @@ public class InterpreterClusterTest extends ProcessServers {
     assertFalse("the group has a process", nodes.get(1).cluster.imports().add(plain.get(1)));
     assertEquals(plain.get(0).getPort(), find(2).port());
     assertEquals("none is started or ended", 2, world.alive().size());
-  }
-
-  private static void awaitUninterruptibly(CountDownLatch latch) {
-    try {
-      assertTrue(latch.await(30, TimeUnit.SECONDS));
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
   }
 }

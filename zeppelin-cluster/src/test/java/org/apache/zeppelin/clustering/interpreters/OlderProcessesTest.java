@@ -8,10 +8,10 @@ import static org.junit.Assert.assertTrue;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.zeppelin.clustering.Slow;
+import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
-import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
 import org.apache.zeppelin.clustering.metadata.wire.SettingEntry;
 import org.junit.Test;
 import org.junit.experimental.categories.Category;
@@ -22,10 +22,9 @@ public class OlderProcessesTest extends ProcessServers {
 
   /** Commits a setting and returns its version. */
   private long changeSetting() {
-    PutCommand put =
-        new PutCommand(
-            Keys.setting("sample"), EntryValue.setting(new SettingEntry().setJson("{}")));
-    return nodes.get(0).metadata.commit(List.of(Command.put(put))).join().getIndex();
+    EntryValue setting = EntryValue.setting(new SettingEntry().setJson("{}"));
+    Command put = Commands.put(Keys.setting("sample"), setting);
+    return nodes.get(0).metadata.commit(List.of(put)).join().getIndex();
   }
 
   @Test

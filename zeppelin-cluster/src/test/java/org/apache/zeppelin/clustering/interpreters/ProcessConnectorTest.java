@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.zeppelin.clustering.fixtures.Sample;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
@@ -73,15 +74,7 @@ public class ProcessConnectorTest {
 
   private void processOf(String manager) {
     ProcessEntry entry =
-        new ProcessEntry(
-                GROUP,
-                "sample",
-                "sample",
-                "ann",
-                "note",
-                ProcessState.RUNNING,
-                manager + ":6000",
-                "session")
+        Sample.process(GROUP, "ann", ProcessState.RUNNING, manager + ":6000")
             .setHost(THERE)
             .setPort(process.getLocalPort());
     when(metadata.get("process/" + GROUP))

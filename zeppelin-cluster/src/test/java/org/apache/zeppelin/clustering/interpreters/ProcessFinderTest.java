@@ -12,8 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import org.apache.zeppelin.clustering.config.Config;
-import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.config.TestConfig;
 import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.metadata.KeyChanges;
 import org.apache.zeppelin.clustering.metadata.Metadata;
@@ -44,13 +43,7 @@ public class ProcessFinderTest {
           null,
           null,
           changes,
-          Config.DEFAULTS
-              .with(Settings.START_TIMEOUT_MS, 20_000)
-              .with(Settings.CALL_TIMEOUT_MS, 3_000)
-              .with(Settings.PLACEMENT_WAIT_MS, 2_000)
-              .with(Settings.PLACEMENT_RECHECK_MS, 50)
-              .with(Settings.INTERPRETER_CLOSE_TIMEOUT_MS, 10_000)
-              .with(Settings.INTERPRETER_GRACE_MS, 1_000),
+          TestConfig.PROCESSES,
           () -> nanos.addAndGet(TimeUnit.SECONDS.toNanos(1)));
 
   @Test

@@ -4,8 +4,9 @@ package org.apache.zeppelin.clustering.interpreters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.apache.zeppelin.clustering.fixtures.Sample;
+import org.apache.zeppelin.clustering.fixtures.TestThreads;
 import org.apache.zeppelin.clustering.rpc.wire.InterpreterParam;
 import org.junit.After;
 import org.junit.Before;
@@ -17,6 +18,7 @@ abstract class ProcessServers {
   static final String GROUP = "sample-shared_process";
 
   @Rule public final NodesOfCase ofCase = new NodesOfCase();
+  @Rule public final TestThreads threads = new TestThreads();
 
   final FakeWorld world = new FakeWorld();
   final List<TestNode> nodes = new ArrayList<>();
@@ -42,8 +44,7 @@ abstract class ProcessServers {
   }
 
   RunningProcess find(int node) throws Exception {
-    GroupRequest request =
-        new GroupRequest(GROUP, "sample", "sample", "user", "note", Map.of(), Set.of());
+    GroupRequest request = Sample.request(GROUP, "user", "note");
     return nodes.get(node).cluster.find(request, reason -> {});
   }
 

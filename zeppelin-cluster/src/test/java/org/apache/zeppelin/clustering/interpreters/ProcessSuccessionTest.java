@@ -113,15 +113,7 @@ public class ProcessSuccessionTest extends ProcessServers {
         "the hung process is being stopped",
         () -> {
           nodes.get(1).cluster.use().awaitSilent(process.ref());
-          return nodes
-                  .get(1)
-                  .metadata
-                  .local()
-                  .get(key)
-                  .orElseThrow()
-                  .getValue()
-                  .getProcess()
-                  .getState()
+          return nodes.get(1).applied(key).orElseThrow().getProcess().getState()
               == ProcessState.STOPPING;
         });
     assertEquals("no second process is started", 1, world.all().size());

@@ -8,13 +8,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.Slow;
+import org.apache.zeppelin.clustering.fixtures.Sample;
 import org.apache.zeppelin.clustering.interpreters.NodesOfCase.OnRaft;
+import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.DeleteCommand;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
-import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
-import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
 import org.apache.zeppelin.clustering.rpc.wire.InterpreterParam;
 import org.junit.Before;
 import org.junit.Test;
@@ -34,16 +32,12 @@ public class RemovedNotesTest extends ProcessServers {
   }
 
   private void create(String note) {
-    PermissionEntry everybody = new PermissionEntry(List.of(), List.of(), List.of(), List.of());
-    PutCommand put = new PutCommand();
-    put.setKey(Keys.permission(note));
-    put.setValue(EntryValue.permission(everybody));
-    nodes.get(0).metadata.commit(List.of(Command.put(put))).join();
+    Command put = Commands.put(Keys.permission(note), Commands.everybody());
+    nodes.get(0).metadata.commit(List.of(put)).join();
   }
 
   private RunningProcess find(int node, String group, String note) throws Exception {
-    GroupRequest request =
-        new GroupRequest(group, "sample", "sample", "ann", note, Map.of(), Set.of());
+    GroupRequest request = Sample.request(group, "ann", note);
     return nodes.get(node).cluster.find(request, reason -> {});
   }
 
@@ -54,7 +48,7 @@ public class RemovedNotesTest extends ProcessServers {
   }
 
   private void remove(String note) {
-    Command command = Command.remove(new DeleteCommand(Keys.permission(note)));
+    Command command = Commands.delete(Keys.permission(note));
     nodes.get(2).metadata.commit(List.of(command)).join();
   }
 

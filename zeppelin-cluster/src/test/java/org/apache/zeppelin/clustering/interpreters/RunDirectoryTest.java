@@ -13,18 +13,11 @@ public class RunDirectoryTest {
     RunDirectory runs = new RunDirectory(100);
     runs.started("n", "p", "a:1");
     runs.started("n", "q", "b:1");
+    assertEquals("any paragraph of the note", Optional.of("b:1"), runs.serverOf("n", ""));
     runs.started("n", "p", "c:1");
     assertEquals(Optional.of("c:1"), runs.serverOf("n", "p"));
     assertEquals(Optional.of("b:1"), runs.serverOf("n", "q"));
     assertEquals(Optional.empty(), runs.serverOf("m", "p"));
-  }
-
-  @Test
-  public void returnsTheLastServerThatRanAnyParagraphOfTheNote() {
-    RunDirectory runs = new RunDirectory(100);
-    runs.started("n", "p", "a:1");
-    runs.started("n", "q", "b:1");
-    assertEquals(Optional.of("b:1"), runs.serverOf("n", ""));
   }
 
   @Test

@@ -37,12 +37,8 @@ public class ServerChoiceTest {
           mock(Homes.class),
           placement,
           Config.DEFAULTS
-              .with(Settings.START_TIMEOUT_MS, 1)
-              .with(Settings.CALL_TIMEOUT_MS, 1)
               .with(Settings.PLACEMENT_WAIT_MS, WAIT_MILLIS)
-              .with(Settings.PLACEMENT_RECHECK_MS, 0)
-              .with(Settings.INTERPRETER_CLOSE_TIMEOUT_MS, 1)
-              .with(Settings.INTERPRETER_GRACE_MS, 1_000),
+              .with(Settings.PLACEMENT_RECHECK_MS, 0),
           now::get,
           metrics,
           new WaitingStarts(now::get, metrics));

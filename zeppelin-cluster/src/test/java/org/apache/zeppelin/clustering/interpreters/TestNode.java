@@ -10,12 +10,18 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.config.TestConfig;
 import org.apache.zeppelin.clustering.idle.IdleProcesses;
 import org.apache.zeppelin.clustering.interpreters.placement.Placement;
 import org.apache.zeppelin.clustering.interpreters.placement.TestPlacement;
+import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.raft.MetadataServer;
 import org.apache.zeppelin.clustering.metadata.raft.QuickClose;
+import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.probe.ConnectProbe;
 import org.apache.zeppelin.clustering.rpc.CronCalls;
 import org.apache.zeppelin.clustering.rpc.DeferredService;
@@ -109,13 +115,7 @@ public final class TestNode {
             (key, commands) -> metadata.commit(commands),
             new Placement(
                 new TestPlacement().with("policy", "local-first").thresholds(1, 1).build()),
-            Config.DEFAULTS
-                .with(Settings.START_TIMEOUT_MS, 20_000)
-                .with(Settings.CALL_TIMEOUT_MS, 3_000)
-                .with(Settings.PLACEMENT_WAIT_MS, 2_000)
-                .with(Settings.PLACEMENT_RECHECK_MS, 50)
-                .with(Settings.INTERPRETER_CLOSE_TIMEOUT_MS, 10_000)
-                .with(Settings.INTERPRETER_GRACE_MS, 1_000),
+            TestConfig.PROCESSES,
             RELEASE,
             System::nanoTime);
     this.service = new DeferredService(id);
@@ -219,5 +219,14 @@ public final class TestNode {
     // Last, so that the end of the session cannot be committed.
     servers.close();
     clients.close();
+  }
+
+  public Result commit(List<Command> commands) {
+    return Blocking.await(metadata.commit(commands));
+  }
+
+  /** Returns the value that this server has applied. */
+  public Optional<EntryValue> applied(String key) {
+    return metadata.local().get(key).map(Entry::getValue);
   }
 }

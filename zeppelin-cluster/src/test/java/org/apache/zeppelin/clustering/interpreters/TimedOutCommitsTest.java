@@ -12,18 +12,17 @@ import static org.mockito.Mockito.when;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import org.apache.zeppelin.clustering.config.Config;
-import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.config.TestConfig;
+import org.apache.zeppelin.clustering.fixtures.Sample;
 import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.metadata.AppliedLog;
+import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataUnavailableException;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.OpenSessionCommand;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.rpc.wire.UnavailableException;
 import org.apache.zeppelin.clustering.servers.Peers;
@@ -39,10 +38,10 @@ public class TimedOutCommitsTest {
 
   private static final String GROUP = "sample-shared_process";
   private static final String KEY = ProcessCommands.key(GROUP);
-  private static final GroupRequest REQUEST =
-      new GroupRequest(GROUP, "sample", "sample", "user", "note", Map.of(), Set.of());
+  private static final GroupRequest REQUEST = Sample.request(GROUP, "user", "note");
 
-  private final Metadata metadata = mock(Metadata.class);
+  private final AppliedLog log = new AppliedLog();
+  private final Metadata metadata = log.metadata();
   private final Servers servers =
       when(mock(Servers.class).operations()).thenReturn(new Operations(() -> 0)).getMock();
   private final LocalInterpreters local = mock(LocalInterpreters.class);
@@ -57,18 +56,11 @@ public class TimedOutCommitsTest {
           null,
           new PendingConf(metadata, servers),
           choice,
-          Config.DEFAULTS
-              .with(Settings.START_TIMEOUT_MS, 20_000)
-              .with(Settings.CALL_TIMEOUT_MS, 3_000)
-              .with(Settings.PLACEMENT_WAIT_MS, 2_000)
-              .with(Settings.PLACEMENT_RECHECK_MS, 50)
-              .with(Settings.INTERPRETER_CLOSE_TIMEOUT_MS, 10_000)
-              .with(Settings.INTERPRETER_GRACE_MS, 1_000),
+          TestConfig.PROCESSES,
           "test",
           local,
           (key, commands) -> commit(commands));
   private final List<List<Command>> timedOut = new ArrayList<>();
-  private final AppliedLog log = new AppliedLog();
   private boolean silent;
 
   @Before
@@ -76,18 +68,9 @@ public class TimedOutCommitsTest {
     when(servers.id()).thenReturn("me");
     when(servers.requireSession()).thenReturn("mine");
     when(servers.session()).thenReturn(Optional.of("mine"));
-    when(metadata.local()).thenAnswer(call -> log.state());
-    when(metadata.get(any()))
-        .thenAnswer(
-            call -> CompletableFuture.completedFuture(log.state().get(call.getArgument(0))));
-    when(metadata.commit(any())).thenAnswer(call -> commit(call.getArgument(0)));
+    doAnswer(call -> commit(call.getArgument(0))).when(metadata).commit(any());
 
-    open("mine", "me");
-    open("theirs", "other");
-  }
-
-  private void open(String session, String owner) {
-    log.apply(List.of(Command.openSession(new OpenSessionCommand(session, owner, 5_000))));
+    log.commit(Commands.open("mine", "me"), Commands.open("theirs", "other"));
   }
 
   private CompletableFuture<Result> commit(List<Command> commands) {

@@ -14,18 +14,17 @@ import static org.mockito.Mockito.mock;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import org.apache.zeppelin.clustering.Slow;
+import org.apache.zeppelin.clustering.fixtures.Sample;
 import org.apache.zeppelin.clustering.interpreters.NodesOfCase.OnRaft;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.junit.Test;
@@ -35,8 +34,7 @@ import org.junit.experimental.categories.Category;
 @Category(Slow.class)
 public class WarmProcessesTest extends ProcessServers {
 
-  private static final GroupRequest REQUEST =
-      new GroupRequest(GROUP, "sample", "sample", "user", "note", Map.of(), Set.of());
+  private static final GroupRequest REQUEST = Sample.request(GROUP, "user", "note");
 
   private InterpreterCluster cluster(int node) {
     return nodes.get(node).cluster;
@@ -142,9 +140,7 @@ public class WarmProcessesTest extends ProcessServers {
   private boolean servesBobAfter(String user, String noteId, String code) throws Exception {
     RunningProcess process = warm();
     cluster(0).surroundings().mayChange(user, noteId, code);
-    GroupRequest bob =
-        new GroupRequest(GROUP, "sample", "sample", "dan", "of bob", Map.of(), Set.of())
-            .runBy("bob");
+    GroupRequest bob = Sample.request(GROUP, "dan", "of bob").runBy("bob");
     long epoch = findToUse(bob, new ArrayList<>()).epoch();
     cluster(2).surroundings().mayChange("bob", "of bob", "kinit");
     assertEquals("a used process stays", epoch, findToUse(bob, new ArrayList<>()).epoch());
@@ -217,21 +213,9 @@ public class WarmProcessesTest extends ProcessServers {
     Entry entry = Blocking.await(nodes.get(0).metadata.get(ProcessCommands.key(GROUP))).get();
     assertEquals(7, WarmProcesses.keepMillis(nodes.get(0).metadata.local(), entry));
     String session = nodes.get(0).servers.requireSession();
-    Blocking.await(
-        nodes
-            .get(0)
-            .metadata
-            .commit(
-                List.of(
-                    EntryCommands.set(
-                        entry.getKey(),
-                        entry.getVersion(),
-                        EntryValue.process(
-                            entry
-                                .getValue()
-                                .getProcess()
-                                .setManager(nodes.get(0).id)
-                                .setManagerSession(session))))));
+    entry.getValue().getProcess().setManager(nodes.get(0).id).setManagerSession(session);
+    Command takeover = EntryCommands.set(entry.getKey(), entry.getVersion(), entry.getValue());
+    nodes.get(0).commit(List.of(takeover));
     assertEquals(0, unused());
     assertFalse(cluster(1).warm().endIfUnused(process.ref(), "test"));
     TestNodes.await("no mark is left", () -> marks().isEmpty());

@@ -6,7 +6,6 @@ import static org.junit.Assert.assertThrows;
 
 import com.unboundid.ldap.listener.InMemoryDirectoryServer;
 import com.unboundid.ldap.listener.InMemoryDirectoryServerConfig;
-import com.unboundid.ldap.listener.interceptor.InMemoryInterceptedRequest;
 import com.unboundid.ldap.listener.interceptor.InMemoryInterceptedSearchRequest;
 import com.unboundid.ldap.listener.interceptor.InMemoryInterceptedSimpleBindRequest;
 import com.unboundid.ldap.listener.interceptor.InMemoryOperationInterceptor;
@@ -19,6 +18,7 @@ import org.apache.shiro.SecurityUtils;
 import org.apache.shiro.mgt.DefaultSecurityManager;
 import org.apache.shiro.realm.ldap.JndiLdapContextFactory;
 import org.apache.zeppelin.clustering.Slow;
+import org.apache.zeppelin.clustering.metadata.Await;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.apache.zeppelin.realm.LdapRealm;
 import org.apache.zeppelin.service.ShiroAuthenticationService;
@@ -43,20 +43,12 @@ public class RoleLookupTest {
   private final class Hanging extends InMemoryOperationInterceptor {
     @Override
     public void processSimpleBindRequest(InMemoryInterceptedSimpleBindRequest request) {
-      await(request);
+      Await.open(hanging);
     }
 
     @Override
     public void processSearchRequest(InMemoryInterceptedSearchRequest request) {
-      await(request);
-    }
-
-    private void await(InMemoryInterceptedRequest request) {
-      try {
-        hanging.await();
-      } catch (InterruptedException e) {
-        throw new IllegalStateException("Interrupted: " + request, e);
-      }
+      Await.open(hanging);
     }
   }
 

@@ -21,24 +21,23 @@ import org.apache.shiro.subject.SimplePrincipalCollection;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Fixed;
 import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.fixtures.Statuses;
 import org.apache.zeppelin.clustering.hooks.TokenUser;
 import org.apache.zeppelin.clustering.login.ApiTokens.Created;
 import org.apache.zeppelin.clustering.login.ApiTokens.RefusedException;
 import org.apache.zeppelin.clustering.metadata.AppliedLog;
 import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
+import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Format;
-import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataStatus;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.state.RecoveryMark;
-import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
 import org.apache.zeppelin.clustering.metadata.wire.LoginEntry;
 import org.apache.zeppelin.clustering.metadata.wire.LoginPrincipal;
-import org.apache.zeppelin.clustering.metadata.wire.RaiseFormatCommand;
 import org.junit.Test;
 
 /** Two servers that apply the log only when they must. A user can have 2 tokens, for 40 days. */
@@ -46,14 +45,7 @@ public class ApiTokensTest {
 
   private static final String LOGIN = Keys.login("of-ann");
 
-  private static final MetadataStatus STATUS =
-      new MetadataStatus(
-          Optional.empty(),
-          1,
-          false,
-          Membership.of(List.of("a:1", "b:1"), List.of()),
-          List.of(),
-          List.of());
+  private static final MetadataStatus STATUS = Statuses.leaderless(List.of("a:1", "b:1"));
 
   private final AppliedLog log = new AppliedLog();
   private final Map<String, Account> accounts = new HashMap<>();
@@ -77,9 +69,6 @@ public class ApiTokensTest {
             .with(Fixed.CLOCK_DIFFERENCE_MS, 0)
             .with(Fixed.USER_WAIT_MS, 4_000)
             .with(Settings.LOGIN_MAX_PER_USER, 9)
-            .with(Settings.LOGIN_MAX_BYTES, 1)
-            .with(Settings.LOGIN_BEGUN_WRITES_PER_MINUTE, 1)
-            .with(Settings.LOGIN_BEGUN_MAX, 1)
             .with(Settings.TOKEN_MAX_PER_USER, 2)
             .with(Settings.TOKEN_MAX_DAYS, 40),
         name -> name.toLowerCase(Locale.ROOT),
@@ -98,7 +87,7 @@ public class ApiTokensTest {
   }
 
   private void raise(int format) {
-    log.apply(List.of(Command.raiseFormat(new RaiseFormatCommand(format, "test"))));
+    log.apply(List.of(Commands.raise(format, "test")));
   }
 
   private void logIn(String role) {

@@ -18,12 +18,10 @@ import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.AppliedLog;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
-import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.LoginEntry;
 import org.apache.zeppelin.clustering.metadata.wire.LoginPrincipal;
-import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
 import org.apache.zeppelin.clustering.metadata.wire.TicketEntry;
 import org.junit.Test;
 
@@ -58,10 +56,10 @@ public class FormerLoginsTest {
     long now = System.currentTimeMillis();
     LoginEntry login =
         new LoginEntry(now, now, 600_000, List.of(new LoginPrincipal("ini", user)), Map.of());
-    log.apply(List.of(Command.put(new PutCommand(formerKey(id), EntryValue.login(login)))));
+    log.put(formerKey(id), EntryValue.login(login));
     TicketEntry tickets =
         new TicketEntry("list", List.of(), List.of(KeyDigest.of(formerTicket(id))));
-    log.apply(List.of(Command.put(new PutCommand("ticket/" + user, EntryValue.ticket(tickets)))));
+    log.put("ticket/" + user, EntryValue.ticket(tickets));
     return id;
   }
 

@@ -17,16 +17,8 @@ public class IdleTimeTest {
   private static final long CLOCKS = 300_000;
   private static final Config SETTINGS =
       Config.DEFAULTS
-          .with(Settings.LOGIN_STALE_MAX_MS, 1_000)
           .with(Settings.LOGIN_TOUCH_INTERVAL_MS, TOUCH)
-          .with(Fixed.CLOCK_DIFFERENCE_MS, CLOCKS)
-          .with(Fixed.USER_WAIT_MS, 1_000)
-          .with(Settings.LOGIN_MAX_PER_USER, 1)
-          .with(Settings.LOGIN_MAX_BYTES, 1)
-          .with(Settings.LOGIN_BEGUN_WRITES_PER_MINUTE, 1)
-          .with(Settings.LOGIN_BEGUN_MAX, 1)
-          .with(Settings.TOKEN_MAX_PER_USER, 1)
-          .with(Settings.TOKEN_MAX_DAYS, 1);
+          .with(Fixed.CLOCK_DIFFERENCE_MS, CLOCKS);
 
   @Test
   public void aSessionInUseTimesOutOnNoServer() {

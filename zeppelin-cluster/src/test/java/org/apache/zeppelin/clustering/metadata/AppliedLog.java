@@ -19,12 +19,7 @@ import org.apache.zeppelin.clustering.metadata.state.MetadataState;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
-import org.apache.zeppelin.clustering.metadata.wire.LogRecord;
 import org.apache.zeppelin.clustering.metadata.wire.NoteEntry;
-import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
-import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
-import org.apache.zeppelin.clustering.metadata.wire.Request;
-import org.apache.zeppelin.clustering.metadata.wire.RequestId;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.metadata.wire.SegmentPointer;
@@ -69,9 +64,7 @@ public final class AppliedLog {
   }
 
   public Result apply(List<Command> commands) {
-    long index = state.index() + 1;
-    Request request = new Request(new RequestId("client", index, index), commands);
-    ApplyResult applied = state.apply(new LogRecord(request, index), 1, index);
+    ApplyResult applied = Commands.append(state, commands, state.index() + 1);
     state = applied.state();
     return applied.results().get(0);
   }
@@ -82,7 +75,7 @@ public final class AppliedLog {
   }
 
   public void put(String key, EntryValue value) {
-    commit(Command.put(new PutCommand(key, value)));
+    commit(Commands.put(key, value));
   }
 
   public void useOwnStorage() {
@@ -96,9 +89,7 @@ public final class AppliedLog {
   }
 
   public void permit(String noteId) {
-    put(
-        Keys.permission(noteId),
-        EntryValue.permission(new PermissionEntry(List.of(), List.of(), List.of(), List.of())));
+    put(Keys.permission(noteId), Commands.everybody());
   }
 
   public void claim(String noteId) {

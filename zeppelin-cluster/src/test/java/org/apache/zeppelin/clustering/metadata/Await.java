@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.metadata;
 
 import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
@@ -20,5 +21,19 @@ public final class Await {
       }
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
     }
+  }
+
+  /** For code that may throw no checked exception. */
+  public static void open(CountDownLatch latch) {
+    try {
+      latch.await();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException(e);
+    }
+  }
+
+  public static void eventually(Callable<Boolean> condition) throws Exception {
+    until("see the caller", condition);
   }
 }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BooleanSupplier;
+import org.apache.zeppelin.clustering.fixtures.Timers;
 import org.junit.Before;
 import org.junit.Test;
 
@@ -25,7 +26,7 @@ public class ChangeFollowerTest {
   private final Queue<Runnable> scheduled = new ArrayDeque<>();
   private final List<MetadataListener> listeners = new ArrayList<>();
   private final BooleanSupplier work = mock(BooleanSupplier.class);
-  private final ScheduledExecutorService executor = mock(ScheduledExecutorService.class);
+  private final ScheduledExecutorService executor = Timers.into(scheduled);
   private ChangeFollower follower;
   private Runnable minute;
 
@@ -34,12 +35,6 @@ public class ChangeFollowerTest {
     Metadata metadata = mock(Metadata.class);
     when(metadata.watch(any())).thenAnswer(call -> watch(call.getArgument(0)));
 
-    when(executor.schedule(any(Runnable.class), anyLong(), any()))
-        .thenAnswer(
-            call -> {
-              scheduled.add(call.getArgument(0));
-              return null;
-            });
     when(work.getAsBoolean()).thenReturn(true);
     when(executor.scheduleWithFixedDelay(any(), anyLong(), anyLong(), any()))
         .thenAnswer(

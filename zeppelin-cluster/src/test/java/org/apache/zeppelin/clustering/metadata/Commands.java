@@ -2,16 +2,23 @@
 package org.apache.zeppelin.clustering.metadata;
 
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.apache.zeppelin.clustering.metadata.state.ApplyResult;
+import org.apache.zeppelin.clustering.metadata.state.MetadataState;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.CompareAndSetCommand;
 import org.apache.zeppelin.clustering.metadata.wire.DeleteCommand;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.ExpireSessionCommand;
+import org.apache.zeppelin.clustering.metadata.wire.LogRecord;
 import org.apache.zeppelin.clustering.metadata.wire.NoteEntry;
 import org.apache.zeppelin.clustering.metadata.wire.OpenSessionCommand;
+import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
 import org.apache.zeppelin.clustering.metadata.wire.PublishCommand;
 import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
 import org.apache.zeppelin.clustering.metadata.wire.RaiseFormatCommand;
+import org.apache.zeppelin.clustering.metadata.wire.Request;
+import org.apache.zeppelin.clustering.metadata.wire.RequestId;
 import org.apache.zeppelin.clustering.metadata.wire.RequireEntryCommand;
 import org.apache.zeppelin.clustering.metadata.wire.RequireSessionCommand;
 
@@ -22,6 +29,10 @@ public final class Commands {
 
   public static EntryValue note(String owner) {
     return EntryValue.note(new NoteEntry(owner, "session of " + owner));
+  }
+
+  public static Command put(String key, EntryValue value) {
+    return Command.put(new PutCommand(key, value));
   }
 
   public static Command put(String key, String owner) {
@@ -71,5 +82,16 @@ public final class Commands {
   public static Command publish(String topic, String payload) {
     return Command.publish(
         new PublishCommand().setTopic(topic).setPayload(payload.getBytes(StandardCharsets.UTF_8)));
+  }
+
+  public static EntryValue everybody() {
+    return EntryValue.permission(new PermissionEntry(List.of(), List.of(), List.of(), List.of()));
+  }
+
+  /** Applies the commands as the next entry of the log, which the leader proposed at that time. */
+  public static ApplyResult append(MetadataState state, List<Command> commands, long millis) {
+    long index = state.index() + 1;
+    Request request = new Request(new RequestId("client", index, index), commands);
+    return state.apply(new LogRecord(request, millis), 1, index);
   }
 }

@@ -14,11 +14,7 @@ import org.apache.zeppelin.clustering.metadata.state.MetadataState;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
-import org.apache.zeppelin.clustering.metadata.wire.LogRecord;
 import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
-import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
-import org.apache.zeppelin.clustering.metadata.wire.Request;
-import org.apache.zeppelin.clustering.metadata.wire.RequestId;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.metadata.wire.TreeCommand;
@@ -68,7 +64,7 @@ public final class InMemoryMetadata implements Metadata {
   public void setOwners(String noteId, String... owners) {
     PermissionEntry permission =
         new PermissionEntry(List.of(), List.of(), List.of(), List.of()).setOwners(List.of(owners));
-    apply(Command.put(new PutCommand(Keys.permission(noteId), EntryValue.permission(permission))));
+    apply(Commands.put(Keys.permission(noteId), EntryValue.permission(permission)));
   }
 
   /** The paths of all notes, by id. */
@@ -77,9 +73,7 @@ public final class InMemoryMetadata implements Metadata {
   }
 
   private synchronized Result append(List<Command> commands) {
-    long index = state.index() + 1;
-    Request request = new Request(new RequestId("client", index, index), commands);
-    ApplyResult applied = state.apply(new LogRecord(request, 0), 1, index);
+    ApplyResult applied = Commands.append(state, commands, 0);
     state = applied.state();
     return applied.results().get(0);
   }

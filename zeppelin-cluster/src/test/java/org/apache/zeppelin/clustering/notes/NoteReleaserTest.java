@@ -11,10 +11,9 @@ import static org.mockito.Mockito.when;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.retry.RetryingWriter;
-import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.DeleteCommand;
 import org.junit.Test;
 
 public class NoteReleaserTest {
@@ -31,7 +30,7 @@ public class NoteReleaserTest {
   public void theClaimOfANoteThatWasNotAddedIsDeletedWithoutKnowingIt() {
     when(writer.end("n")).thenReturn(Optional.empty());
     releaser.releaseNew("n");
-    verify(retryingWriter).commit("note/n", List.of(Command.remove(new DeleteCommand("note/n"))));
+    verify(retryingWriter).commit("note/n", List.of(Commands.delete("note/n")));
   }
 
   @Test

@@ -9,7 +9,6 @@ import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,11 +16,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
+import org.apache.zeppelin.clustering.fixtures.Statuses;
+import org.apache.zeppelin.clustering.fixtures.TestFiles;
 import org.apache.zeppelin.clustering.metadata.LeaderDuties;
-import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.Metadata;
-import org.apache.zeppelin.clustering.metadata.MetadataStatus;
 import org.junit.After;
 import org.junit.Before;
 import org.junit.Rule;
@@ -41,11 +39,8 @@ public class SharedDirectoryCheckTest {
   @Before
   public void twoServers() {
     notes = folder.getRoot().toPath().resolve("notes");
-    Membership members = Membership.of(List.of("a:1", "b:1"), List.of());
     when(metadata.serverId()).thenReturn("a:1");
-    when(metadata.status())
-        .thenReturn(
-            new MetadataStatus(Optional.of("b:1"), 1, false, members, List.of(), List.of()));
+    when(metadata.status()).thenReturn(Statuses.following("b:1", List.of("a:1", "b:1")));
   }
 
   @After
@@ -64,12 +59,6 @@ public class SharedDirectoryCheckTest {
                     duties.answer(call.getArgument(0), call.getArgument(1))))
         .when(metadata)
         .askLeader(any(), any());
-  }
-
-  private static long notesIn(Path directory) throws IOException {
-    try (Stream<Path> files = Files.walk(directory)) {
-      return files.filter(Files::isRegularFile).count();
-    }
   }
 
   private Optional<String> problem(SharedDirectoryCheck.Pause pause) throws InterruptedException {
@@ -93,6 +82,6 @@ public class SharedDirectoryCheckTest {
             });
     assertEquals(Optional.empty(), problem);
     assertEquals(Collections.nCopies(10, "waits"), events);
-    assertEquals(0, notesIn(notes));
+    assertEquals(0, TestFiles.below(notes).size());
   }
 }

@@ -16,11 +16,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import org.apache.zeppelin.clustering.fixtures.TestFiles;
+import org.apache.zeppelin.clustering.fixtures.TestThreads;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.wire.Session;
@@ -33,6 +32,7 @@ import org.mockito.Mockito;
 public class StorageFenceTest {
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
+  @Rule public final TestThreads threads = new TestThreads();
 
   private final Set<String> committed = ConcurrentHashMap.newKeySet();
 
@@ -85,9 +85,7 @@ public class StorageFenceTest {
   }
 
   private long filesOfSessions() throws IOException {
-    try (Stream<Path> files = Files.walk(storage.resolve(StorageFence.DIRECTORY))) {
-      return files.filter(Files::isRegularFile).count();
-    }
+    return TestFiles.below(storage.resolve(StorageFence.DIRECTORY)).size();
   }
 
   @Test
@@ -138,29 +136,24 @@ public class StorageFenceTest {
   @Test
   public void nothingIsWrittenAfterTheNextOwnerHasRead() throws Exception {
     StorageFence next = open("next");
-    ExecutorService thread = Executors.newSingleThreadExecutor();
-    try {
-      for (int round = 0; round < 200; round++) {
-        String session = "former-" + round;
-        StorageFence former = open(session);
-        assertTrue(write(former, session, "0"));
-        Future<Integer> last =
-            thread.submit(
-                () -> {
-                  int written = 0;
-                  while (write(former, session, String.valueOf(written + 1))) {
-                    written++;
-                  }
-                  return written;
-                });
-        committed.remove(session);
-        next.revokeEnded();
-        String read = Files.readString(note);
-        assertEquals(read, String.valueOf(last.get()));
-        assertEquals(read, Files.readString(note));
-      }
-    } finally {
-      thread.shutdownNow();
+    for (int round = 0; round < 200; round++) {
+      String session = "former-" + round;
+      StorageFence former = open(session);
+      assertTrue(write(former, session, "0"));
+      Future<Integer> last =
+          threads.submit(
+              () -> {
+                int written = 0;
+                while (write(former, session, String.valueOf(written + 1))) {
+                  written++;
+                }
+                return written;
+              });
+      committed.remove(session);
+      next.revokeEnded();
+      String read = Files.readString(note);
+      assertEquals(read, String.valueOf(last.get()));
+      assertEquals(read, Files.readString(note));
     }
   }
 }

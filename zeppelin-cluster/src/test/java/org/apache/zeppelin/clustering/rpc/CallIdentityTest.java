@@ -5,14 +5,9 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 
-import java.net.InetSocketAddress;
 import java.util.List;
-import java.util.Optional;
-import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Fixed;
-import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
-import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.rpc.wire.RefusedException;
 import org.apache.zeppelin.clustering.shaded.thrift.TException;
 import org.junit.Test;
@@ -31,14 +26,7 @@ public class CallIdentityTest {
     try (RpcClients clients =
         new RpcClients(TestLimits.CLIENT, sockets(identity), System::nanoTime)) {
       for (int onOneConnection = 0; onOneConnection < 2; onOneConnection++) {
-        clients.call(
-            LOOPBACK,
-            port,
-            60_000,
-            client -> {
-              client.checkProcess(new ProcessRef("md:shared_process", 1));
-              return null;
-            });
+        clients.call(LOOPBACK, port, 60_000, FakeService.CHECK);
       }
     }
   }
@@ -47,18 +35,10 @@ public class CallIdentityTest {
   public void aCallOfAnotherClusterIsRefusedAndNotExecuted() throws Exception {
     FakeService service = new FakeService();
     try (RpcServer server =
-        new RpcServer(
-            new InetSocketAddress(LOOPBACK, 0),
-            service.handler(),
-            Config.DEFAULTS
-                .with(Settings.RPC_CALL_MAX_BYTES, 64 * 1024)
-                .with(Settings.RPC_ELEMENTS_MAX, 1000)
-                .with(Fixed.RPC_IDLE_MS, 600_000)
-                .with(Fixed.RPC_READ_MS, 60_000)
-                .with(Settings.RPC_THREADS_MAX, 16),
-            sockets(OURS),
-            System::nanoTime,
-            Optional.empty())) {
+        service.server(
+            0,
+            TestLimits.SMALL.with(Fixed.RPC_IDLE_MS, 600_000).with(Fixed.RPC_READ_MS, 60_000),
+            sockets(OURS))) {
       server.start();
       for (ClusterIdentity other :
           List.of(ClusterIdentity.NEW.completed(2), ClusterIdentity.NONE)) {

@@ -41,11 +41,9 @@ public class LargeCallsTest {
   private static final int MEBIBYTE = 1024 * 1024;
   private static final int READ_MILLIS = 2_000;
   private static final Config LIMITS =
-      Config.DEFAULTS
+      TestLimits.SMALL
           .with(Settings.RPC_CALL_MAX_BYTES, 40 * MEBIBYTE)
-          .with(Settings.RPC_ELEMENTS_MAX, 1_000)
-          .with(Fixed.RPC_READ_MS, READ_MILLIS)
-          .with(Settings.RPC_THREADS_MAX, 16);
+          .with(Fixed.RPC_READ_MS, READ_MILLIS);
 
   private final AtomicInteger calls = new AtomicInteger();
   private final List<AutoCloseable> toClose = new ArrayList<>();
@@ -122,11 +120,9 @@ public class LargeCallsTest {
   public void theRefusalOfATooLargeAnswerNamesTheSetting() throws Exception {
     RpcClients small =
         new RpcClients(
-            Config.DEFAULTS
+            TestLimits.CLIENT
                 .with(Fixed.RPC_CONNECT_MS, 1_000)
                 .with(Settings.RPC_THREADS_MAX, 16)
-                .with(Fixed.RPC_IDLE_MAX, 8)
-                .with(Fixed.RPC_TRUST_IDLE_MS, 50)
                 .with(Settings.RPC_CALL_MAX_BYTES, MEBIBYTE),
             RpcSockets.plain(),
             System::nanoTime);

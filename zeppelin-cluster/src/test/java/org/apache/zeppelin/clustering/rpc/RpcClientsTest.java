@@ -1,54 +1,54 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.rpc;
 
+import static org.apache.zeppelin.clustering.rpc.FakeService.CHECK;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.verify;
+import static org.mockito.Mockito.when;
 
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import javax.net.SocketFactory;
 import javax.net.ssl.SSLContext;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Fixed;
 import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.fixtures.TestThreads;
+import org.apache.zeppelin.clustering.ports.FreePorts;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.rpc.wire.RefusedException;
 import org.apache.zeppelin.clustering.rpc.wire.StaleException;
-import org.apache.zeppelin.clustering.shaded.thrift.TException;
+import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.junit.After;
+import org.junit.Rule;
 import org.junit.Test;
+import org.junit.function.ThrowingRunnable;
 
 public class RpcClientsTest {
 
   private static final String LOOPBACK = "127.0.0.1";
   private static final Config ALWAYS_TRUSTING =
-      Config.DEFAULTS
+      TestLimits.CLIENT
           .with(Fixed.RPC_CONNECT_MS, 1_000)
-          .with(Fixed.RPC_IDLE_MAX, 8)
           .with(Fixed.RPC_TRUST_IDLE_MS, 30_000)
           .with(Settings.RPC_CALL_MAX_BYTES, 1024 * 1024);
-  private static final RpcCall<Boolean> CHECK =
-      client -> {
-        client.checkProcess(new ProcessRef("md", 1));
-        return true;
-      };
+
+  @Rule public final TestThreads threads = new TestThreads();
 
   private final FakeService service = new FakeService();
   private final List<AutoCloseable> toClose = new ArrayList<>();
@@ -61,14 +61,7 @@ public class RpcClientsTest {
   }
 
   private RpcServer serve(int port) throws IOException {
-    RpcServer server =
-        new RpcServer(
-            new InetSocketAddress(LOOPBACK, port),
-            service.handler(),
-            TestLimits.SERVER,
-            RpcSockets.plain(),
-            System::nanoTime,
-            Optional.empty());
+    RpcServer server = service.server(port, TestLimits.SERVER, RpcSockets.plain());
     toClose.add(server);
     server.start();
     return server;
@@ -83,8 +76,10 @@ public class RpcClientsTest {
   @Test
   public void declaredExceptionsReachTheCallerAndKeepTheConnection() throws Exception {
     int port = serve(0).port();
-    CountingSockets sockets = new CountingSockets();
-    RpcClients clients = new RpcClients(TestLimits.CLIENT, sockets.sockets(), System::nanoTime);
+    SocketFactory sockets = mock(SocketFactory.class);
+    when(sockets.createSocket()).thenAnswer(call -> new Socket());
+    RpcClients clients =
+        new RpcClients(TestLimits.CLIENT, RpcSockets.plain(sockets), System::nanoTime);
     toClose.add(clients);
     service.check =
         process -> {
@@ -95,19 +90,14 @@ public class RpcClientsTest {
           assertThrows(StaleException.class, () -> clients.call(LOOPBACK, port, 1_000, CHECK));
       assertEquals(7, e.getCurrentEpoch());
     }
-    assertEquals(1, sockets.made.get());
+    verify(sockets).createSocket();
   }
 
   @Test
   public void theErrorForARefusedConnectionNamesTheAddress() throws Exception {
-    int port;
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getByName(LOOPBACK))) {
-      port = free.getLocalPort();
-    }
+    int port = FreePorts.one();
     RpcUnreachableException e =
-        assertThrows(
-            RpcUnreachableException.class,
-            () -> clients(TestLimits.CLIENT).call(LOOPBACK, port, 1_000, CHECK));
+        unreachable(() -> clients(TestLimits.CLIENT).call(LOOPBACK, port, 1_000, CHECK));
     assertFalse(e.mayHaveBeenReceived());
     assertEquals(
         "Server " + LOOPBACK + ":" + port + " refuses connections: nothing listens on that port",
@@ -117,9 +107,7 @@ public class RpcClientsTest {
   @Test
   public void unknownHostIsUnreachable() {
     RpcUnreachableException e =
-        assertThrows(
-            RpcUnreachableException.class,
-            () -> clients(TestLimits.CLIENT).call("no.invalid", 1, 1_000, CHECK));
+        unreachable(() -> clients(TestLimits.CLIENT).call("no.invalid", 1, 1_000, CHECK));
     assertTrue(e.getMessage(), e.getMessage().contains("could not be reached"));
     assertTrue(e.getMessage(), e.getMessage().contains("no.invalid"));
   }
@@ -131,9 +119,7 @@ public class RpcClientsTest {
     clients.call(LOOPBACK, port, 1_000, CHECK);
     service.check = process -> Thread.sleep(3_000);
     RpcUnreachableException e =
-        assertThrows(
-            RpcUnreachableException.class,
-            () -> clients.callIdempotent(LOOPBACK, port, 200, CHECK));
+        unreachable(() -> clients.callIdempotent(LOOPBACK, port, 200, CHECK));
     assertTrue(e.mayHaveBeenReceived());
     assertEquals(2, service.calls.get());
   }
@@ -155,24 +141,22 @@ public class RpcClientsTest {
   private int closesAfterRequest(AtomicInteger requests) throws IOException {
     ServerSocket listening = new ServerSocket(0, 5, InetAddress.getByName(LOOPBACK));
     toClose.add(listening);
-    Thread thread =
-        new Thread(
-            () -> {
-              try {
-                while (true) {
-                  try (Socket socket = listening.accept()) {
-                    byte[] frame = new byte[4096];
-                    if (socket.getInputStream().read(frame) > 0) {
-                      requests.incrementAndGet();
-                    }
-                  }
+    DaemonThreads.start(
+        "closing-server",
+        () -> {
+          try {
+            while (true) {
+              try (Socket socket = listening.accept()) {
+                byte[] frame = new byte[4096];
+                if (socket.getInputStream().read(frame) > 0) {
+                  requests.incrementAndGet();
                 }
-              } catch (IOException closed) {
-                // The test is over.
               }
-            });
-    thread.setDaemon(true);
-    thread.start();
+            }
+          } catch (IOException closed) {
+            // The test is over.
+          }
+        });
     return listening.getLocalPort();
   }
 
@@ -181,9 +165,7 @@ public class RpcClientsTest {
     AtomicInteger requests = new AtomicInteger();
     int port = closesAfterRequest(requests);
     RpcClients clients = clients(ALWAYS_TRUSTING);
-    RpcUnreachableException e =
-        assertThrows(
-            RpcUnreachableException.class, () -> clients.call(LOOPBACK, port, 1_000, CHECK));
+    RpcUnreachableException e = unreachable(() -> clients.call(LOOPBACK, port, 1_000, CHECK));
     assertTrue(e.mayHaveBeenReceived());
     assertEquals(1, requests.get());
   }
@@ -198,9 +180,7 @@ public class RpcClientsTest {
     serve(port);
     // The client sends the request on the dead connection before the operating system reports its
     // end.
-    RpcUnreachableException e =
-        assertThrows(
-            RpcUnreachableException.class, () -> clients.call(LOOPBACK, port, 1_000, CHECK));
+    RpcUnreachableException e = unreachable(() -> clients.call(LOOPBACK, port, 1_000, CHECK));
     assertTrue(e.mayHaveBeenReceived());
     clients.call(LOOPBACK, port, 1_000, CHECK);
     toClose.get(2).close();
@@ -222,17 +202,9 @@ public class RpcClientsTest {
           entered.countDown();
           leave.await();
         };
-    CompletableFuture<Boolean> waiting = new CompletableFuture<>();
-    Thread caller =
-        new Thread(
-            () -> {
-              try {
-                waiting.complete(clients.callIdempotent(LOOPBACK, port, 600_000, CHECK));
-              } catch (TException e) {
-                waiting.completeExceptionally(e);
-              }
-            });
-    caller.start();
+    FutureTask<Boolean> waiting =
+        new FutureTask<>(() -> clients.callIdempotent(LOOPBACK, port, 600_000, CHECK));
+    Thread caller = DaemonThreads.start("caller", waiting);
     try {
       entered.await();
       clients.cut(LOOPBACK, port);
@@ -253,18 +225,13 @@ public class RpcClientsTest {
     SSLContext tls = SSLContext.getDefault();
     RpcClients clients =
         new RpcClients(
-            Config.DEFAULTS
-                .with(Fixed.RPC_CONNECT_MS, 600_000)
-                .with(Fixed.RPC_IDLE_MAX, 8)
-                .with(Fixed.RPC_TRUST_IDLE_MS, 30_000)
-                .with(Settings.RPC_CALL_MAX_BYTES, 1024 * 1024),
+            ALWAYS_TRUSTING.with(Fixed.RPC_CONNECT_MS, 600_000),
             RpcSockets.tls(() -> tls, any -> true),
             System::nanoTime);
     toClose.add(clients);
     try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getByName(LOOPBACK))) {
       int port = silent.getLocalPort();
-      FutureTask<Boolean> call = new FutureTask<>(() -> clients.call(LOOPBACK, port, 1_000, CHECK));
-      new Thread(call).start();
+      Future<Boolean> call = threads.submit(() -> clients.call(LOOPBACK, port, 1_000, CHECK));
       toClose.add(silent.accept());
       clients.cut(LOOPBACK, port);
       ExecutionException e =
@@ -278,18 +245,7 @@ public class RpcClientsTest {
     int port = serve(0).port();
     service.check = process -> Thread.sleep(5);
     RpcClients clients = clients(TestLimits.CLIENT);
-    ExecutorService callers = Executors.newFixedThreadPool(20);
-    try {
-      List<Future<Boolean>> answers = new ArrayList<>();
-      for (int i = 0; i < 400; i++) {
-        answers.add(callers.submit(() -> clients.call(LOOPBACK, port, 5_000, CHECK)));
-      }
-      for (Future<Boolean> answer : answers) {
-        assertTrue(answer.get());
-      }
-    } finally {
-      callers.shutdownNow();
-    }
+    threads.runAll(400, 20, i -> assertTrue(clients.call(LOOPBACK, port, 5_000, CHECK)));
     assertEquals(400, service.calls.get());
   }
 
@@ -305,28 +261,22 @@ public class RpcClientsTest {
         };
     RpcClients clients =
         clients(
-            Config.DEFAULTS
+            TestLimits.CLIENT
                 .with(Fixed.RPC_CONNECT_MS, 1_000)
                 .with(Settings.RPC_THREADS_MAX, 2)
-                .with(Fixed.RPC_IDLE_MAX, 8)
-                .with(Fixed.RPC_TRUST_IDLE_MS, 50)
                 .with(Settings.RPC_CALL_MAX_BYTES, 1024));
-    ExecutorService callers = Executors.newCachedThreadPool();
     try {
-      Future<Boolean> first = callers.submit(() -> clients.call(LOOPBACK, port, 60_000, CHECK));
+      Future<Boolean> first = threads.submit(() -> clients.call(LOOPBACK, port, 60_000, CHECK));
       firstArrived.await();
-      RpcUnreachableException e =
-          assertThrows(
-              RpcUnreachableException.class, () -> clients.call(LOOPBACK, port, 20, CHECK));
+      RpcUnreachableException e = unreachable(() -> clients.call(LOOPBACK, port, 20, CHECK));
       assertFalse(e.mayHaveBeenReceived());
-      Future<Boolean> second = callers.submit(() -> clients.call(LOOPBACK, port, 60_000, CHECK));
+      Future<Boolean> second = threads.submit(() -> clients.call(LOOPBACK, port, 60_000, CHECK));
       end.countDown();
       assertTrue(first.get());
       assertTrue(second.get());
       assertEquals(2, service.calls.get());
     } finally {
       end.countDown();
-      callers.shutdownNow();
     }
   }
 
@@ -339,11 +289,9 @@ public class RpcClientsTest {
         };
     RpcClients clients =
         clients(
-            Config.DEFAULTS
+            TestLimits.CLIENT
                 .with(Fixed.RPC_CONNECT_MS, 1_000)
                 .with(Settings.RPC_THREADS_MAX, 16)
-                .with(Fixed.RPC_IDLE_MAX, 8)
-                .with(Fixed.RPC_TRUST_IDLE_MS, 50)
                 .with(Settings.RPC_CALL_MAX_BYTES, 1024));
     assertThrows(RefusedException.class, () -> clients.call(LOOPBACK, port, 1_000, CHECK));
   }
@@ -359,29 +307,22 @@ public class RpcClientsTest {
   @Test
   public void aRequestThatTheServerDoesNotAcceptFails() throws Exception {
     AtomicLong nanos = new AtomicLong();
-    ExecutorService caller = Executors.newSingleThreadExecutor();
     try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"));
         RpcClients patient = new RpcClients(TestLimits.CLIENT, RpcSockets.plain(), nanos::get)) {
-      String large = "x".repeat(50_000_000);
+      RpcCall<Boolean> large = FakeService.checkOf(new ProcessRef("x".repeat(50_000_000), 1));
       Future<?> call =
-          caller.submit(
-              () ->
-                  patient.call(
-                      "127.0.0.1",
-                      silent.getLocalPort(),
-                      Integer.MAX_VALUE,
-                      client -> {
-                        client.checkProcess(new ProcessRef(large, 1));
-                        return null;
-                      }));
+          threads.submit(
+              () -> patient.call("127.0.0.1", silent.getLocalPort(), Integer.MAX_VALUE, large));
       while (!call.isDone()) {
         nanos.addAndGet(TimeUnit.SECONDS.toNanos(20));
         TimeUnit.MILLISECONDS.sleep(200);
       }
       ExecutionException failure = assertThrows(ExecutionException.class, call::get);
       assertEquals(RpcUnreachableException.class, failure.getCause().getClass());
-    } finally {
-      caller.shutdownNow();
     }
+  }
+
+  private static RpcUnreachableException unreachable(ThrowingRunnable call) {
+    return assertThrows(RpcUnreachableException.class, call);
   }
 }

@@ -9,38 +9,32 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Fixed;
 import org.apache.zeppelin.clustering.config.Settings;
-import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
+import org.apache.zeppelin.clustering.fixtures.TestThreads;
 import org.apache.zeppelin.clustering.shaded.thrift.TException;
 import org.junit.After;
 import org.junit.Before;
+import org.junit.Rule;
 import org.junit.Test;
 
 public class RpcServerTest {
 
   private static final String LOOPBACK = "127.0.0.1";
   private static final Config SMALL =
-      Config.DEFAULTS
-          .with(Settings.RPC_CALL_MAX_BYTES, 64 * 1024)
-          .with(Settings.RPC_ELEMENTS_MAX, 1000)
-          .with(Fixed.RPC_IDLE_MS, 600_000)
-          .with(Fixed.RPC_READ_MS, 300)
-          .with(Settings.RPC_THREADS_MAX, 16);
+      TestLimits.SMALL.with(Fixed.RPC_IDLE_MS, 600_000).with(Fixed.RPC_READ_MS, 300);
+
+  @Rule public final TestThreads threads = new TestThreads();
 
   /** Other tests in this JVM may have left them. */
   private final Set<Thread> earlier = Thread.getAllStackTraces().keySet();
@@ -57,13 +51,7 @@ public class RpcServerTest {
   }
 
   private RpcServer create(int port, Config limits) {
-    return new RpcServer(
-        new InetSocketAddress(LOOPBACK, port),
-        service.handler(),
-        limits,
-        RpcSockets.plain(),
-        System::nanoTime,
-        Optional.empty());
+    return service.server(port, limits, RpcSockets.plain());
   }
 
   @After
@@ -78,15 +66,8 @@ public class RpcServerTest {
     assertEquals(before + 1, service.calls.get());
   }
 
-  private Void call(long timeoutMillis) throws TException {
-    return clients.call(
-        LOOPBACK,
-        server.port(),
-        timeoutMillis,
-        client -> {
-          client.checkProcess(new ProcessRef("md:shared_process", 1));
-          return null;
-        });
+  private boolean call(long timeoutMillis) throws TException {
+    return clients.call(LOOPBACK, server.port(), timeoutMillis, FakeService.CHECK);
   }
 
   private Socket connect() throws IOException {
@@ -160,21 +141,16 @@ public class RpcServerTest {
           begun.release();
           end.await();
         };
-    ExecutorService callers = Executors.newCachedThreadPool();
-    try {
-      List<Future<?>> calls = new ArrayList<>();
-      for (int i = 0; i < 2 * SMALL.get(Settings.RPC_THREADS_MAX); i++) {
-        calls.add(callers.submit(() -> call(60_000)));
-      }
-      begun.acquire(SMALL.get(Settings.RPC_THREADS_MAX));
-      end.countDown();
-      for (Future<?> call : calls) {
-        call.get();
-      }
-      assertEquals(2 * SMALL.get(Settings.RPC_THREADS_MAX), service.calls.get());
-    } finally {
-      callers.shutdownNow();
+    List<Future<?>> calls = new ArrayList<>();
+    for (int i = 0; i < 2 * SMALL.get(Settings.RPC_THREADS_MAX); i++) {
+      calls.add(threads.submit(() -> call(60_000)));
     }
+    begun.acquire(SMALL.get(Settings.RPC_THREADS_MAX));
+    end.countDown();
+    for (Future<?> call : calls) {
+      call.get();
+    }
+    assertEquals(2 * SMALL.get(Settings.RPC_THREADS_MAX), service.calls.get());
   }
 
   /** Every other server keeps idle connections for its next calls. */

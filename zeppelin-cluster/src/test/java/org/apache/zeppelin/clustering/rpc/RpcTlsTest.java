@@ -9,13 +9,10 @@ import static org.junit.Assert.assertTrue;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ssl.SSLContext;
@@ -24,9 +21,7 @@ import javax.net.ssl.TrustManager;
 import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Fixed;
-import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.Await;
-import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.security.ClusterTls;
 import org.apache.zeppelin.clustering.security.PeerNames;
 import org.apache.zeppelin.clustering.security.SecuritySettings;
@@ -41,12 +36,7 @@ import org.junit.rules.TemporaryFolder;
 
 public class RpcTlsTest {
 
-  private static final Config LIMITS =
-      Config.DEFAULTS
-          .with(Settings.RPC_CALL_MAX_BYTES, 64 * 1024)
-          .with(Settings.RPC_ELEMENTS_MAX, 1000)
-          .with(Fixed.RPC_READ_MS, 5_000)
-          .with(Settings.RPC_THREADS_MAX, 16);
+  private static final Config LIMITS = TestLimits.SMALL.with(Fixed.RPC_READ_MS, 5_000);
 
   /** With a short timeout for the handshake. */
   private static final Config HASTY =
@@ -81,14 +71,7 @@ public class RpcTlsTest {
   }
 
   private RpcServer serve(RpcSockets sockets, Config limits) throws IOException {
-    RpcServer serving =
-        new RpcServer(
-            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-            service.handler(),
-            limits,
-            sockets,
-            System::nanoTime,
-            Optional.empty());
+    RpcServer serving = service.server(0, limits, sockets);
     serving.start();
     open.add(serving);
     return serving;
@@ -114,14 +97,7 @@ public class RpcTlsTest {
 
   private void call(RpcClients clients, int port) throws Exception {
     int before = service.calls.get();
-    clients.call(
-        HOST,
-        port,
-        30_000,
-        client -> {
-          client.checkProcess(new ProcessRef("md:shared_process", 1));
-          return null;
-        });
+    clients.call(HOST, port, 30_000, FakeService.CHECK);
     assertEquals(before + 1, service.calls.get());
   }
 
@@ -229,8 +205,7 @@ public class RpcTlsTest {
 
   @Test
   public void anUnencryptedCallIsRefused() throws Exception {
-    RpcClients clients = new RpcClients(TestLimits.CLIENT, RpcSockets.plain(), System::nanoTime);
-    open.add(clients);
+    RpcClients clients = clients(RpcSockets.plain());
     assertThrows(RpcUnreachableException.class, () -> call(clients, server.port()));
     assertEquals(0, service.calls.get());
   }

@@ -48,9 +48,7 @@ public class ServicePortFuzzTest {
   private static final int CONNECTIONS = 64;
   private static final int PATIENCE_MILLIS = 200;
   private static final Config LIMITS =
-      Config.DEFAULTS
-          .with(Settings.RPC_CALL_MAX_BYTES, 64 * 1024)
-          .with(Settings.RPC_ELEMENTS_MAX, 1_000)
+      TestLimits.SMALL
           .with(Fixed.RPC_IDLE_MS, 10_000)
           .with(Fixed.RPC_READ_MS, PATIENCE_MILLIS)
           .with(Settings.RPC_THREADS_MAX, CONNECTIONS);

@@ -24,7 +24,6 @@ import org.apache.zeppelin.clustering.config.Fixed;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.Await;
 import org.apache.zeppelin.clustering.rpc.TunnelRefusedException.Reason;
-import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.security.ClusterTls;
 import org.apache.zeppelin.clustering.security.TestAuthority;
 import org.junit.After;
@@ -39,9 +38,7 @@ public class TunnelTest {
   private static final int CONNECTIONS = 4;
   private static final int TUNNELS = 6;
   private static final Config LIMITS =
-      Config.DEFAULTS
-          .with(Settings.RPC_CALL_MAX_BYTES, 64 * 1024)
-          .with(Settings.RPC_ELEMENTS_MAX, 1000)
+      TestLimits.SMALL
           .with(Fixed.RPC_IDLE_MS, 500)
           .with(Fixed.RPC_READ_MS, 5_000)
           .with(Settings.RPC_THREADS_MAX, CONNECTIONS);
@@ -110,14 +107,7 @@ public class TunnelTest {
 
   private void call() throws Exception {
     try (RpcClients calls = new RpcClients(TestLimits.CLIENT, sockets, System::nanoTime)) {
-      calls.call(
-          HOST,
-          server.port(),
-          2_000,
-          client -> {
-            client.checkProcess(new ProcessRef("md:shared_process", 1));
-            return null;
-          });
+      calls.call(HOST, server.port(), 2_000, FakeService.CHECK);
     }
   }
 
@@ -264,15 +254,7 @@ public class TunnelTest {
 
   @Test
   public void tunnelsRequireCertificates() throws Exception {
-    RpcServer plain =
-        opened(
-            new RpcServer(
-                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                service.handler(),
-                LIMITS,
-                RpcSockets.plain(),
-                System::nanoTime,
-                Optional.empty()));
+    RpcServer plain = opened(service.server(0, LIMITS, RpcSockets.plain()));
     plain.start();
     TunnelClients inClear = opened(new TunnelClients(RpcSockets.plain(), 2_000, 2_000));
     assertThrows(IOException.class, () -> inClear.open("carrier:1", HOST, plain.port(), REQUEST));

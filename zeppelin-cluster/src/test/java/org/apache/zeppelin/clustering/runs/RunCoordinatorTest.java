@@ -270,7 +270,7 @@ public class RunCoordinatorTest {
     }
     for (TestNode node : NODES) {
       // The writes of a server are committed in their order.
-      Blocking.await(node.metadata.commit(List.of(EntryCommands.remove(Keys.note(note)))));
+      node.commit(List.of(EntryCommands.remove(Keys.note(note))));
     }
     Blocking.await(NODES.get(0).metadata.get(Keys.note(note)));
 
@@ -546,16 +546,10 @@ public class RunCoordinatorTest {
   @Test
   public void onlyAStopByAUserCountsAsACancel() throws Exception {
     for (Step.Kind kind : List.of(Step.Kind.ABORTED, Step.Kind.ERROR)) {
-      Paragraphs paragraphs =
-          new Paragraphs(2) {
-            @Override
-            Step result(String id) {
-              return new Step(kind, "text");
-            }
-          };
+      everyResult = new Step(kind, "text");
       assertEquals(
           kind == Step.Kind.ABORTED ? Run.Outcome.CANCELLED : Run.Outcome.FAILED,
-          run(paragraphs).get().outcome());
+          run(new Paragraphs(2)).get().outcome());
     }
   }
 
@@ -577,8 +571,7 @@ public class RunCoordinatorTest {
 
     failingReads.set(count);
     EntryValue claim = EntryValue.note(new NoteEntry("owner:6000", "session"));
-    Blocking.await(
-        NODES.get(0).metadata.commit(List.of(EntryCommands.set(Keys.note(note), 0, claim))));
+    NODES.get(0).commit(List.of(EntryCommands.set(Keys.note(note), 0, claim)));
     TestNodes.await(
         "the end of the run",
         () -> {
@@ -806,7 +799,7 @@ public class RunCoordinatorTest {
             .setRunnerSession(node.servers.requireSession())
             .setBegun(false);
     Command take = EntryCommands.set(Keys.firing(note), 0, EntryValue.firing(taken));
-    Blocking.await(node.metadata.commit(List.of(take)));
+    node.commit(List.of(take));
     checkAt(0);
     assertEquals("The previous run had not started", skip(2_000).error());
     checkAt(29);

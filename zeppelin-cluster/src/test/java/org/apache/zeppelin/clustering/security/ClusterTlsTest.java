@@ -10,7 +10,6 @@ import static org.junit.Assert.assertTrue;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -30,10 +29,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.apache.zeppelin.clustering.Slow;
+import org.apache.zeppelin.clustering.fixtures.TestFiles;
 import org.apache.zeppelin.clustering.metadata.Await;
 import org.bouncycastle.jce.provider.BouncyCastleProvider;
 import org.bouncycastle.openssl.PKCS8Generator;
-import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
 import org.bouncycastle.openssl.jcajce.JcaPKCS8Generator;
 import org.bouncycastle.openssl.jcajce.JceOpenSSLPKCS8EncryptorBuilder;
 import org.bouncycastle.operator.OutputEncryptor;
@@ -66,10 +65,7 @@ public class ClusterTlsTest {
   }
 
   private Path secret(String name, String text) throws IOException {
-    Path file = folder.getRoot().toPath().resolve(name);
-    Files.writeString(file, text + "\n");
-    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
-    return file;
+    return TestFiles.writePrivate(folder.getRoot().toPath().resolve(name), text + "\n");
   }
 
   private ClusterTls bySecret(String name, String text, String cluster, String host)
@@ -131,15 +127,9 @@ public class ClusterTlsTest {
   public void filesThatCannotBeUsedAreNamed() throws Exception {
     authority.certify("two", "localhost");
     Path ca = authority.file("authority");
-    String missing =
-        refusal(
-            SecuritySettings.pem(
-                authority.file("none"), authority.file("one-key"), ca, Optional.empty(), 50));
+    String missing = refusal(pemFiles("none", authority.file("one-key"), ca));
     assertTrue(missing, missing.contains("none.pem"));
-    String mixed =
-        refusal(
-            SecuritySettings.pem(
-                authority.file("two"), authority.file("one-key"), ca, Optional.empty(), 50));
+    String mixed = refusal(pemFiles("two", authority.file("one-key"), ca));
     assertTrue(mixed, mixed.contains("one-key.pem is not the key of the certificate in"));
     Files.setPosixFilePermissions(
         authority.file("one-key"), PosixFilePermissions.fromString("rw-r--r--"));
@@ -150,10 +140,7 @@ public class ClusterTlsTest {
   @Test
   public void errorsDoNotContainTheKey() throws Exception {
     Path key = secret("key", "-----BEGIN PRIVATE KEY-----\nc2VjcmV0\n-----END PRIVATE KEY-----");
-    String refusal =
-        refusal(
-            SecuritySettings.pem(
-                authority.file("one"), key, authority.file("authority"), Optional.empty(), 50));
+    String refusal = refusal(pemFiles("one", key, authority.file("authority")));
     assertTrue(refusal, refusal.contains("has no readable private key"));
     assertFalse(refusal, refusal.contains("c2VjcmV0"));
   }
@@ -165,8 +152,8 @@ public class ClusterTlsTest {
     KeyPair pair = generator.generateKeyPair();
     authority.certify("rsa", pair, "localhost");
     Path password = secret("password", "changeit");
-    Path older = secret("older", pem(pair.getPrivate()));
-    Path encrypted = secret("encrypted", pem(encrypt(pair.getPrivate())));
+    Path older = secret("older", TestAuthority.pem(pair.getPrivate()));
+    Path encrypted = secret("encrypted", TestAuthority.pem(encrypt(pair.getPrivate())));
     for (Path key : List.of(older, encrypted)) {
       try (ClusterTls tls = ClusterTls.open(rsa(key, Optional.of(password))).get();
           ClusterTls one = authority.open("one")) {
@@ -185,14 +172,6 @@ public class ClusterTlsTest {
   private SecuritySettings rsa(Path key, Optional<Path> password) {
     return SecuritySettings.pem(
         authority.file("rsa"), key, authority.file("authority"), password, 50);
-  }
-
-  private static String pem(Object what) throws IOException {
-    StringWriter text = new StringWriter();
-    try (JcaPEMWriter writer = new JcaPEMWriter(text)) {
-      writer.writeObject(what);
-    }
-    return text.toString();
   }
 
   /** Encrypts like openssl since version 1.1. */
@@ -292,6 +271,15 @@ public class ClusterTlsTest {
     }
   }
 
+  /** With another count, servers would not trust those of 0.2.0. */
+  @Category(Slow.class)
+  @Test
+  public void theKeyOfASecretTakesAllItsIterations() throws Exception {
+    SecuritySettings settings = SecuritySettings.secret(secret("secret", SECRET), "c", "host1", 50);
+    Credentials released = new SecretAuthority(SECRET.toCharArray(), "c", 310_000).certify("host2");
+    accept(settings.source().orElseThrow().load(), released);
+  }
+
   @Test
   public void aShortSecretIsRefused() throws Exception {
     String refusal =
@@ -314,14 +302,7 @@ public class ClusterTlsTest {
             String::strip)) {
       Path both = secret("both", other + saved.apply(ours) + saved.apply(other));
       try (ClusterTls tls =
-          ClusterTls.open(
-                  SecuritySettings.pem(
-                      authority.file("one"),
-                      secret("key", saved.apply(key)),
-                      both,
-                      Optional.empty(),
-                      50))
-              .get()) {
+          ClusterTls.open(pemFiles("one", secret("key", saved.apply(key)), both)).get()) {
         assertEquals(
             saved.apply(ours), 2, Set.copyOf(List.of(tls.trust().getAcceptedIssuers())).size());
       }
@@ -371,5 +352,9 @@ public class ClusterTlsTest {
         peer.keys().getCertificateChain(peer.keys().chooseServerAlias("EC", null, null));
     here.trust().checkServerTrusted(chain, "UNKNOWN");
     here.trust().checkClientTrusted(chain, "UNKNOWN");
+  }
+
+  private SecuritySettings pemFiles(String certificate, Path key, Path trusted) {
+    return SecuritySettings.pem(authority.file(certificate), key, trusted, Optional.empty(), 50);
   }
 }

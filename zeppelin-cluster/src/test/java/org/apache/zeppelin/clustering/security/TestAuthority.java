@@ -6,7 +6,6 @@ import java.io.StringWriter;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.PrivateKey;
@@ -15,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
 import java.util.Optional;
+import org.apache.zeppelin.clustering.fixtures.TestFiles;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.Extension;
@@ -47,7 +47,7 @@ public final class TestAuthority {
             name, BigInteger.ONE, from(DAY.negated()), from(DAY), name, keys.getPublic());
     builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(true));
     this.own = sign(builder, keys.getPrivate());
-    write(file("authority"), own);
+    Files.writeString(file("authority"), pem(own));
   }
 
   private static KeyPair pair() throws Exception {
@@ -109,19 +109,18 @@ public final class TestAuthority {
       builder.addExtension(Extension.subjectAlternativeName, false, new GeneralNames(names));
     }
     X509Certificate certificate = sign(builder, keys.getPrivate());
-    write(file(name), certificate);
-    write(file(name + "-key"), new PemObject("PRIVATE KEY", pair.getPrivate().getEncoded()));
-    Files.setPosixFilePermissions(
-        file(name + "-key"), PosixFilePermissions.fromString("rw-------"));
+    Files.writeString(file(name), pem(certificate));
+    TestFiles.writePrivate(
+        file(name + "-key"), pem(new PemObject("PRIVATE KEY", pair.getPrivate().getEncoded())));
     return certificate;
   }
 
-  private static void write(Path file, Object what) throws IOException {
+  static String pem(Object what) throws IOException {
     StringWriter text = new StringWriter();
     try (JcaPEMWriter writer = new JcaPEMWriter(text)) {
       writer.writeObject(what);
     }
-    Files.writeString(file, text.toString());
+    return text.toString();
   }
 
   /** Returns the settings of a server with that certificate, which trusts this authority. */
@@ -136,8 +135,7 @@ public final class TestAuthority {
   /** Writes the secret to the file. Derives its key in one iteration, because all take seconds. */
   public static ClusterTls bySecret(Path file, String text, String cluster, String host)
       throws IOException {
-    Files.writeString(file, text);
-    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+    TestFiles.writePrivate(file, text);
     SecretSource source = new SecretSource(file, cluster, host, 1);
     return ClusterTls.open(new SecuritySettings(SecuritySettings.Kind.SECRET, source, file, 50))
         .get();

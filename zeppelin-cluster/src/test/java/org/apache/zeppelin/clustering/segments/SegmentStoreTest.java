@@ -15,9 +15,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.files.DurableFiles;
+import org.apache.zeppelin.clustering.fixtures.TestFiles;
 import org.junit.Before;
 import org.junit.Rule;
 import org.junit.Test;
@@ -69,12 +68,6 @@ public class SegmentStoreTest {
     return new SegmentStore(notes, 0);
   }
 
-  private static List<String> names(Path directory) throws IOException {
-    try (Stream<Path> files = Files.list(directory)) {
-      return files.map(f -> f.getFileName().toString()).sorted().collect(Collectors.toList());
-    }
-  }
-
   private static void flip(Path file, int at) throws IOException {
     byte[] bytes = Files.readAllBytes(file);
     bytes[at] ^= 1;
@@ -111,7 +104,7 @@ public class SegmentStoreTest {
       disk.failing = good;
       assertThrows(IOException.class, () -> store.write(NOTE, segment));
       assertFalse(store.has(NOTE, segment.ref()));
-      assertEquals(List.of(), names(notes.resolve(".unfinished")));
+      assertEquals(List.of(), TestFiles.names(notes.resolve(".unfinished")));
       disk.failing = Integer.MAX_VALUE;
       store.write(NOTE, segment);
       store.delete(NOTE, segment.ref().id());
@@ -132,9 +125,9 @@ public class SegmentStoreTest {
   public void whatACrashLeftUnfinishedIsDeleted() throws IOException {
     SegmentWriter writer = open().write(NOTE, segment.ref());
     writer.write(segment.content(), 0, 1000);
-    assertEquals(1, names(notes.resolve(".unfinished")).size());
+    assertEquals(1, TestFiles.names(notes.resolve(".unfinished")).size());
     SegmentStore next = open();
-    assertEquals(List.of(), names(notes.resolve(".unfinished")));
+    assertEquals(List.of(), TestFiles.names(notes.resolve(".unfinished")));
     assertEquals(List.of(), next.notes());
     writer.close();
   }
@@ -157,7 +150,7 @@ public class SegmentStoreTest {
       assertThrows(IOException.class, other::finish);
     }
     assertEquals(List.of(), store.notes());
-    assertEquals(List.of(), names(notes.resolve(".unfinished")));
+    assertEquals(List.of(), TestFiles.names(notes.resolve(".unfinished")));
   }
 
   @Test
@@ -172,10 +165,10 @@ public class SegmentStoreTest {
             .segment());
     assertFalse(store.has(NOTE, segment.ref()));
     assertEquals(1, store.damaged());
-    assertEquals(List.of("17-3.damaged"), names(file.getParent()));
+    assertEquals(List.of("17-3.damaged"), TestFiles.names(file.getParent()));
 
     store.write(NOTE, segment);
-    assertEquals(List.of("17-3"), names(file.getParent()));
+    assertEquals(List.of("17-3"), TestFiles.names(file.getParent()));
     assertArrayEquals(text, StoredText.read(store, NOTE, segment.ref()).bytes());
   }
 

@@ -25,6 +25,7 @@ public class StoredTextTest {
   private static final String NOTE = "2A94M5J1Z";
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
+  private final Texts texts = new Texts(1);
 
   private SegmentStore store;
   private int number;
@@ -96,7 +97,6 @@ public class StoredTextTest {
 
   @Test
   public void anEditStoresOnlyTheChunksAroundIt() throws IOException {
-    Texts texts = new Texts(1);
     NewSegment saved = save(StoredText.NONE, texts.noise(5_000_000));
     for (int i = 0; i < 10; i++) {
       saved = save(saved.text(), texts.edited(saved.text().bytes()));
@@ -108,7 +108,6 @@ public class StoredTextTest {
   @Category(Slow.class)
   @Test
   public void anEditOfANoteThatGrewStepwiseStoresLittle() throws IOException {
-    Texts texts = new Texts(1);
     NewSegment saved = save(StoredText.NONE, texts.noise(300_000));
     for (int i = 0; i < 25; i++) {
       saved = save(saved.text(), texts.longer(saved.text().bytes(), 300_000));
@@ -124,7 +123,6 @@ public class StoredTextTest {
 
   @Test
   public void theDiskHasAtMostTwiceTheText() throws IOException {
-    Texts texts = new Texts(1);
     NewSegment saved = save(StoredText.NONE, texts.noise(500_000));
     for (int i = 0; i < 300; i++) {
       saved = save(saved.text(), texts.edited(saved.text().bytes()));
@@ -142,7 +140,6 @@ public class StoredTextTest {
 
   @Test
   public void aMissingOlderSegmentIsNamed() throws IOException {
-    Texts texts = new Texts(1);
     NewSegment first = save(StoredText.NONE, texts.json(100_000));
     NewSegment second = save(first.text(), texts.edited(first.text().bytes()));
     store.delete(NOTE, first.ref().id());

@@ -9,8 +9,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.apache.zeppelin.clustering.config.Config;
-import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.LeaderDuties;
@@ -28,13 +26,7 @@ public class FormatOfferTest {
 
   private final FakeCluster cluster = new FakeCluster("a:1", "b:1");
   private final LeaderSessions leader =
-      new LeaderSessions(
-          Config.DEFAULTS
-              .with(Settings.HEARTBEAT_INTERVAL_MS, 3_600_000)
-              .with(Settings.SESSION_TIMEOUT_MS, 18_000_000)
-              .with(Settings.LOAD_WINDOW_MS, 3_600_000)
-              .with(Settings.REQUEST_TIMEOUT_MS, 1),
-          (host, port) -> Probe.Outcome.SILENT);
+      new LeaderSessions(LeaderSessionsTest.SLOW, (host, port) -> Probe.Outcome.SILENT);
   private final Metadata second = cluster.join("b:1", Mockito.mock(LeaderDuties.class));
 
   @After

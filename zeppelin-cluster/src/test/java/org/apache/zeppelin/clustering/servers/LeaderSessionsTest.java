@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.servers;
 
+import static org.apache.zeppelin.clustering.metadata.Await.eventually;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertThrows;
@@ -39,7 +40,7 @@ public class LeaderSessionsTest {
 
   private static final String A = "a:6000";
   private static final String B = "b:6000";
-  private static final Config SLOW =
+  static final Config SLOW =
       Config.DEFAULTS
           .with(Settings.HEARTBEAT_INTERVAL_MS, 3_600_000)
           .with(Settings.SESSION_TIMEOUT_MS, 18_000_000)
@@ -95,22 +96,12 @@ public class LeaderSessionsTest {
         new Heartbeat(server, session, new Load(1, 2, 3, 4), 1)
             .setProcesses(List.of(new ProcessLiveness("md", 9)))
             .setRuns(Map.of("md", 3, "sh", 2));
-    byte[] reply = sessions.answer(LeaderMessages.HEARTBEAT, LeaderMessages.write(heartbeat));
-    return LeaderMessages.read(reply, new HeartbeatReply()).isSessionOpen();
+    return beat(heartbeat).isSessionOpen();
   }
 
   private void pass(double beats) {
     nanos.addAndGet((long) (beats * BEAT));
     sessions.look();
-  }
-
-  /** Waits for the threads that probe and commit. */
-  private void eventually(java.util.function.BooleanSupplier condition) throws Exception {
-    long from = System.nanoTime();
-    while (!condition.getAsBoolean()) {
-      assertTrue(System.nanoTime() - from < TimeUnit.SECONDS.toNanos(10));
-      Thread.sleep(5);
-    }
   }
 
   @Test
@@ -181,10 +172,7 @@ public class LeaderSessionsTest {
   @Test
   public void theSessionOfASilentServerIsEndedOnce() throws Exception {
     long before = cluster.commits();
-    for (int i = 0; i < 6; i++) {
-      heartbeat("sa", A);
-      pass(1);
-    }
+    hearOnlyA(6);
     eventually(() -> !cluster.view().session("sb").isPresent());
     pass(0.1);
     pass(0.1);
@@ -192,18 +180,13 @@ public class LeaderSessionsTest {
     assertFalse(cluster.view().get("server/" + B).isPresent());
     assertFalse(heartbeat("sb", B));
     assertTrue(heartbeat("sa", A));
-    ClusterLoads loads =
-        LeaderMessages.read(sessions.answer(LeaderMessages.LOADS, new byte[0]), new ClusterLoads());
-    assertEquals(1, loads.getServersSize());
+    assertEquals(1, loads().size());
   }
 
   @Test
   public void heartbeatOfASessionThatIsBeingEndedIsNotAnswered() {
     cluster.cutOff(A);
-    for (int i = 0; i < 6; i++) {
-      heartbeat("sa", A);
-      pass(1);
-    }
+    hearOnlyA(6);
     MetadataException e = assertThrows(MetadataException.class, () -> heartbeat("sb", B));
     assertTrue(e.getMessage(), e.getMessage().contains(B));
   }
@@ -211,10 +194,7 @@ public class LeaderSessionsTest {
   @Test
   public void aFailedCommitOfASessionsEndIsRetried() throws Exception {
     cluster.cutOff(A);
-    for (int i = 0; i < 6; i++) {
-      heartbeat("sa", A);
-      pass(1);
-    }
+    hearOnlyA(6);
     assertTrue(cluster.view().session("sb").isPresent());
     cluster.reconnect(A);
     eventually(
@@ -249,10 +229,7 @@ public class LeaderSessionsTest {
     for (Probe.Outcome gentle : List.of(Probe.Outcome.ANSWERS, Probe.Outcome.SILENT)) {
       outcome = gentle;
       probed.clear();
-      for (int i = 0; i < 4; i++) {
-        heartbeat("sa", A);
-        pass(1);
-      }
+      hearOnlyA(4);
       eventually(
           () -> {
             // A new probe begins only after the previous one has ended.
@@ -304,19 +281,13 @@ public class LeaderSessionsTest {
         new LeaderSessions(SLOW, (host, port) -> Probe.Outcome.SILENT, nanos::get, () -> 0L);
     successor.start(cluster.join(B, successor));
     cluster.cutOff(A);
-    for (int i = 0; i < 6; i++) {
-      heartbeat("sa", A);
-      pass(1);
-    }
+    hearOnlyA(6);
     cluster.reconnect(A);
     cluster.elect(B);
     // The former leader has not detected its end, so its decision arrives in the new term.
     sessions.started(1);
     heartbeat("sa", A);
-    for (int i = 0; i < 6; i++) {
-      heartbeat("sa", A);
-      pass(1);
-    }
+    hearOnlyA(6);
     Thread.sleep(50);
     assertTrue(cluster.view().session("sb").isPresent());
     successor.close();
@@ -353,13 +324,7 @@ public class LeaderSessionsTest {
 
   @Test
   public void aLeaderDoesNotRaiseTheFormatAboveItsOwnLimit() throws Exception {
-    Config limited =
-        Config.DEFAULTS
-            .with(Settings.HEARTBEAT_INTERVAL_MS, 3_600_000)
-            .with(Settings.SESSION_TIMEOUT_MS, 18_000_000)
-            .with(Settings.LOAD_WINDOW_MS, 3_600_000)
-            .with(Settings.REQUEST_TIMEOUT_MS, 1)
-            .with(Format.ACCEPTED, Format.FIRST.number());
+    Config limited = SLOW.with(Format.ACCEPTED, Format.FIRST.number());
     try (LeaderSessions leader =
         new LeaderSessions(limited, this::probe, nanos::get, random::nextLong)) {
       leader.start(cluster.join(A, leader));
@@ -396,5 +361,12 @@ public class LeaderSessionsTest {
     assertThrows(
         MetadataException.class,
         () -> sessions.answer(LeaderMessages.HEARTBEAT, new byte[] {1, 2, 3}));
+  }
+
+  private void hearOnlyA(int beats) {
+    for (int i = 0; i < beats; i++) {
+      heartbeat("sa", A);
+      pass(1);
+    }
   }
 }

@@ -11,10 +11,7 @@ import org.apache.zeppelin.clustering.metadata.state.ApplyResult;
 import org.apache.zeppelin.clustering.metadata.state.MetadataState;
 import org.apache.zeppelin.clustering.metadata.state.StateChange;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.LogRecord;
 import org.apache.zeppelin.clustering.metadata.wire.OpenSessionCommand;
-import org.apache.zeppelin.clustering.metadata.wire.Request;
-import org.apache.zeppelin.clustering.metadata.wire.RequestId;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.junit.Before;
 import org.junit.Test;
@@ -26,7 +23,6 @@ public class OwnDrainTest {
 
   private final List<StateChange> unread = new ArrayList<>();
   private MetadataState state = MetadataState.empty();
-  private long index;
   private OwnDrain server;
 
   @Before
@@ -49,9 +45,7 @@ public class OwnDrainTest {
   }
 
   private ResultCode commit(List<Command> commands) {
-    index++;
-    Request request = new Request(new RequestId("client", index, index), commands);
-    ApplyResult applied = state.apply(new LogRecord(request, 0), 1, index);
+    ApplyResult applied = Commands.append(state, commands, 0);
     state = applied.state();
     unread.addAll(applied.changes());
     return applied.results().get(0).getCode();

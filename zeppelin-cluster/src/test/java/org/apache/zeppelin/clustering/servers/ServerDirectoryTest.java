@@ -19,11 +19,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.apache.zeppelin.clustering.fixtures.Statuses;
 import org.apache.zeppelin.clustering.metadata.LeaderReply;
-import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
-import org.apache.zeppelin.clustering.metadata.MetadataStatus;
 import org.apache.zeppelin.clustering.metadata.MetadataUnavailableException;
 import org.apache.zeppelin.clustering.metadata.state.MetadataState;
 import org.apache.zeppelin.clustering.servers.wire.ClusterLoads;
@@ -41,15 +40,7 @@ public class ServerDirectoryTest {
 
   @Before
   public void cluster() {
-    when(metadata.status())
-        .thenReturn(
-            new MetadataStatus(
-                Optional.empty(),
-                1,
-                false,
-                Membership.of(List.of("a:1"), List.of()),
-                List.of(),
-                List.of()));
+    when(metadata.status()).thenReturn(Statuses.leaderless(List.of("a:1")));
     when(metadata.local()).thenReturn(MetadataState.empty());
     ServerLoad load = new ServerLoad("a:1", 1, new Load(1, 2, 3, 4), List.of());
     byte[] loads = LeaderMessages.write(new ClusterLoads("a:1", List.of(load)));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.servers;
 
+import static org.apache.zeppelin.clustering.metadata.Await.eventually;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertNotEquals;
@@ -21,15 +22,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BooleanSupplier;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.DiskState;
 import org.apache.zeppelin.clustering.metadata.LeaderDuties;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataUnavailableException;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.ExpireSessionCommand;
 import org.apache.zeppelin.clustering.metadata.wire.OpenSessionCommand;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.metadata.wire.ServerState;
@@ -54,12 +54,7 @@ public class ServersTest {
           .with(Settings.REQUEST_TIMEOUT_MS, 2_000);
 
   /** Leases end only by {@link #endLeases}. */
-  private static final Config PATIENT =
-      Config.DEFAULTS
-          .with(Settings.HEARTBEAT_INTERVAL_MS, 40)
-          .with(Settings.SESSION_TIMEOUT_MS, 600_000)
-          .with(Settings.LOAD_WINDOW_MS, 200)
-          .with(Settings.REQUEST_TIMEOUT_MS, 2_000);
+  private static final Config PATIENT = QUICK.with(Settings.SESSION_TIMEOUT_MS, 600_000);
 
   /** How far the clocks of the servers are ahead of the leader's. */
   private final AtomicLong aheadNanos = new AtomicLong();
@@ -191,8 +186,7 @@ public class ServersTest {
     List<Command> older = former.conditions(own.local(), members);
     List<Command> newer = new ZeppelinLine(B, "0.12").conditions(own.local(), members);
 
-    a.start();
-    eventually(() -> a.session().isPresent());
+    open(a);
     assertEquals(ResultCode.CONFLICT, own.commit(newer).get().getCode());
     a.close();
     assertEquals(ResultCode.OK, own.commit(newer).get().getCode());
@@ -210,8 +204,7 @@ public class ServersTest {
     toClose.add(a);
     a.followDisk(disk::get);
     cluster.elect(A);
-    a.start();
-    eventually(() -> a.session().isPresent());
+    open(a);
 
     disk.set(new DiskState(DiskState.Level.WITHDRAWN, 5_000, DiskState.NOTES, "/data"));
     eventually(() -> own.local().sessions().isEmpty());
@@ -248,20 +241,8 @@ public class ServersTest {
     };
   }
 
-  private static void eventually(BooleanSupplier condition) throws Exception {
-    long from = System.nanoTime();
-    while (!condition.getAsBoolean()) {
-      assertTrue(
-          "condition not met within 60 s", System.nanoTime() - from < TimeUnit.SECONDS.toNanos(60));
-      Thread.sleep(5);
-    }
-  }
-
   private void endSession(String session) throws Exception {
-    metadata
-        .get(A)
-        .commit(List.of(Command.expireSession(new ExpireSessionCommand(session, "test"))))
-        .get();
+    metadata.get(A).commit(List.of(Commands.expire(session))).get();
   }
 
   /** The lease never ends here, like that of a machine whose clocks stood still. */
@@ -333,8 +314,7 @@ public class ServersTest {
   public void heartbeatsAreNotWrittenToTheLog() throws Exception {
     Servers a = join(A, PATIENT);
     cluster.elect(A);
-    a.start();
-    eventually(() -> a.session().isPresent());
+    open(a);
     long before = cluster.commits();
     assertIsRenewed(a);
     assertEquals(before, cluster.commits());
@@ -357,8 +337,7 @@ public class ServersTest {
             () -> {
               throw new IllegalStateException("broken");
             });
-    a.start();
-    eventually(() -> a.session().isPresent());
+    open(a);
     assertIsRenewed(a);
   }
 
@@ -369,8 +348,7 @@ public class ServersTest {
     b.addListener(recorder());
     cluster.elect(A);
     a.start();
-    b.start();
-    eventually(() -> b.session().isPresent());
+    open(b);
     String session = b.requireSession();
     cluster.cutOff(B);
     endLeases();
@@ -390,8 +368,7 @@ public class ServersTest {
     b.addListener(recorder());
     cluster.elect(A);
     a.start();
-    b.start();
-    eventually(() -> b.session().isPresent());
+    open(b);
     String session = b.requireSession();
     cluster.cutOff(B);
     eventually(() -> !cluster.view().session(session).isPresent());
@@ -421,8 +398,7 @@ public class ServersTest {
           }
         });
     cluster.elect(A);
-    a.start();
-    eventually(() -> a.session().isPresent());
+    open(a);
     endSession(a.requireSession());
     eventually(() -> events.size() == 4);
     assertEquals(List.of("opened", "lost", "stopped, sessions: 0", "opened"), events);
@@ -450,8 +426,7 @@ public class ServersTest {
         .get(A)
         .commit(List.of(Command.openSession(new OpenSessionCommand("former", A, 400))))
         .get();
-    a.start();
-    eventually(() -> a.session().isPresent());
+    open(a);
     assertFalse(cluster.view().session("former").isPresent());
     assertEquals(a.requireSession(), cluster.view().get("server/" + A).get().getSession());
   }
@@ -473,12 +448,13 @@ public class ServersTest {
         "a third of the timeout", second * 5 / 3, HeartbeatPace.intervalNanos(settings, 53));
     assertEquals(second * 5 / 3, HeartbeatPace.intervalNanos(settings, 1_000));
     Config often =
-        Config.DEFAULTS
-            .with(Settings.HEARTBEAT_INTERVAL_MS, 100)
-            .with(Settings.SESSION_TIMEOUT_MS, 600)
-            .with(Settings.LOAD_WINDOW_MS, 1_000)
-            .with(Settings.REQUEST_TIMEOUT_MS, 1_000);
+        QUICK.with(Settings.HEARTBEAT_INTERVAL_MS, 100).with(Settings.SESSION_TIMEOUT_MS, 600);
     assertEquals(second / 10, HeartbeatPace.intervalNanos(often, 3));
     assertEquals("a third of the timeout", second / 5, HeartbeatPace.intervalNanos(often, 7));
+  }
+
+  private static void open(Servers server) throws Exception {
+    server.start();
+    eventually(() -> server.session().isPresent());
   }
 }

@@ -12,15 +12,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.zeppelin.clustering.Slow;
+import org.apache.zeppelin.clustering.fixtures.TestThreads;
 import org.apache.zeppelin.clustering.interpreters.FakeWorld;
 import org.apache.zeppelin.clustering.interpreters.TestNode;
 import org.apache.zeppelin.clustering.interpreters.TestNodes;
@@ -31,6 +29,7 @@ import org.junit.After;
 import org.junit.AfterClass;
 import org.junit.Before;
 import org.junit.ClassRule;
+import org.junit.Rule;
 import org.junit.Test;
 import org.junit.experimental.categories.Category;
 import org.junit.rules.TemporaryFolder;
@@ -43,6 +42,8 @@ public class SharedSettingsTest {
   private static final String A = "setting/a";
   private static final String B = "setting/b";
   private static final String REPOSITORY = "repository/r";
+
+  @Rule public final TestThreads threads = new TestThreads();
 
   @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
 
@@ -235,25 +236,8 @@ public class SharedSettingsTest {
   @Test
   public void allServersApplyChangesInTheSameOrder() throws Exception {
     startAll();
-    ExecutorService threads = Executors.newFixedThreadPool(6);
-    try {
-      List<Callable<Void>> work = new ArrayList<>();
-      for (int i = 0; i < 30; i++) {
-        int number = i;
-        work.add(
-            () -> {
-              shared
-                  .get(number % 3)
-                  .change(SettingChange.STORE, "repository/" + number % 5, "n" + number);
-              return null;
-            });
-      }
-      for (Future<Void> each : threads.invokeAll(work)) {
-        each.get();
-      }
-    } finally {
-      threads.shutdownNow();
-    }
+    threads.runAll(
+        30, 6, i -> shared.get(i % 3).change(SettingChange.STORE, "repository/" + i % 5, "n" + i));
     for (Server server : servers) {
       TestNodes.await("the server has applied all changes", () -> server.applied.size() >= 30);
     }
@@ -274,7 +258,6 @@ public class SharedSettingsTest {
     servers.forEach(server -> server.applies = decided);
     List<String> done = new CopyOnWriteArrayList<>();
     List<String> refusals = new CopyOnWriteArrayList<>();
-    ExecutorService threads = Executors.newFixedThreadPool(3);
     try {
       List<Future<Void>> edits = new ArrayList<>();
       for (int i = 0; i < 3; i++) {
@@ -298,7 +281,6 @@ public class SharedSettingsTest {
       }
     } finally {
       decided.countDown();
-      threads.shutdownNow();
     }
     for (String refusal : refusals) {
       assertTrue(refusal, refusal.contains("Interpreter a was changed on another server"));
@@ -312,27 +294,17 @@ public class SharedSettingsTest {
     startAll();
     AtomicInteger made = new AtomicInteger();
     List<String> refusals = new CopyOnWriteArrayList<>();
-    ExecutorService threads = Executors.newFixedThreadPool(3);
-    try {
-      List<Callable<Void>> work = new ArrayList<>();
-      for (SharedSettings each : shared) {
-        work.add(
-            () -> {
-              try {
-                each.change(SettingChange.CREATE, A, "x");
-                made.incrementAndGet();
-              } catch (IOException e) {
-                refusals.add(e.getMessage());
-              }
-              return null;
-            });
-      }
-      for (Future<Void> each : threads.invokeAll(work)) {
-        each.get();
-      }
-    } finally {
-      threads.shutdownNow();
-    }
+    threads.runAll(
+        3,
+        3,
+        server -> {
+          try {
+            shared.get(server).change(SettingChange.CREATE, A, "x");
+            made.incrementAndGet();
+          } catch (IOException e) {
+            refusals.add(e.getMessage());
+          }
+        });
     assertEquals(1, made.get());
     assertEquals(
         List.of("Interpreter a already existed", "Interpreter a already existed"), refusals);

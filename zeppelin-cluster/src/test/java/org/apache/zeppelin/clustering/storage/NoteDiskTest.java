@@ -5,24 +5,20 @@ import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
-import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
+import static org.mockito.Mockito.spy;
 import static org.mockito.Mockito.times;
 import static org.mockito.Mockito.verify;
-import static org.mockito.Mockito.when;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.Commands;
+import org.apache.zeppelin.clustering.metadata.Format;
+import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
-import org.apache.zeppelin.clustering.metadata.wire.Result;
-import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.metadata.wire.StoreEntry;
 import org.junit.Rule;
 import org.junit.Test;
@@ -34,14 +30,9 @@ public class NoteDiskTest {
 
   @Test
   public void theReplicasChangeOnlyWhenTheNewDirectoryCanBeWritten() throws Exception {
-    Metadata metadata = mock(Metadata.class);
-    EntryValue store = EntryValue.store(new StoreEntry("id", List.of("a")));
-    when(metadata.get(Keys.NOTE_STORE))
-        .thenReturn(
-            CompletableFuture.completedFuture(
-                Optional.of(new Entry(Keys.NOTE_STORE, store, 1, 1, 0))));
-    when(metadata.commit(any()))
-        .thenReturn(CompletableFuture.completedFuture(new Result(ResultCode.OK, 2)));
+    InMemoryMetadata metadata = spy(new InMemoryMetadata(Format.UNDERSTOOD));
+    metadata.apply(
+        Commands.put(Keys.NOTE_STORE, EntryValue.store(new StoreEntry("id", List.of("a")))));
     Path directory = folder.newFolder().toPath();
     NoteDisk disk = new NoteDisk(directory, 0, () -> 0);
 

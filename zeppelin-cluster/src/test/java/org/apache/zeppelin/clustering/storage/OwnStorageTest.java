@@ -14,7 +14,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +27,7 @@ import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.content.ImportOrder;
 import org.apache.zeppelin.clustering.content.Pointers;
+import org.apache.zeppelin.clustering.fixtures.TestFiles;
 import org.apache.zeppelin.clustering.interpreters.FakeWorld;
 import org.apache.zeppelin.clustering.interpreters.NodesOfCase;
 import org.apache.zeppelin.clustering.interpreters.NodesOfCase.OnRaft;
@@ -129,12 +129,7 @@ public class OwnStorageTest {
   }
 
   private long own(int server) {
-    Result result =
-        Blocking.await(
-            nodes
-                .get(server)
-                .metadata
-                .commit(List.of(Commands.put(Keys.note(NOTE), "s" + server))));
+    Result result = nodes.get(server).commit(List.of(Commands.put(Keys.note(NOTE), "s" + server)));
     Blocking.await(nodes.get(server).metadata.applied(result.getIndex()));
     return result.getIndex();
   }
@@ -145,7 +140,7 @@ public class OwnStorageTest {
   }
 
   private void change(TreeCommand change) {
-    Result result = Blocking.await(nodes.get(0).metadata.commit(List.of(Command.tree(change))));
+    Result result = nodes.get(0).commit(List.of(Command.tree(change)));
     assertEquals(ResultCode.OK, result.getCode());
   }
 
@@ -160,7 +155,7 @@ public class OwnStorageTest {
     for (int i = 0; i < 5; i++) {
       String other = "2BBBBBBB" + i;
       List<Command> put = List.of(Commands.put(Keys.note(other), "s0"));
-      long owned = Blocking.await(nodes.get(0).metadata.commit(put)).getIndex();
+      long owned = nodes.get(0).commit(put).getIndex();
       storages.get(0).save(other, owned, () -> bytes);
     }
   }
@@ -171,12 +166,7 @@ public class OwnStorageTest {
 
   private List<String> segments(int server) throws IOException {
     Path note = directory(server).resolve(NOTE);
-    if (!Files.exists(note)) {
-      return List.of();
-    }
-    try (Stream<Path> files = Files.list(note)) {
-      return files.map(file -> file.getFileName().toString()).sorted().collect(Collectors.toList());
-    }
+    return Files.exists(note) ? TestFiles.names(note) : List.of();
   }
 
   private long pointerVersion() {
@@ -213,12 +203,12 @@ public class OwnStorageTest {
         paths.keySet().stream()
             .map(id -> Commands.put(Keys.note(id), "s0"))
             .collect(Collectors.toList());
-    long former = Blocking.await(nodes.get(0).metadata.commit(claims)).getIndex();
-    Blocking.await(nodes.get(0).metadata.commit(List.of(Commands.put(Keys.note("2C77"), "s1"))));
+    long former = nodes.get(0).commit(claims).getIndex();
+    nodes.get(0).commit(List.of(Commands.put(Keys.note("2C77"), "s1")));
     assertThrows(IOException.class, () -> storages.get(0).importNotes(former, paths, texts));
     assertEquals(0, nodes.get(0).metadata.latest().notes().size());
 
-    long claim = Blocking.await(nodes.get(0).metadata.commit(claims)).getIndex();
+    long claim = nodes.get(0).commit(claims).getIndex();
     storages.get(0).importNotes(claim, paths, texts);
     for (String noteId : paths.keySet()) {
       // Before any repair: a majority has the segment when the import returns.
@@ -276,10 +266,7 @@ public class OwnStorageTest {
     save(0, claim, text(3));
     // Server 0 does not know that this is committed.
     saveLate(claim, text(4));
-    for (int server = 0; server < 3; server++) {
-      int one = server;
-      TestNodes.await("the former text is deleted", () -> segments(one).size() == 1);
-    }
+    awaitOneSegment();
     save(0, claim, text(3) + "edit");
     TestNodes.await("server 2 reads", () -> read(2).equals(text(3) + "edit"));
   }
@@ -362,7 +349,7 @@ public class OwnStorageTest {
     assertEquals(grown, read(0));
 
     patch(claim, grown + "edit");
-    Blocking.await(nodes.get(0).metadata.commit(List.of(Commands.delete(Keys.note(NOTE)))));
+    nodes.get(0).commit(List.of(Commands.delete(Keys.note(NOTE))));
     TestNodes.await("the leader folds the patch", () -> !pointer().isSetPatch());
     assertThrows(IOException.class, () -> save(0, claim, grown + "late"));
     for (int server = 0; server < 3; server++) {
@@ -387,7 +374,7 @@ public class OwnStorageTest {
     Path export = folder.newFolder().toPath();
     CredentialsFile credentials = mock(CredentialsFile.class, AdditionalAnswers.returnsFirstArg());
     Entry store = nodes.get(0).metadata.latest().get(Keys.NOTE_STORE).orElseThrow();
-    Blocking.await(nodes.get(0).metadata.commit(new ImportOrder(store).retain(Set.of())));
+    nodes.get(0).commit(new ImportOrder(store).retain(Set.of()));
 
     storages.get(1).backUp(backup, credentials);
     new DiskExport(
@@ -435,9 +422,7 @@ public class OwnStorageTest {
     save(0, claim, text(2));
     patch(claim, text(2) + "edit");
 
-    try (Stream<Path> files = Files.walk(directory(2))) {
-      files.sorted(Comparator.reverseOrder()).forEach(file -> file.toFile().delete());
-    }
+    FileUtils.delete(directory(2).toFile(), FileUtils.RECURSIVE | FileUtils.IGNORE_ERRORS);
     nodes.set(2, nodes.get(2).nextLife());
     storages.set(2, storage(2, 0));
     nodes.get(2).start();
@@ -482,13 +467,9 @@ public class OwnStorageTest {
     for (int i = 0; i < 10; i++) {
       save(0, claim, text(i));
     }
-    for (int server = 0; server < 3; server++) {
-      int one = server;
-      TestNodes.await("one segment is left", () -> segments(one).size() == 1);
-    }
+    awaitOneSegment();
     change(new TreeCommand(TreeStep.REMOVE_NOTE, NOTE));
-    Result released =
-        Blocking.await(nodes.get(0).metadata.commit(List.of(Commands.delete(Keys.note(NOTE)))));
+    Result released = nodes.get(0).commit(List.of(Commands.delete(Keys.note(NOTE))));
     assertEquals(ResultCode.OK, released.getCode());
     for (int server = 0; server < 3; server++) {
       Path left = directory(server).resolve(NOTE);
@@ -578,5 +559,11 @@ public class OwnStorageTest {
       assertThrows(IOException.class, () -> save(0, claim, "second"));
     }
     assertEquals(Map.of(), storages.get(1).list());
+  }
+
+  private void awaitOneSegment() throws Exception {
+    for (int server : List.of(0, 1, 2)) {
+      TestNodes.await("one segment is left", () -> segments(server).size() == 1);
+    }
   }
 }

@@ -18,13 +18,11 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.content.Pointers;
+import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
-import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
-import org.apache.zeppelin.clustering.metadata.wire.StoreEntry;
 import org.apache.zeppelin.clustering.segments.NewSegment;
 import org.apache.zeppelin.clustering.segments.SegmentId;
 import org.apache.zeppelin.clustering.segments.SegmentStore;
@@ -53,9 +51,7 @@ public class SegmentRepairTest {
     directory = folder.newFolder();
     servers = new SegmentServers(directory);
     repair = new SegmentRepair(servers.disk(), servers.transfer());
-    servers.commit(
-        EntryCommands.set(
-            Keys.NOTE_STORE, 0, EntryValue.store(new StoreEntry("id", List.of("a", "b", "c")))));
+    servers.replicas("a", "b", "c");
   }
 
   private static NewSegment segment(int number, String text) {
@@ -103,7 +99,7 @@ public class SegmentRepairTest {
         NewSegment.of(noteId, new SegmentId(1, number), StoredText.NONE, new byte[number])
             .orElseThrow();
     EntryValue pointer = EntryValue.content(new ContentEntry(Pointers.to(note.ref())));
-    servers.commit(Command.put(new PutCommand(Keys.content(noteId), pointer)));
+    servers.commit(Commands.put(Keys.content(noteId), pointer));
     servers.has("b", note.ref(), note.content());
     return note;
   }

@@ -18,6 +18,7 @@ import org.apache.zeppelin.clustering.content.NoteSave;
 import org.apache.zeppelin.clustering.content.Pointers;
 import org.apache.zeppelin.clustering.content.Replicas;
 import org.apache.zeppelin.clustering.interpreters.TestNodes;
+import org.apache.zeppelin.clustering.metadata.Await;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
@@ -120,7 +121,7 @@ public class SegmentReplicationTest {
   public void aHungDiskDelaysNoSave() throws Exception {
     doAnswer(
             call -> {
-              awaitEnd();
+              Await.open(end);
               throw new IOException("closed");
             })
         .when(servers.disk())
@@ -135,8 +136,8 @@ public class SegmentReplicationTest {
 
   @Test(timeout = 60_000)
   public void aSaveFailsIfServersDoNotAnswerInTime() throws Exception {
-    servers.stores("b", call -> awaitEnd());
-    servers.stores("c", call -> awaitEnd());
+    servers.stores("b", call -> Await.open(end));
+    servers.stores("c", call -> Await.open(end));
     NewSegment segment = segment(10);
     String message =
         assertThrows(IOException.class, () -> replication.send(save(segment), NOTE, segment))
@@ -176,7 +177,7 @@ public class SegmentReplicationTest {
     SegmentStore store = servers.store();
     doAnswer(
             call -> {
-              awaitEnd();
+              Await.open(end);
               return store;
             })
         .when(servers.disk())
@@ -195,14 +196,6 @@ public class SegmentReplicationTest {
           () -> servers.store().segments(NOTE).size() == count);
     } catch (Exception e) {
       throw new IllegalStateException(e);
-    }
-  }
-
-  private void awaitEnd() {
-    try {
-      end.await();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
     }
   }
 }

@@ -22,8 +22,11 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.content.Pointers;
 import org.apache.zeppelin.clustering.metadata.AppliedLog;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.state.MetadataState;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.wire.StoreEntry;
 import org.apache.zeppelin.clustering.rpc.RpcCall;
 import org.apache.zeppelin.clustering.rpc.wire.ClusterService;
 import org.apache.zeppelin.clustering.rpc.wire.SegmentCall;
@@ -60,6 +63,10 @@ final class SegmentServers {
 
   void commit(Command command) {
     log.commit(command);
+  }
+
+  void replicas(String... servers) {
+    log.put(Keys.NOTE_STORE, EntryValue.store(new StoreEntry("id", List.of(servers))));
   }
 
   SegmentTransfer transfer() {

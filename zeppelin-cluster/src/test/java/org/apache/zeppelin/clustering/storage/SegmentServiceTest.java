@@ -10,9 +10,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import org.apache.zeppelin.clustering.content.Pointers;
 import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.wire.SegmentPointer;
@@ -23,7 +22,7 @@ import org.apache.zeppelin.clustering.segments.NewSegment;
 import org.apache.zeppelin.clustering.segments.SegmentId;
 import org.apache.zeppelin.clustering.segments.SegmentStore;
 import org.apache.zeppelin.clustering.segments.StoredText;
-import org.apache.zeppelin.clustering.shaded.thrift.TException;
+import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
@@ -99,15 +98,8 @@ public class SegmentServiceTest {
         .store();
     SegmentPointer pointer = Pointers.to(segment.ref());
     SegmentCall call = new SegmentCall(NOTE, pointer, "b").setContent(segment.content());
-    CompletableFuture<ByteBuffer> first =
-        CompletableFuture.supplyAsync(
-            () -> {
-              try {
-                return service.readSegment(NOTE, pointer, 0);
-              } catch (TException e) {
-                throw new CompletionException(e);
-              }
-            });
+    FutureTask<ByteBuffer> first = new FutureTask<>(() -> service.readSegment(NOTE, pointer, 0));
+    DaemonThreads.start("first", first);
     hangs.await();
     assertThrows(UnavailableException.class, () -> service.readSegment(NOTE, pointer, 0));
     works.countDown();

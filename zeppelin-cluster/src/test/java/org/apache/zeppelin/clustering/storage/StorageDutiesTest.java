@@ -10,16 +10,15 @@ import static org.mockito.Mockito.when;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import org.apache.zeppelin.clustering.content.Pointers;
+import org.apache.zeppelin.clustering.fixtures.Statuses;
+import org.apache.zeppelin.clustering.metadata.AppliedLog;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataStatus;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.state.MetadataState;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.StoreEntry;
@@ -42,15 +41,7 @@ public class StorageDutiesTest {
     FakeNotes notes = new FakeNotes();
     StoreEntry store = new StoreEntry("id", List.of("a:1")).setToImport(Map.of("a:1", 5, "b:1", 9));
     notes.put(Keys.NOTE_STORE, EntryValue.store(store));
-    when(notes.metadata.status())
-        .thenReturn(
-            new MetadataStatus(
-                Optional.of("a:1"),
-                1,
-                true,
-                Membership.of(List.of("a:1"), List.of()),
-                List.of(),
-                List.of()));
+    when(notes.metadata.status()).thenReturn(Statuses.leading("a:1", List.of("a:1")));
     duties(notes.metadata, new SegmentServers(folder.newFolder())).run();
     assertEquals(
         Map.of("a:1", 5),
@@ -88,19 +79,8 @@ public class StorageDutiesTest {
   /** It may have been offline, or not known yet, when this server started. */
   @Test
   public void aServerWithASharedStorageIsReportedAfterTheStart() throws Exception {
-    Metadata metadata = mock(Metadata.class);
-    when(metadata.local()).thenReturn(MetadataState.empty());
-    when(metadata.get(Keys.NOTE_STORE))
-        .thenReturn(CompletableFuture.completedFuture(Optional.empty()));
-    when(metadata.status())
-        .thenReturn(
-            new MetadataStatus(
-                Optional.of("b"),
-                1,
-                false,
-                Membership.of(List.of("a", "b"), List.of()),
-                List.of(),
-                List.of()));
+    Metadata metadata = new AppliedLog().metadata();
+    when(metadata.status()).thenReturn(Statuses.following("b", List.of("a", "b")));
     when(metadata.serverId()).thenReturn("a");
     SegmentServers servers = new SegmentServers(folder.newFolder());
     StorageDuties duties = duties(metadata, servers);
@@ -117,24 +97,14 @@ public class StorageDutiesTest {
     SegmentServers servers = new SegmentServers(folder.newFolder());
     NewSegment text =
         NewSegment.of("n", new SegmentId(1, 1), StoredText.NONE, new byte[1]).orElseThrow();
-    servers.commit(
-        EntryCommands.set(
-            Keys.NOTE_STORE, 0, EntryValue.store(new StoreEntry("id", List.of("a", "b")))));
+    servers.replicas("a", "b");
     servers.commit(
         EntryCommands.set(
             Keys.content("n"), 0, EntryValue.content(new ContentEntry(Pointers.to(text.ref())))));
     servers.joins("b");
     when(servers.disk().isOpen()).thenReturn(true);
     Metadata metadata = mock(Metadata.class);
-    when(metadata.status())
-        .thenReturn(
-            new MetadataStatus(
-                Optional.of("b"),
-                1,
-                false,
-                Membership.of(List.of("a", "b"), List.of()),
-                List.of(),
-                List.of()));
+    when(metadata.status()).thenReturn(Statuses.following("b", List.of("a", "b")));
     when(metadata.local()).thenReturn(servers.metadata());
     when(metadata.latest())
         .thenThrow(new MetadataException("behind"))

@@ -10,9 +10,8 @@ import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import java.util.List;
 import java.util.Optional;
-import org.apache.zeppelin.clustering.metadata.Membership;
+import org.apache.zeppelin.clustering.fixtures.Statuses;
 import org.apache.zeppelin.clustering.metadata.Metadata;
-import org.apache.zeppelin.clustering.metadata.MetadataStatus;
 import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
 import org.apache.zeppelin.clustering.servers.ServerView;
 import org.apache.zeppelin.clustering.servers.Servers;
@@ -25,15 +24,7 @@ public class ClusterApiTest {
 
   private static JsonObject server(Load load) {
     Metadata metadata = mock(Metadata.class);
-    when(metadata.status())
-        .thenReturn(
-            new MetadataStatus(
-                Optional.of("a:1"),
-                1,
-                true,
-                Membership.of(List.of("a:1"), List.of()),
-                List.of(),
-                List.of()));
+    when(metadata.status()).thenReturn(Statuses.leading("a:1", List.of("a:1")));
     Servers servers = mock(Servers.class);
     ServerView view =
         ServerView.present(

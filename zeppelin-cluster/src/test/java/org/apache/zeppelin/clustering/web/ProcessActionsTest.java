@@ -12,6 +12,7 @@ import java.util.concurrent.CountDownLatch;
 import org.apache.zeppelin.clustering.interpreters.ProcessControl;
 import org.apache.zeppelin.clustering.interpreters.PropertyDiffs;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
+import org.apache.zeppelin.clustering.metadata.Await;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.junit.Before;
 import org.junit.Test;
@@ -80,11 +81,7 @@ public class ProcessActionsTest {
     Outcome done =
         restart(
             entry -> {
-              try {
-                end.await();
-              } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-              }
+              Await.open(end);
               throw new IOException("late");
             });
     end.countDown();

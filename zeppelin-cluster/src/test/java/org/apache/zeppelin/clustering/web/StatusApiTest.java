@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import org.apache.zeppelin.clustering.fixtures.Statuses;
 import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.hooks.ClusterRest.Asker;
 import org.apache.zeppelin.clustering.metadata.Membership;
@@ -312,10 +313,7 @@ public class StatusApiTest {
             ServerView.offline(three.get(0), false),
             servers.status().servers().get(1),
             ServerView.present(third, Optional.empty(), true));
-    when(metadata.status())
-        .thenReturn(
-            new MetadataStatus(
-                Optional.empty(), 1, false, Membership.of(three, List.of()), List.of(), List.of()));
+    when(metadata.status()).thenReturn(Statuses.leaderless(three));
     when(servers.status())
         .thenReturn(new ClusterStatus(before, log.state(), List.of(), true, Optional.empty()));
     assertEquals("warning", first(status("ann", true), "health").get("level").getAsString());

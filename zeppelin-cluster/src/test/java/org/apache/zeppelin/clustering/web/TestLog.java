@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.web;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
 import org.apache.zeppelin.clustering.metadata.state.ApplyResult;
 import org.apache.zeppelin.clustering.metadata.state.MetadataState;
@@ -10,15 +11,11 @@ import org.apache.zeppelin.clustering.metadata.state.StateChange;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.ExpireSessionCommand;
-import org.apache.zeppelin.clustering.metadata.wire.LogRecord;
 import org.apache.zeppelin.clustering.metadata.wire.NoteEntry;
-import org.apache.zeppelin.clustering.metadata.wire.OpenSessionCommand;
 import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
-import org.apache.zeppelin.clustering.metadata.wire.Request;
-import org.apache.zeppelin.clustering.metadata.wire.RequestId;
 import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ServerState;
 
@@ -37,19 +34,17 @@ final class TestLog {
   }
 
   void apply(Command... commands) {
-    long index = state.index() + 1;
-    Request request = new Request(new RequestId("test", index, index), List.of(commands));
-    ApplyResult applied = state.apply(new LogRecord(request, index * 1000), 1, index);
+    ApplyResult applied = Commands.append(state, List.of(commands), (state.index() + 1) * 1000);
     state = applied.state();
     List<StateChange> changes = new ArrayList<>(applied.changes());
-    changes.add(StateChange.completed(index));
+    changes.add(StateChange.completed(state.index()));
     changes.forEach(change -> change.tell(listener));
   }
 
   /** The session has the id of the server. */
   void join(String server, long startMillis) {
     apply(
-        Command.openSession(new OpenSessionCommand(server + "#" + startMillis, server, 5000)),
+        Commands.open(server + "#" + startMillis, server),
         server(server, startMillis, ServerState.ONLINE));
   }
 
@@ -75,7 +70,7 @@ final class TestLog {
   void permission(String noteId, String owner, String... readers) {
     PermissionEntry entry =
         new PermissionEntry(List.of(owner), List.of(readers), List.of(owner), List.of(owner));
-    apply(Command.put(new PutCommand("permission/" + noteId, EntryValue.permission(entry))));
+    apply(Commands.put("permission/" + noteId, EntryValue.permission(entry)));
   }
 
   static ProcessEntry process(String user, ProcessState processState, String manager) {
@@ -86,9 +81,6 @@ final class TestLog {
   }
 
   void process(ProcessEntry process) {
-    apply(
-        Command.put(
-            new PutCommand(
-                "process/" + process.getInterpreterGroupId(), EntryValue.process(process))));
+    apply(Commands.put("process/" + process.getInterpreterGroupId(), EntryValue.process(process)));
   }
 }

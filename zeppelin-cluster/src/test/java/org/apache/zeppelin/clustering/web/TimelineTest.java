@@ -7,11 +7,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.state.MetadataState;
 import org.apache.zeppelin.clustering.metadata.state.StateChange;
 import org.apache.zeppelin.clustering.metadata.state.StateDiff;
-import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.DeleteCommand;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.metadata.wire.ServerState;
 import org.junit.Test;
@@ -100,7 +99,7 @@ public class TimelineTest {
     log.process(TestLog.process("ann", ProcessState.RUNNING, HOST1));
     log.process(TestLog.process("ann", ProcessState.RUNNING, HOST1).setWebUrl("http://spark"));
     log.process(TestLog.process("ann", ProcessState.RUNNING, HOST2));
-    log.apply(Command.remove(new DeleteCommand("process/spark-ann")));
+    log.apply(Commands.delete("process/spark-ann"));
     assertEquals(
         List.of(
             "spark of ann started on host1.",
@@ -113,7 +112,7 @@ public class TimelineTest {
   public void aLostProcessIsReportedOnceWithTheReason() {
     log.process(TestLog.process("ann", ProcessState.RUNNING, HOST1));
     log.process(TestLog.process("ann", ProcessState.STOPPING, HOST1).setLost("it was killed"));
-    log.apply(Command.remove(new DeleteCommand("process/spark-ann")));
+    log.apply(Commands.delete("process/spark-ann"));
     assertEquals(List.of("spark of ann was lost. It was killed."), texts(1));
   }
 

@@ -11,10 +11,7 @@ import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
+import org.apache.zeppelin.clustering.fixtures.TestThreads;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.apache.zeppelin.storage.ConfigStorage;
 import org.apache.zeppelin.storage.LocalConfigStorage;
@@ -26,6 +23,7 @@ import org.junit.rules.TemporaryFolder;
 public class SharedConfigStorageTest {
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
+  @Rule public final TestThreads threads = new TestThreads();
 
   private static ConfigStorage server(Path file) {
     ZeppelinConfiguration configuration = mock(ZeppelinConfiguration.class);
@@ -35,28 +33,17 @@ public class SharedConfigStorageTest {
     return SharedConfigStorage.of(configuration, new LocalConfigStorage(configuration));
   }
 
-  private static Callable<Void> saveAndLoad(ConfigStorage storage) {
-    return () -> {
-      for (int round = 0; round < 300; round++) {
-        storage.saveCredentials("saved");
-        assertEquals("saved", storage.loadCredentials());
-      }
-      return null;
-    };
-  }
-
   @Test
   public void serversSaveAtTheSameTimeAndTheFileIsNeverMissing() throws Exception {
     Path file = folder.getRoot().toPath().resolve("credentials.json");
-    ExecutorService threads = Executors.newCachedThreadPool();
-    try {
-      for (Future<Void> each :
-          threads.invokeAll(List.of(saveAndLoad(server(file)), saveAndLoad(server(file))))) {
-        each.get();
-      }
-    } finally {
-      threads.shutdownNow();
-    }
+    List<ConfigStorage> servers = List.of(server(file), server(file));
+    threads.runAll(
+        600,
+        2,
+        i -> {
+          servers.get(i % 2).saveCredentials("saved");
+          assertEquals("saved", servers.get(i % 2).loadCredentials());
+        });
     assertArrayEquals(new File[] {file.toFile()}, folder.getRoot().listFiles());
   }
 

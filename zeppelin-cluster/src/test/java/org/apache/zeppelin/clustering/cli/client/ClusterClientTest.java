@@ -7,12 +7,10 @@ import static org.junit.Assert.assertTrue;
 
 import java.net.URI;
 import java.net.http.HttpClient;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.fixtures.TestFiles;
 import org.junit.After;
 import org.junit.Before;
 import org.junit.Rule;
@@ -127,9 +125,7 @@ public class ClusterClientTest {
   }
 
   private Login login(String line) throws Exception {
-    Path file = folder.newFile().toPath();
-    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
-    return Login.read(Files.writeString(file, line));
+    return Login.read(TestFiles.writePrivate(folder.newFile().toPath(), line));
   }
 
   @Test

@@ -19,16 +19,13 @@ import org.apache.zeppelin.clustering.interpreters.life.Effect.Kind;
 import org.apache.zeppelin.clustering.interpreters.life.Effect.Outcome;
 import org.apache.zeppelin.clustering.interpreters.life.ProcessLife.Phase;
 import org.apache.zeppelin.clustering.metadata.AppliedLog;
+import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
-import org.apache.zeppelin.clustering.metadata.wire.OpenSessionCommand;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
-import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
-import org.apache.zeppelin.clustering.metadata.wire.RaiseFormatCommand;
 import org.apache.zeppelin.clustering.metadata.wire.SettingEntry;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.rpc.wire.StaleException;
@@ -55,9 +52,9 @@ public class ProcessLifeTest {
 
   @Before
   public void cluster() {
-    log.commit(Command.raiseFormat(new RaiseFormatCommand(Format.UNDERSTOOD, "test")));
-    log.commit(Command.openSession(new OpenSessionCommand("mine", "me", 5_000)));
-    log.commit(Command.openSession(new OpenSessionCommand("theirs", "other", 5_000)));
+    log.commit(Commands.raise(Format.UNDERSTOOD, "test"));
+    log.commit(Commands.open("mine", "me"));
+    log.commit(Commands.open("theirs", "other"));
     ofLostManager();
   }
 
@@ -69,7 +66,7 @@ public class ProcessLifeTest {
   }
 
   private void put(ProcessEntry process) {
-    log.commit(Command.put(new PutCommand(KEY, EntryValue.process(process))));
+    log.commit(Commands.put(KEY, EntryValue.process(process)));
   }
 
   private ProcessEntry stored() {
@@ -301,8 +298,7 @@ public class ProcessLifeTest {
 
   @Test
   public void aProcessThatIsOlderThanItsSettingDoesNotServe() {
-    log.commit(
-        Command.put(new PutCommand(Keys.setting("s"), EntryValue.setting(new SettingEntry()))));
+    log.commit(Commands.put(Keys.setting("s"), EntryValue.setting(new SettingEntry())));
     assertEquals("WRITE TAKE_OVER WRITE CLOSE KILL FORGET DELETE DISCONNECT", tick(0));
   }
 }

@@ -223,20 +223,17 @@ public class PlacementTest {
             .with(Fixed.PENDING_MEMORY_BYTES, 0);
     assertPlaced(
         decide(settings, ANY, idle("a:1").processes(2, 2, 0), server("b:1", 30, 0)), "b:1", "a:1");
-    assertSaid(
+    assertWaits(
         decide(settings, ANY, idle("a:1").processes(4, 4, 0)),
-        PlacementDecision.Kind.WAIT,
-        "Interpreter spark waits for a server: all servers are over their thresholds:"
+        "all servers are over their thresholds:"
             + " a:1 cpu 100% > 90% (with 4 processes just started).");
   }
 
   @Test
   public void startWaitsIfAllServersAreOverTheirThresholds() {
-    assertSaid(
+    assertWaits(
         decide(settings(Policies.PACK), ANY, server("b:1", 10, 96), server("a:1", 97, 0)),
-        PlacementDecision.Kind.WAIT,
-        "Interpreter spark waits for a server: all servers are over their thresholds:"
-            + " a:1 cpu 97% > 90%, b:1 memory 96% > 95%.");
+        "all servers are over their thresholds:" + " a:1 cpu 97% > 90%, b:1 memory 96% > 95%.");
   }
 
   @Test
@@ -256,14 +253,10 @@ public class PlacementTest {
             idle("b:1"),
             idle("c:1").state(ServerState.OFFLINE)),
         "b:1");
-    assertSaid(
+    assertWaits(
         decide(settings(Policies.SPREAD), ANY, idle("a:1").state(ServerState.DRAINING)),
-        PlacementDecision.Kind.WAIT,
-        "Interpreter spark waits for a server: no server is online: a:1 is DRAINING.");
-    assertSaid(
-        decide(settings(Policies.SPREAD), ANY),
-        PlacementDecision.Kind.WAIT,
-        "Interpreter spark waits for a server: the cluster has no servers.");
+        "no server is online: a:1 is DRAINING.");
+    assertWaits(decide(settings(Policies.SPREAD), ANY), "the cluster has no servers.");
   }
 
   @Test
@@ -274,10 +267,9 @@ public class PlacementTest {
         decide(settings(Policies.SPREAD), GPU, idle("a:1").labels(Set.of("big"))),
         PlacementDecision.Kind.REFUSED,
         "No server has label gpu, which interpreter spark requires.");
-    assertSaid(
+    assertWaits(
         decide(settings(Policies.SPREAD), GPU, idle("a:1"), both.state(ServerState.OFFLINE)),
-        PlacementDecision.Kind.WAIT,
-        "Interpreter spark waits for a server: no server is online: b:1 is OFFLINE.");
+        "no server is online: b:1 is OFFLINE.");
   }
 
   @Test
@@ -310,15 +302,13 @@ public class PlacementTest {
     TestServer full = idle("a:1").processes(2, 0, 0);
     TestServer wide = idle("b:1").processes(2, 0, 0).maxProcesses(3);
     assertPlaced(decide(settings, ANY, full, wide), "b:1");
-    assertSaid(
+    assertWaits(
         decide(settings, ANY, full),
-        PlacementDecision.Kind.WAIT,
-        "Interpreter spark waits for a server: all servers have reached their limits:"
+        "all servers have reached their limits:"
             + " a:1 runs 2 of 2 processes (zeppelin.cluster.placement.max).");
-    assertSaid(
+    assertWaits(
         decide(settings, ANY, full, server("b:1", 99, 0)),
-        PlacementDecision.Kind.WAIT,
-        "Interpreter spark waits for a server: no server can start it now:"
+        "no server can start it now:"
             + " a:1 runs 2 of 2 processes (zeppelin.cluster.placement.max), b:1 cpu 99% > 90%.");
   }
 
@@ -383,5 +373,10 @@ public class PlacementTest {
             + " a:1 is downloading the dependencies of interpreter spark.");
     assertPlaced(
         decide(new TestPlacement(), ANY, home.notReady("could not download"), idle("b:1")), "b:1");
+  }
+
+  private static void assertWaits(PlacementDecision decision, String reason) {
+    String sentence = "Interpreter spark waits for a server: " + reason;
+    assertSaid(decision, PlacementDecision.Kind.WAIT, sentence);
   }
 }

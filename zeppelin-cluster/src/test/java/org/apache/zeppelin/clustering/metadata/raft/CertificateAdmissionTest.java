@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.metadata.raft;
 
+import static org.apache.zeppelin.clustering.metadata.raft.TestCluster.peer;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.Mockito.mock;
@@ -9,8 +10,6 @@ import static org.mockito.Mockito.when;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
-import org.apache.zeppelin.clustering.metadata.DiskState;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.security.TestAuthority;
 import org.junit.Before;
@@ -47,15 +46,7 @@ public class CertificateAdmissionTest {
   }
 
   private void told(long committed, String... hosts) {
-    admission.received(
-        new PeerStatus(
-            "a:6000",
-            members(hosts),
-            PeerStatus.NOT_LEADING,
-            committed,
-            true,
-            ClusterIdentity.NONE,
-            DiskState.WORKING));
+    admission.received(peer("a:6000", members(hosts), PeerStatus.NOT_LEADING, committed, true));
   }
 
   @Test

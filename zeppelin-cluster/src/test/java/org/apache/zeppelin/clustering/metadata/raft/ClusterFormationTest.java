@@ -12,16 +12,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.metadata.Await;
-import org.junit.Rule;
 import org.junit.Test;
 import org.junit.experimental.categories.Category;
-import org.junit.rules.TemporaryFolder;
 
 /** Checks that servers without metadata form a cluster only if none of its members has one. */
 @Category(Slow.class)
-public class ClusterFormationTest {
-
-  @Rule public final TemporaryFolder folder = new TemporaryFolder();
+public class ClusterFormationTest extends RaftServers {
 
   private static void assertWaitsFor(TestCluster cluster, String server, String absent)
       throws Exception {
@@ -35,78 +31,75 @@ public class ClusterFormationTest {
 
   @Test
   public void twoEmptiedServersLeaveTheLogOfTheSurvivorAlone() throws Exception {
-    try (TestCluster cluster = new TestCluster(folder.getRoot().toPath(), 3).startAll()) {
-      commit(cluster.leader(), put("note/kept", "x"));
-      String survivor = cluster.leader().serverId();
-      List<String> emptied = new ArrayList<>(cluster.ids());
-      emptied.remove(survivor);
-      cluster.stopAll();
-      for (String server : emptied) {
-        StorageFiles.deleteAll(cluster.home(server));
-        cluster.launch(server);
-      }
-      for (String server : emptied) {
-        assertWaitsFor(cluster, server, survivor);
-      }
+    TestCluster cluster = cluster(3).startAll();
+    commit(cluster.leader(), put("note/kept", "x"));
+    String survivor = cluster.leader().serverId();
+    List<String> emptied = new ArrayList<>(cluster.ids());
+    emptied.remove(survivor);
+    cluster.stopAll();
+    for (String server : emptied) {
+      StorageFiles.deleteAll(cluster.home(server));
+      cluster.launch(server);
+    }
+    for (String server : emptied) {
+      assertWaitsFor(cluster, server, survivor);
+    }
 
-      cluster.start(survivor);
-      cluster.awaitAll();
-      for (String server : emptied) {
-        assertEquals(List.of(), cluster.get(server).status().members().voters());
-      }
+    cluster.start(survivor);
+    cluster.awaitAll();
+    for (String server : emptied) {
+      assertEquals(List.of(), cluster.get(server).status().members().voters());
+    }
 
-      // The repair by hand, which the manual of earlier releases describes.
-      cluster.stopAll();
-      for (String server : emptied) {
-        StorageFiles.deleteAll(cluster.home(server));
-        StorageFiles.copy(
-            cluster.home(survivor).resolve("raft"), cluster.home(server).resolve("raft"));
-      }
-      for (RaftMetadata server : cluster.startAll().all()) {
-        assertEquals("x", owner(server, "note/kept"));
-      }
+    // The repair by hand, which the manual of earlier releases describes.
+    cluster.stopAll();
+    for (String server : emptied) {
+      StorageFiles.deleteAll(cluster.home(server));
+      StorageFiles.copy(
+          cluster.home(survivor).resolve("raft"), cluster.home(server).resolve("raft"));
+    }
+    for (RaftMetadata server : cluster.startAll().all()) {
+      assertEquals("x", owner(server, "note/kept"));
     }
   }
 
   @Test
   public void twoNewServersWaitForTheClusterOfOneThatTheyAreToJoin() throws Exception {
-    try (TestCluster cluster = new TestCluster(folder.getRoot().toPath(), 1).startAll()) {
-      String first = cluster.ids().get(0);
-      commit(cluster.leader(), put("note/kept", "x"));
-      cluster.stop(first);
-      List<String> added = List.of(cluster.prepare(), cluster.prepare());
-      for (String server : added) {
-        cluster.launch(server);
-      }
-      for (String server : added) {
-        assertWaitsFor(cluster, server, first);
-      }
+    TestCluster cluster = cluster(1).startAll();
+    String first = cluster.ids().get(0);
+    commit(cluster.leader(), put("note/kept", "x"));
+    cluster.stop(first);
+    List<String> added = List.of(cluster.prepare(), cluster.prepare());
+    for (String server : added) {
+      cluster.launch(server);
+    }
+    for (String server : added) {
+      assertWaitsFor(cluster, server, first);
+    }
 
-      cluster.start(first);
-      cluster.awaitAll();
-      for (String server : added) {
-        cluster.server(cluster.leader().serverId()).members().add(server);
-        assertEquals("x", owner(cluster.get(server), "note/kept"));
-      }
+    cluster.start(first);
+    cluster.awaitAll();
+    for (String server : added) {
+      cluster.server(cluster.leader().serverId()).members().add(server);
+      assertEquals("x", owner(cluster.get(server), "note/kept"));
     }
   }
 
   @Test
   public void aNewClusterFormsWhenItsLastServerStarts() throws Exception {
-    try (TestCluster cluster = new TestCluster(folder.getRoot().toPath(), 3)) {
-      List<String> ids = cluster.ids();
-      // A server that is stopped while it waits is a new one again.
-      cluster.launch(ids.get(1));
-      cluster.stopAll();
-      cluster.launch(ids.get(1));
-      cluster.launch(ids.get(0));
-      assertWaitsFor(cluster, ids.get(1), ids.get(2));
+    TestCluster cluster = cluster(3);
+    List<String> ids = cluster.ids();
+    // A server that is stopped while it waits is a new one again.
+    cluster.launch(ids.get(1));
+    cluster.stopAll();
+    cluster.launch(ids.get(1));
+    cluster.launch(ids.get(0));
+    assertWaitsFor(cluster, ids.get(1), ids.get(2));
 
-      commit(cluster.start(ids.get(2)), put("note/a", "x"));
-      cluster.awaitAll();
-      for (RaftMetadata server : cluster.all()) {
-        assertEquals("x", owner(server, "note/a"));
-      }
+    commit(cluster.start(ids.get(2)), put("note/a", "x"));
+    cluster.awaitAll();
+    for (RaftMetadata server : cluster.all()) {
+      assertEquals("x", owner(server, "note/a"));
     }
   }
 }

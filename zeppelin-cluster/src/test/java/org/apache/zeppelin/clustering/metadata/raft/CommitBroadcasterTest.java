@@ -5,7 +5,6 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyLong;
-import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
@@ -15,27 +14,17 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
-import org.junit.Before;
+import org.apache.zeppelin.clustering.fixtures.Timers;
 import org.junit.Test;
 
 public class CommitBroadcasterTest {
 
-  private final ScheduledExecutorService clock = mock(ScheduledExecutorService.class);
   private final List<Runnable> timers = new ArrayList<>();
+  private final ScheduledExecutorService clock = Timers.into(timers);
   private final List<String> told = new ArrayList<>();
   private boolean leads = true;
   private final CommitBroadcaster news =
       new CommitBroadcaster(clock, () -> leads, () -> List.of("b", "c"), told::add, 1);
-
-  @Before
-  public void collectTimers() {
-    when(clock.schedule(any(Runnable.class), anyLong(), any()))
-        .thenAnswer(
-            call -> {
-              timers.add(call.getArgument(0));
-              return null;
-            });
-  }
 
   private void timer() {
     assertEquals(1, timers.size());

@@ -8,7 +8,6 @@ import static org.junit.Assert.assertTrue;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -17,8 +16,7 @@ import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftConfiguration;
-import org.apache.zeppelin.clustering.config.Config;
-import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.config.TestConfig;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.junit.Test;
 
@@ -31,13 +29,7 @@ public class CurrentMembersTest {
 
   private RaftConfiguration present;
   private final CurrentMembers membership =
-      new CurrentMembers(
-          Config.DEFAULTS
-              .with(Settings.SERVER, A)
-              .with(Settings.ADDR, List.of(A, B))
-              .with(Settings.BIND, "localhost")
-              .with(Settings.DIR, Path.of("unused")),
-          () -> present);
+      new CurrentMembers(TestConfig.server(A, B), () -> present);
 
   private static List<RaftPeer> peers(String... servers) {
     return Stream.of(servers).map(RaftOptions::peer).collect(Collectors.toList());

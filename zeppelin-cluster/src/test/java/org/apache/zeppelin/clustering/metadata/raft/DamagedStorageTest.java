@@ -64,7 +64,6 @@ public class DamagedStorageTest extends StorageServers {
     assertDoesNotStart(cluster, newest.toString(), "damaged", "Restore it");
     flip(newest, Files.size(newest) / 2);
     cluster.start(cluster.ids().get(0));
-    cluster.close();
   }
 
   @Test
@@ -106,7 +105,6 @@ public class DamagedStorageTest extends StorageServers {
     assertDoesNotStart(cluster, log.getFileName().toString(), "backup");
     flip(log, 2000);
     assertEquals(50, cluster.start(id).list("").get(60, SECONDS).size());
-    cluster.close();
   }
 
   @Test
@@ -121,7 +119,6 @@ public class DamagedStorageTest extends StorageServers {
     }
     Files.write(log, sound);
     assertEquals(50, cluster.start(id).list("").get(60, SECONDS).size());
-    cluster.close();
   }
 
   /** Removes a complete entry, so that all checksums remain correct. */
@@ -164,6 +161,5 @@ public class DamagedStorageTest extends StorageServers {
     assertDoesNotStart(cluster, cluster.home(id).toString(), "gone", "move aside");
     deleteAll(cluster.home(id));
     assertTrue("start after the repair", cluster.start(id).list("").get(60, SECONDS).isEmpty());
-    cluster.close();
   }
 }

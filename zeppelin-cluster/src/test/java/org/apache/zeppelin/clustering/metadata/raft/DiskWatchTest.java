@@ -16,15 +16,12 @@ import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.files.DurableFiles;
 import org.apache.zeppelin.clustering.metadata.Await;
 import org.apache.zeppelin.clustering.metadata.DiskState;
-import org.junit.Rule;
 import org.junit.Test;
 import org.junit.experimental.categories.Category;
-import org.junit.rules.TemporaryFolder;
 
 /** Only the disk of the notes hangs here, so Ratis itself could go on to lead. */
 @Category(Slow.class)
-public class DiskWatchTest {
-  @Rule public final TemporaryFolder folder = new TemporaryFolder();
+public class DiskWatchTest extends RaftServers {
 
   @Test
   public void anIdleLeaderWithdrawsAndCatchesUpLater() throws Exception {
@@ -40,7 +37,7 @@ public class DiskWatchTest {
             }
           }
         };
-    try (TestCluster cluster = new TestCluster(folder.newFolder().toPath(), 3).startAll()) {
+    try (TestCluster cluster = cluster(3).startAll()) {
       RaftMetadata sick = cluster.leader();
       RaftMetadata other = cluster.follower();
       String id = sick.serverId();

@@ -4,7 +4,6 @@ package org.apache.zeppelin.clustering.metadata.raft;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.apache.zeppelin.clustering.metadata.Commands.put;
 
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -26,46 +25,32 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
-import org.apache.zeppelin.clustering.config.Config;
-import org.apache.zeppelin.clustering.config.Fixed;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.Await;
 import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
 import org.apache.zeppelin.clustering.metadata.Membership;
-import org.junit.Rule;
 import org.junit.Test;
-import org.junit.rules.TemporaryFolder;
 
 /**
  * Checks that a follower accepts entries after an append has failed. An append can fail if it comes
  * from a former leader after a snapshot of the new one. With Ratis's defaults, no later append
  * succeeds until the follower restarts.
  */
-public class FailedAppendTest {
+public class FailedAppendTest extends RaftServers {
 
-  @Rule public final TemporaryFolder folder = new TemporaryFolder();
-
-  private final Config settings =
-      Config.DEFAULTS
-          .with(Settings.SERVER, "127.0.0.1:1")
-          .with(Settings.ADDR, List.of("127.0.0.1:1"))
-          .with(Settings.DIR, Path.of("unused"))
-          .with(Fixed.ATTEMPT_TIMEOUT_MS, 5_000);
-  private final RaftGroupId group = RaftOptions.groupId(settings.get(Settings.NAME));
+  private final RaftGroupId group = RaftOptions.groupId(TestCluster.CALLER.get(Settings.NAME));
 
   @Test
   public void aFailedAppendDoesNotAffectLaterOnes() throws Exception {
-    try (TestCluster cluster = new TestCluster(folder.getRoot().toPath(), 3)) {
-      cluster.startAll();
-      RaftMetadata leader = cluster.leader();
-      RaftMetadata follower = cluster.follower();
-      leader.commit(List.of(put("note/a", "x"))).get(60, SECONDS);
-      // Repeated, because Ratis sometimes writes an entry of its own. The append does not fail
-      // then.
-      Await.until("an append fails", () -> fails(leader, follower));
-      leader.commit(List.of(put("note/b", "y"))).get(60, SECONDS);
-      Await.until("the follower has the entry", () -> follower.local().get("note/b").isPresent());
-    }
+    TestCluster cluster = cluster(3).startAll();
+    RaftMetadata leader = cluster.leader();
+    RaftMetadata follower = cluster.follower();
+    leader.commit(List.of(put("note/a", "x"))).get(60, SECONDS);
+    // Repeated, because Ratis sometimes writes an entry of its own. The append does not fail
+    // then.
+    Await.until("an append fails", () -> fails(leader, follower));
+    leader.commit(List.of(put("note/b", "y"))).get(60, SECONDS);
+    Await.until("the follower has the entry", () -> follower.local().get("note/b").isPresent());
   }
 
   /**
@@ -117,7 +102,7 @@ public class FailedAppendTest {
 
   private TermIndexProto lastEntry(String server) throws Exception {
     try (RaftClientRpc rpc =
-        new RaftChannels(settings, Optional.empty())
+        new RaftChannels(TestCluster.CALLER, Optional.empty())
             .client(Membership.of(List.of(server), List.of()))) {
       GroupInfoReply info =
           (GroupInfoReply)

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.metadata.raft;
 
-import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.apache.zeppelin.clustering.metadata.Commands.put;
 import static org.junit.Assert.assertTrue;
 
@@ -14,10 +13,8 @@ import java.util.Optional;
 import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
-import org.junit.Rule;
 import org.junit.Test;
 import org.junit.experimental.categories.Category;
-import org.junit.rules.TemporaryFolder;
 
 /**
  * Checks that a new cluster elects a leader again if the first one lost the lead before another
@@ -25,9 +22,7 @@ import org.junit.rules.TemporaryFolder;
  * log and the others have none, although no disk was emptied.
  */
 @Category(Slow.class)
-public class FirstLeaderTest {
-
-  @Rule public final TemporaryFolder folder = new TemporaryFolder();
+public class FirstLeaderTest extends RaftServers {
 
   /** Deletes the files that exist only after a commit and, if {@code log} is true, also the log. */
   private static void delete(Path home, boolean log) throws Exception {
@@ -78,19 +73,17 @@ public class FirstLeaderTest {
 
   @Test
   public void theFirstLeaderLeadsAgain() throws Exception {
-    try (TestCluster cluster = new TestCluster(folder.getRoot().toPath(), 2)) {
-      interrupt(cluster, cluster.ids().get(0), cluster.ids().get(1));
-      cluster.startAll();
-      cluster.leader().commit(List.of(put("note/a", "x"))).get(60, SECONDS);
-    }
+    TestCluster cluster = cluster(2);
+    interrupt(cluster, cluster.ids().get(0), cluster.ids().get(1));
+    cluster.startAll();
+    TestCluster.commit(cluster.leader(), put("note/a", "x"));
   }
 
   @Test
   public void theFirstLeaderLeadsAgainWhenAThirdServerStartsLater() throws Exception {
-    try (TestCluster cluster = new TestCluster(folder.getRoot().toPath(), 3)) {
-      interrupt(cluster, cluster.ids().get(0), cluster.ids().get(1));
-      cluster.startAll();
-      cluster.leader().commit(List.of(put("note/a", "x"))).get(60, SECONDS);
-    }
+    TestCluster cluster = cluster(3);
+    interrupt(cluster, cluster.ids().get(0), cluster.ids().get(1));
+    cluster.startAll();
+    TestCluster.commit(cluster.leader(), put("note/a", "x"));
   }
 }

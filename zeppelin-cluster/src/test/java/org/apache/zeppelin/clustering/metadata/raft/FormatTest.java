@@ -22,30 +22,21 @@ import org.apache.zeppelin.clustering.metadata.AppliedLog;
 import org.apache.zeppelin.clustering.metadata.Await;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
-import org.junit.Rule;
 import org.junit.Test;
 import org.junit.experimental.categories.Category;
-import org.junit.rules.TemporaryFolder;
 
 /** Tests clusters whose servers support different formats of the log, as during an upgrade. */
-public class FormatTest {
+public class FormatTest extends StorageServers {
 
   private static final int OLD = Format.JOBS;
   private static final int NEW = Format.UNDERSTOOD;
   private static final String INSTALL = "install zeppelin-cluster 0.3.0 or later";
-  private static final int THRESHOLD = 20;
-
-  /** Long enough that a few entries fill a log segment. Ratis purges only whole segments. */
-  private static final String FAT = "x".repeat(4 * 1024);
-
-  @Rule public final TemporaryFolder folder = new TemporaryFolder();
 
   /** The format that the next started server supports. */
   private int installed = NEW;
 
   private TestCluster cluster() throws Exception {
-    return new TestCluster(
-        folder.getRoot().toPath(),
+    return cluster(
         3,
         b ->
             b.with(Format.ACCEPTED, installed)
@@ -58,7 +49,7 @@ public class FormatTest {
     return cluster.start(server);
   }
 
-  private void assertDoesNotStart(TestCluster cluster, String server) {
+  private void assertOldReleaseDoesNotStart(TestCluster cluster, String server) {
     MetadataException refusal =
         assertThrows(MetadataException.class, () -> start(cluster, server, OLD));
     assertTrue(refusal.getMessage(), refusal.getMessage().contains(INSTALL));
@@ -83,65 +74,63 @@ public class FormatTest {
   @Category(Slow.class)
   @Test
   public void aServerStopsBeforeAFormatThatItDoesNotSupport() throws Exception {
-    try (TestCluster cluster = cluster()) {
-      cluster.launch(cluster.ids().get(0));
-      cluster.launch(cluster.ids().get(1));
-      RaftMetadata older = start(cluster, cluster.ids().get(2), OLD);
-      cluster.awaitAll();
-      RaftMetadata newer = cluster.get(cluster.ids().get(0));
-      commit(older, put("note/first", "x"));
-      MetadataServer stopping = cluster.server(older.serverId());
+    TestCluster cluster = cluster();
+    cluster.launch(cluster.ids().get(0));
+    cluster.launch(cluster.ids().get(1));
+    RaftMetadata older = start(cluster, cluster.ids().get(2), OLD);
+    cluster.awaitAll();
+    RaftMetadata newer = cluster.get(cluster.ids().get(0));
+    commit(older, put("note/first", "x"));
+    MetadataServer stopping = cluster.server(older.serverId());
 
-      stopping.members().lead(older.serverId());
-      ExecutionException refused =
-          assertThrows(ExecutionException.class, () -> commit(newer, raise(NEW, "0.3.0")));
-      assertTrue(refused.getMessage(), refused.getMessage().contains(INSTALL));
+    stopping.members().lead(older.serverId());
+    ExecutionException refused =
+        assertThrows(ExecutionException.class, () -> commit(newer, raise(NEW, "0.3.0")));
+    assertTrue(refused.getMessage(), refused.getMessage().contains(INSTALL));
 
-      stopping.members().lead(newer.serverId());
-      commit(older, put("note/before", "x"));
-      commit(newer, raise(NEW, "0.3.0"));
-      commit(newer, put("note/after", "x"));
-      Await.until("the older server has stopped", () -> stopping.problem().isPresent());
-      assertTrue(stopping.problem().get(), stopping.problem().get().contains(INSTALL));
-      assertTrue(older.local().get("note/before").isPresent());
-      assertFalse(older.local().get("note/after").isPresent());
-      assertEquals(1, older.local().format().number());
+    stopping.members().lead(newer.serverId());
+    commit(older, put("note/before", "x"));
+    commit(newer, raise(NEW, "0.3.0"));
+    commit(newer, put("note/after", "x"));
+    Await.until("the older server has stopped", () -> stopping.problem().isPresent());
+    assertTrue(stopping.problem().get(), stopping.problem().get().contains(INSTALL));
+    assertTrue(older.local().get("note/before").isPresent());
+    assertFalse(older.local().get("note/after").isPresent());
+    assertEquals(1, older.local().format().number());
 
-      cluster.stop(older.serverId());
-      assertDoesNotStart(cluster, older.serverId());
-      RaftMetadata upgraded = start(cluster, older.serverId(), NEW);
-      assertTrue(upgraded.get("note/after").get(60, SECONDS).isPresent());
-      assertEquals(NEW, upgraded.local().format().number());
-    }
+    cluster.stop(older.serverId());
+    assertOldReleaseDoesNotStart(cluster, older.serverId());
+    RaftMetadata upgraded = start(cluster, older.serverId(), NEW);
+    assertTrue(upgraded.get("note/after").get(60, SECONDS).isPresent());
+    assertEquals(NEW, upgraded.local().format().number());
   }
 
   @Category(Slow.class)
   @Test
   public void aServerStopsAtASnapshotInAFormatThatItDoesNotSupport() throws Exception {
-    try (TestCluster cluster = cluster()) {
-      cluster.startAll();
-      RaftMetadata away = cluster.follower();
-      commit(away, put("note/before", "x"));
-      cluster.stop(away.serverId());
-      RaftMetadata leader = cluster.leader();
-      commit(leader, raise(NEW, "0.3.0"));
-      Await.until(
-          "the leader purges the start of its log",
-          () -> {
-            commit(leader, put("note/busy", FAT));
-            return StorageFiles.logs(cluster.home(leader.serverId())).stream()
-                .noneMatch(file -> file.getFileName().toString().matches("log_(inprogress_)?0.*"));
-          });
-      RaftMetadata older = start(cluster, away.serverId(), OLD);
-      MetadataServer stopping = cluster.server(older.serverId());
-      Await.until("the older server has stopped", () -> stopping.problem().isPresent());
-      assertTrue(stopping.problem().get(), stopping.problem().get().contains(INSTALL));
-      assertFalse(older.local().get("note/busy").isPresent());
+    TestCluster cluster = cluster();
+    cluster.startAll();
+    RaftMetadata away = cluster.follower();
+    commit(away, put("note/before", "x"));
+    cluster.stop(away.serverId());
+    RaftMetadata leader = cluster.leader();
+    commit(leader, raise(NEW, "0.3.0"));
+    Await.until(
+        "the leader purges the start of its log",
+        () -> {
+          commit(leader, put("note/busy", FAT));
+          return StorageFiles.logs(cluster.home(leader.serverId())).stream()
+              .noneMatch(file -> file.getFileName().toString().matches("log_(inprogress_)?0.*"));
+        });
+    RaftMetadata older = start(cluster, away.serverId(), OLD);
+    MetadataServer stopping = cluster.server(older.serverId());
+    Await.until("the older server has stopped", () -> stopping.problem().isPresent());
+    assertTrue(stopping.problem().get(), stopping.problem().get().contains(INSTALL));
+    assertFalse(older.local().get("note/busy").isPresent());
 
-      cluster.stop(older.serverId());
-      assertDoesNotStart(cluster, older.serverId());
-      RaftMetadata upgraded = start(cluster, older.serverId(), NEW);
-      assertTrue(upgraded.get("note/busy").get(60, SECONDS).isPresent());
-    }
+    cluster.stop(older.serverId());
+    assertOldReleaseDoesNotStart(cluster, older.serverId());
+    RaftMetadata upgraded = start(cluster, older.serverId(), NEW);
+    assertTrue(upgraded.get("note/busy").get(60, SECONDS).isPresent());
   }
 }

@@ -14,10 +14,8 @@ import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.Await;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
-import org.junit.Rule;
 import org.junit.Test;
 import org.junit.experimental.categories.Category;
-import org.junit.rules.TemporaryFolder;
 
 /**
  * Checks that a server leaves the cluster if it cannot write its log. After the first error, Ratis
@@ -25,14 +23,12 @@ import org.junit.rules.TemporaryFolder;
  * leader again and again, because none could send it entries.
  */
 @Category(Slow.class)
-public class FullDiskTest {
+public class FullDiskTest extends RaftServers {
 
   private static final int ENTRIES = 500;
 
   /** Long enough that a few entries fill a log file. */
   private static final String FAT = "x".repeat(8 * 1024);
-
-  @Rule public final TemporaryFolder folder = new TemporaryFolder();
 
   /** Returns false if the write fails, for example while no server leads. */
   private static boolean commit(RaftMetadata server, String key) throws Exception {
@@ -61,29 +57,26 @@ public class FullDiskTest {
   }
 
   private void assertLeaves(boolean leader) throws Exception {
-    try (TestCluster cluster =
-        new TestCluster(
-            folder.getRoot().toPath(), 3, b -> b.with(Settings.MESSAGE_MAX_BYTES, 64 * 1024))) {
-      cluster.startAll();
-      RaftMetadata full = leader ? cluster.leader() : cluster.follower();
-      RaftMetadata other = leader ? cluster.follower() : cluster.leader();
-      List<Path> obstacles = fill(cluster.home(full.serverId()));
-      Await.until(
-          "the server has left",
-          () -> {
-            commit(other, "note/a");
-            return cluster.server(full.serverId()).problem().isPresent();
-          });
-      String why = cluster.server(full.serverId()).problem().get();
-      assertTrue(why, why.contains("check the disk, then restart this server"));
-      Await.until("the other servers accept writes", () -> commit(other, "note/after"));
+    TestCluster cluster = cluster(3, b -> b.with(Settings.MESSAGE_MAX_BYTES, 64 * 1024));
+    cluster.startAll();
+    RaftMetadata full = leader ? cluster.leader() : cluster.follower();
+    RaftMetadata other = leader ? cluster.follower() : cluster.leader();
+    List<Path> obstacles = fill(cluster.home(full.serverId()));
+    Await.until(
+        "the server has left",
+        () -> {
+          commit(other, "note/a");
+          return cluster.server(full.serverId()).problem().isPresent();
+        });
+    String why = cluster.server(full.serverId()).problem().get();
+    assertTrue(why, why.contains("check the disk, then restart this server"));
+    Await.until("the other servers accept writes", () -> commit(other, "note/after"));
 
-      cluster.stop(full.serverId());
-      for (Path obstacle : obstacles) {
-        Files.delete(obstacle);
-      }
-      assertTrue(cluster.start(full.serverId()).get("note/after").get().isPresent());
+    cluster.stop(full.serverId());
+    for (Path obstacle : obstacles) {
+      Files.delete(obstacle);
     }
+    assertTrue(cluster.start(full.serverId()).get("note/after").get().isPresent());
   }
 
   @Test

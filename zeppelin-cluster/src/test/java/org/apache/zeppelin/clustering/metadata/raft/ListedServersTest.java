@@ -20,18 +20,13 @@ import org.apache.zeppelin.clustering.files.DurableFiles;
 import org.apache.zeppelin.clustering.metadata.Await;
 import org.apache.zeppelin.clustering.metadata.Members;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
-import org.junit.After;
 import org.junit.Before;
-import org.junit.Rule;
 import org.junit.Test;
 import org.junit.experimental.categories.Category;
-import org.junit.rules.TemporaryFolder;
 
 /** Starts two servers with a file of members. Only the first is in zeppelin.cluster.addr. */
 @Category(Slow.class)
-public class ListedServersTest {
-
-  @Rule public final TemporaryFolder folder = new TemporaryFolder();
+public class ListedServersTest extends RaftServers {
 
   private Path file;
   private TestCluster cluster;
@@ -42,8 +37,7 @@ public class ListedServersTest {
   public void listBoth() throws IOException {
     file = folder.getRoot().toPath().resolve("members");
     cluster =
-        new TestCluster(
-            folder.getRoot().toPath(),
+        cluster(
             2,
             each ->
                 each.with(Settings.ADDR, List.of(first))
@@ -51,11 +45,6 @@ public class ListedServersTest {
     first = cluster.ids().get(0);
     later = cluster.ids().get(1);
     list(first, later);
-  }
-
-  @After
-  public void stop() {
-    cluster.close();
   }
 
   private void list(String... servers) throws IOException {

@@ -13,44 +13,32 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.fuzz.Heap;
 import org.apache.zeppelin.clustering.fuzz.Inputs;
-import org.junit.Rule;
 import org.junit.Test;
 import org.junit.experimental.categories.Category;
-import org.junit.rules.TemporaryFolder;
 
 /** Reads damaged log files, as Ratis does at a start. */
-public class LogFuzzTest {
+public class LogFuzzTest extends RaftServers {
 
   private static final long MAX_ENTRY_BYTES = 1 << 20;
   private static final int KEPT_MEGABYTES = 32;
   private static final int ZERO_BYTES_AFTER_THE_END = 64;
 
-  @Rule public final TemporaryFolder folder = new TemporaryFolder();
-
   /** Returns a log file of a stopped server. A closed file has no unused space at its end. */
   private Path segment() throws Exception {
-    try (TestCluster cluster = new TestCluster(folder.newFolder().toPath(), 1)) {
-      cluster.startAll();
-      RaftMetadata server = cluster.leader();
-      server
-          .commit(List.of(open("s1", server.serverId()), put("note/a", "x", "s1")))
-          .get(60, SECONDS);
-      for (int i = 0; i < 5; i++) {
-        server.commit(List.of(put("note/" + i, "y"))).get(60, SECONDS);
-      }
-      cluster.stop(server.serverId());
-      try (Stream<Path> files = Files.walk(cluster.home(cluster.ids().get(0)))) {
-        return files
-            .filter(file -> file.getFileName().toString().startsWith("log_"))
-            .findFirst()
-            .get();
-      }
+    TestCluster cluster = cluster(1).startAll();
+    RaftMetadata server = cluster.leader();
+    server
+        .commit(List.of(open("s1", server.serverId()), put("note/a", "x", "s1")))
+        .get(60, SECONDS);
+    for (int i = 0; i < 5; i++) {
+      server.commit(List.of(put("note/" + i, "y"))).get(60, SECONDS);
     }
+    cluster.stop(server.serverId());
+    return StorageFiles.logs(cluster.home(server.serverId())).get(0);
   }
 
   private static List<LogEntryProto> read(Path file) throws IOException {

@@ -9,47 +9,41 @@ import java.nio.file.Path;
 import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.Await;
-import org.junit.Rule;
 import org.junit.Test;
 import org.junit.experimental.categories.Category;
-import org.junit.rules.TemporaryFolder;
 
 /** Tests a follower that has lost entries after it has acknowledged them. */
-public class LostEntriesTest {
-
-  @Rule public final TemporaryFolder folder = new TemporaryFolder();
+public class LostEntriesTest extends RaftServers {
 
   @Category(Slow.class)
   @Test
   public void theSameLeaderSendsThemAgain() throws Exception {
     // Long timeouts, so that a busy machine causes no election.
-    try (TestCluster cluster =
-        new TestCluster(
-            folder.newFolder().toPath(),
+    TestCluster cluster =
+        cluster(
             3,
             b ->
                 b.with(Settings.ELECTION_TIMEOUT_MIN_MS, 2_000)
-                    .with(Settings.ELECTION_TIMEOUT_MAX_MS, 3_000))) {
-      cluster.startAll();
-      String id = cluster.follower().serverId();
-      Path home = cluster.home(id);
-      Path earlier = folder.getRoot().toPath().resolve("earlier");
-      cluster.stop(id);
-      StorageFiles.copy(home, earlier);
-      commit(cluster.leader(), put("note/a", "x"));
-      assertCatchesUp("nothing lost", cluster, id, "note/a");
+                    .with(Settings.ELECTION_TIMEOUT_MAX_MS, 3_000));
+    cluster.startAll();
+    String id = cluster.follower().serverId();
+    Path home = cluster.home(id);
+    Path earlier = folder.getRoot().toPath().resolve("earlier");
+    cluster.stop(id);
+    StorageFiles.copy(home, earlier);
+    commit(cluster.leader(), put("note/a", "x"));
+    assertCatchesUp("nothing lost", cluster, id, "note/a");
 
-      StorageFiles.deleteAll(home);
-      StorageFiles.copy(earlier, home);
-      assertCatchesUp("last entry lost, no later write", cluster, id, "note/a");
+    StorageFiles.deleteAll(home);
+    StorageFiles.copy(earlier, home);
+    assertCatchesUp("last entry lost, no later write", cluster, id, "note/a");
 
-      StorageFiles.deleteAll(home);
-      assertCatchesUp("disk lost, no later write", cluster, id, "note/a");
+    StorageFiles.deleteAll(home);
+    assertCatchesUp("disk lost, no later write", cluster, id, "note/a");
 
-      StorageFiles.deleteAll(home);
-      commit(cluster.leader(), put("note/b", "x"));
-      assertCatchesUp("disk lost, a later write", cluster, id, "note/b");
-    }
+    StorageFiles.deleteAll(home);
+    commit(cluster.leader(), put("note/b", "x"));
+    assertCatchesUp("disk lost, a later write", cluster, id, "note/b");
   }
 
   /** Runs the stopped follower until it has the key. */

@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.metadata.raft;
 
+import static org.apache.zeppelin.clustering.metadata.raft.TestCluster.peer;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.Mockito.mock;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.zeppelin.clustering.config.Config;
-import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.config.TestConfig;
 import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
 import org.apache.zeppelin.clustering.metadata.DiskState;
 import org.apache.zeppelin.clustering.metadata.Membership;
@@ -24,11 +24,7 @@ public class MembershipMonitorTest {
   private static final String SELF = "a:1";
   private static final long COMMITTED = 20;
 
-  private final Config settings =
-      Config.DEFAULTS
-          .with(Settings.SERVER, SELF)
-          .with(Settings.ADDR, List.of(SELF, "b:1", "c:1"))
-          .with(Settings.DIR, Path.of("nowhere"));
+  private final Config settings = TestConfig.server(SELF, "b:1", "c:1");
 
   private ClusterIdentity own = ClusterIdentity.NONE;
   private int ended;
@@ -39,14 +35,7 @@ public class MembershipMonitorTest {
   }
 
   private static PeerStatus told(long leadingTerm, String... voters) {
-    return new PeerStatus(
-        "b:1",
-        Membership.of(List.of(voters), List.of()),
-        leadingTerm,
-        COMMITTED,
-        true,
-        ClusterIdentity.NONE,
-        DiskState.WORKING);
+    return peer("b:1", Membership.of(List.of(voters), List.of()), leadingTerm, COMMITTED, true);
   }
 
   @Test
@@ -82,15 +71,7 @@ public class MembershipMonitorTest {
     MembershipMonitor membershipMonitor = membershipMonitor(5);
     membershipMonitor.received(told(PeerStatus.NOT_LEADING, "b:1", "c:1"));
     membershipMonitor.received(told(4, "b:1", "c:1"));
-    membershipMonitor.received(
-        new PeerStatus(
-            "x:1",
-            Membership.of(List.of(), List.of("x:1")),
-            9,
-            99,
-            true,
-            ClusterIdentity.NONE,
-            DiskState.WORKING));
+    membershipMonitor.received(peer("x:1", Membership.of(List.of(), List.of("x:1")), 9, 99, true));
     assertTrue(membershipMonitor.gone().isEmpty());
     assertEquals(0, ended);
   }
@@ -109,7 +90,7 @@ public class MembershipMonitorTest {
         assertThrows(
             MetadataException.class,
             () -> membershipMonitor(0).joins(true, List.of(told(7, "b:1", "c:1"))));
-    assertTrue(refusal.getMessage(), refusal.getMessage().contains("nowhere"));
+    assertTrue(refusal.getMessage(), refusal.getMessage().contains("unused"));
     assertTrue(membershipMonitor(0).joins(false, List.of(told(7, "b:1", "c:1"))));
   }
 

@@ -7,8 +7,6 @@ import static org.mockito.ArgumentMatchers.anyBoolean;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
-import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -17,6 +15,7 @@ import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.config.TestConfig;
 import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
 import org.junit.Test;
 
@@ -45,10 +44,7 @@ public class PeerClientTest {
               return true;
             });
     Config settings =
-        Config.DEFAULTS
-            .with(Settings.SERVER, "localhost:3")
-            .with(Settings.ADDR, List.of(PAUSED, ALIVE, "localhost:3"))
-            .with(Settings.DIR, Path.of("unused"));
+        TestConfig.server(PAUSED, ALIVE, "localhost:3").with(Settings.SERVER, "localhost:3");
     PeerClient peers =
         new PeerClient(
             settings,

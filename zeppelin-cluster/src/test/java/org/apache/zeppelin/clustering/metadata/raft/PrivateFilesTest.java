@@ -25,53 +25,49 @@ public class PrivateFilesTest extends StorageServers {
 
   @Test
   public void onlyTheOwnerCanReadTheLogAndSnapshots() throws Exception {
-    try (TestCluster cluster = cluster(1, THRESHOLD)) {
-      String id = cluster.ids().get(0);
-      Path home = cluster.home(id);
-      RaftMetadata server = cluster.start(id);
-      for (int i = 0; i < 2 * THRESHOLD; i++) {
-        commit(server, put("note/" + i, FAT));
-      }
-      Await.until("a snapshot", () -> !files(home, name -> name.startsWith("snapshot.")).isEmpty());
-      Await.until("other users can access no file", () -> openToOthers(home).isEmpty());
+    TestCluster cluster = cluster(1, THRESHOLD);
+    String id = cluster.ids().get(0);
+    Path home = cluster.home(id);
+    RaftMetadata server = cluster.start(id);
+    for (int i = 0; i < 2 * THRESHOLD; i++) {
+      commit(server, put("note/" + i, FAT));
     }
+    Await.until("a snapshot", () -> !files(home, name -> name.startsWith("snapshot.")).isEmpty());
+    Await.until("other users can access no file", () -> openToOthers(home).isEmpty());
   }
 
   @Test
   public void onlyTheOwnerCanReadTheFilesOfANewServer() throws Exception {
     // A server that waits to be added takes part in no election, in which Ratis replaces a file.
-    try (TestCluster cluster = cluster(1, THRESHOLD).startAll()) {
-      commit(cluster.leader(), put("note/a", "x"));
-      String id = cluster.prepare();
-      cluster.start(id);
-      assertEquals(1, files(cluster.home(id), "raft-meta"::equals).size());
-      assertEquals(List.of(), openToOthers(cluster.home(id)));
-    }
+    TestCluster cluster = cluster(1, THRESHOLD).startAll();
+    commit(cluster.leader(), put("note/a", "x"));
+    String id = cluster.prepare();
+    cluster.start(id);
+    assertEquals(1, files(cluster.home(id), "raft-meta"::equals).size());
+    assertEquals(List.of(), openToOthers(cluster.home(id)));
   }
 
   /** The storage directory may also contain other files, such as programs. */
   @Test
   public void existingFilesKeepTheirPermissions() throws Exception {
-    try (TestCluster cluster = cluster(1, THRESHOLD)) {
-      String id = cluster.ids().get(0);
-      Path bin = Files.createDirectories(cluster.home(id).resolve("bin"));
-      Path program = Files.createFile(bin.resolve("program"));
-      Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwxr-xr-x"));
-      Files.setPosixFilePermissions(bin, PosixFilePermissions.fromString("rwxr-xr-x"));
-      RaftMetadata server = cluster.start(id);
-      for (int i = 0; i < 2 * THRESHOLD; i++) {
-        commit(server, put("note/" + i, FAT));
-      }
-      cluster.stop(id);
-      assertEquals(
-          PosixFilePermissions.fromString("rwxr-xr-x"), Files.getPosixFilePermissions(program));
-      assertEquals(
-          PosixFilePermissions.fromString("rwxr-xr-x"), Files.getPosixFilePermissions(bin));
-      Path marker = cluster.home(id).resolve("member");
-      assertEquals(
-          PosixFilePermissions.fromString("rw-------"), Files.getPosixFilePermissions(marker));
-      assertEquals(List.of(), openToOthers(cluster.home(id).resolve("raft")));
+    TestCluster cluster = cluster(1, THRESHOLD);
+    String id = cluster.ids().get(0);
+    Path bin = Files.createDirectories(cluster.home(id).resolve("bin"));
+    Path program = Files.createFile(bin.resolve("program"));
+    Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwxr-xr-x"));
+    Files.setPosixFilePermissions(bin, PosixFilePermissions.fromString("rwxr-xr-x"));
+    RaftMetadata server = cluster.start(id);
+    for (int i = 0; i < 2 * THRESHOLD; i++) {
+      commit(server, put("note/" + i, FAT));
     }
+    cluster.stop(id);
+    assertEquals(
+        PosixFilePermissions.fromString("rwxr-xr-x"), Files.getPosixFilePermissions(program));
+    assertEquals(PosixFilePermissions.fromString("rwxr-xr-x"), Files.getPosixFilePermissions(bin));
+    Path marker = cluster.home(id).resolve("member");
+    assertEquals(
+        PosixFilePermissions.fromString("rw-------"), Files.getPosixFilePermissions(marker));
+    assertEquals(List.of(), openToOthers(cluster.home(id).resolve("raft")));
   }
 
   /**

@@ -6,7 +6,6 @@ import static org.apache.zeppelin.clustering.metadata.Commands.put;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertTrue;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,8 +19,6 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.zeppelin.clustering.Slow;
-import org.apache.zeppelin.clustering.config.Config;
-import org.apache.zeppelin.clustering.config.Fixed;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.fuzz.Heap;
 import org.apache.zeppelin.clustering.fuzz.Inputs;
@@ -82,7 +79,7 @@ public class RaftPortFuzzTest {
       cluster.startAll();
       String server = cluster.leader().serverId();
       RaftPeerId peer = RaftOptions.peerId(server);
-      RaftGroupId group = RaftOptions.groupId(settings().get(Settings.NAME));
+      RaftGroupId group = RaftOptions.groupId(TestCluster.CALLER.get(Settings.NAME));
       ClientId id = IdentityGuard.mark(ClientId.randomId(), ClusterIdentity.NEW);
       RaftClientRequest.Builder request =
           RaftClientRequest.newBuilder()
@@ -98,17 +95,9 @@ public class RaftPortFuzzTest {
     }
   }
 
-  private static Config settings() {
-    return Config.DEFAULTS
-        .with(Settings.SERVER, "127.0.0.1:1")
-        .with(Settings.ADDR, List.of("127.0.0.1:1"))
-        .with(Settings.DIR, Path.of("unused"))
-        .with(Fixed.ATTEMPT_TIMEOUT_MS, 5_000);
-  }
-
   private static byte[] said(String server, RaftClientRequest request) throws Exception {
-    RaftChannels channels = new RaftChannels(settings(), Optional.empty());
-    try (Relay relay = new Relay(port(server));
+    RaftChannels channels = new RaftChannels(TestCluster.CALLER, Optional.empty());
+    try (Relay relay = new Relay(Membership.port(server));
         RaftClientRpc rpc = channels.client(Membership.of(List.of(), List.of()))) {
       rpc.addRaftPeers(
           List.of(
@@ -123,17 +112,13 @@ public class RaftPortFuzzTest {
     }
   }
 
-  private static int port(String server) {
-    return Integer.parseInt(server.replaceFirst(".*:", ""));
-  }
-
   private static void survives(TestCluster cluster, List<byte[]> sound) throws Exception {
     cluster.startAll();
     RaftMetadata server = cluster.leader();
     server.commit(List.of(put("note/a", "x"))).get(60, SECONDS);
     List<Entry> entries = server.local().list("");
     List<Session> sessions = server.local().sessions();
-    int port = port(server.serverId());
+    int port = Membership.port(server.serverId());
     Inputs inputs = new Inputs(sound);
     Heap heap = new Heap();
     while (inputs.hasNext()) {

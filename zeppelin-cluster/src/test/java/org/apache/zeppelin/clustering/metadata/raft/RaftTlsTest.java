@@ -13,7 +13,6 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
@@ -34,8 +33,6 @@ import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 import org.apache.zeppelin.clustering.Slow;
-import org.apache.zeppelin.clustering.config.Config;
-import org.apache.zeppelin.clustering.config.Fixed;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.Await;
 import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
@@ -92,14 +89,9 @@ public class RaftTlsTest {
     private final ClientId id = IdentityGuard.mark(ClientId.randomId(), ClusterIdentity.NEW);
 
     Caller(List<String> servers, Optional<ClusterTls> tls) {
-      Config settings =
-          Config.DEFAULTS
-              .with(Settings.SERVER, "127.0.0.1:1")
-              .with(Settings.ADDR, List.of("127.0.0.1:1"))
-              .with(Settings.DIR, Path.of("unused"))
-              .with(Fixed.ATTEMPT_TIMEOUT_MS, 5_000);
-      this.group = RaftOptions.groupId(settings.get(Settings.NAME));
-      this.rpc = new RaftChannels(settings, tls).client(Membership.of(servers, List.of()));
+      this.group = RaftOptions.groupId(TestCluster.CALLER.get(Settings.NAME));
+      this.rpc =
+          new RaftChannels(TestCluster.CALLER, tls).client(Membership.of(servers, List.of()));
     }
 
     /** Requests the members of the cluster. */

@@ -14,18 +14,14 @@ import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.Await;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
-import org.junit.Rule;
 import org.junit.Test;
 import org.junit.experimental.categories.Category;
-import org.junit.rules.TemporaryFolder;
 
 /**
  * Host names have no case, and a cluster that release 0.2.0 has formed with capitals keeps them.
  */
 @Category(Slow.class)
-public class SpellingTest {
-
-  @Rule public final TemporaryFolder folder = new TemporaryFolder();
+public class SpellingTest extends RaftServers {
 
   private volatile boolean upgraded;
 
@@ -42,26 +38,25 @@ public class SpellingTest {
 
   @Test
   public void membersKeepTheirIdsAlsoWithANewDisk() throws Exception {
-    try (TestCluster cluster = new TestCluster(folder.newFolder().toPath(), 3, this::spelled)) {
-      Membership members = cluster.startAll().leader().status().members();
-      cluster.stopAll();
-      upgraded = true;
-      assertEquals(members, cluster.startAll().leader().status().members());
-      cluster.all().forEach(server -> assertTrue(members.contains(server.serverId())));
+    TestCluster cluster = cluster(3, this::spelled);
+    Membership members = cluster.startAll().leader().status().members();
+    cluster.stopAll();
+    upgraded = true;
+    assertEquals(members, cluster.startAll().leader().status().members());
+    cluster.all().forEach(server -> assertTrue(members.contains(server.serverId())));
 
-      String emptied = cluster.ids().get(0);
-      cluster.stop(emptied);
-      Files.move(cluster.home(emptied), folder.getRoot().toPath().resolve("lost"));
-      cluster.leader();
-      String message =
-          assertThrows(MetadataException.class, () -> cluster.start(emptied)).getMessage();
-      assertTrue(message, message.contains("start the server again"));
-      RaftMetadata returned = cluster.start(emptied);
-      assertTrue(members.contains(returned.serverId()));
-      Await.until(
-          "the log arrives",
-          () -> returned.get("note/any").handle((entry, failure) -> failure == null).get());
-    }
+    String emptied = cluster.ids().get(0);
+    cluster.stop(emptied);
+    Files.move(cluster.home(emptied), folder.getRoot().toPath().resolve("lost"));
+    cluster.leader();
+    String message =
+        assertThrows(MetadataException.class, () -> cluster.start(emptied)).getMessage();
+    assertTrue(message, message.contains("start the server again"));
+    RaftMetadata returned = cluster.start(emptied);
+    assertTrue(members.contains(returned.serverId()));
+    Await.until(
+        "the log arrives",
+        () -> returned.get("note/any").handle((entry, failure) -> failure == null).get());
   }
 
   @Test

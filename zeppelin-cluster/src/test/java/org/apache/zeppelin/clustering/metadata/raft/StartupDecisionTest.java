@@ -1,46 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.metadata.raft;
 
+import static org.apache.zeppelin.clustering.metadata.raft.TestCluster.peer;
 import static org.junit.Assert.assertEquals;
 
 import java.util.List;
-import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
-import org.apache.zeppelin.clustering.metadata.DiskState;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.junit.Test;
 
 public class StartupDecisionTest {
 
   private static PeerStatus told(long term, String... voters) {
-    return new PeerStatus(
-        "a",
-        Membership.of(List.of(voters), List.of()),
-        term,
-        10,
-        term > 0,
-        ClusterIdentity.NONE,
-        DiskState.WORKING);
+    return peer("a", Membership.of(List.of(voters), List.of()), term, 10, term > 0);
   }
 
   private static final PeerStatus WAITING =
-      new PeerStatus(
-          "x",
-          Membership.of(List.of(), List.of("x")),
-          PeerStatus.NOT_LEADING,
-          10,
-          true,
-          ClusterIdentity.NONE,
-          DiskState.WORKING);
+      peer("x", Membership.of(List.of(), List.of("x")), PeerStatus.NOT_LEADING, 10, true);
 
   private static final PeerStatus FOLLOWER =
-      new PeerStatus(
-          "a",
-          Membership.of(List.of("a", "b", "d"), List.of()),
-          PeerStatus.NOT_LEADING,
-          0,
-          true,
-          ClusterIdentity.NONE,
-          DiskState.WORKING);
+      peer("a", Membership.of(List.of("a", "b", "d"), List.of()), PeerStatus.NOT_LEADING, 0, true);
 
   @Test
   public void withoutAClusterTheServersFormOne() {

@@ -13,9 +13,9 @@ import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.config.TestConfig;
 import org.apache.zeppelin.clustering.files.DurableFiles;
 import org.junit.Before;
 import org.junit.Rule;
@@ -29,11 +29,7 @@ public class StorageDirectoryTest {
   private StorageDirectory storage;
 
   private static StorageDirectory storage(Path home, DurableFiles disk) {
-    Config settings =
-        Config.DEFAULTS
-            .with(Settings.SERVER, "a:1")
-            .with(Settings.ADDR, List.of("a:1", "b:1"))
-            .with(Settings.DIR, home);
+    Config settings = TestConfig.server("a:1", "b:1").with(Settings.DIR, home);
     return new StorageDirectory(settings, RaftOptions.groupId("zeppelin"), disk);
   }
 

@@ -7,22 +7,17 @@ import static org.junit.Assert.assertTrue;
 import java.io.IOException;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
-import org.junit.Rule;
-import org.junit.rules.TemporaryFolder;
 
 /** Starts metadata servers for tests of their files. */
-public abstract class StorageServers {
+public abstract class StorageServers extends RaftServers {
 
   static final int THRESHOLD = 20;
 
   /** Long enough that a few entries fill a log segment. Ratis purges only whole segments. */
   static final String FAT = "x".repeat(4 * 1024);
 
-  @Rule public final TemporaryFolder folder = new TemporaryFolder();
-
   TestCluster cluster(int servers, int snapshotThreshold) throws IOException {
-    return new TestCluster(
-        folder.getRoot().toPath(),
+    return cluster(
         servers,
         b ->
             b.with(Settings.SNAPSHOT_THRESHOLD, snapshotThreshold)

@@ -34,81 +34,78 @@ public class StorageTest extends StorageServers {
   @Test
   public void anEntryMayBeLargerThanASegment() throws Exception {
     String large = "x".repeat(4_000_000);
-    try (TestCluster cluster = new TestCluster(folder.getRoot().toPath(), 3).startAll()) {
-      commit(cluster.leader(), put("note/small", "s"));
-      commit(cluster.leader(), put("note/large", large));
-      commit(cluster.leader(), put("note/last", "l"));
-      String id = cluster.sorted().get(0);
-      cluster.stop(id);
-      RaftMetadata back = cluster.start(id);
-      Entry found = back.get("note/large").get(60, SECONDS).get();
-      assertEquals(large, found.getValue().getNote().getOwner());
-      assertTrue(back.get("note/last").get(60, SECONDS).isPresent());
-    }
+    TestCluster cluster = cluster(3).startAll();
+    commit(cluster.leader(), put("note/small", "s"));
+    commit(cluster.leader(), put("note/large", large));
+    commit(cluster.leader(), put("note/last", "l"));
+    String id = cluster.sorted().get(0);
+    cluster.stop(id);
+    RaftMetadata back = cluster.start(id);
+    Entry found = back.get("note/large").get(60, SECONDS).get();
+    assertEquals(large, found.getValue().getNote().getOwner());
+    assertTrue(back.get("note/last").get(60, SECONDS).isPresent());
   }
 
   @Test
   public void aRestartRestoresAllEntriesFromSnapshotAndLog() throws Exception {
-    try (TestCluster cluster = cluster(1, THRESHOLD)) {
-      String id = cluster.ids().get(0);
-      for (int round = 0; round < 3; round++) {
-        RaftMetadata server = cluster.start(id);
-        cluster.leader();
-        for (int i = 0; i < 3 * THRESHOLD + 7; i++) {
-          commit(server, put("note/" + i, "round " + round), put("note/last", "" + i));
-        }
-        commit(server, open("s" + round, id), put("note/tied", "x", "s" + round));
-        assertFalse(snapshots(cluster.home(id)).isEmpty());
-        assertTrue(snapshots(cluster.home(id)).size() <= SnapshotStore.RETAINED + 1);
-        List<?> before = server.list("").get(60, SECONDS);
-        cluster.stop(id);
-        RaftMetadata again = cluster.start(id);
-        assertEquals(before, again.list("").get(60, SECONDS));
-        assertEquals(1, again.local().sessions().size());
-        cluster.stop(id);
+    TestCluster cluster = cluster(1, THRESHOLD);
+    String id = cluster.ids().get(0);
+    for (int round = 0; round < 3; round++) {
+      RaftMetadata server = cluster.start(id);
+      cluster.leader();
+      for (int i = 0; i < 3 * THRESHOLD + 7; i++) {
+        commit(server, put("note/" + i, "round " + round), put("note/last", "" + i));
       }
+      commit(server, open("s" + round, id), put("note/tied", "x", "s" + round));
+      assertFalse(snapshots(cluster.home(id)).isEmpty());
+      assertTrue(snapshots(cluster.home(id)).size() <= SnapshotStore.RETAINED + 1);
+      List<?> before = server.list("").get(60, SECONDS);
+      cluster.stop(id);
+      RaftMetadata again = cluster.start(id);
+      assertEquals(before, again.list("").get(60, SECONDS));
+      assertEquals(1, again.local().sessions().size());
+      cluster.stop(id);
     }
   }
 
   @Test
   public void aFollowerThatWasAwayGetsASnapshotAndItsListenersTheChanges() throws Exception {
-    try (TestCluster cluster = cluster(3, THRESHOLD).startAll()) {
-      RaftMetadata away = cluster.follower();
-      commit(away, open("s1", away.serverId()), put("note/tied", "x", "s1"), put("note/gone", "x"));
-      commit(away, put("note/kept", "1"));
-      cluster.stop(away.serverId());
-      RaftMetadata leader = cluster.leader();
-      commit(leader, delete("note/gone"), put("note/kept", "2"), publish("missed", "p"));
-      commit(leader, open("s2", away.serverId()));
-      for (int i = 0; i < 10 * THRESHOLD; i++) {
-        commit(leader, put("note/busy", FAT + i));
-      }
-      Await.until(
-          "the leader purges the start of its log",
-          () -> {
-            commit(leader, put("note/busy", FAT));
-            return logs(cluster.home(leader.serverId())).stream()
-                .noneMatch(file -> file.getFileName().toString().matches("log_(inprogress_)?0.*"));
-          });
-      MetadataServer server = cluster.create(away.serverId());
-      RaftMetadata back = server.metadata();
-      try {
-        RecordingListener listener = new RecordingListener();
-        back.watch(listener);
-        server.start(cluster.duties(away.serverId()));
-        assertEquals(leader.list("").get(60, SECONDS), back.list("").get(60, SECONDS));
-        Await.until("the listener skips to the snapshot", () -> count(listener, "skipped") >= 1);
-        commit(leader, put("note/end", "x"));
-        Await.until("the last write", () -> listener.heard().contains("note/end - -> x"));
-        List<String> heard = listener.heard();
-        assertTrue(heard.toString(), heard.contains("opened s2"));
-        assertTrue(heard.toString(), heard.stream().anyMatch(l -> l.startsWith("note/kept")));
-        assertFalse(heard.toString(), heard.contains("published missed p"));
-        assertEquals(1, back.local().sessions().size());
-        assertFalse(back.local().get("note/tied").isPresent());
-      } finally {
-        server.close();
-      }
+    TestCluster cluster = cluster(3, THRESHOLD).startAll();
+    RaftMetadata away = cluster.follower();
+    commit(away, open("s1", away.serverId()), put("note/tied", "x", "s1"), put("note/gone", "x"));
+    commit(away, put("note/kept", "1"));
+    cluster.stop(away.serverId());
+    RaftMetadata leader = cluster.leader();
+    commit(leader, delete("note/gone"), put("note/kept", "2"), publish("missed", "p"));
+    commit(leader, open("s2", away.serverId()));
+    for (int i = 0; i < 10 * THRESHOLD; i++) {
+      commit(leader, put("note/busy", FAT + i));
+    }
+    Await.until(
+        "the leader purges the start of its log",
+        () -> {
+          commit(leader, put("note/busy", FAT));
+          return logs(cluster.home(leader.serverId())).stream()
+              .noneMatch(file -> file.getFileName().toString().matches("log_(inprogress_)?0.*"));
+        });
+    MetadataServer server = cluster.create(away.serverId());
+    RaftMetadata back = server.metadata();
+    try {
+      RecordingListener listener = new RecordingListener();
+      back.watch(listener);
+      server.start(cluster.duties(away.serverId()));
+      assertEquals(leader.list("").get(60, SECONDS), back.list("").get(60, SECONDS));
+      Await.until("the listener skips to the snapshot", () -> count(listener, "skipped") >= 1);
+      commit(leader, put("note/end", "x"));
+      Await.until("the last write", () -> listener.heard().contains("note/end - -> x"));
+      List<String> heard = listener.heard();
+      assertTrue(heard.toString(), heard.contains("opened s2"));
+      assertTrue(heard.toString(), heard.stream().anyMatch(l -> l.startsWith("note/kept")));
+      assertFalse(heard.toString(), heard.contains("published missed p"));
+      assertEquals(1, back.local().sessions().size());
+      assertFalse(back.local().get("note/tied").isPresent());
+    } finally {
+      server.close();
     }
   }
 
@@ -137,7 +134,6 @@ public class StorageTest extends StorageServers {
     Files.createDirectories(group.resolve("current"));
     Files.createFile(group.resolve("in_use.lock"));
     commit(cluster.start(id), put("note/a", "x"));
-    cluster.close();
   }
 
   @Test
@@ -149,18 +145,16 @@ public class StorageTest extends StorageServers {
       assertDoesNotStart(cluster, "zeppelin.cluster.addr", id, "port " + taken.getLocalPort());
     }
     commit(cluster.start(id), put("note/a", "x"));
-    cluster.close();
   }
 
   @Test
   public void twoServersDoNotShareADirectory() throws Exception {
-    try (TestCluster first = cluster(1, 1_000_000)) {
-      first.start(first.ids().get(0));
-      Path marker = first.home(first.ids().get(0)).resolve("member");
-      TestCluster second = cluster(1, 1_000_000);
-      // The marker names the second server, as if somebody had edited it.
-      Files.write(marker, List.of("cluster=zeppelin", "server=" + second.ids().get(0)));
-      assertDoesNotStart(second, "used by another running server");
-    }
+    TestCluster first = cluster(1, 1_000_000);
+    first.start(first.ids().get(0));
+    Path marker = first.home(first.ids().get(0)).resolve("member");
+    TestCluster second = cluster(1, 1_000_000);
+    // The marker names the second server, as if somebody had edited it.
+    Files.write(marker, List.of("cluster=zeppelin", "server=" + second.ids().get(0)));
+    assertDoesNotStart(second, "used by another running server");
   }
 }

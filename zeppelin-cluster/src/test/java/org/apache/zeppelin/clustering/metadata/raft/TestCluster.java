@@ -15,9 +15,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Fixed;
 import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.config.TestConfig;
 import org.apache.zeppelin.clustering.metadata.Await;
+import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
+import org.apache.zeppelin.clustering.metadata.DiskState;
 import org.apache.zeppelin.clustering.metadata.LeaderDuties;
+import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
@@ -27,6 +32,10 @@ import org.apache.zeppelin.clustering.threads.DaemonThreads;
 
 /** Runs several metadata servers in this JVM, on loopback addresses with free ports. */
 final class TestCluster implements AutoCloseable {
+
+  /** The settings of a caller that is no server of the cluster. */
+  static final Config CALLER =
+      TestConfig.server("127.0.0.1:1").with(Fixed.ATTEMPT_TIMEOUT_MS, 5_000);
 
   private final Path directory;
   private final UnaryOperator<Config> settings;
@@ -65,6 +74,12 @@ final class TestCluster implements AutoCloseable {
     return FreePorts.some(count).stream()
         .map(port -> "127.0.0.1:" + port)
         .collect(Collectors.toList());
+  }
+
+  /** The answer of a server with a working disk, in a cluster without an identity. */
+  static PeerStatus peer(String id, Membership members, long term, long committed, boolean hasLog) {
+    return new PeerStatus(
+        id, members, term, committed, hasLog, ClusterIdentity.NONE, DiskState.WORKING);
   }
 
   List<String> ids() {

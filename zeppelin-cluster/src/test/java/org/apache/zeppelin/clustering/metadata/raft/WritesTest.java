@@ -10,12 +10,10 @@ import static org.junit.Assert.assertSame;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
-import static org.mockito.ArgumentMatchers.anyLong;
 import static org.mockito.Mockito.doReturn;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
-import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -26,8 +24,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.zeppelin.clustering.config.Config;
-import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.config.TestConfig;
+import org.apache.zeppelin.clustering.fixtures.Timers;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.state.Codec;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
@@ -62,16 +60,8 @@ public class WritesTest {
   private final List<Message> sent = new ArrayList<>();
   private final Deque<Runnable> timers = new ArrayDeque<>();
   private final LeaderRouter router = mock(LeaderRouter.class);
-  private final ScheduledExecutorService clock = mock(ScheduledExecutorService.class);
-  private final Writes writes =
-      new Writes(
-          Config.DEFAULTS
-              .with(Settings.SERVER, "localhost:1")
-              .with(Settings.ADDR, List.of("localhost:1"))
-              .with(Settings.DIR, Path.of("unused")),
-          router,
-          clock,
-          2);
+  private final ScheduledExecutorService clock = Timers.into(timers);
+  private final Writes writes = new Writes(TestConfig.server("localhost:1"), router, clock, 2);
   private final List<CompletableFuture<Result>> first = new ArrayList<>();
 
   @Before
@@ -82,12 +72,6 @@ public class WritesTest {
               Requests requests = Codec.decode(call.getArgument(1), new Requests());
               sent.add(new Message(requests.getRequestsSize(), call.getArgument(2)));
               return sent.get(sent.size() - 1).answer;
-            });
-    when(clock.schedule(any(Runnable.class), anyLong(), any()))
-        .thenAnswer(
-            call -> {
-              timers.add(call.getArgument(0));
-              return null;
             });
   }
 

@@ -8,7 +8,6 @@ import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.config.TestConfig;
 import org.apache.zeppelin.clustering.metadata.Await;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataUnavailableException;
@@ -56,10 +56,7 @@ public class RetryQueueTest {
 
   private RetryQueue queue(int maxEntries, long maxBytes) {
     Config settings =
-        Config.DEFAULTS
-            .with(Settings.SERVER, "a:1")
-            .with(Settings.ADDR, List.of("a:1"))
-            .with(Settings.DIR, Path.of("unused"))
+        TestConfig.server("a:1")
             .with(Settings.RETRY_MAX_ENTRIES, maxEntries)
             .with(Settings.RETRY_MAX_BYTES, maxBytes);
     return new RetryQueue(settings, this::commit);

@@ -166,7 +166,7 @@ public class LockRecordsTest {
   @Test
   public void damagedTextStopsNoReplica() throws IOException {
     for (String text : List.of("", "{", "[1]", "{epoch:x}", "{text:null,noteIds:[null]}")) {
-      log.commit(Command.put(new PutCommand(lockKey, EntryValue.lock(new LockEntry(text, "")))));
+      log.commit(Commands.put(lockKey, EntryValue.lock(new LockEntry(text, ""))));
       Path file = folder.newFile().toPath();
       SnapshotFile.write(log.state, Log.TERM, file);
       assertEquals(

@@ -33,13 +33,14 @@ import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.LogRecord;
 import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
 import org.apache.zeppelin.clustering.metadata.wire.Request;
-import org.apache.zeppelin.clustering.metadata.wire.RequestId;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.metadata.wire.SegmentPointer;
 import org.junit.Test;
 
 public class MetadataStateTest {
+
+  private final RecordingListener heard = new RecordingListener();
 
   private final Log log = new Log();
 
@@ -83,7 +84,6 @@ public class MetadataStateTest {
   @Test
   public void aRequiredEntryIsNotChangedAndFailsTheBatchIfItHasAnotherVersion() {
     log.commit(put("note/a", "one"));
-    RecordingListener heard = new RecordingListener();
     assertCode(
         ResultCode.OK,
         log.commit(
@@ -129,7 +129,6 @@ public class MetadataStateTest {
     log.commit(open("s1", "server1"), open("s2", "server2"));
     log.commit(put("note/a", "x", "s1"), put("note/b", "x", "s1"), put("note/c", "x", "s2"));
     log.commit(put("note/b", "standing by itself"));
-    RecordingListener heard = new RecordingListener();
     log.commit(List.of(expire("s1")), change -> change.tell(heard));
     assertEquals(List.of("note/a x -> -", "expired s1"), heard.heard());
     assertEquals(2, log.state.list("note/").size());
@@ -143,7 +142,6 @@ public class MetadataStateTest {
   public void aNewSessionEndsTheFormerOneOfTheServer() {
     log.commit(open("s1", "server1"), open("other", "server2"));
     log.commit(put("note/a", "x", "s1"));
-    RecordingListener heard = new RecordingListener();
     log.commit(List.of(open("s2", "server1")), change -> change.tell(heard));
     assertEquals(List.of("note/a x -> -", "expired s1", "opened s2"), heard.heard());
     assertEquals(2, log.state.sessions().size());
@@ -165,7 +163,6 @@ public class MetadataStateTest {
     LogRecord first = Log.record("c", 1, 1, List.of(cas("note/a", 0, "one")));
     Result result = log.apply(first);
     assertCode(ResultCode.OK, result);
-    RecordingListener heard = new RecordingListener();
     log.commit(put("note/b", "meanwhile"));
     assertEquals(result, log.apply(first, heard));
     assertTrue(heard.heard().isEmpty());
@@ -276,7 +273,7 @@ public class MetadataStateTest {
             put("note/", "x"),
             put("note/" + "x".repeat(Keys.MAX_KEY_BYTES), "x"),
             put("process/p", "a note under a process's key"),
-            Command.put(new PutCommand("note/b", new EntryValue())),
+            Commands.put("note/b", new EntryValue()),
             Command.put(new PutCommand("note/b", note("x")).setSession("")),
             cas("note/a", -1, "x"),
             requireEntry("note/a", -1),
@@ -347,7 +344,6 @@ public class MetadataStateTest {
     MetadataState before = log.state;
     log.commit(delete("note/gone"), delete("note/again"), put("note/again", "y"));
     log.commit(put("note/changed", "y"), put("note/new", "y"), open("s2", "server1"));
-    RecordingListener heard = new RecordingListener();
     StateDiff.between(before, log.state).forEach(change -> change.tell(heard));
     assertEquals(
         List.of(
@@ -365,15 +361,13 @@ public class MetadataStateTest {
   /** Saves a note at these times of the leader, and returns the times of its pointer. */
   private static List<Long> timesOfSaves(int format, long... leaderMillis) {
     ContentEntry pointer = new ContentEntry(new SegmentPointer(1, 1, 1, ByteBuffer.allocate(32)));
-    Command save = Command.put(new PutCommand("content/n", EntryValue.content(pointer)));
+    Command save = Commands.put("content/n", EntryValue.content(pointer));
     Log raised = new Log();
     raised.commit(Commands.raise(format, "test"));
     MetadataState state = raised.state;
     List<Long> times = new ArrayList<>();
     for (long millis : leaderMillis) {
-      long index = state.index() + 1;
-      Request request = new Request(new RequestId("owner", index, index), List.of(save));
-      state = state.apply(new LogRecord(request, millis), 1, index).state();
+      state = Commands.append(state, List.of(save), millis).state();
       times.add(state.get("content/n").orElseThrow().getModifiedMillis());
     }
     return times;

@@ -6,11 +6,11 @@ import static org.junit.Assert.assertEquals;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.apache.zeppelin.clustering.fixtures.Sample;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.NoteEntry;
-import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.junit.Test;
 
@@ -21,9 +21,7 @@ public class ProcessCountsTest {
   private static final int USERS = 3;
 
   private static EntryValue process(String manager, String user) {
-    return EntryValue.process(
-        new ProcessEntry(
-            "group", "setting", "setting", user, "note", ProcessState.RUNNING, manager, "session"));
+    return EntryValue.process(Sample.process("group", user, ProcessState.RUNNING, manager));
   }
 
   private static EntryValue randomValue(Random random) {

@@ -52,6 +52,9 @@ public class TreeDifferencesTest {
         List<Integer> found = new ArrayList<>();
         after.differences(before, found::add);
         assertEquals("round " + round, expected, found);
+        found.clear();
+        before.differences(after, found::add);
+        assertEquals("backwards, round " + round, expected, found);
       }
     }
   }

@@ -28,7 +28,6 @@ import org.apache.zeppelin.clustering.metadata.wire.FiringEntry;
 import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
 import org.apache.zeppelin.clustering.metadata.wire.PathEntry;
 import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
-import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.metadata.wire.TreeCommand;
@@ -170,7 +169,7 @@ public class TreeRulesTest {
   private static Command permission(String noteId, List<String> owners) {
     PermissionEntry entry =
         new PermissionEntry(List.of(), List.of(), List.of(), List.of()).setOwners(owners);
-    return Command.put(new PutCommand(Keys.permission(noteId), EntryValue.permission(entry)));
+    return Commands.put(Keys.permission(noteId), EntryValue.permission(entry));
   }
 
   private static Command draft(String noteId, String path, String session) {
@@ -345,8 +344,7 @@ public class TreeRulesTest {
       apply(
           EntryCommands.found("n", 0, "/x"),
           Commands.put(Keys.note("n"), "server"),
-          Command.put(
-              new PutCommand(Keys.firing("n"), EntryValue.firing(new FiringEntry(0, List.of())))));
+          Commands.put(Keys.firing("n"), EntryValue.firing(new FiringEntry(0, List.of()))));
       apply(Command.tree(new TreeCommand(TreeStep.REMOVE_NOTE, "n")));
       assertEquals(
           format == Format.TREE ? Set.of(Keys.file("n"), Keys.note("n")) : Set.of(),
@@ -387,9 +385,7 @@ public class TreeRulesTest {
     Map.of("1", "/a/x", "2", "/a//x", "3", "a/ /x", "4", "/a/x_2", "5", "b//y/")
         .forEach(
             (noteId, path) ->
-                apply(
-                    Command.put(
-                        new PutCommand(Keys.path(noteId), EntryValue.path(new PathEntry(path))))));
+                apply(Commands.put(Keys.path(noteId), EntryValue.path(new PathEntry(path)))));
     assertEquals(5, afterSnapshot().notes().in("/").size());
     apply(Commands.raise(Format.UNDERSTOOD, "test"));
     Map<String, String> expected =
@@ -420,8 +416,7 @@ public class TreeRulesTest {
         EntryCommands.found("1", 0, "//x"),
         permission("1", List.of("ann")),
         draft("2", "/y", "session"),
-        Command.put(
-            new PutCommand(Keys.STORAGE_LISTED, EntryValue.lock(new LockEntry("server", "")))));
+        Commands.put(Keys.STORAGE_LISTED, EntryValue.lock(new LockEntry("server", ""))));
     apply(Commands.raise(Format.UNDERSTOOD, "test"));
     assertEquals(Map.of(), paths());
     assertEquals(Set.of(Keys.file("1"), Keys.permission("1")), log.state.versions("").keySet());

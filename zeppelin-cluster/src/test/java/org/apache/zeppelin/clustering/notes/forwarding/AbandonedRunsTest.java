@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Set;
 import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.interpreters.TestNode;
-import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
@@ -48,7 +47,7 @@ public class AbandonedRunsTest extends NoteServers {
   public void aNewSessionListsTheNotesThatWereClaimedSinceTheLastListing() throws Exception {
     running.add(NOTE);
     TestNode node = nodes.get(0);
-    Blocking.await(node.metadata.commit(List.of(OpenedNotes.record(NOTE))));
+    node.commit(List.of(OpenedNotes.record(NOTE)));
     node.servers.giveUp(node.servers.requireSession(), "test");
 
     await("the note is recovered", () -> recovered() == 1);
@@ -58,7 +57,7 @@ public class AbandonedRunsTest extends NoteServers {
   public void theNoteOfARunGetsAnOwnerAlthoughItHasNoJob() throws Exception {
     EntryValue run = EntryValue.lock(new LockEntry("{}", ""));
     Command start = EntryCommands.set("lock/run/" + NOTE, 0, run);
-    Blocking.await(nodes.get(0).metadata.commit(List.of(start)));
+    nodes.get(0).commit(List.of(start));
     await("an owner", () -> servers.stream().anyMatch(s -> s.notes.owners().owns(NOTE)));
   }
 

@@ -56,16 +56,10 @@ public class BrowserInboxTest {
   }
 
   @Test
-  public void sequenceNumbersRestartWithANewQueue() {
-    take("one", 7, false, "a");
-    take("two", 1, false, "b");
-    assertEquals(List.of("a", "b"), heard);
-  }
-
-  @Test
   public void lateCallsOfAFormerQueueAreDropped() {
     take("one", 7, false, "a");
     take("two", 1, false, "b");
+    assertEquals("numbers restart with a new queue", List.of("a", "b"), heard);
     take("one", 8, false, "late");
     take("two", 2, false, "c");
     take("two", 1, false, "b");

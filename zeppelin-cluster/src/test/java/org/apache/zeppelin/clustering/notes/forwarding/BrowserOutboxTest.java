@@ -5,14 +5,14 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertTrue;
 
 import com.google.common.util.concurrent.MoreExecutors;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Fixed;
-import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.metadata.Await;
 import org.apache.zeppelin.clustering.rpc.RpcCall;
 import org.apache.zeppelin.clustering.rpc.wire.BrowserText;
 import org.apache.zeppelin.clustering.rpc.wire.BrowserTexts;
@@ -30,8 +30,8 @@ public class BrowserOutboxTest {
 
   private ExecutorService threads = Executors.newCachedThreadPool();
   private final ClusterService.Iface server = Mockito.mock(ClusterService.Iface.class);
-  private final List<String> received = new ArrayList<>();
-  private int refusals;
+  private final List<String> received = new CopyOnWriteArrayList<>();
+  private final AtomicInteger refusals = new AtomicInteger();
   private int failures;
   private int errors;
   private int missingThreads;
@@ -54,26 +54,10 @@ public class BrowserOutboxTest {
     gap |= texts.isGap();
     for (BrowserText text : texts.getTexts()) {
       if (text.getText().equals(LARGE) || text.getText().equals("refused")) {
-        refusals++;
-        notifyAll();
+        refusals.incrementAndGet();
         throw new RefusedException("too large");
       }
       received.add(text.getNumber() + " " + text.getText());
-    }
-    notifyAll();
-  }
-
-  private synchronized void awaitReceived(int count) throws InterruptedException {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-    while (received.size() < count && end - System.nanoTime() > 0) {
-      wait(TimeUnit.SECONDS.toMillis(1));
-    }
-  }
-
-  private synchronized void awaitRefusals(int count) throws InterruptedException {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-    while (refusals < count && end - System.nanoTime() > 0) {
-      wait(TimeUnit.SECONDS.toMillis(1));
     }
   }
 
@@ -107,14 +91,7 @@ public class BrowserOutboxTest {
         peers,
         () -> true,
         this::execute,
-        Config.DEFAULTS
-            .with(Fixed.USER_WAIT_MS, 1_000)
-            .with(Fixed.HANDLING_MS, 1_000)
-            .with(Fixed.NOTE_CALL_MS, 1_000)
-            .with(Fixed.WAITING_TEXTS_MAX, 1_000)
-            .with(Settings.RPC_THREADS_MAX, 8)
-            .with(Settings.NOTE_IDLE_MS, 1_000)
-            .with(Settings.NOTE_IDLE_MAX_BYTES, Long.MAX_VALUE),
+        Config.DEFAULTS.with(Fixed.NOTE_CALL_MS, 1_000).with(Fixed.WAITING_TEXTS_MAX, 1_000),
         sentence -> "error: " + sentence);
   }
 
@@ -122,20 +99,20 @@ public class BrowserOutboxTest {
   public void aRefusedLargeMessageIsReplacedByAnError() throws Exception {
     BrowserOutbox outbox = outbox();
     outbox.add(new BrowserText(1, LARGE));
-    awaitReceived(1);
+    Await.until("the texts", () -> received.size() >= 1);
     outbox.add(new BrowserText(1, "next"));
-    awaitReceived(2);
+    Await.until("the texts", () -> received.size() >= 2);
     assertEquals(List.of("1 error: too large", "1 next"), received);
-    assertEquals(1, refusals);
+    assertEquals(1, refusals.get());
   }
 
   @Test
   public void theNextBatchReportsThatSmallMessagesWereRefused() throws Exception {
     BrowserOutbox outbox = outbox();
     outbox.add(new BrowserText(1, "refused"));
-    awaitRefusals(1);
+    Await.until("the refusal", () -> refusals.get() >= 1);
     outbox.add(new BrowserText(2, "next"));
-    awaitReceived(1);
+    Await.until("the texts", () -> received.size() >= 1);
     assertEquals(List.of("2 next"), received);
     assertTrue(gap);
   }
@@ -146,7 +123,7 @@ public class BrowserOutboxTest {
     BrowserOutbox outbox = outbox();
     outbox.add(new BrowserText(1, "a"));
     outbox.add(new BrowserText(1, "b"));
-    awaitReceived(2);
+    Await.until("the texts", () -> received.size() >= 2);
     assertEquals(List.of("1 a", "1 b"), received);
   }
 
@@ -160,7 +137,7 @@ public class BrowserOutboxTest {
     missingThreads = 1;
     outbox.add(new BrowserText(2, "lost"));
     outbox.add(new BrowserText(3, "next"));
-    awaitReceived(1);
+    Await.until("the texts", () -> received.size() >= 1);
     assertEquals("3 next", received.get(received.size() - 1));
     assertTrue("the next batch reports the gap", gap);
   }

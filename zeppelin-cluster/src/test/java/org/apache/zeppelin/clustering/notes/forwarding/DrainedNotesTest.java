@@ -12,8 +12,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -21,6 +19,7 @@ import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.drain.Draining;
 import org.apache.zeppelin.clustering.interpreters.NodesOfCase.OnRaft;
 import org.apache.zeppelin.clustering.interpreters.TestNodes;
+import org.apache.zeppelin.clustering.metadata.Await;
 import org.apache.zeppelin.clustering.servers.Drain;
 import org.apache.zeppelin.clustering.servers.ServerChangeException;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
@@ -75,41 +74,36 @@ public class DrainedNotesTest extends NoteServers {
   public void concurrentEditsAreSavedOnceWhileTheOwnerIsDrained() throws Exception {
     openAll();
     assertEquals(Optional.of(nodes.get(0).id), owner());
-    ExecutorService threads = Executors.newFixedThreadPool(3);
     AtomicBoolean editing = new AtomicBoolean(true);
     List<Future<Integer>> work = new ArrayList<>();
-    try {
-      for (int server = 0; server < 3; server++) {
-        int from = server;
-        work.add(threads.submit(() -> edit(from, editing)));
-      }
-      TestNodes.await("some edits are saved", () -> storage.get(NOTE).size() > 30);
-      nodes.get(2).servers.drain(nodes.get(0).id, Drain.STAY);
-      TestNodes.await(
-          "another server owns the note",
-          () -> owner().filter(o -> !o.equals(nodes.get(0).id)).isPresent());
-      int before = storage.get(NOTE).size();
-      TestNodes.await("more edits are saved", () -> storage.get(NOTE).size() > before + 30);
-      editing.set(false);
-      int said = 0;
-      for (Future<Integer> each : work) {
-        said += each.get();
-      }
-      List<String> saved = storage.get(NOTE);
-      assertEquals(said, saved.size());
-      assertEquals(said, saved.stream().distinct().count());
-      for (FakeZeppelin.Browser browser : browsers) {
-        assertEquals(
-            List.of(),
-            List.copyOf(browser.heard).stream()
-                .filter(text -> text.startsWith("error"))
-                .collect(java.util.stream.Collectors.toList()));
-      }
-      TestNodes.await(
-          "all notes are released", () -> servers.get(0).notes.owners().owned().isEmpty());
-    } finally {
-      threads.shutdownNow();
+    for (int server = 0; server < 3; server++) {
+      int from = server;
+      work.add(threads.submit(() -> edit(from, editing)));
     }
+    TestNodes.await("some edits are saved", () -> storage.get(NOTE).size() > 30);
+    nodes.get(2).servers.drain(nodes.get(0).id, Drain.STAY);
+    TestNodes.await(
+        "another server owns the note",
+        () -> owner().filter(o -> !o.equals(nodes.get(0).id)).isPresent());
+    int before = storage.get(NOTE).size();
+    TestNodes.await("more edits are saved", () -> storage.get(NOTE).size() > before + 30);
+    editing.set(false);
+    int said = 0;
+    for (Future<Integer> each : work) {
+      said += each.get();
+    }
+    List<String> saved = storage.get(NOTE);
+    assertEquals(said, saved.size());
+    assertEquals(said, saved.stream().distinct().count());
+    for (FakeZeppelin.Browser browser : browsers) {
+      assertEquals(
+          List.of(),
+          List.copyOf(browser.heard).stream()
+              .filter(text -> text.startsWith("error"))
+              .collect(java.util.stream.Collectors.toList()));
+    }
+    TestNodes.await(
+        "all notes are released", () -> servers.get(0).notes.owners().owned().isEmpty());
   }
 
   private int edit(int from, AtomicBoolean editing) {
@@ -183,7 +177,7 @@ public class DrainedNotesTest extends NoteServers {
               storage.folder(),
               storage.file(NOTE),
               () -> {
-                FakeZeppelin.await(answers);
+                Await.open(answers);
                 return StoredEdits.content(List.of("late"));
               });
       return true;

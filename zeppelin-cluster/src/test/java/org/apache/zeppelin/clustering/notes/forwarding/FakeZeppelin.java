@@ -21,6 +21,7 @@ import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Fixed;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.interpreters.TestNode;
+import org.apache.zeppelin.clustering.metadata.Await;
 import org.apache.zeppelin.clustering.notes.AnyNotes;
 import org.apache.zeppelin.clustering.notes.LocalBrowser;
 import org.apache.zeppelin.clustering.notes.StorageFence;
@@ -121,7 +122,7 @@ final class FakeZeppelin extends AnyNotes implements RemoteBrowser.Factory {
 
   private void handle(Viewer viewer, String noteId, String text) {
     if (text.equals("open")) {
-      await(slow.getOrDefault(noteId, new CountDownLatch(0)));
+      Await.open(slow.getOrDefault(noteId, new CountDownLatch(0)));
       if (!exists(noteId)) {
         viewer.out.accept("error no note " + noteId);
         return;
@@ -146,14 +147,6 @@ final class FakeZeppelin extends AnyNotes implements RemoteBrowser.Factory {
           each.out.accept(text);
         }
       }
-    }
-  }
-
-  static void await(CountDownLatch latch) {
-    try {
-      latch.await();
-    } catch (InterruptedException e) {
-      throw new IllegalStateException(e);
     }
   }
 

@@ -6,12 +6,10 @@ import static org.junit.Assert.assertEquals;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.interpreters.TestNode;
+import org.apache.zeppelin.clustering.metadata.Await;
 import org.apache.zeppelin.clustering.metadata.Commands;
 import org.junit.Test;
 import org.junit.experimental.categories.Category;
@@ -61,25 +59,7 @@ public class ForwardedMessagesTest extends NoteServers {
   @Test
   public void allBrowsersReceiveConcurrentEditsOnceInTheSameOrder() throws Exception {
     openAll();
-    ExecutorService threads = Executors.newFixedThreadPool(3);
-    List<Future<?>> work = new ArrayList<>();
-    try {
-      for (int server = 0; server < 3; server++) {
-        int from = server;
-        work.add(
-            threads.submit(
-                () -> {
-                  for (int i = 0; i < 50; i++) {
-                    browsers.get(from).say(NOTE, true, from + "-" + i);
-                  }
-                }));
-      }
-      for (Future<?> each : work) {
-        each.get();
-      }
-    } finally {
-      threads.shutdownNow();
-    }
+    threads.runAll(150, 3, i -> browsers.get(i % 3).say(NOTE, true, i % 3 + "-" + i / 3));
     List<String> order = storage.get(NOTE);
     assertEquals(150, order.size());
     for (FakeZeppelin.Browser browser : browsers) {
@@ -140,7 +120,7 @@ public class ForwardedMessagesTest extends NoteServers {
     Semaphore ended = new Semaphore(0);
     servers.get(0).uponLeft =
         () -> {
-          FakeZeppelin.await(returned);
+          Await.open(returned);
           ended.release();
           return true;
         };

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
+import org.apache.zeppelin.clustering.fixtures.TestThreads;
 import org.apache.zeppelin.clustering.interpreters.FakeWorld;
 import org.apache.zeppelin.clustering.interpreters.NodesOfCase;
 import org.apache.zeppelin.clustering.interpreters.TestNode;
@@ -20,6 +21,7 @@ abstract class NoteServers {
   static final String NOTE = "n";
 
   @Rule public final NodesOfCase folder = new NodesOfCase();
+  @Rule public final TestThreads threads = new TestThreads();
 
   StoredEdits storage;
 

@@ -9,8 +9,6 @@ import static org.junit.Assert.assertTrue;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.zeppelin.clustering.Slow;
@@ -42,26 +40,21 @@ public class OpenNotesTest extends NoteServers {
 
   @Test
   public void storedTextIsChangedOnlyWhileNoServerHasTheNoteOpen() throws Exception {
-    ExecutorService thread = Executors.newSingleThreadExecutor();
-    try {
-      List<Future<?>> opening = new ArrayList<>();
-      List<String> changed =
-          servers
-              .get(0)
-              .notes
-              .claimer()
-              .whileUnused(
-                  List.of(NOTE),
-                  claimed -> {
-                    opening.add(thread.submit(() -> browsers.get(1).say(NOTE, true, "edit")));
-                    storage.put(NOTE, List.of("copied"));
-                  });
-      assertEquals(List.of(NOTE), changed);
-      opening.get(0).get();
-      await("the edit has arrived", () -> storage.get(NOTE).equals(List.of("copied", "edit")));
-    } finally {
-      thread.shutdownNow();
-    }
+    List<Future<?>> opening = new ArrayList<>();
+    List<String> changed =
+        servers
+            .get(0)
+            .notes
+            .claimer()
+            .whileUnused(
+                List.of(NOTE),
+                claimed -> {
+                  opening.add(threads.start(() -> browsers.get(1).say(NOTE, true, "edit")));
+                  storage.put(NOTE, List.of("copied"));
+                });
+    assertEquals(List.of(NOTE), changed);
+    opening.get(0).get();
+    await("the edit has arrived", () -> storage.get(NOTE).equals(List.of("copied", "edit")));
     for (FakeZeppelin server : servers) {
       assertEquals(
           List.of(),
@@ -82,23 +75,18 @@ public class OpenNotesTest extends NoteServers {
     }
     await("the browser has all edits", () -> browsers.get(1).edits().size() == 10);
     AtomicBoolean watching = new AtomicBoolean(true);
-    ExecutorService thread = Executors.newSingleThreadExecutor();
-    try {
-      Future<Boolean> two = thread.submit(() -> twoOwners(watching));
-      nodes.get(0).cutOff();
-      for (int server = 1; server <= 2; server++) {
-        FakeZeppelin.Browser browser = browsers.get(server);
-        await(
-            "the browser has opened the note again",
-            () -> browser.heard.stream().filter(this::picture).count() > 1);
-      }
-      browsers.get(2).say(NOTE, true, "after");
-      await("the edit has arrived", () -> browsers.get(1).edits().contains("after"));
-      watching.set(false);
-      assertFalse("two servers owned the note at once", two.get());
-    } finally {
-      thread.shutdownNow();
+    Future<Boolean> two = threads.submit(() -> twoOwners(watching));
+    nodes.get(0).cutOff();
+    for (int server = 1; server <= 2; server++) {
+      FakeZeppelin.Browser browser = browsers.get(server);
+      await(
+          "the browser has opened the note again",
+          () -> browser.heard.stream().filter(this::picture).count() > 1);
     }
+    browsers.get(2).say(NOTE, true, "after");
+    await("the edit has arrived", () -> browsers.get(1).edits().contains("after"));
+    watching.set(false);
+    assertFalse("two servers owned the note at once", two.get());
     assertEquals(11, storage.get(NOTE).size());
     assertThrows(IOException.class, () -> servers.get(0).notes.owners().requireOwned(NOTE));
   }

@@ -4,7 +4,6 @@ package org.apache.zeppelin.clustering.notes.forwarding;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
-import static org.mockito.ArgumentMatchers.anyLong;
 import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.times;
@@ -15,6 +14,7 @@ import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
+import org.apache.zeppelin.clustering.fixtures.Timers;
 import org.apache.zeppelin.clustering.notes.LocalNotes;
 import org.apache.zeppelin.clustering.notes.NoteMoves;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
@@ -23,8 +23,8 @@ import org.junit.Test;
 public class PeriodicCleanupTest {
 
   private final RemoteBrowsers remoteBrowsers = mock(RemoteBrowsers.class);
-  private final ScheduledExecutorService timer = mock(ScheduledExecutorService.class);
   private final ArrayDeque<Runnable> later = new ArrayDeque<>();
+  private final ScheduledExecutorService timer = Timers.into(later);
   private final PeriodicCleanup cleanup =
       new PeriodicCleanup(
           mock(NoteOwners.class),
@@ -37,13 +37,6 @@ public class PeriodicCleanupTest {
 
   @Test
   public void theCleanupContinuesAfterAThreadCouldNotBeCreated() {
-    doAnswer(
-            call -> {
-              later.add(call.getArgument(0));
-              return null;
-            })
-        .when(timer)
-        .schedule(any(Runnable.class), anyLong(), any());
     int[] rounds = {0};
     cleanup.start(
         timer,

@@ -40,13 +40,10 @@ public class RemoteBrowsersTest {
           factory,
           threads,
           Config.DEFAULTS
-              .with(Fixed.USER_WAIT_MS, 1_000)
               .with(Fixed.HANDLING_MS, 60_000)
               .with(Fixed.NOTE_CALL_MS, 1_000)
               .with(Fixed.WAITING_TEXTS_MAX, 1_000)
-              .with(Settings.RPC_THREADS_MAX, 8)
-              .with(Settings.NOTE_IDLE_MS, 1_000)
-              .with(Settings.NOTE_IDLE_MAX_BYTES, Long.MAX_VALUE));
+              .with(Settings.RPC_THREADS_MAX, 8));
 
   @Before
   public void openSession() {

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
+import org.apache.zeppelin.clustering.fixtures.Timers;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.notes.LocalBrowser;
 import org.apache.zeppelin.clustering.notes.LocalNotes;
@@ -62,12 +63,6 @@ public class ReopenerTest {
     view.looksAt(noteId, view.visit(server, session, noteId));
   }
 
-  private void runAll() {
-    while (!now.isEmpty()) {
-      now.remove().run();
-    }
-  }
-
   @Test
   public void anUnreadableNoteIsRetriedWithLongerPauses() throws Exception {
     when(owners.otherOwner(any(), anyBoolean()))
@@ -80,7 +75,7 @@ public class ReopenerTest {
             });
     reopener.moved("note", ++index);
     for (int attempt = 0; attempt < 12; attempt++) {
-      runAll();
+      Timers.runAll(now);
       assertEquals(1, later.size());
       later.remove().run();
     }
@@ -100,7 +95,7 @@ public class ReopenerTest {
               return null;
             });
     reopener.moved("note", ++index);
-    runAll();
+    Timers.runAll(now);
     verify(browser).reopen("note");
     assertTrue(later.isEmpty());
     verify(notes).followed(2);
@@ -133,7 +128,7 @@ public class ReopenerTest {
   @Test
   public void aRetryForAnEndedSessionOpensNoNote() {
     reopener.onSessionOpened("ended");
-    runAll();
+    Timers.runAll(now);
     verify(browser, never()).reopen(any());
   }
 
@@ -160,9 +155,9 @@ public class ReopenerTest {
               return true;
             });
     event.run();
-    runAll();
+    Timers.runAll(now);
     later.remove().run();
-    runAll();
+    Timers.runAll(now);
     verify(browser, times(2)).reopen("note");
     assertTrue(later.isEmpty());
   }
@@ -172,7 +167,7 @@ public class ReopenerTest {
   public void theStorageIsNotSearchedForANoteThatNoBrowserShows() throws Exception {
     when(notes.listed("new")).thenReturn(false);
     reopener.moved("new", ++index);
-    runAll();
+    Timers.runAll(now);
     verify(notes, never()).exists(any());
     assertTrue(later.isEmpty());
   }
@@ -184,7 +179,7 @@ public class ReopenerTest {
     Visit opens = view.visit("next", "session", "home");
     when(notes.listed("note")).thenReturn(false);
     reopener.moved("note", ++index);
-    runAll();
+    Timers.runAll(now);
     assertEquals(Optional.empty(), view.noteId());
     assertTrue(view.looksAt("home", opens));
   }
@@ -194,7 +189,7 @@ public class ReopenerTest {
   public void aRemovedNoteIsNotOpenedWhileTheListIsBehind() throws Exception {
     doAnswer(call -> when(notes.listed("note")).thenReturn(false)).when(notes).followed(index + 1);
     reopener.moved("note", ++index);
-    runAll();
+    Timers.runAll(now);
     verify(browser, never()).reopen(any());
     verify(owners, never()).otherOwner(any(), anyBoolean());
     assertEquals(Optional.empty(), views.of(browser).noteId());
@@ -213,7 +208,7 @@ public class ReopenerTest {
               return null;
             });
     reopener.moved("note", ++index);
-    runAll();
+    Timers.runAll(now);
     verify(browser, never()).reopen(any());
     verify(local, never()).reopen(any());
     assertTrue(later.isEmpty());
@@ -228,7 +223,7 @@ public class ReopenerTest {
           reopener.moved("note", ++index);
           assertTrue(now.isEmpty());
         });
-    runAll();
+    Timers.runAll(now);
     verify(browser).reopen("note");
   }
 
@@ -236,17 +231,17 @@ public class ReopenerTest {
   public void missedChangesAreSentOnlyWhileTheBrowserShowsTheNote() {
     View view = views.of(browser);
     reopener.missed("note", browser, view);
-    runAll();
+    Timers.runAll(now);
     verify(browser).reopen("note");
 
     view.looksHere();
     reopener.missed("note", browser, view);
-    runAll();
+    Timers.runAll(now);
     verify(browser).reopen("note");
 
     when(notes.viewers("note")).thenReturn(List.of(browser));
     reopener.missed("note", browser, view);
-    runAll();
+    Timers.runAll(now);
     verify(browser, times(2)).reopen("note");
   }
 }

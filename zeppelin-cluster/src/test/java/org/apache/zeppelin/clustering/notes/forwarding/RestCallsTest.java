@@ -12,6 +12,7 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.apache.zeppelin.clustering.metadata.Await;
 import org.apache.zeppelin.clustering.rpc.wire.RefusedException;
 import org.apache.zeppelin.clustering.rpc.wire.RestAnswer;
 import org.apache.zeppelin.clustering.rpc.wire.RestCall;
@@ -40,14 +41,10 @@ public class RestCallsTest {
   }
 
   private RestAnswer handle(RestCall call) {
-    try {
-      if (call.getPath().equals("slow")) {
-        goOn.await();
-      }
-      return new RestAnswer(200, ByteBuffer.allocate(bodyBytes));
-    } catch (InterruptedException e) {
-      throw new IllegalStateException(e);
+    if (call.getPath().equals("slow")) {
+      Await.open(goOn);
     }
+    return new RestAnswer(200, ByteBuffer.allocate(bodyBytes));
   }
 
   private String beginSlow() throws Exception {

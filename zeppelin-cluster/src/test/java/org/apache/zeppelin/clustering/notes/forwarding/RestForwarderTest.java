@@ -11,11 +11,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import org.apache.zeppelin.clustering.Slow;
+import org.apache.zeppelin.clustering.metadata.Await;
 import org.apache.zeppelin.clustering.rpc.wire.RestCall;
 import org.junit.Test;
 import org.junit.experimental.categories.Category;
@@ -63,14 +62,13 @@ public class RestForwarderTest extends NoteServers {
     servers.get(0).uponRest =
         () -> {
           begun.release();
-          FakeZeppelin.await(end);
+          Await.open(end);
         };
-    ExecutorService callers = Executors.newCachedThreadPool();
     try {
       List<Future<Boolean>> runs = new ArrayList<>();
       for (int i = 0; i < 300; i++) {
         runs.add(
-            callers.submit(
+            threads.submit(
                 () ->
                     servers.get(1).notes.requests().forward(call().setMethod("POST")).isPresent()));
         // 300 new calls at the same time exceed their timeout on a slow machine.
@@ -85,7 +83,6 @@ public class RestForwarderTest extends NoteServers {
       }
     } finally {
       end.countDown();
-      callers.shutdownNow();
     }
   }
 

@@ -17,7 +17,6 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Fixed;
-import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.rpc.RpcUnreachableException;
 import org.apache.zeppelin.clustering.rpc.wire.RestAnswer;
 import org.apache.zeppelin.clustering.rpc.wire.RestCall;
@@ -34,18 +33,7 @@ public class SlowOwnerTest {
   private final Peers peers = mock(Peers.class);
   private final RpcUnreachableException timeout = mock(RpcUnreachableException.class);
   private final RestForwarder forwarder =
-      new RestForwarder(
-          owners,
-          peers,
-          Config.DEFAULTS
-              .with(Fixed.USER_WAIT_MS, 1)
-              .with(Fixed.HANDLING_MS, 1)
-              .with(Fixed.NOTE_CALL_MS, 1)
-              .with(Fixed.WAITING_TEXTS_MAX, 1)
-              .with(Settings.RPC_THREADS_MAX, 8)
-              .with(Settings.NOTE_IDLE_MS, 1)
-              .with(Settings.NOTE_IDLE_MAX_BYTES, Long.MAX_VALUE),
-          "release");
+      new RestForwarder(owners, peers, Config.DEFAULTS.with(Fixed.NOTE_CALL_MS, 1), "release");
 
   @Before
   public void callIsPending() throws Exception {

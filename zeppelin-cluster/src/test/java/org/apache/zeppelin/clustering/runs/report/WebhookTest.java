@@ -5,6 +5,9 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertNotNull;
 import static org.junit.Assert.assertTrue;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.Mockito.doAnswer;
+import static org.mockito.Mockito.mock;
 
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
@@ -23,7 +26,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import org.apache.log4j.AppenderSkeleton;
+import org.apache.log4j.Appender;
 import org.apache.log4j.Level;
 import org.apache.log4j.Logger;
 import org.apache.log4j.spi.LoggingEvent;
@@ -60,21 +63,9 @@ public class WebhookTest {
     receiver.createContext("/", this::receive);
     receiver.start();
     logger.setLevel(Level.ALL);
-    logger.addAppender(
-        new AppenderSkeleton() {
-          @Override
-          protected void append(LoggingEvent event) {
-            log.add(event.getRenderedMessage() + " " + event.getThrowableInformation());
-          }
-
-          @Override
-          public void close() {}
-
-          @Override
-          public boolean requiresLayout() {
-            return false;
-          }
-        });
+    Appender appender = mock(Appender.class);
+    doAnswer(call -> log.add(line(call.getArgument(0)))).when(appender).doAppend(any());
+    logger.addAppender(appender);
   }
 
   @After
@@ -258,5 +249,9 @@ public class WebhookTest {
     assertTrue(received().has("end"));
     runs.end(run.outcome(Run.Outcome.FAILED));
     assertEquals("1970-01-01T00:00:01.500Z", received().get("end").getAsString());
+  }
+
+  private static String line(LoggingEvent event) {
+    return event.getRenderedMessage() + " " + event.getThrowableInformation();
   }
 }

@@ -69,58 +69,25 @@ public class DiskTest {
       String actual;
       switch (kind) {
         case 0:
-          expected = outcome(() -> Files.createDirectories(there) == null);
-          actual =
-              outcome(
-                  () -> {
-                    disk.createDirectories(here);
-                    return false;
-                  });
+          expected = effect(() -> Files.createDirectories(there));
+          actual = effect(() -> disk.createDirectories(here));
           break;
         case 1:
-          expected = outcome(() -> Files.createFile(there) == null);
-          actual =
-              outcome(
-                  () -> {
-                    disk.create(here);
-                    return false;
-                  });
+          expected = effect(() -> Files.createFile(there));
+          actual = effect(() -> disk.create(here));
           break;
         case 2:
-          expected = outcome(() -> Files.write(there, content) == null);
-          actual =
-              outcome(
-                  () -> {
-                    disk.write(here, content);
-                    return false;
-                  });
+          expected = effect(() -> Files.write(there, content));
+          actual = effect(() -> disk.write(here, content));
           break;
         case 3:
           expected =
-              outcome(
-                  () ->
-                      Files.move(there, real.resolve(other), StandardCopyOption.ATOMIC_MOVE)
-                          == null);
-          actual =
-              outcome(
-                  () -> {
-                    disk.rename(here, simulated.resolve(other));
-                    return false;
-                  });
+              effect(() -> Files.move(there, real.resolve(other), StandardCopyOption.ATOMIC_MOVE));
+          actual = effect(() -> disk.rename(here, simulated.resolve(other)));
           break;
         case 4:
-          expected =
-              outcome(
-                  () -> {
-                    Files.delete(there);
-                    return "";
-                  });
-          actual =
-              outcome(
-                  () -> {
-                    disk.delete(here);
-                    return "";
-                  });
+          expected = effect(() -> Files.delete(there));
+          actual = effect(() -> disk.delete(here));
           break;
         case 5:
           expected = outcome(() -> list(there));
@@ -161,5 +128,17 @@ public class DiskTest {
     assertEquals(List.of(empty, whole), disk.list(device));
     assertEquals("[1]", Arrays.toString(disk.read(whole)));
     assertEquals("[]", Arrays.toString(disk.read(empty)));
+  }
+
+  private interface Change {
+    void run() throws IOException;
+  }
+
+  private static String effect(Change change) {
+    return outcome(
+        () -> {
+          change.run();
+          return "done";
+        });
   }
 }

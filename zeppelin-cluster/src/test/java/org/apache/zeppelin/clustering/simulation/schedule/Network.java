@@ -80,10 +80,6 @@ public final class Network {
     disturb(0, 0, 1);
   }
 
-  public boolean isCut(Machine machine) {
-    return cut.contains(machine);
-  }
-
   /** Whether the host refuses connections. */
   public boolean refuses(Machine machine) {
     return refusing.contains(machine) || machine.crashed();

@@ -36,7 +36,6 @@ public final class Scheduler {
   private final CountDownLatch end = new CountDownLatch(1);
   private long nowNanos = 1_000_000_000_000L;
   private long steps;
-  private long switches;
   private long planned;
   private boolean inspecting;
   private volatile boolean over;
@@ -123,11 +122,6 @@ public final class Scheduler {
 
   public long steps() {
     return steps;
-  }
-
-  /** Number of switches to another thread. */
-  public long switches() {
-    return switches;
   }
 
   public int random(int bound) {
@@ -266,7 +260,6 @@ public final class Scheduler {
       next.worker = worker;
       worker.task = next;
     }
-    switches++;
     next.worker.giveTurn();
   }
 

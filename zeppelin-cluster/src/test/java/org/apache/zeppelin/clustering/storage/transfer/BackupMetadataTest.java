@@ -16,8 +16,9 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import org.apache.zeppelin.clustering.fixtures.TestFiles;
 import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
+import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
@@ -27,7 +28,6 @@ import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
-import org.apache.zeppelin.clustering.metadata.wire.RaiseFormatCommand;
 import org.apache.zeppelin.clustering.metadata.wire.TokenEntry;
 import org.apache.zeppelin.clustering.zeppelin.access.ZeppelinCredentialsFile;
 import org.junit.Rule;
@@ -50,7 +50,7 @@ public class BackupMetadataTest {
   private static FakeNotes cluster() {
     FakeNotes notes = new FakeNotes();
     when(notes.metadata.latest()).thenAnswer(call -> notes.metadata.local());
-    commit(notes, Command.raiseFormat(new RaiseFormatCommand(Format.UNDERSTOOD, "test")));
+    commit(notes, Commands.raise(Format.UNDERSTOOD, "test"));
     return notes;
   }
 
@@ -78,19 +78,17 @@ public class BackupMetadataTest {
   /** The prefixes in Keys, and the kinds of records that share one of them. */
   private static Set<String> kinds() throws IOException {
     Set<String> kinds = new TreeSet<>();
-    try (Stream<Path> files =
-        Files.walk(Path.of(System.getProperty("basedir", "."), "src/main/java"))) {
-      for (Path file : files.filter(Files::isRegularFile).toArray(Path[]::new)) {
-        String source = Files.readString(file);
-        if (file.endsWith("Keys.java")) {
-          PREFIX.matcher(source).results().forEach(found -> kinds.add(found.group(1)));
-        }
-        RECORD
-            .matcher(source)
-            .results()
-            .forEach(
-                found -> kinds.add(found.group(1).toLowerCase(Locale.ROOT) + "/" + found.group(2)));
+    for (Path file :
+        TestFiles.below(Path.of(System.getProperty("basedir", "."), "src/main/java"))) {
+      String source = Files.readString(file);
+      if (file.endsWith("Keys.java")) {
+        PREFIX.matcher(source).results().forEach(found -> kinds.add(found.group(1)));
       }
+      RECORD
+          .matcher(source)
+          .results()
+          .forEach(
+              found -> kinds.add(found.group(1).toLowerCase(Locale.ROOT) + "/" + found.group(2)));
     }
     kinds.removeAll(Set.of(Keys.LOCK_PREFIX, Keys.STORE_PREFIX, Keys.HELIUM_PREFIX));
     return kinds;

@@ -13,9 +13,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.apache.zeppelin.clustering.metadata.Membership;
+import org.apache.zeppelin.clustering.fixtures.Statuses;
 import org.apache.zeppelin.clustering.metadata.Metadata;
-import org.apache.zeppelin.clustering.metadata.MetadataStatus;
 import org.junit.Test;
 
 /** Tests what all servers read about the backups of the others. */
@@ -26,15 +25,7 @@ public class BackupReportTest {
 
   private void publish(String server, Optional<BackupReport> report) {
     when(metadata.serverId()).thenReturn(server);
-    when(metadata.status())
-        .thenReturn(
-            new MetadataStatus(
-                Optional.of(server),
-                1,
-                true,
-                Membership.of(servers, List.of()),
-                List.of(),
-                List.of()));
+    when(metadata.status()).thenReturn(Statuses.leading(server, servers));
     BackupReport.publish(metadata, report);
   }
 

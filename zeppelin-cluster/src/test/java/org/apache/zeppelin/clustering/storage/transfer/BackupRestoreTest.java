@@ -29,6 +29,7 @@ import java.util.TreeMap;
 import org.apache.commons.vfs2.NameScope;
 import org.apache.commons.vfs2.VFS;
 import org.apache.zeppelin.clustering.Slow;
+import org.apache.zeppelin.clustering.fixtures.TestFiles;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.CredentialEntry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
@@ -37,7 +38,6 @@ import org.apache.zeppelin.clustering.metadata.wire.LoginEntry;
 import org.apache.zeppelin.clustering.metadata.wire.StoreEntry;
 import org.apache.zeppelin.clustering.metadata.wire.TokenEntry;
 import org.apache.zeppelin.clustering.zeppelin.access.ZeppelinCredentialsFile;
-import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.apache.zeppelin.notebook.NoteInfo;
 import org.apache.zeppelin.notebook.repo.VFSNotebookRepo;
 import org.apache.zeppelin.user.AuthenticationInfo;
@@ -155,16 +155,8 @@ public class BackupRestoreTest {
     return new BackupRestore(places, Instant.EPOCH.plusSeconds(restores++), said::add);
   }
 
-  private static VFSNotebookRepo zeppelin(Path notebook) throws IOException {
-    ZeppelinConfiguration configuration = mock(ZeppelinConfiguration.class);
-    when(configuration.getNotebookDir()).thenReturn(notebook.toUri().toString());
-    VFSNotebookRepo zeppelin = new VFSNotebookRepo();
-    zeppelin.init(configuration);
-    return zeppelin;
-  }
-
   private static List<NoteInfo> listed(Path notebook) throws IOException {
-    return List.copyOf(zeppelin(notebook).list(AuthenticationInfo.ANONYMOUS).values());
+    return List.copyOf(FakeNotes.zeppelin(notebook).list(AuthenticationInfo.ANONYMOUS).values());
   }
 
   /** The revisions that a plain Zeppelin finds after the restore. */
@@ -175,7 +167,7 @@ public class BackupRestoreTest {
 
   /** The texts by path, as the import gets them from Zeppelin's storage. */
   private static Map<String, String> imported(Path notebook) throws IOException {
-    VFSNotebookRepo zeppelin = zeppelin(notebook);
+    VFSNotebookRepo zeppelin = FakeNotes.zeppelin(notebook);
     Map<String, String> paths = NoteFiles.paths(notebook);
     Map<String, String> listed = new HashMap<>();
     Map<String, String> notes = new TreeMap<>();
@@ -254,28 +246,14 @@ public class BackupRestoreTest {
     assertFalse(said.toString().contains("are valid again"));
     disk.entries.put(
         "login/digest", EntryValue.login(new LoginEntry(1, 1, -1, List.of(), Map.of())));
-    export();
-    restore().restore(backup, CLEAR, false);
-    Path restored = home.resolve("conf").resolve(RestoredMetadata.FILE);
-    assertFalse(Files.readString(restored).contains("/digest"));
-    assertFalse(said.toString().contains("are valid again"));
-    restore().restore(backup, CLEAR, true);
-    assertTrue(Files.readString(restored).contains("/digest"));
-    assertTrue(said.toString().contains("are valid again"));
+    assertComesBackOnlyOnRequest();
   }
 
   @Test
   public void tokensComeBackOnlyOnRequest() throws IOException {
     disk.entries.put(
         "token/digest", EntryValue.token(new TokenEntry("ci", List.of(), 1, 2, "", true)));
-    export();
-    restore().restore(backup, CLEAR, false);
-    Path restored = home.resolve("conf").resolve(RestoredMetadata.FILE);
-    assertFalse(Files.readString(restored).contains("/digest"));
-    assertFalse(said.toString().contains("are valid again"));
-    restore().restore(backup, CLEAR, true);
-    assertTrue(Files.readString(restored).contains("/digest"));
-    assertTrue(said.toString().contains("are valid again"));
+    assertComesBackOnlyOnRequest();
   }
 
   @Test
@@ -425,8 +403,8 @@ public class BackupRestoreTest {
 
   @Test
   public void aBackupWithOtherSubstitutesKeepsItsRealNames() throws IOException {
-    write(backup.resolve("conf/notebook-authorization.json"), "{\"authInfo\":{}}");
-    write(backup.resolve("notebook/C~2B~2B_A.zpln"), note("a"));
+    TestFiles.write(backup.resolve("conf/notebook-authorization.json"), "{\"authInfo\":{}}");
+    TestFiles.write(backup.resolve("notebook/C~2B~2B_A.zpln"), note("a"));
     NoteFiles.writePaths(backup.resolve("notebook"), Map.of("A", "/C++"));
     new BackupManifest(1, List.of(), DiskNotes.sums(backup)).write(backup);
     restore().restore(backup, CLEAR, false);
@@ -446,19 +424,15 @@ public class BackupRestoreTest {
     assertEquals(Map.of("/plan", "imported"), imported(home.resolve("notebook")));
   }
 
-  private static void write(Path file, String text) throws IOException {
-    Files.createDirectories(file.getParent());
-    Files.writeString(file, text);
-  }
-
   @Test
   public void aBackupOfTheFormerReleaseIsRestoredWithItsNames() throws IOException {
-    write(backup.resolve("conf/notebook-authorization.json"), "{\"authInfo\":{}}");
-    write(backup.resolve("notebook/C++ basics_A.zpln"), note("a"));
-    write(backup.resolve("notebook/x/Top 5% users_B.zpln"), note("b"));
-    write(Path.of(URI.create(backup.toUri() + "notebook/%C3%9Cbersicht_C.zpln")), note("ü"));
-    write(backup.resolve("notebook/.removed/gone_D.zpln"), note("d"));
-    write(home.resolve("conf/interpreter.json"), "tuned");
+    TestFiles.write(backup.resolve("conf/notebook-authorization.json"), "{\"authInfo\":{}}");
+    TestFiles.write(backup.resolve("notebook/C++ basics_A.zpln"), note("a"));
+    TestFiles.write(backup.resolve("notebook/x/Top 5% users_B.zpln"), note("b"));
+    TestFiles.write(
+        Path.of(URI.create(backup.toUri() + "notebook/%C3%9Cbersicht_C.zpln")), note("ü"));
+    TestFiles.write(backup.resolve("notebook/.removed/gone_D.zpln"), note("d"));
+    TestFiles.write(home.resolve("conf/interpreter.json"), "tuned");
     assertEquals(List.of(), BackupRestore.faults(backup));
     assertEquals(1, BackupRestore.lacks(backup).size());
     restore().restore(backup, CLEAR, false);
@@ -475,9 +449,9 @@ public class BackupRestoreTest {
     List<String> former =
         List.of("cluster/raft/log", "copy/b_B.zpln", "notebook/b_B.zpln", "conf/interpreter.json");
     for (String file : former) {
-      write(home.resolve(file), file);
+      TestFiles.write(home.resolve(file), file);
     }
-    write(home.resolve("conf/shiro.ini"), "users");
+    TestFiles.write(home.resolve("conf/shiro.ini"), "users");
     restore().restore(backup, CLEAR, false);
     assertEquals(Map.of("/plan", "new"), imported(home.resolve("notebook")));
     for (String file : former) {
@@ -635,5 +609,16 @@ public class BackupRestoreTest {
 
   private static String refusal(Path directory) {
     return assertThrows(IOException.class, () -> BackupRestore.faults(directory)).getMessage();
+  }
+
+  private void assertComesBackOnlyOnRequest() throws IOException {
+    export();
+    restore().restore(backup, CLEAR, false);
+    Path restored = home.resolve("conf").resolve(RestoredMetadata.FILE);
+    assertFalse(Files.readString(restored).contains("/digest"));
+    assertFalse(said.toString().contains("are valid again"));
+    restore().restore(backup, CLEAR, true);
+    assertTrue(Files.readString(restored).contains("/digest"));
+    assertTrue(said.toString().contains("are valid again"));
   }
 }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.state.ApplyResult;
@@ -24,11 +25,7 @@ import org.apache.zeppelin.clustering.metadata.state.MetadataState;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
-import org.apache.zeppelin.clustering.metadata.wire.LogRecord;
 import org.apache.zeppelin.clustering.metadata.wire.PathEntry;
-import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
-import org.apache.zeppelin.clustering.metadata.wire.Request;
-import org.apache.zeppelin.clustering.metadata.wire.RequestId;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.SegmentPointer;
 import org.apache.zeppelin.clustering.metadata.wire.StoreEntry;
@@ -68,7 +65,7 @@ public final class FakeNotes {
   }
 
   public void put(String key, EntryValue value) {
-    commit(Command.put(new PutCommand(key, value)));
+    commit(Commands.put(key, value));
   }
 
   private void commit(Command command) {
@@ -76,9 +73,7 @@ public final class FakeNotes {
   }
 
   private Result apply(List<Command> commands) {
-    long index = state.index() + 1;
-    Request request = new Request(new RequestId("client", index, index), commands);
-    ApplyResult applied = state.apply(new LogRecord(request, MILLIS + index), 1, index);
+    ApplyResult applied = Commands.append(state, commands, MILLIS + state.index() + 1);
     state = applied.state();
     return applied.results().get(0);
   }
@@ -101,15 +96,20 @@ public final class FakeNotes {
 
   /** The notes in a directory as Zeppelin's own storage lists and reads them, by path. */
   static Map<String, String> plain(Path directory) throws IOException {
-    ZeppelinConfiguration configuration = mock(ZeppelinConfiguration.class);
-    when(configuration.getNotebookDir()).thenReturn(directory.toUri().toString());
-    VFSNotebookRepo zeppelin = new VFSNotebookRepo();
-    zeppelin.init(configuration);
+    VFSNotebookRepo zeppelin = zeppelin(directory);
     Map<String, String> notes = new TreeMap<>();
     for (NoteInfo note : zeppelin.list(AuthenticationInfo.ANONYMOUS).values()) {
       Path file = directory.resolve(zeppelin.buildNoteFileName(note.getId(), note.getPath()));
       notes.put(note.getPath(), Files.readString(file));
     }
     return notes;
+  }
+
+  static VFSNotebookRepo zeppelin(Path directory) throws IOException {
+    ZeppelinConfiguration configuration = mock(ZeppelinConfiguration.class);
+    when(configuration.getNotebookDir()).thenReturn(directory.toUri().toString());
+    VFSNotebookRepo zeppelin = new VFSNotebookRepo();
+    zeppelin.init(configuration);
+    return zeppelin;
   }
 }

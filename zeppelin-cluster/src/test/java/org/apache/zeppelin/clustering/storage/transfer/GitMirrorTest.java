@@ -10,6 +10,7 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
 import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import java.io.File;
 import java.io.IOException;
@@ -111,8 +112,12 @@ public class GitMirrorTest {
 
   /** Serves the remote with the program git, because JGit runs no hooks. Returns the URL. */
   private String serve() throws IOException {
+    return serve(this::answer);
+  }
+
+  private String serve(HttpHandler handler) throws IOException {
     host = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    host.createContext("/", this::answer);
+    host.createContext("/", handler);
     host.start();
     String url = "http://127.0.0.1:" + host.getAddress().getPort() + "/notes";
     mirror = mirror(url, Optional.empty());
@@ -567,30 +572,22 @@ public class GitMirrorTest {
   @Test
   public void thePasswordIsSentButNotReported() throws Exception {
     String login = "Basic " + Base64.getEncoder().encodeToString("ann:s3cret".getBytes(UTF_8));
-    HttpServer http =
-        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    http.createContext(
-        "/",
-        exchange -> {
-          byte[] answer =
-              "001e# service=git-upload-pack\n00000016ERR s3cret expired".getBytes(UTF_8);
-          boolean known = login.equals(exchange.getRequestHeaders().getFirst("Authorization"));
-          exchange.getResponseHeaders().add("WWW-Authenticate", "Basic realm=git");
-          exchange
-              .getResponseHeaders()
-              .add("Content-Type", "application/x-git-upload-pack-advertisement");
-          exchange.sendResponseHeaders(known ? 200 : 401, answer.length);
-          exchange.getResponseBody().write(answer);
-          exchange.close();
-        });
-    http.start();
-    try {
-      Path password = Files.writeString(folder.newFile().toPath(), "s3cret\n");
-      String url = "http://127.0.0.1:" + http.getAddress().getPort() + "/notes.git";
-      mirror(url, Optional.of(password)).run("a");
-    } finally {
-      http.stop(0);
-    }
+    String url =
+        serve(
+            exchange -> {
+              byte[] answer =
+                  "001e# service=git-upload-pack\n00000016ERR s3cret expired".getBytes(UTF_8);
+              boolean known = login.equals(exchange.getRequestHeaders().getFirst("Authorization"));
+              exchange.getResponseHeaders().add("WWW-Authenticate", "Basic realm=git");
+              exchange
+                  .getResponseHeaders()
+                  .add("Content-Type", "application/x-git-upload-pack-advertisement");
+              exchange.sendResponseHeaders(known ? 200 : 401, answer.length);
+              exchange.getResponseBody().write(answer);
+              exchange.close();
+            });
+    Path password = Files.writeString(folder.newFile().toPath(), "s3cret\n");
+    mirror(url, Optional.of(password)).run("a");
     String failure = mirror.state().failure();
     assertTrue(failure, failure.contains("*** expired"));
     assertFalse(failure, failure.contains("s3cret"));

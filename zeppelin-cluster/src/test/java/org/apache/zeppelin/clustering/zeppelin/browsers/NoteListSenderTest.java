@@ -11,6 +11,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.apache.zeppelin.clustering.fixtures.Timers;
 import org.junit.Before;
 import org.junit.Test;
 
@@ -48,17 +49,11 @@ public class NoteListSenderTest {
     meanwhile.run();
   }
 
-  private void runAll() {
-    while (!tasks.isEmpty()) {
-      tasks.remove().run();
-    }
-  }
-
   @Test
   public void severalChangesGiveOneList() {
     sender.changed();
     sender.changed();
-    runAll();
+    Timers.runAll(tasks);
     assertEquals(1, sent);
     assertEquals(WORK, now);
   }
@@ -76,11 +71,11 @@ public class NoteListSenderTest {
   @Test
   public void aChangeAfterThePauseIsSentAtOnce() {
     sender.changed();
-    runAll();
+    Timers.runAll(tasks);
     now += 9 * WORK;
     long changed = now;
     sender.changed();
-    runAll();
+    Timers.runAll(tasks);
     assertEquals(changed + WORK, now);
   }
 
@@ -88,9 +83,9 @@ public class NoteListSenderTest {
   public void aSlowListDelaysTheNextOneByAtMostFiveSeconds() {
     took = TimeUnit.MINUTES.toNanos(1);
     sender.changed();
-    runAll();
+    Timers.runAll(tasks);
     sender.changed();
-    runAll();
+    Timers.runAll(tasks);
     assertEquals(2 * took + TimeUnit.SECONDS.toNanos(5), now);
   }
 
@@ -102,7 +97,7 @@ public class NoteListSenderTest {
           throw new IllegalStateException("the permissions cannot be read");
         };
     sender.changed();
-    runAll();
+    Timers.runAll(tasks);
     assertEquals(2, sent);
   }
 
@@ -110,11 +105,11 @@ public class NoteListSenderTest {
   public void aSlowListLetsTheAnswerToItsChangeGoFirst() {
     took = 2 * WORK;
     sender.changed();
-    runAll();
+    Timers.runAll(tasks);
     now += 9 * took;
     long changed = now;
     sender.changed();
-    runAll();
+    Timers.runAll(tasks);
     assertEquals(changed + TimeUnit.MILLISECONDS.toNanos(100) + took, now);
   }
 }

@@ -7,20 +7,20 @@ import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyString;
 import static org.mockito.ArgumentMatchers.eq;
-import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.InvalidSettingException;
 import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.config.TestConfig;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
-import org.junit.Before;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
@@ -29,15 +29,8 @@ public class ClusterSettingsTest {
 
   @Rule public final TemporaryFolder home = new TemporaryFolder();
 
-  private final ZeppelinConfiguration configuration = mock(ZeppelinConfiguration.class);
-
-  @Before
-  public void configure() {
-    when(configuration.getAbsoluteDir(anyString())).thenReturn("/zeppelin");
-    when(configuration.getString(anyString(), anyString(), any()))
-        .thenAnswer(call -> call.getArgument(2));
-    set("zeppelin.cluster.addr", "localhost:6000");
-  }
+  private final ZeppelinConfiguration configuration =
+      TestConfig.zeppelin(Map.of("zeppelin.cluster.addr", "localhost:6000"), "/zeppelin");
 
   private void set(String name, String value) {
     when(configuration.getString(anyString(), eq(name), any())).thenReturn(value);

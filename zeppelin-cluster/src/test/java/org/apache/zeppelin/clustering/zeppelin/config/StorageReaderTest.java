@@ -5,19 +5,17 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
-import static org.mockito.ArgumentMatchers.anyString;
-import static org.mockito.Mockito.mock;
-import static org.mockito.Mockito.when;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.InvalidSettingException;
 import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.config.TestConfig;
 import org.apache.zeppelin.clustering.metadata.Format;
-import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
@@ -36,15 +34,9 @@ public class StorageReaderTest {
   }
 
   private Config read(Map<String, String> values) {
-    ZeppelinConfiguration configuration = mock(ZeppelinConfiguration.class);
-    when(configuration.getAbsoluteDir(anyString())).thenReturn(home.getRoot().toString());
-    when(configuration.getString(anyString(), anyString(), anyString()))
-        .thenAnswer(
-            call ->
-                call.getArgument(1).equals(Settings.ADDR.key())
-                    ? "localhost:6000"
-                    : values.getOrDefault(call.getArgument(1), call.getArgument(2)));
-    return ClusterSettings.read(configuration).config();
+    Map<String, String> all = new HashMap<>(values);
+    all.put(Settings.ADDR.key(), "localhost:6000");
+    return ClusterSettings.read(TestConfig.zeppelin(all, home.getRoot().toString())).config();
   }
 
   @Test

@@ -19,7 +19,7 @@ import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.probe.Probe;
 import org.apache.zeppelin.clustering.probe.Probe.Outcome;
 import org.apache.zeppelin.clustering.security.ClusterTls;
-import org.apache.zeppelin.clustering.security.SecuritySettings;
+import org.apache.zeppelin.clustering.security.TestAuthority;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.experimental.categories.Category;
@@ -152,11 +152,7 @@ public class ChecksTest {
   }
 
   private ClusterTls tls(String secret) throws Exception {
-    Path file = folder.newFile().toPath();
-    Files.setPosixFilePermissions(
-        file, java.nio.file.attribute.PosixFilePermissions.fromString("rw-------"));
-    Files.writeString(file, secret);
-    return ClusterTls.open(SecuritySettings.secret(file, "zeppelin", HOST, 1_000)).orElseThrow();
+    return TestAuthority.bySecret(folder.newFile().toPath(), secret, "zeppelin", HOST);
   }
 
   @Test

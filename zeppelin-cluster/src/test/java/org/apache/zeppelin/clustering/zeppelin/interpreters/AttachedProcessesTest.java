@@ -6,7 +6,7 @@ import static org.junit.Assert.assertSame;
 import static org.junit.Assert.assertTrue;
 
 import java.util.Optional;
-import org.apache.zeppelin.clustering.interpreters.PropertyDiffs;
+import org.apache.zeppelin.clustering.fixtures.Sample;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.junit.Test;
 
@@ -15,15 +15,7 @@ public class AttachedProcessesTest {
   private final AttachedProcesses groups = new AttachedProcesses();
 
   private static AttachedProcesses.Place place(long epoch) {
-    RunningProcess process =
-        new RunningProcess(
-            "sample-shared_process",
-            epoch,
-            "host1:1",
-            "session",
-            "localhost",
-            2,
-            PropertyDiffs.none());
+    RunningProcess process = Sample.running("sample-shared_process", epoch, "host1:1");
     AttachedProcess attached =
         new AttachedProcess(
             Optional.empty(),

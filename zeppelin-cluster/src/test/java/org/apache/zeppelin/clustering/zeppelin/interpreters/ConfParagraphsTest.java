@@ -13,10 +13,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
+import org.apache.zeppelin.clustering.fixtures.Sample;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
 import org.apache.zeppelin.clustering.interpreters.PendingConf;
 import org.apache.zeppelin.clustering.interpreters.ProcessDirectory;
-import org.apache.zeppelin.clustering.interpreters.PropertyDiffs;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.metadata.wire.PropertyDiff;
 import org.apache.zeppelin.interpreter.InterpreterSetting;
@@ -40,8 +40,7 @@ public class ConfParagraphsTest {
   private final SessionConfInterpreter conf =
       new SessionConfInterpreter(new Properties(), "ann", "livy", setting);
   private final ConfParagraphs paragraphs = new ConfParagraphs(cluster);
-  private final RunningProcess process =
-      new RunningProcess("livy", 1, "a:1", "session", "localhost", 2, PropertyDiffs.none());
+  private final RunningProcess process = Sample.running("livy", 1, "a:1");
 
   @Before
   public void aGroupWithOneSession() throws Exception {

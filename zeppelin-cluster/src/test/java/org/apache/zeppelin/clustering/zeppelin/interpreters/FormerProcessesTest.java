@@ -46,6 +46,7 @@ import org.apache.thrift.transport.TServerSocket;
 import org.apache.thrift.transport.TSocket;
 import org.apache.thrift.transport.TTransportException;
 import org.apache.zeppelin.clustering.Slow;
+import org.apache.zeppelin.clustering.fixtures.Sample;
 import org.apache.zeppelin.clustering.interpreters.PropertyDiffs;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.jobs.JobLife.Answer;
@@ -87,6 +88,8 @@ public class FormerProcessesTest {
 
   private final FormerProcesses former = new FormerProcesses(30_000);
   private final List<Process> started = new ArrayList<>();
+  private final List<TSocket> sockets = new ArrayList<>();
+  private final CurrentParagraph current = new CurrentParagraph(noteId -> null);
   private final RemoteInterpreterEventService.Iface service =
       mock(RemoteInterpreterEventService.Iface.class);
   private int eventPort;
@@ -109,6 +112,7 @@ public class FormerProcessesTest {
 
   @After
   public void end() throws Exception {
+    sockets.forEach(TSocket::close);
     for (Process process : started) {
       awaitEnd(process.destroyForcibly());
     }
@@ -187,8 +191,7 @@ public class FormerProcessesTest {
   }
 
   private static ProcessEntry entry(String host, int port, long pid) {
-    return new ProcessEntry(
-            GROUP, "sample", "sample", "user", "note", ProcessState.STOPPING, "lost:1", "session")
+    return Sample.process(GROUP, "user", ProcessState.STOPPING, "lost:1")
         .setHost(host)
         .setPort(port)
         .setPid(pid);
@@ -499,9 +502,7 @@ public class FormerProcessesTest {
       current.needs(
           new RunningProcess(GROUP, 1, "localhost:1", "session", HOST, 2, PropertyDiffs.none()));
       for (int attempt = 0; ; attempt++) {
-        RemoteInterpreterContext context =
-            new RemoteInterpreterContext(
-                "note", "note", "p", "", "", "", "{}", "{}", "{}", "{}", Map.of());
+        RemoteInterpreterContext context = context("p");
         try {
           job.reaches(1, sends.prepare(this));
           RemoteInterpreterResult answer =
@@ -521,41 +522,36 @@ public class FormerProcessesTest {
   public void aRunHappensOnceAndGetsItsOwnResultWhateverIsLostOrLate() throws Exception {
     int port = FreePorts.one();
     interpreter(port);
-    CurrentParagraph current = new CurrentParagraph(noteId -> null);
     ParagraphSends sends = new ParagraphSends(current, former::prepare);
-    try (TSocket socket = new TSocket(HOST, port)) {
-      Unreliable client = new Unreliable(socket);
-      int runs = 0;
-      for (List<Fate> fates :
-          Lists.cartesianProduct(Collections.nCopies(3, List.of(Fate.values())))) {
-        assertEquals(
-            fates.toString(),
-            ++runs + " {}",
-            client.run(current, sends, fates.toArray(new Fate[0])));
-      }
+    Unreliable client = connect(port);
+    int runs = 0;
+    for (List<Fate> fates :
+        Lists.cartesianProduct(Collections.nCopies(3, List.of(Fate.values())))) {
+      assertEquals(
+          fates.toString(), ++runs + " {}", client.run(current, sends, fates.toArray(new Fate[0])));
+    }
 
-      // Each next owner sends the job again, of which only the first has arrived.
-      for (int number : List.of(runs, 1_000, 1_000)) {
-        JobRecord inherited = record(number);
-        inherited.bind(1, true);
-        assertEquals(
-            (number == runs ? runs : runs + 1) + " {}", client.run(current, sends, inherited));
-      }
-      runs++;
+    // Each next owner sends the job again, of which only the first has arrived.
+    for (int number : List.of(runs, 1_000, 1_000)) {
+      JobRecord inherited = record(number);
+      inherited.bind(1, true);
+      assertEquals(
+          (number == runs ? runs : runs + 1) + " {}", client.run(current, sends, inherited));
+    }
+    runs++;
 
-      client.afterBreak = job -> job.cancel(Cause.USER);
-      assertTrue(client.run(current, sends, Fate.LOST).contains("was not run"));
-      client.afterBreak = job -> job.refusal = "another owner";
-      assertEquals("another owner", client.run(current, sends, Fate.LOST));
-      assertEquals("neither has run", ++runs + " {}", client.run(current, sends));
+    client.afterBreak = job -> job.cancel(Cause.USER);
+    assertTrue(client.run(current, sends, Fate.LOST).contains("was not run"));
+    client.afterBreak = job -> job.refusal = "another owner";
+    assertEquals("another owner", client.run(current, sends, Fate.LOST));
+    assertEquals("neither has run", ++runs + " {}", client.run(current, sends));
 
-      client.afterBreak = job -> job.cancel(Cause.USER);
-      assertTrue(client.run(current, sends, Fate.THREE_LATE).contains("was not run"));
-      client.afterBreak = job -> job.life().forbid("no right");
-      assertEquals("no right", client.run(current, sends, Fate.THREE_LATE));
-      for (int i = 0; i < 4; i++) {
-        assertEquals("both have arrived too late", ++runs + " {}", client.run(current, sends));
-      }
+    client.afterBreak = job -> job.cancel(Cause.USER);
+    assertTrue(client.run(current, sends, Fate.THREE_LATE).contains("was not run"));
+    client.afterBreak = job -> job.life().forbid("no right");
+    assertEquals("no right", client.run(current, sends, Fate.THREE_LATE));
+    for (int i = 0; i < 4; i++) {
+      assertEquals("both have arrived too late", ++runs + " {}", client.run(current, sends));
     }
   }
 
@@ -563,40 +559,35 @@ public class FormerProcessesTest {
   public void aJobThatIsCancelledInTheQueueOfItsProcessDoesNotRunOrSaysSo() throws Exception {
     int port = FreePorts.one();
     Process process = interpreter(port);
-    CurrentParagraph current = new CurrentParagraph(noteId -> null);
     String type = Counting.class.getName();
-    try (TSocket first = new TSocket(HOST, port);
-        TSocket second = new TSocket(HOST, port);
-        TSocket third = new TSocket(HOST, port)) {
-      Unreliable ahead = new Unreliable(first);
-      Unreliable client = new Unreliable(second);
-      Unreliable user = new Unreliable(third);
-      int runs = 0;
-      List<Boolean> both = List.of(true, false);
-      for (List<Boolean> each : Lists.cartesianProduct(List.of(both, both))) {
-        boolean ids = each.get(0);
-        // The cancel can also come from a clone of the note, whose paragraphs have the same ids.
-        boolean ownCancel = each.get(1);
-        ParagraphSends sends =
-            new ParagraphSends(current, to -> ids ? former.prepare(to) : Optional.empty());
-        ahead.send_interpret("session", type, "wait", context("ahead"));
-        Await.until(
-            "the process is busy", () -> user.getStatus("session", "ahead").equals("RUNNING"));
-        FutureTask<String> answer = new FutureTask<>(() -> client.run(current, sends));
-        new Thread(answer).start();
-        Await.until("the job waits", () -> user.getStatus("session", "p").equals("PENDING"));
-        if (ownCancel) {
-          client.job.cancel(Cause.USER);
-        }
-        user.cancel("session", type, context("p"));
-        assertTrue(answer.get(), answer.get().contains(ids ? "was not run" : "may still run"));
-
-        process.getOutputStream().write('\n');
-        process.getOutputStream().flush();
-        ahead.recv_interpret();
-        runs += ids ? 2 : 3;
-        assertEquals(runs + " {}", client.run(current, sends));
+    Unreliable ahead = connect(port);
+    Unreliable client = connect(port);
+    Unreliable user = connect(port);
+    int runs = 0;
+    List<Boolean> both = List.of(true, false);
+    for (List<Boolean> each : Lists.cartesianProduct(List.of(both, both))) {
+      boolean ids = each.get(0);
+      // The cancel can also come from a clone of the note, whose paragraphs have the same ids.
+      boolean ownCancel = each.get(1);
+      ParagraphSends sends =
+          new ParagraphSends(current, to -> ids ? former.prepare(to) : Optional.empty());
+      ahead.send_interpret("session", type, "wait", context("ahead"));
+      Await.until(
+          "the process is busy", () -> user.getStatus("session", "ahead").equals("RUNNING"));
+      FutureTask<String> answer = new FutureTask<>(() -> client.run(current, sends));
+      new Thread(answer).start();
+      Await.until("the job waits", () -> user.getStatus("session", "p").equals("PENDING"));
+      if (ownCancel) {
+        client.job.cancel(Cause.USER);
       }
+      user.cancel("session", type, context("p"));
+      assertTrue(answer.get(), answer.get().contains(ids ? "was not run" : "may still run"));
+
+      process.getOutputStream().write('\n');
+      process.getOutputStream().flush();
+      ahead.recv_interpret();
+      runs += ids ? 2 : 3;
+      assertEquals(runs + " {}", client.run(current, sends));
     }
   }
 
@@ -604,39 +595,34 @@ public class FormerProcessesTest {
   public void aCancelByIdHitsOnlyItsJobWhereverThatIs() throws Exception {
     int port = FreePorts.one();
     Process process = interpreter(port);
-    CurrentParagraph current = new CurrentParagraph(noteId -> null);
     ParagraphSends sends = new ParagraphSends(current, former::prepare);
-    try (TSocket first = new TSocket(HOST, port);
-        TSocket second = new TSocket(HOST, port);
-        TSocket third = new TSocket(HOST, port)) {
-      Unreliable ahead = new Unreliable(first);
-      Unreliable client = new Unreliable(second);
-      Unreliable user = new Unreliable(third);
-      assertEquals("the process has not loaded the module", Cancel.WANTED, cancel(user, 1));
-      assertEquals("1 {}", client.run(current, sends));
+    Unreliable ahead = connect(port);
+    Unreliable client = connect(port);
+    Unreliable user = connect(port);
+    assertEquals("the process has not loaded the module", Cancel.WANTED, cancel(user, 1));
+    assertEquals("1 {}", client.run(current, sends));
 
-      assertEquals("before the arrival", Cancel.DELIVERED, cancel(user, 2));
-      assertTrue(client.run(current, sends).contains("was not run"));
+    assertEquals("before the arrival", Cancel.DELIVERED, cancel(user, 2));
+    assertTrue(client.run(current, sends).contains("was not run"));
 
-      assertEquals("after the end", Cancel.MISSED, cancel(user, 1));
+    assertEquals("after the end", Cancel.MISSED, cancel(user, 1));
 
-      // Jobs 3, 4 and 5 wait in turn. The cancels are for a dropped, a later and the waiting job.
-      for (int cancelled : List.of(2, 9, 5)) {
-        ahead.send_interpret("session", Counting.class.getName(), "wait", context("ahead"));
-        Await.until(
-            "the process is busy", () -> user.getStatus("session", "ahead").equals("RUNNING"));
-        FutureTask<String> answer = new FutureTask<>(() -> client.run(current, sends));
-        new Thread(answer).start();
-        Await.until("the job waits", () -> user.getStatus("session", "p").equals("PENDING"));
-        assertEquals(Job.Status.PENDING, sends.status(user, "session", client.job.record()));
-        assertEquals(Cancel.DELIVERED, cancel(user, cancelled));
-        process.getOutputStream().write('\n');
-        process.getOutputStream().flush();
-        ahead.recv_interpret();
-        assertEquals(answer.get(), cancelled == 5, answer.get().contains("was not run"));
-      }
-      assertEquals("all but jobs 2 and 5 have run", "7 {}", client.run(current, sends));
+    // Jobs 3, 4 and 5 wait in turn. The cancels are for a dropped, a later and the waiting job.
+    for (int cancelled : List.of(2, 9, 5)) {
+      ahead.send_interpret("session", Counting.class.getName(), "wait", context("ahead"));
+      Await.until(
+          "the process is busy", () -> user.getStatus("session", "ahead").equals("RUNNING"));
+      FutureTask<String> answer = new FutureTask<>(() -> client.run(current, sends));
+      new Thread(answer).start();
+      Await.until("the job waits", () -> user.getStatus("session", "p").equals("PENDING"));
+      assertEquals(Job.Status.PENDING, sends.status(user, "session", client.job.record()));
+      assertEquals(Cancel.DELIVERED, cancel(user, cancelled));
+      process.getOutputStream().write('\n');
+      process.getOutputStream().flush();
+      ahead.recv_interpret();
+      assertEquals(answer.get(), cancelled == 5, answer.get().contains("was not run"));
     }
+    assertEquals("all but jobs 2 and 5 have run", "7 {}", client.run(current, sends));
   }
 
   private static RemoteInterpreterContext ofJob(int number) {
@@ -651,27 +637,22 @@ public class FormerProcessesTest {
     interpreter(port);
     String type = Counting.class.getName();
     ParagraphSends sends = new ParagraphSends(null, former::prepare);
-    try (TSocket first = new TSocket(HOST, port);
-        TSocket second = new TSocket(HOST, port);
-        TSocket third = new TSocket(HOST, port)) {
-      List<Unreliable> clones = List.of(new Unreliable(first), new Unreliable(second));
-      Unreliable user = new Unreliable(third);
-      former.prepare(user);
-      user.createInterpreter(
-          GROUP, "other", type, Map.of("zeppelin.interpreter.localRepo", "r"), "user");
-      clones.get(0).send_interpret("session", type, "progress 40", ofJob(1));
-      clones.get(1).send_interpret("other", type, "wait", ofJob(2));
+    List<Unreliable> clones = List.of(connect(port), connect(port));
+    Unreliable user = connect(port);
+    former.prepare(user);
+    user.createInterpreter(
+        GROUP, "other", type, Map.of("zeppelin.interpreter.localRepo", "r"), "user");
+    clones.get(0).send_interpret("session", type, "progress 40", ofJob(1));
+    clones.get(1).send_interpret("other", type, "wait", ofJob(2));
 
-      for (int number : List.of(1, 2)) {
-        String session = number == 1 ? "session" : "other";
-        JobRecord job = record(number);
-        job.bind(1, true);
-        Await.until("the job runs", () -> sends.status(user, session, job).isRunning());
-        int own = number == 1 ? 40 : 7;
-        Await.until(
-            "its progress",
-            () -> user.getProgress(session, type, context(sends.nameOf(job))) == own);
-      }
+    for (int number : List.of(1, 2)) {
+      String session = number == 1 ? "session" : "other";
+      JobRecord job = record(number);
+      job.bind(1, true);
+      Await.until("the job runs", () -> sends.status(user, session, job).isRunning());
+      int own = number == 1 ? 40 : 7;
+      Await.until(
+          "its progress", () -> user.getProgress(session, type, context(sends.nameOf(job))) == own);
     }
   }
 
@@ -679,24 +660,20 @@ public class FormerProcessesTest {
   public void aCallOfOtherParagraphsFailsUnlessAServerConfirmsIt() throws Exception {
     int port = FreePorts.one();
     interpreter(port);
-    try (TSocket socket = new TSocket(HOST, port)) {
-      Unreliable client = new Unreliable(socket);
-      former.prepare(client);
-      doNothing()
-          .doThrow(new InterpreterRPCException("java.io.IOException: Not existed paragraphId: q"))
-          .doThrow(new InterpreterRPCException("not saved"))
-          .doThrow(new TException("the owner is gone"))
-          .when(service)
-          .runParagraphs(any());
-      List<String> codes = new ArrayList<>();
-      for (int number = 1; number <= 4; number++) {
-        codes.add(
-            client
-                .interpret("session", Counting.class.getName(), "call q", ofJob(number))
-                .getCode());
-      }
-      assertEquals(List.of("SUCCESS", "SUCCESS", "ERROR", "ERROR"), codes);
+    Unreliable client = connect(port);
+    former.prepare(client);
+    doNothing()
+        .doThrow(new InterpreterRPCException("java.io.IOException: Not existed paragraphId: q"))
+        .doThrow(new InterpreterRPCException("not saved"))
+        .doThrow(new TException("the owner is gone"))
+        .when(service)
+        .runParagraphs(any());
+    List<String> codes = new ArrayList<>();
+    for (int number = 1; number <= 4; number++) {
+      codes.add(
+          client.interpret("session", Counting.class.getName(), "call q", ofJob(number)).getCode());
     }
+    assertEquals(List.of("SUCCESS", "SUCCESS", "ERROR", "ERROR"), codes);
   }
 
   private static Cancel cancel(Unreliable user, int number) throws TException {
@@ -714,7 +691,6 @@ public class FormerProcessesTest {
   public void withoutTheModuleAResultCountsOnlyIfTheParagraphWasSeenRunning() throws Exception {
     int port = FreePorts.one();
     interpreter(port);
-    CurrentParagraph current = new CurrentParagraph(noteId -> null);
 
     ParagraphSends sends =
         new ParagraphSends(
@@ -722,13 +698,11 @@ public class FormerProcessesTest {
             client -> {
               throw new TTransportException("closed by the process");
             });
-    try (TSocket socket = new TSocket(HOST, port)) {
-      Unreliable client = new Unreliable(socket);
-      assertEquals("1 {}", client.run(current, sends));
-      assertTrue(client.run(current, sends, Fate.LOST).contains("result of this run is unknown"));
-      client.afterBreak = TestJob::runs;
-      assertEquals("2 {}", client.run(current, sends, Fate.ANSWER_LOST));
-    }
+    Unreliable client = connect(port);
+    assertEquals("1 {}", client.run(current, sends));
+    assertTrue(client.run(current, sends, Fate.LOST).contains("result of this run is unknown"));
+    client.afterBreak = TestJob::runs;
+    assertEquals("2 {}", client.run(current, sends, Fate.ANSWER_LOST));
   }
 
   /** Its manager was lost between the start and the first run. */
@@ -746,5 +720,11 @@ public class FormerProcessesTest {
     // Only a reconnected process without an interpreter names its group in events.
     former.end(process);
     verify(service).unRegisterInterpreterProcess(GROUP);
+  }
+
+  private Unreliable connect(int port) throws TException {
+    TSocket socket = new TSocket(HOST, port);
+    sockets.add(socket);
+    return new Unreliable(socket);
   }
 }

@@ -8,11 +8,11 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.zeppelin.clustering.fixtures.TestFiles;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.apache.zeppelin.conf.ZeppelinConfiguration.ConfVars;
 import org.apache.zeppelin.interpreter.remote.ExecRemoteInterpreterProcess;
@@ -28,9 +28,7 @@ public class LaunchShortcutsTest {
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
 
   private Path write(String file, String content) throws IOException {
-    Path path = folder.getRoot().toPath().resolve(file);
-    Files.createDirectories(path.getParent());
-    return Files.writeString(path, content);
+    return TestFiles.write(folder.getRoot().toPath().resolve(file), content);
   }
 
   private Optional<String> scalaOf(String home, String... jars) throws IOException {

@@ -17,7 +17,7 @@ import static org.mockito.Mockito.when;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import org.apache.zeppelin.clustering.interpreters.PropertyDiffs;
+import org.apache.zeppelin.clustering.fixtures.Sample;
 import org.apache.zeppelin.clustering.interpreters.RunRegistry;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
@@ -43,8 +43,7 @@ public class LiveOutputTest {
   private static final long WAIT_MILLIS = 10_000;
   private static final String SHOWN = BrowserMessage.output("note", "p", 0, "TEXT", "secret");
 
-  private final RunningProcess process =
-      new RunningProcess("group", 1, "one", "session", "localhost", 2, PropertyDiffs.none());
+  private final RunningProcess process = Sample.running("group", 1, "one");
   private final RunRegistry registry = mock(RunRegistry.class);
   private final LiveOutput.Request request = mock(LiveOutput.Request.class);
   private final NotebookServer server = mock(NotebookServer.class, RETURNS_DEEP_STUBS);

@@ -18,6 +18,7 @@ import java.util.concurrent.CountDownLatch;
 import org.apache.thrift.server.TServer;
 import org.apache.thrift.server.TThreadPoolServer;
 import org.apache.thrift.transport.TServerSocket;
+import org.apache.zeppelin.clustering.fixtures.Sample;
 import org.apache.zeppelin.clustering.interpreters.ProcessDirectory;
 import org.apache.zeppelin.clustering.metadata.Await;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
@@ -71,8 +72,7 @@ public class SharedValuesTest {
   }
 
   private static ProcessEntry process(String group, int port) {
-    return new ProcessEntry(
-            group, "sample", "sample", "user", "note", ProcessState.RUNNING, "host:1", "session")
+    return Sample.process(group, "user", ProcessState.RUNNING, "host:1")
         .setHost(HOST)
         .setPort(port);
   }

@@ -3,7 +3,6 @@ package org.apache.zeppelin.clustering.zeppelin.login;
 
 import static org.junit.Assert.assertEquals;
 import static org.mockito.ArgumentMatchers.any;
-import static org.mockito.ArgumentMatchers.anyLong;
 import static org.mockito.ArgumentMatchers.contains;
 import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.mock;
@@ -15,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
+import org.apache.zeppelin.clustering.fixtures.Timers;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.socket.ConnectionManager;
 import org.apache.zeppelin.socket.NotebookServer;
@@ -29,9 +29,9 @@ public class LoginSocketsTest {
   private final NotebookServer server = mock(NotebookServer.class);
   private final NotebookSocket socket = mock(NotebookSocket.class);
   private final NotebookSocket other = mock(NotebookSocket.class);
-  private final ScheduledExecutorService executor = mock(ScheduledExecutorService.class);
   private final List<Runnable> now = new ArrayList<>();
   private final List<Runnable> later = new ArrayList<>();
+  private final ScheduledExecutorService executor = Timers.into(later);
   private final List<NotebookSocket> left = new ArrayList<>();
   private final LoginSockets sockets = new LoginSockets(left::add, executor);
 
@@ -40,13 +40,6 @@ public class LoginSocketsTest {
     when(server.getConnectionManager()).thenReturn(connections);
     when(socket.getUser()).thenReturn("ann");
     doAnswer(call -> now.add(call.getArgument(0))).when(executor).execute(any());
-    doAnswer(
-            call -> {
-              later.add(call.getArgument(0));
-              return null;
-            })
-        .when(executor)
-        .schedule(any(Runnable.class), anyLong(), any());
     sockets.heard(server, socket, "login/a");
     sockets.heard(server, other, "login/b");
   }

@@ -9,15 +9,11 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import org.apache.zeppelin.clustering.fixtures.TestFiles;
+import org.apache.zeppelin.clustering.fixtures.TestThreads;
 import org.eclipse.jgit.api.Git;
 import org.eclipse.jgit.revwalk.RevCommit;
 import org.junit.Rule;
@@ -27,35 +23,14 @@ import org.junit.rules.TemporaryFolder;
 public class GitFolderTest {
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
-
-  private static List<String> names(Path dir) throws IOException {
-    try (Stream<Path> files = Files.list(dir)) {
-      return files.map(f -> f.getFileName().toString()).collect(Collectors.toList());
-    }
-  }
+  @Rule public final TestThreads threads = new TestThreads();
 
   @Test
   public void concurrentStartsCreateOneRepository() throws Exception {
-    ExecutorService threads = Executors.newFixedThreadPool(8);
-    try {
-      for (int round = 0; round < 20; round++) {
-        Path dir = folder.newFolder().toPath();
-        List<Future<?>> servers = new ArrayList<>();
-        for (int server = 0; server < 8; server++) {
-          servers.add(
-              threads.submit(
-                  () -> {
-                    GitFolder.make(dir);
-                    return null;
-                  }));
-        }
-        for (Future<?> server : servers) {
-          server.get();
-        }
-        assertEquals(List.of(".git"), names(dir));
-      }
-    } finally {
-      threads.shutdownNow();
+    for (int round = 0; round < 20; round++) {
+      Path dir = folder.newFolder().toPath();
+      threads.runAll(8, 8, server -> GitFolder.make(dir));
+      assertEquals(List.of(".git"), TestFiles.names(dir));
     }
   }
 

@@ -7,9 +7,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.commons.vfs2.VFS;
+import org.apache.zeppelin.clustering.fixtures.TestFiles;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.notes.StorageFence;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
@@ -43,12 +42,10 @@ final class NoteDirectory {
   /** The texts of all notes, by the names of their files without the extension. */
   Map<String, String> texts() throws IOException {
     Map<String, String> texts = new TreeMap<>();
-    try (Stream<Path> all = Files.walk(root)) {
-      for (Path file : all.collect(Collectors.toList())) {
-        String name = root.relativize(file).toString();
-        if (name.endsWith(".zpln")) {
-          texts.put("/" + name.replace(".zpln", ""), Files.readString(file));
-        }
+    for (Path file : TestFiles.below(root)) {
+      String name = root.relativize(file).toString();
+      if (name.endsWith(".zpln")) {
+        texts.put("/" + name.replace(".zpln", ""), Files.readString(file));
       }
     }
     return texts;

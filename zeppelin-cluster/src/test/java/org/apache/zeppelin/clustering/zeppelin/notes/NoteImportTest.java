@@ -41,11 +41,8 @@ import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
-import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
-import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
 import org.apache.zeppelin.clustering.metadata.wire.StoreEntry;
 import org.apache.zeppelin.clustering.notes.NoteClaimer;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
@@ -66,8 +63,7 @@ public class NoteImportTest {
 
   private static final String SERVER = "a:1";
   private static final String OTHER = "b:1";
-  private static final EntryValue PUBLIC =
-      EntryValue.permission(new PermissionEntry(List.of(), List.of(), List.of(), List.of()));
+  private static final EntryValue PUBLIC = Commands.everybody();
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
 
@@ -123,7 +119,7 @@ public class NoteImportTest {
           @Override
           public void adopt(Map<String, String> paths) {
             steps.add("permissions " + paths.keySet());
-            paths.keySet().forEach(noteId -> put(Keys.permission(noteId), PUBLIC));
+            paths.keySet().forEach(noteId -> log.put(Keys.permission(noteId), PUBLIC));
           }
 
           @Override
@@ -165,7 +161,7 @@ public class NoteImportTest {
   /** Sets the servers that have to import their notes. */
   private void toImport(Map<String, Integer> servers) {
     StoreEntry store = new StoreEntry("id", List.of(SERVER, OTHER)).setToImport(servers);
-    put(Keys.NOTE_STORE, EntryValue.store(store));
+    log.put(Keys.NOTE_STORE, EntryValue.store(store));
   }
 
   private List<String> paths() {
@@ -184,10 +180,6 @@ public class NoteImportTest {
     toImport(Map.of(SERVER, 2));
     notes.put("n1", new NoteInfo("n1", "/one"));
     notes.put("n2", new NoteInfo("n2", "/two"));
-  }
-
-  private void put(String key, EntryValue value) {
-    log.apply(List.of(Command.put(new PutCommand(key, value))));
   }
 
   private Note read(String noteId) throws IOException {
@@ -244,7 +236,7 @@ public class NoteImportTest {
 
   @Test
   public void restoredNotesFoundNoHome() {
-    put(Keys.RESTORED, EntryValue.lock(new LockEntry("1", "")));
+    log.put(Keys.RESTORED, EntryValue.lock(new LockEntry("1", "")));
     assertTrue(imports.attempt());
     assertEquals(List.of(), log.state().list(Keys.HOME_PREFIX));
   }
@@ -561,9 +553,7 @@ public class NoteImportTest {
   /** Each of thousands of notes would fail, with an entry in the log. */
   @Test
   public void aServerWithoutASessionStopsItsImport() {
-    for (int i = 0; i < 1_100; i++) {
-      notes.put("m" + i, new NoteInfo("m" + i, "/m" + i));
-    }
+    addManyNotes();
     meanwhile = () -> lost = true;
     assertFalse(imports.attempt());
     assertTrue("notes: " + paths().size(), paths().size() < 1_100);
@@ -577,9 +567,7 @@ public class NoteImportTest {
   @Category(Slow.class)
   @Test
   public void theImportContinuesWhenSomeNotesCouldNotBeClaimed() throws IOException {
-    for (int i = 0; i < 1_100; i++) {
-      notes.put("m" + i, new NoteInfo("m" + i, "/m" + i));
-    }
+    addManyNotes();
     when(claimer.whileUnused(anyCollection(), any()))
         .thenThrow(new IOException("no majority"))
         .thenAnswer(call -> closed(call.getArgument(0), call.getArgument(1)));
@@ -593,9 +581,7 @@ public class NoteImportTest {
   @Category(Slow.class)
   @Test
   public void theImportEndsIfARequestCannotClaimAThousandNotes() throws IOException {
-    for (int i = 0; i < 1_100; i++) {
-      notes.put("m" + i, new NoteInfo("m" + i, "/m" + i));
-    }
+    addManyNotes();
     doThrow(new IOException("too large"))
         .when(claimer)
         .whileUnused(argThat(ids -> ids.size() > 256), any());
@@ -699,5 +685,11 @@ public class NoteImportTest {
     meanwhile = () -> toImport(Map.of());
     imports.attempt();
     assertEquals(List.of("permissions [n1, n2]"), steps);
+  }
+
+  private void addManyNotes() {
+    for (int i = 0; i < 1_100; i++) {
+      notes.put("m" + i, new NoteInfo("m" + i, "/m" + i));
+    }
   }
 }

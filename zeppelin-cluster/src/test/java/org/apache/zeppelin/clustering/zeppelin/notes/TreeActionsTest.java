@@ -30,9 +30,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutorService;
 import java.util.stream.IntStream;
-import org.apache.zeppelin.clustering.config.Config;
-import org.apache.zeppelin.clustering.config.Fixed;
-import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.config.TestConfig;
 import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.Format;
@@ -121,13 +119,7 @@ public class TreeActionsTest {
             mock(RemoteBrowser.Factory.class),
             call -> null,
             retrying,
-            Config.DEFAULTS
-                .with(Fixed.USER_WAIT_MS, 4_000)
-                .with(Fixed.HANDLING_MS, 4_000)
-                .with(Fixed.WAITING_TEXTS_MAX, 100)
-                .with(Settings.RPC_THREADS_MAX, 80)
-                .with(Settings.NOTE_IDLE_MS, 600_000)
-                .with(Settings.NOTE_IDLE_MAX_BYTES, Long.MAX_VALUE),
+            TestConfig.OPEN_NOTES,
             "test",
             System::nanoTime);
     StorageListing listing =

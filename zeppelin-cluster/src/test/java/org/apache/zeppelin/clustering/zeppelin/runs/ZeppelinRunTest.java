@@ -242,14 +242,7 @@ public class ZeppelinRunTest {
     List<Boolean> savedWithLease = new ArrayList<>();
     doAnswer(call -> savedWithLease.add(lapsedChecks.get() < 0)).when(runs).flush(note);
 
-    new ZeppelinRun(
-            runs,
-            note,
-            Run.builder("r", "n").build(),
-            new AuthenticationInfo("ann"),
-            new RunSetup(RunSetup.Mode.PAGE),
-            false)
-        .recover("p", MARK, mock(RunDriver.class));
+    ofAnn(runs, note).recover("p", MARK, mock(RunDriver.class));
 
     assertEquals(List.of(true), savedWithLease);
   }
@@ -259,13 +252,7 @@ public class ZeppelinRunTest {
     note.setPersonalizedMode(true);
     Jobs jobs = mock(Jobs.class, RETURNS_DEEP_STUBS);
     when(runs.jobs()).thenReturn(jobs);
-    return new ZeppelinRun(
-        runs,
-        note,
-        Run.builder("r", "n").build(),
-        new AuthenticationInfo("ann"),
-        new RunSetup(RunSetup.Mode.PAGE),
-        false);
+    return ofAnn(runs, note);
   }
 
   private static Paragraph failed(Note note) {
@@ -321,5 +308,11 @@ public class ZeppelinRunTest {
       assertEquals(Map.of("value", "sent"), paragraph.settings.getParams());
       assertEquals(config, paragraph.getConfig());
     }
+  }
+
+  private static ZeppelinRun ofAnn(ZeppelinRuns runs, Note note) {
+    Run run = Run.builder("r", "n").build();
+    AuthenticationInfo ann = new AuthenticationInfo("ann");
+    return new ZeppelinRun(runs, note, run, ann, new RunSetup(RunSetup.Mode.PAGE), false);
   }
 }

@@ -3,17 +3,14 @@ package org.apache.zeppelin.clustering.zeppelin.services;
 
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
-import static org.mockito.ArgumentMatchers.any;
-import static org.mockito.ArgumentMatchers.anyString;
 import static org.mockito.Mockito.doReturn;
-import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.spy;
-import static org.mockito.Mockito.when;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.apache.zeppelin.clustering.config.TestConfig;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.ports.FreePorts;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
@@ -29,10 +26,7 @@ public class FirstStartTest {
 
   private ClusterSettings settings(List<Integer> ports) {
     Map<String, String> values = Map.of("zeppelin.cluster.addr", "localhost:" + ports.get(0));
-    ZeppelinConfiguration configuration = mock(ZeppelinConfiguration.class);
-    when(configuration.getAbsoluteDir(anyString())).thenReturn(home.getRoot().toString());
-    when(configuration.getString(anyString(), anyString(), any()))
-        .thenAnswer(call -> values.getOrDefault(call.getArgument(1), call.getArgument(2)));
+    ZeppelinConfiguration configuration = TestConfig.zeppelin(values, home.getRoot().toString());
     ClusterSettings settings = spy(ClusterSettings.read(configuration));
     doReturn(List.of()).when(settings).warnings();
     doReturn(List.of()).when(settings).problems();
