@@ -19,6 +19,6 @@ public class ConnectProbeTest {
       assertEquals(Probe.Outcome.ANSWERS, probe.probe("127.0.0.1", port));
     }
     assertEquals(Probe.Outcome.REFUSED, probe.probe("127.0.0.1", port));
-    assertEquals(Probe.Outcome.SILENT, probe.probe("no.invalid", port));
+    assertEquals(Probe.Outcome.SILENT, probe.probe("no..invalid", port));
   }
 }

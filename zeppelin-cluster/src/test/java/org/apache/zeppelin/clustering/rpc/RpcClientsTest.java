@@ -107,9 +107,9 @@ public class RpcClientsTest {
   @Test
   public void unknownHostIsUnreachable() {
     RpcUnreachableException e =
-        unreachable(() -> clients(TestLimits.CLIENT).call("no.invalid", 1, 1_000, CHECK));
+        unreachable(() -> clients(TestLimits.CLIENT).call("no..invalid", 1, 1_000, CHECK));
     assertTrue(e.getMessage(), e.getMessage().contains("could not be reached"));
-    assertTrue(e.getMessage(), e.getMessage().contains("no.invalid"));
+    assertTrue(e.getMessage(), e.getMessage().contains("no..invalid"));
   }
 
   @Test

@@ -277,9 +277,9 @@ public class FormerProcessesTest {
   @Test
   public void processOnAnUnknownHostCountsAsEnded() throws Exception {
     Process other = start("sleep", "600");
-    former.end(entry("gone.invalid", FreePorts.one(), other.pid()));
+    former.end(entry("gone..invalid", FreePorts.one(), other.pid()));
     assertTrue(other.isAlive());
-    assertFalse(FormerProcesses.isThisHost("gone.invalid"));
+    assertFalse(FormerProcesses.isThisHost("gone..invalid"));
     assertTrue(FormerProcesses.isThisHost("localhost"));
   }
 
