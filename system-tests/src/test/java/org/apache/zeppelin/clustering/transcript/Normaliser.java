@@ -6,6 +6,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -26,6 +27,9 @@ final class Normaliser {
   private final Pattern dir;
   private final Set<String> leftovers;
 
+  /** Each answer and each browser repeats the results of a large note. */
+  private final Map<String, String> known = new HashMap<>();
+
   /**
    * @param dir the folder of the servers, which is replaced in paths
    * @param leftovers ids of notes that earlier groups have left; they are removed from lists
@@ -45,6 +49,10 @@ final class Normaliser {
   }
 
   String normalise(String text) {
+    return known.computeIfAbsent(text, this::replace);
+  }
+
+  private String replace(String text) {
     if (Rules.isRefusal(text)) {
       return Rules.REFUSED;
     }
