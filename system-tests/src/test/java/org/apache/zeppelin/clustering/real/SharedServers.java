@@ -148,6 +148,7 @@ class SharedServers extends ExternalResource {
     for (JsonElement note : cluster.get(1, "/notebook").getAsJsonArray()) {
       cluster.delete(1, "/notebook/" + note.getAsJsonObject().get("id").getAsString());
     }
+    long lastEpoch = cluster.processes(1).stream().mapToLong(SharedServers::epoch).max().orElse(0);
     for (Map.Entry<String, JsonObject> present : settings().entrySet()) {
       JsonObject before = settings.get(present.getKey());
       if (before == null) {
@@ -160,13 +161,17 @@ class SharedServers extends ExternalResource {
     }
     for (int server = 1; server <= servers(); server++) {
       int asked = server;
-      // The process of md can be warmed at any time for a page that is closed by now.
+      // A new process can be warmed at any time for a page that is closed by now.
       cluster.await(
-          "no process on server " + server,
+          "no former process on server " + server,
           () -> cluster.processes(asked),
           all ->
-              all.stream().allMatch(process -> process.get("setting").getAsString().equals("md")));
+              all.stream().allMatch(process -> epoch(process) > lastEpoch));
     }
+  }
+
+  private static long epoch(JsonObject process) {
+    return process.get("epoch").getAsLong();
   }
 
   private Map<String, JsonObject> settings() throws IOException, InterruptedException {
