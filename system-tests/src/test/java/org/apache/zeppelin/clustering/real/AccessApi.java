@@ -86,8 +86,7 @@ final class AccessApi {
   }
 
   private static Path lib() {
-    String other = System.getProperty("cluster.zeppelin", "");
-    return Path.of(other.isEmpty() ? System.getProperty("zeppelin.home") : other).resolve("lib");
+    return Path.of(CommandLine.zeppelinHome()).resolve("lib");
   }
 
   private static Path jar(String name) throws IOException {

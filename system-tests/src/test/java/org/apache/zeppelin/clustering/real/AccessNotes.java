@@ -7,13 +7,13 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.apache.zeppelin.clustering.chaos.Shell;
 import org.apache.zeppelin.clustering.real.AccessStage.Secret;
 
 /** Writes the notes for {@link AccessMatrixIT} into the storage before the servers start. */
@@ -93,11 +93,7 @@ final class AccessNotes {
       throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(List.of("git", "-C", notebook.toString()));
     command.addAll(List.of(arguments));
-    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    if (process.waitFor() != 0) {
-      throw new IOException(String.join(" ", command) + ": " + output);
-    }
+    Shell.run(command.toArray(new String[0]));
   }
 
   /** Writes the permissions of the notes. They name the owner and the user who tests the note. */

@@ -5,7 +5,6 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 
-import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -188,7 +187,7 @@ final class AccessOnlookers {
   void move(int number) throws IOException, InterruptedException {
     Secret note = note(number, Map.of());
     RealCluster chief = stage.as(AccessRole.ADMINISTRATOR.user);
-    String former = owner(chief, note);
+    String former = chief.owner(1, note.id);
     Map<String, String> values = AccessTry.values(note, "mover");
     List<Line> lines = new ArrayList<>();
     try {
@@ -200,7 +199,7 @@ final class AccessOnlookers {
       boolean moved = false;
       for (int round = 0; !moved; round++) {
         assertTrue(former + " still owns the note", round < 1_000);
-        moved = !List.of("", former).contains(owner(chief, note));
+        moved = !List.of("", former).contains(chief.owner(1, note.id));
         for (Line line : lines) {
           for (String operation : List.of("GET_NOTE", "COMMIT_PARAGRAPH", "RUN_PARAGRAPH")) {
             line.say(operation, AccessMatrix.of(operation).get(0).data(values));
@@ -220,16 +219,5 @@ final class AccessOnlookers {
     } finally {
       lines.forEach(Line::close);
     }
-  }
-
-  /** Returns the id of the server that owns the note, or an empty string. */
-  private static String owner(RealCluster chief, Secret note)
-      throws IOException, InterruptedException {
-    for (JsonElement open : chief.get(1, "/cluster/notes").getAsJsonArray()) {
-      if (open.getAsJsonObject().get("id").getAsString().equals(note.id)) {
-        return open.getAsJsonObject().get("owner").getAsString();
-      }
-    }
-    return "";
   }
 }

@@ -43,16 +43,9 @@ public class AdministrationCases {
     String note = cluster.note(1, "stopped", "%sample sleep 60000");
     String paragraph = cluster.paragraphIds(1, note).get(0);
     cluster.start(1, note, paragraph);
-    cluster.await(
-        "the paragraph runs",
-        () -> cluster.paragraphOf(1, note, paragraph).get("status").getAsString(),
-        "RUNNING"::equals);
+    cluster.awaitStatus(1, note, paragraph, "RUNNING");
     post("/stop", null);
-    JsonObject ended =
-        cluster.await(
-            "the end of the paragraph",
-            () -> cluster.paragraphOf(1, note, paragraph),
-            p -> p.get("status").getAsString().matches("ERROR|ABORT"));
+    JsonObject ended = cluster.awaitStatus(1, note, paragraph, "ERROR|ABORT");
     assertTrue(ended.toString(), ended.toString().contains("an administrator has stopped"));
     assertEquals(0, SHARED.liveProcesses("sample-shared_process"));
     assertEquals(404, cluster.call(3, "POST", PROCESS + "/stop", null).statusCode());

@@ -94,14 +94,6 @@ public class AskedChangesCases {
     return user.get(1, "/notebook/" + notes(user, path).get(path)).toString();
   }
 
-  private static void give(RealCluster owner, String id, String user) throws Exception {
-    List<String> one = List.of(user);
-    owner.put(
-        2,
-        "/notebook/" + id + "/permissions",
-        Map.of("owners", one, "readers", one, "writers", one, "runners", one));
-  }
-
   private static void schedule(String id, String cron) throws Exception {
     bob.post(2, "/notebook/cron/" + id, Map.of("cron", cron, "releaseResource", false));
   }
@@ -132,7 +124,7 @@ public class AskedChangesCases {
   @Test
   public void aDraftLeavesTheNoteOfAUser() throws Exception {
     String id = bob.note(2, "etl/load", "%md mine");
-    give(bob, id, "bob");
+    bob.permit(2, id, List.of("bob"));
     schedule(id, CRON);
     String before = shown(bob, "/etl/load");
     write("etl/job.zpln", note("job"));
@@ -222,7 +214,7 @@ public class AskedChangesCases {
     String id = notes(ann, "/nightly").get("/nightly");
     send("/nightly", note("one"));
     assertLacks(shown(ann, "/nightly"), CRON);
-    give(ann, id, "bob");
+    ann.permit(2, id, List.of("bob"));
     schedule(id, OTHER_CRON);
     assertHas(send("/nightly", note("two")).body(), "updated");
     assertHas(send("/nightly", note("two")).body(), "unchanged");
@@ -277,7 +269,7 @@ public class AskedChangesCases {
     schedule(later, OTHER_CRON);
     bob.paragraph(2, handed, "%md newer");
     bob.paragraph(2, later, "%md newer");
-    give(bob, handed, "ann");
+    bob.permit(2, handed, List.of("ann"));
     run(0, "restore", backup, "--only", "/keep", "--replace");
     assertLacks(shown(ann, "/keep/handed"), CRON);
     assertLacks(ann.get(1, "/cluster/runs/" + handed), CRON);
@@ -290,7 +282,7 @@ public class AskedChangesCases {
   public void theNewestBackupWithTheNoteIsFound() throws Exception {
     String id = bob.note(2, "find/gone", "%md old");
     bob.note(2, "find/stays");
-    give(bob, id, "bob");
+    bob.permit(2, id, List.of("bob"));
     schedule(id, CRON);
     Path oldest = backUp("server/1");
     bob.paragraph(2, id, "%md newer");

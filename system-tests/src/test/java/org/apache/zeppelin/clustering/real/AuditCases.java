@@ -86,10 +86,8 @@ public class AuditCases {
     ann = SHARED.as("ann", "s3cret-a");
     bob = SHARED.as("bob", "s3cret-b");
     UserServers.endSampleProcesses(ann);
-    cluster.await(
-        "the last line of this preparation",
-        () -> file(dir, 1),
-        lines -> lines.toString().contains("interpreter.restart"));
+    cluster.awaitText(
+        "the last line of this preparation", () -> file(dir, 1), "interpreter.restart");
   }
 
   static String shiro() throws IOException {
@@ -107,8 +105,7 @@ public class AuditCases {
   }
 
   private static String zeppelinsLog4j() throws IOException {
-    String release = System.getProperty("cluster.zeppelin", "");
-    Path home = Path.of(release.isEmpty() ? System.getProperty("zeppelin.home") : release);
+    Path home = Path.of(CommandLine.zeppelinHome());
     return Files.readString(home.resolve("conf/log4j.properties"));
   }
 
@@ -127,8 +124,8 @@ public class AuditCases {
     Person cat = Person.login(cluster, cluster.url(1), "cat", "s3cret-c");
     cat.logout(cluster.url(2));
     try (Browser late = cat.browser(cluster.url(2))) {
-      say(late, "PING", Map.of());
-      say(late, "EMPTY_TRASH", Map.of());
+      late.say("PING", Map.of());
+      late.say("EMPTY_TRASH", Map.of());
       cluster.await("the refusal", () -> late.heard("SESSION_LOGOUT"), all -> !all.isEmpty());
     }
     String odd = "x\"}\n{\"user\":\"${env:HOME}\u001b";
@@ -165,26 +162,23 @@ public class AuditCases {
     String other = note("team/b", "M");
     String third = note("c", "O");
     List<String> own = List.of("ann");
-    ann.put(
-        2,
-        "/notebook/" + note + "/permissions",
-        Map.of("owners", own, "writers", own, "runners", own, "readers", List.of("ann", "bob")));
+    ann.permit(2, note, own, own, List.of("ann", "bob"));
     assertEquals(403, bob.call(2, "DELETE", "/notebook/" + note, null).statusCode());
     assertEquals(403, bob.call(2, "GET", "/notebook/" + other, null).statusCode());
     try (Browser reader = Browser.open(bob, 2, note)) {
       reader.run(paragraph, "%sample echo s3cret");
-      say(reader, "GET_NOTE", Map.of("id", other));
-      say(reader, "REMOVE_FOLDER", Map.of("id", "team"));
+      reader.say("GET_NOTE", Map.of("id", other));
+      reader.say("REMOVE_FOLDER", Map.of("id", "team"));
       awaitHandled(reader);
     }
     try (Browser owner = Browser.open(ann, 2, note)) {
-      say(owner, "PATCH_PARAGRAPH", Map.of("id", paragraph, "noteId", note, "patch", ""));
-      say(owner, "PARAGRAPH_REMOVE", Map.of("id", "missing"));
-      say(owner, "PARAGRAPH_REMOVE", Map.of("id", paragraph));
-      say(owner, "MOVE_NOTE_TO_TRASH", Map.of("id", note));
+      owner.say("PATCH_PARAGRAPH", Map.of("id", paragraph, "noteId", note, "patch", ""));
+      owner.say("PARAGRAPH_REMOVE", Map.of("id", "missing"));
+      owner.say("PARAGRAPH_REMOVE", Map.of("id", paragraph));
+      owner.say("MOVE_NOTE_TO_TRASH", Map.of("id", note));
       awaitHandled(owner);
-      say(owner, "EMPTY_TRASH", Map.of());
-      say(owner, "REMOVE_FOLDER", Map.of("id", "team"));
+      owner.say("EMPTY_TRASH", Map.of());
+      owner.say("REMOVE_FOLDER", Map.of("id", "team"));
       awaitHandled(owner);
     }
     assertEquals(200, ann.call(2, "GET", "/notebook/export/" + third, null).statusCode());
@@ -219,7 +213,7 @@ public class AuditCases {
     try (Browser browser = Browser.open(ann, 2, note)) {
       browser.run(echo, "%sample echo s3cret");
       browser.awaitStatus(echo, "FINISHED");
-      say(browser, "RUN_ALL_PARAGRAPHS", Map.of("noteId", note("all", "A"), "paragraphs", "[]"));
+      browser.say("RUN_ALL_PARAGRAPHS", Map.of("noteId", note("all", "A"), "paragraphs", "[]"));
       awaitHandled(browser);
     }
     JsonObject session = ann.post(2, "/session?interpreter=sample", null).getAsJsonObject();
@@ -260,7 +254,7 @@ public class AuditCases {
               "[]",
               "isZeppelinNotebookCronEnable",
               true);
-      say(browser, "NOTE_UPDATE", Map.of("id", note, "name", "nightly", "config", config));
+      browser.say("NOTE_UPDATE", Map.of("id", note, "name", "nightly", "config", config));
       awaitHandled(browser);
     }
     cluster.await("two runs", this::allLines, lines -> Collections.frequency(lines, NIGHTLY) >= 2);
@@ -298,7 +292,7 @@ public class AuditCases {
     String first = "/cluster/servers/localhost:" + cluster.raftPort(1);
     Path backup = dir.resolve("backup");
     NAMES.put(backup.toString(), "BACKUP");
-    ann.changeSetting(2, "md", setting -> ZeppelinClient.setProperty(setting, "key", SECRET));
+    ann.changeProperty(2, "md", "key", SECRET);
     ann.put(2, "/interpreter/setting/restart/md", null);
     ann.post(
         2,
@@ -350,14 +344,10 @@ public class AuditCases {
     return id;
   }
 
-  private static void say(Browser browser, String operation, Map<String, Object> data) {
-    browser.say(operation, GSON.toJsonTree(data).getAsJsonObject());
-  }
-
   /** A server handles the messages of a browser one after the other. */
   private static void awaitHandled(Browser browser) throws IOException, InterruptedException {
     int before = browser.heard("CONFIGURATIONS_INFO").size();
-    say(browser, "LIST_CONFIGURATIONS", Map.of());
+    browser.say("LIST_CONFIGURATIONS", Map.of());
     cluster.await("the answer", () -> browser.heard("CONFIGURATIONS_INFO").size(), n -> n > before);
   }
 

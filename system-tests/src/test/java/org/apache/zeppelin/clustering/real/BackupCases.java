@@ -6,7 +6,6 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 
-import com.google.gson.Gson;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -65,16 +64,13 @@ public class BackupCases {
   public static void backUpAndExport() throws Exception {
     RealCluster cluster = SHARED.cluster();
     Path dir = SHARED.dir();
-    cluster.await(
-        "a scheduled backup",
-        () -> cluster.get(1, "/cluster/status").toString(),
-        status -> status.contains("The last good backup of"));
+    cluster.awaitBody(1, "/cluster/status", "The last good backup of");
     fill(cluster);
     runThreeTimes(cluster);
     runs = runs(cluster);
     revisions = revisions(cluster);
     content = content(cluster);
-    paths = paths(cluster);
+    paths = cluster.notePaths(1);
     assertEquals("/Übersicht", paths.get(IDS.get("Übersicht")));
 
     backup = FOLDER.newFolder().toPath();
@@ -123,31 +119,28 @@ public class BackupCases {
       Files.delete(marker);
       cluster.awaitOnline(1);
 
-      cluster.await("the same paths", () -> paths(cluster), paths::equals);
+      cluster.await("the same paths", () -> cluster.notePaths(1), paths::equals);
       // Before anything opens the notes.
       cluster.await(
           "all notes in the search",
           () -> cluster.get(1, "/notebook/search?q=last").toString(),
           hits -> IDS.values().stream().allMatch(hits::contains));
-      cluster.await(
-          "no md",
-          () -> cluster.call(1, "GET", "/interpreter/setting/md", null).statusCode(),
-          status -> status == 404);
-      cluster.await("Helium", () -> cluster.raw(1, "/helium/config"), all -> all.contains("UTC"));
+      cluster.awaitCode(404, 1, "GET", "/interpreter/setting/md", null);
+      cluster.awaitText("Helium", () -> cluster.raw(1, "/helium/config"), "UTC");
       assertEquals(content, content(cluster));
       assertEquals(runs, runs(cluster));
       assertEquals(revisions, revisions(cluster));
 
       restoreOneNote(cluster, second);
       importMoreThanTheHeap(cluster);
-      assertEquals(paths, paths(cluster));
+      assertEquals(paths, cluster.notePaths(1));
       assertEquals(content, content(cluster));
     }
   }
 
   private static void assertImportsNothing(RealCluster cluster, Path dir, Path marker)
       throws Exception {
-    cluster.await("the remedy", () -> cluster.log(1), log -> log.contains("or rename " + marker));
+    cluster.awaitText("the remedy", () -> cluster.log(1), "or rename " + marker);
     cluster.awaitReadiness(1, 500, "The storage of notes is not ready");
     assertEquals("[]", cluster.get(1, "/notebook").toString());
     Path files = FOLDER.newFolder().toPath();
@@ -163,11 +156,10 @@ public class BackupCases {
     LastingProcesses lasting = new LastingProcesses(third);
     try (RealCluster plain = Launcher.USUAL.up(third, 1, options(true, lasting.settings()))) {
       // Zeppelin answers before its recovery, which unloads notes.
-      plain.await(
-          "the recovery", () -> plain.log(1), log -> log.contains("paragraph recovering thread"));
-      assertEquals(paths.keySet(), paths(plain).keySet());
+      plain.awaitText("the recovery", () -> plain.log(1), "paragraph recovering thread");
+      assertEquals(paths.keySet(), plain.notePaths(1).keySet());
       Set<String> substitutes = new TreeSet<>();
-      for (Map.Entry<String, String> note : paths(plain).entrySet()) {
+      for (Map.Entry<String, String> note : plain.notePaths(1).entrySet()) {
         String real = paths.get(note.getKey());
         if (!real.equals(note.getValue())) {
           substitutes.add(real);
@@ -196,16 +188,13 @@ public class BackupCases {
 
   private static void restoreOneNote(RealCluster cluster, Path dir) throws Exception {
     String id = IDS.get("Top 5% users");
-    cluster.await(
-        "the import", () -> cluster.log(1), log -> log.contains("Import of notes completed"));
+    cluster.awaitText("the import", () -> cluster.log(1), "Import of notes completed");
     cluster.delete(1, "/notebook/" + id);
     // The permissions are deleted a moment later.
     Map<String, String> dryRun =
         Map.of("id", id, "path", "/free", "text", "{\"paragraphs\":[]}", "dryRun", "true");
-    cluster.await(
-        "the removal",
-        () -> cluster.call(1, "POST", "/cluster/import", dryRun).body(),
-        answer -> answer.contains("added"));
+    cluster.awaitText(
+        "the removal", () -> cluster.call(1, "POST", "/cluster/import", dryRun).body(), "added");
     String output =
         run(
             dir,
@@ -260,7 +249,7 @@ public class BackupCases {
     Path home = InstallScripts.makeHome(FOLDER.newFolder().toPath());
     Files.delete(home.resolve("lib/zeppelin-server-0.10.0.jar"));
     try (DirectoryStream<Path> jars =
-        Files.newDirectoryStream(Path.of(release(), "lib"), "*.jar")) {
+        Files.newDirectoryStream(Path.of(CommandLine.zeppelinHome(), "lib"), "*.jar")) {
       for (Path jar : jars) {
         if (!jar.getFileName().toString().startsWith("zeppelin-cluster")) {
           Files.createSymbolicLink(home.resolve("lib").resolve(jar.getFileName()), jar);
@@ -303,7 +292,7 @@ public class BackupCases {
         cluster
             .callText(1, "POST", "/helium/config/clock/test:clock:1", "{\"zone\":\"UTC\"}")
             .statusCode());
-    cluster.changeSetting(1, "sample", each -> ZeppelinClient.setProperty(each, "tuned", "größer"));
+    cluster.changeProperty(1, "sample", "tuned", "größer");
     cluster.put(1, "/credential", Map.of("entity", "db", "username", "ann", "password", "früh"));
     cluster.post(
         1,
@@ -342,8 +331,8 @@ public class BackupCases {
       RealCluster cluster, String op, Map<String, String> data, String answer)
       throws IOException, InterruptedException {
     try (Browser browser = Browser.connect(cluster, 1)) {
-      browser.say(op, new Gson().toJsonTree(data).getAsJsonObject());
-      return cluster.await(answer, () -> browser.heard(answer), all -> !all.isEmpty()).get(0);
+      browser.say(op, data);
+      return browser.awaitFirst(answer);
     }
   }
 
@@ -380,19 +369,9 @@ public class BackupCases {
     assertTrue(texts.toString(), texts.get(0).contains("newest whole state"));
     assertTrue(texts.toString(), texts.contains("%sample echo zwölflost"));
     cluster.put(1, "/notebook/" + id + "/rename", Map.of("name", "/found"));
-    assertEquals("/found", paths(cluster).get(id));
+    assertEquals("/found", cluster.notePaths(1).get(id));
     cluster.delete(1, "/notebook/" + id);
-    assertFalse(paths(cluster).containsKey(id));
-  }
-
-  private static Map<String, String> paths(RealCluster cluster)
-      throws IOException, InterruptedException {
-    Map<String, String> paths = new TreeMap<>();
-    for (JsonElement each : cluster.get(1, "/notebook").getAsJsonArray()) {
-      JsonObject note = each.getAsJsonObject();
-      paths.put(note.get("id").getAsString(), note.get("path").getAsString());
-    }
-    return paths;
+    assertFalse(cluster.notePaths(1).containsKey(id));
   }
 
   /** Texts, revisions, settings and credentials, as users see them. */
@@ -461,11 +440,6 @@ public class BackupCases {
   /** Runs the command line with the settings of server 1. */
   private static String run(Path dir, int status, String... arguments) throws Exception {
     return CommandLine.at(dir, 1, status, arguments);
-  }
-
-  private static String release() {
-    String release = System.getProperty("cluster.zeppelin", "");
-    return release.isEmpty() ? System.getProperty("zeppelin.home") : release;
   }
 
   private static String run(ProcessBuilder builder, int status) throws Exception {

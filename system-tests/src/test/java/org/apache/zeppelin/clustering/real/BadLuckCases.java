@@ -96,7 +96,7 @@ public class BadLuckCases {
       String note = cluster.note(owner, "endless-" + owner);
       paragraphs.put(note, cluster.paragraph(owner, note, "%sample stream 6000 100"));
       cluster.start(owner, note, paragraphs.get(note));
-      awaitStatus(owner, note, paragraphs.get(note), "RUNNING");
+      cluster.awaitStatus(owner, note, paragraphs.get(note), "RUNNING");
       // An edit saves the note, with this status.
       cluster.paragraph(owner, note, "%sample");
     }
@@ -107,7 +107,10 @@ public class BadLuckCases {
 
     for (Map.Entry<String, String> run : paragraphs.entrySet()) {
       String said =
-          awaitStatus(other, run.getKey(), run.getValue(), "ERROR").get("results").toString();
+          cluster
+              .awaitStatus(other, run.getKey(), run.getValue(), "ERROR")
+              .get("results")
+              .toString();
       assertTrue(
           said, said.contains(cluster.id(manager)) && said.contains("Run the paragraph again"));
     }
@@ -131,14 +134,6 @@ public class BadLuckCases {
     JsonObject status = cluster.get(server, "/cluster/status").getAsJsonObject();
     assertFalse(status.get("majority").getAsBoolean());
     assertEquals(SERVERS, status.getAsJsonArray("servers").size());
-  }
-
-  private static JsonObject awaitStatus(int server, String note, String paragraph, String status)
-      throws Exception {
-    return cluster.await(
-        status + " in note " + note,
-        () -> cluster.paragraphOf(server, note, paragraph),
-        found -> found.get("status").getAsString().equals(status));
   }
 
   private static String awaitRun(int server, String text) throws Exception {
@@ -170,10 +165,7 @@ public class BadLuckCases {
       int shown = browser.heard("NOTE").size();
       cluster.script("resume", "2");
       cluster.script("resume", "3");
-      cluster.await(
-          "a notice of the restored connection",
-          () -> browser.heard("NOTICE"),
-          now -> now.toString().contains("connected to the cluster again"));
+      browser.awaitHeard("NOTICE", "connected to the cluster again");
       cluster.await("a new copy of the note", () -> browser.heard("NOTE"), n -> n.size() > shown);
       List<JsonObject> notes = browser.heard("NOTE");
       assertTrue(

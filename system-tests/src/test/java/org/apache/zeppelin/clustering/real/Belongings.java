@@ -112,7 +112,7 @@ final class Belongings {
     Note note = notes.get(id);
     write(server, id, "%sample echo " + message + " 一 \"quoted\"");
     try (Browser browser = Browser.connect(owner(id), server)) {
-      ask(browser, "CHECKPOINT_NOTE", Map.of("noteId", id, "commitMessage", message), HISTORY);
+      browser.ask("CHECKPOINT_NOTE", Map.of("noteId", id, "commitMessage", message), HISTORY);
     }
     note.revisions.add(0, List.of(message, List.copyOf(note.texts)));
   }
@@ -147,7 +147,7 @@ final class Belongings {
   }
 
   void tune(int server, String name, String value) throws Exception {
-    ann().changeSetting(server, "md", setting -> ZeppelinClient.setProperty(setting, name, value));
+    ann().changeProperty(server, "md", name, value);
     properties.put(name, value);
   }
 
@@ -226,9 +226,9 @@ final class Belongings {
     List<Object> revisions = new ArrayList<>();
     try (Browser browser = Browser.connect(owner, server)) {
       for (JsonElement revision :
-          ask(browser, HISTORY, Map.of("noteId", id), HISTORY).getAsJsonArray("revisionList")) {
+          browser.ask(HISTORY, Map.of("noteId", id), HISTORY).getAsJsonArray("revisionList")) {
         Map<String, String> which = Map.of("noteId", id, "revisionId", text(revision, "id"));
-        JsonElement old = ask(browser, "NOTE_REVISION", which, "NOTE_REVISION").get("note");
+        JsonElement old = browser.ask("NOTE_REVISION", which, "NOTE_REVISION").get("note");
         revisions.add(List.of(text(revision, "message"), texts(old)));
       }
     }
@@ -302,13 +302,6 @@ final class Belongings {
   private String lastRun() throws IOException, InterruptedException {
     String paragraph = ann().paragraphIds(1, scheduled).get(0);
     return text(ann().paragraphOf(1, scheduled, paragraph), "dateFinished");
-  }
-
-  private JsonObject ask(Browser browser, String op, Map<String, String> data, String answer)
-      throws IOException, InterruptedException {
-    int before = browser.heard(answer).size();
-    browser.say(op, new Gson().toJsonTree(data).getAsJsonObject());
-    return ann().await(answer, () -> browser.heard(answer), all -> all.size() > before).get(before);
   }
 
   private static List<String> texts(JsonElement note) {

@@ -132,9 +132,7 @@ public class BindingModesCases {
     }
 
     private String busyStatus(int server) throws IOException, InterruptedException {
-      return user.paragraphOf(server, note, paragraphs.get(BUSY + server - 1))
-          .get("status")
-          .getAsString();
+      return user.statusOf(server, note, paragraphs.get(BUSY + server - 1));
     }
 
     private void assertBusy() throws IOException, InterruptedException {
@@ -155,10 +153,8 @@ public class BindingModesCases {
      * the end of a closed session.
      */
     private void awaitRuns() throws IOException, InterruptedException {
-      for (int server = 1; server <= SERVERS; server++) {
-        int asked = server;
-        user.await("a run", () -> run(asked, PID), run -> run.code.equals("SUCCESS"));
-      }
+      user.awaitOnEach(
+          SERVERS, "a run", server -> run(server, PID), run -> run.code.equals("SUCCESS"));
     }
 
     private void remove(int server) throws IOException, InterruptedException {
@@ -172,29 +168,21 @@ public class BindingModesCases {
 
   private static void mode(String perUser, String perNote)
       throws IOException, InterruptedException {
-    ann.changeOption(
-        SERVERS,
-        SETTING,
-        option -> {
-          option.addProperty("perUser", perUser);
-          option.addProperty("perNote", perNote);
-        });
+    ann.changeBinding(SERVERS, SETTING, perUser, perNote);
   }
 
   /** Waits until exactly these interpreter groups have a process, on every server. */
   private static void awaitGroups(Set<String> expected) throws IOException, InterruptedException {
     List<String> sorted = expected.stream().sorted().collect(Collectors.toList());
-    for (int server = 1; server <= SERVERS; server++) {
-      int asked = server;
-      ann.await(
-          "processes of " + sorted,
-          () ->
-              ann.processes(asked).stream()
-                  .map(p -> p.get("interpreterGroupId").getAsString())
-                  .sorted()
-                  .collect(Collectors.toList()),
-          sorted::equals);
-    }
+    ann.awaitOnEach(
+        SERVERS,
+        "processes of " + sorted,
+        server ->
+            ann.processes(server).stream()
+                .map(p -> p.get("interpreterGroupId").getAsString())
+                .sorted()
+                .collect(Collectors.toList()),
+        sorted::equals);
   }
 
   @Test

@@ -63,9 +63,7 @@ public final class Browser implements AutoCloseable {
 
   /** Opens the note and waits until it has arrived. */
   void open(String noteId) throws IOException, InterruptedException {
-    JsonObject note = new JsonObject();
-    note.addProperty("id", noteId);
-    say("GET_NOTE", note);
+    say("GET_NOTE", Map.of("id", noteId));
     // After a timeout, the error contains all messages, and thus the reason.
     cluster.await(
         "the opened note", () -> List.copyOf(heard), all -> all.stream().anyMatch(this::isNote));
@@ -102,23 +100,24 @@ public final class Browser implements AutoCloseable {
   void bind(String noteId, String paragraphId, String name, Object value) {
     Map<String, Object> variable =
         Map.of("noteId", noteId, "paragraphId", paragraphId, "name", name, "value", value);
-    say("ANGULAR_OBJECT_CLIENT_BIND", GSON.toJsonTree(variable).getAsJsonObject());
+    say("ANGULAR_OBJECT_CLIENT_BIND", variable);
   }
 
-  /** Sends an operation with the ticket of the user. */
-  void say(String op, JsonObject data) {
+  /** Sends an operation with the ticket of the user. The data is a JSON object or a map. */
+  void say(String op, Object data) {
     say(op, data, null);
   }
 
   /**
    * @param mark as the script of a page adds it; null for none
    */
-  void say(String op, JsonObject data, String mark) {
+  void say(String op, Object data, String mark) {
     say(op, data, mark, null);
   }
 
-  void say(String op, JsonObject data, String mark, String run) {
-    JsonObject message = line.message(op, data);
+  void say(String op, Object data, String mark, String run) {
+    Object json = data instanceof Map ? GSON.toJsonTree(data) : data;
+    JsonObject message = line.message(op, (JsonObject) json);
     message.addProperty("clusterRun", run);
     message.addProperty("cluster", mark);
     send(message);
@@ -140,6 +139,24 @@ public final class Browser implements AutoCloseable {
         .filter(m -> m.get("op").getAsString().equals(op))
         .map(m -> m.getAsJsonObject("data"))
         .collect(Collectors.toList());
+  }
+
+  /** Waits for the first message with this operation, and returns its data. */
+  JsonObject awaitFirst(String op) throws IOException, InterruptedException {
+    return cluster.await(op, () -> heard(op), all -> !all.isEmpty()).get(0);
+  }
+
+  /** Waits until the messages with this operation contain the text, and returns them as text. */
+  String awaitHeard(String op, String text) throws IOException, InterruptedException {
+    return cluster.awaitText(op + " with " + text, () -> heard(op), text);
+  }
+
+  /** Sends an operation, and returns the data of the next message of the kind {@code answer}. */
+  JsonObject ask(String op, Map<String, ?> data, String answer)
+      throws IOException, InterruptedException {
+    int before = heard(answer).size();
+    say(op, data);
+    return cluster.await(answer, () -> heard(answer), all -> all.size() > before).get(before);
   }
 
   /** Returns the parts of the paragraph's output that arrived during its runs, in order. */

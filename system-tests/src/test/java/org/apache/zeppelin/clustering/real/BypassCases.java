@@ -9,7 +9,6 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 
-import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -63,14 +62,9 @@ public class BypassCases {
     try (Browser browser = Browser.connect(bob, 2)) {
       List<String> names = List.of(folder, folder + "\\", file, ".git", ".zeppelin-cluster");
       for (String name : names) {
-        JsonObject data = new JsonObject();
-        data.addProperty("id", name);
-        browser.say("REMOVE_FOLDER", data);
+        browser.say("REMOVE_FOLDER", Map.of("id", name));
       }
-      JsonObject move = new JsonObject();
-      move.addProperty("id", "%256bept-" + number);
-      move.addProperty("name", "moved-" + number);
-      browser.say("FOLDER_RENAME", move);
+      browser.say("FOLDER_RENAME", Map.of("id", "%256bept-" + number, "name", "moved-" + number));
       cluster.await(
           "an error for each request",
           () -> browser.heard("AUTH_INFO").size() + browser.heard("ERROR_INFO").size(),

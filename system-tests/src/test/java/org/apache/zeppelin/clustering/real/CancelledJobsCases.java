@@ -58,15 +58,13 @@ public class CancelledJobsCases {
     try {
       for (Pair pair : List.of(cancelled, removed)) {
         String line = "Continue job paragraph=" + pair.id + " note=" + pair.endless;
-        cluster.await(line, () -> cluster.log(2), log -> log.contains(line));
+        cluster.awaitText(line, () -> cluster.log(2), line);
       }
     } finally {
       cluster.script("resume", "1");
     }
-    cluster.await(
-        "a new session of server 1",
-        () -> cluster.log(1).substring(logged),
-        log -> log.contains("Session opened"));
+    cluster.awaitText(
+        "a new session of server 1", () -> cluster.log(1).substring(logged), "Session opened");
 
     cancelled.cancel();
     cancelled.awaitCopy();
@@ -121,10 +119,7 @@ public class CancelledJobsCases {
     }
 
     void awaitStatus(String note, String status) throws Exception {
-      cluster.await(
-          status + " in note " + note,
-          () -> cluster.paragraphOf(2, note, id),
-          paragraph -> paragraph.get("status").getAsString().equals(status));
+      cluster.awaitStatus(2, note, id, status);
     }
   }
 }

@@ -115,10 +115,8 @@ public class CertificateCases {
     }
     for (int server = 1; server <= SERVERS; server++) {
       int asked = server;
-      cluster.await(
-          "new certificate on server " + server,
-          () -> cluster.log(asked),
-          log -> log.contains("Certificates reloaded"));
+      cluster.awaitText(
+          "new certificate on server " + server, () -> cluster.log(asked), "Certificates reloaded");
     }
     assertEquals(cluster.run(1, "%sample pid").success(), cluster.run(2, "%sample pid").success());
   }

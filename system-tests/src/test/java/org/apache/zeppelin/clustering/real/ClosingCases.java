@@ -96,7 +96,7 @@ public class ClosingCases {
   }
 
   private static boolean change() throws Exception {
-    cluster.changeSetting(1, "change", body -> ZeppelinClient.setProperty(body, "colour", "red"));
+    cluster.changeProperty(1, "change", "colour", "red");
     return isClosed("change");
   }
 

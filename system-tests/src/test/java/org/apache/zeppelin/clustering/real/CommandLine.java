@@ -77,10 +77,8 @@ final class CommandLine {
       return output.toString();
     }
     ProcessBuilder builder = new ProcessBuilder(command(arguments)).redirectErrorStream(true);
-    String release = System.getProperty("cluster.zeppelin", "");
     Map<String, String> environment = builder.environment();
-    environment.put(
-        "ZEPPELIN_HOME", release.isEmpty() ? System.getProperty("zeppelin.home") : release);
+    environment.put("ZEPPELIN_HOME", zeppelinHome());
     environment.put("ZEPPELIN_CONF_DIR", dir.resolve("n" + server + "/conf").toString());
     environment.put("LC_ALL", "C.UTF-8");
     Process process = builder.start();
@@ -137,5 +135,11 @@ final class CommandLine {
     command.addAll(List.of("-jar", System.getProperty("cluster.jar")));
     command.addAll(List.of(arguments));
     return command;
+  }
+
+  /** The directory of the Zeppelin under test. */
+  static String zeppelinHome() {
+    String release = System.getProperty("cluster.zeppelin", "");
+    return release.isEmpty() ? System.getProperty("zeppelin.home") : release;
   }
 }

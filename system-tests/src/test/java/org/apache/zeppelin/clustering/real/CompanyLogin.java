@@ -224,9 +224,7 @@ public abstract class CompanyLogin {
   void assertOpening(String answer, String url, JsonObject ticket, String note) throws Exception {
     String user = ticket.get("principal").getAsString();
     try (Browser browser = Browser.of(cluster, url, user, ticket.get("ticket").getAsString())) {
-      JsonObject data = new JsonObject();
-      data.addProperty("id", note);
-      browser.say("GET_NOTE", data);
+      browser.say("GET_NOTE", Map.of("id", note));
       List<JsonObject> heard =
           cluster.await(
               answer + " for " + user + " at " + url,

@@ -246,8 +246,7 @@ public class ContinuedRunsCases {
 
     ways.pass("2");
     ways.awaitContinued();
-    cluster.await(
-        "the drain", () -> cluster.log(1).substring(logged), log -> log.contains("Drain complete"));
+    cluster.awaitText("the drain", () -> cluster.log(1).substring(logged), "Drain complete");
     assertFalse("a blocking call waits for the end of the run", ways.answer.isDone());
     ways.pass("4");
 
@@ -381,10 +380,7 @@ public class ContinuedRunsCases {
       for (String note : notes) {
         Files.delete(dir.resolve(note));
         // The end of the last run is committed before Zeppelin accepts the next one.
-        cluster.await(
-            "the start",
-            () -> ann.call(owner, "POST", "/notebook/job/" + note, null).statusCode(),
-            status -> status == 200);
+        ann.awaitCode(200, owner, "POST", "/notebook/job/" + note, null);
       }
     }
 
@@ -515,10 +511,10 @@ public class ContinuedRunsCases {
     void assertContinued() throws Exception {
       for (List<String> ids : waiting) {
         String line = "Continue job paragraph=" + ids.get(1);
-        cluster.await(
+        cluster.awaitText(
             "the job of a note that nobody has opened",
             () -> cluster.log(1) + cluster.log(2),
-            log -> log.contains(line));
+            line);
       }
       Files.writeString(end, "");
       assertFinishes(note, running, "done");
@@ -528,11 +524,7 @@ public class ContinuedRunsCases {
     }
 
     private void assertFinishes(String id, String paragraph, String output) throws Exception {
-      JsonObject ended =
-          cluster.await(
-              "the end of the paragraph",
-              () -> ann.paragraphOf(1, id, paragraph),
-              p -> p.get("status").getAsString().matches("FINISHED|ERROR|ABORT"));
+      JsonObject ended = ann.awaitStatus(1, id, paragraph, "FINISHED|ERROR|ABORT");
       assertTrue(ended.toString(), has(ended, "status", "FINISHED"));
       assertTrue(ended.toString(), ended.get("results").toString().contains(output));
     }
@@ -559,8 +551,7 @@ public class ContinuedRunsCases {
 
     void stop() throws Exception {
       // A request that the killed server may have received fails, and says so.
-      cluster.await(
-          "the stop", () -> ann.call(1, "DELETE", path, null), r -> r.statusCode() == 200);
+      ann.awaitCode(200, 1, "DELETE", path, null);
     }
 
     /** Also lets the paragraph go on, if its process still has it. */
@@ -577,10 +568,7 @@ public class ContinuedRunsCases {
 
   private static void permit(Counted note, String... users) throws Exception {
     List<String> owner = List.of("ann");
-    ann.put(
-        1,
-        "/notebook/" + note.id + "/permissions",
-        Map.of("owners", owner, "writers", owner, "runners", users, "readers", users));
+    ann.permit(1, note.id, owner, List.of(users), List.of(users));
   }
 
   @Test

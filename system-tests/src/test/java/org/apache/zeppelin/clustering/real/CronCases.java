@@ -129,16 +129,11 @@ public class CronCases {
 
     /** Moves the note to the trash, and waits until all servers list it there. */
     void moveToTrash() throws Exception {
-      JsonObject note = new JsonObject();
-      note.addProperty("id", id);
+      Map<String, String> note = Map.of("id", id);
       try (Browser browser = Browser.connect(ann, 1)) {
         browser.say("MOVE_NOTE_TO_TRASH", note);
         for (int server = 1; server <= SERVERS; server++) {
-          int asked = server;
-          cluster.await(
-              "the note in the trash on server " + server,
-              () -> ann.get(asked, "/notebook").toString(),
-              notes -> notes.contains("/~Trash/" + name));
+          ann.awaitBody(server, "/notebook", "/~Trash/" + name);
         }
       }
     }
@@ -250,8 +245,7 @@ public class CronCases {
     ann.delete(1, "/notebook/cron/" + scheduled.id);
 
     // With a shared storage, Zeppelin on server 3 has ignored this schedule at its start.
-    JsonObject restore = new JsonObject();
-    restore.addProperty("id", trashed.id);
+    Map<String, String> restore = Map.of("id", trashed.id);
     try (Browser browser = Browser.connect(ann, 1)) {
       browser.say("RESTORE_NOTE", restore);
       awaitSchedule(trashed.id, FAR_AWAY);
@@ -312,10 +306,7 @@ public class CronCases {
     assertFalse(config.toString(), config.has("cron") || config.has("cronExecutingUser"));
 
     bob.post(2, "/notebook/cron/" + clone, Map.of("cron", EVERY_PERIOD));
-    bob.await(
-        "a run as bob",
-        () -> bob.get(3, "/cluster/runs/" + clone).toString(),
-        runs -> runs.contains("\"user\":\"bob\""));
+    bob.awaitBody(3, "/cluster/runs/" + clone, "\"user\":\"bob\"");
     // In Zeppelin 0.10, a clone has the owners of its original.
     bob.post(1, "/notebook/cron/" + clone, Map.of("cron", FAR_AWAY));
   }
@@ -330,10 +321,7 @@ public class CronCases {
     cluster.await("the schedule", CronCases::doctor, output -> output.contains(listed));
 
     List<String> only = List.of("ann");
-    ann.put(
-        2,
-        "/notebook/" + note.id + "/permissions",
-        Map.of("owners", only, "writers", only, "runners", only, "readers", only));
+    ann.permit(2, note.id, only);
     cluster.await("no name", CronCases::metrics, all -> !all.contains(note.name));
     cluster.await("no schedule", CronCases::doctor, output -> !output.contains(listed));
   }
@@ -368,8 +356,8 @@ public class CronCases {
 
   private static JsonObject ask(Browser browser, String op, Map<String, Object> data, String answer)
       throws Exception {
-    browser.say(op, new Gson().toJsonTree(data).getAsJsonObject());
-    return cluster.await(answer, () -> browser.heard(answer), all -> !all.isEmpty()).get(0);
+    browser.say(op, data);
+    return browser.awaitFirst(answer);
   }
 
   private static String userAndRoles(String noteId) throws Exception {
@@ -381,13 +369,11 @@ public class CronCases {
   }
 
   private static void awaitSchedule(String noteId, String cron) throws Exception {
-    for (int server = 1; server <= SERVERS; server++) {
-      int asked = server;
-      ann.await(
-          cron + " on server " + server,
-          () -> ann.get(asked, "/cluster/runs/" + noteId).getAsJsonObject(),
-          runs -> runs.has("cron") && runs.get("cron").getAsString().equals(cron));
-    }
+    ann.awaitOnEach(
+        SERVERS,
+        cron,
+        server -> ann.get(server, "/cluster/runs/" + noteId).getAsJsonObject(),
+        runs -> runs.has("cron") && runs.get("cron").getAsString().equals(cron));
   }
 
   private static void awaitUnowned(String... noteIds) throws Exception {
@@ -450,10 +436,8 @@ public class CronCases {
       browser.say("EMPTY_TRASH", new JsonObject());
       for (int server = 1; server <= SERVERS; server++) {
         int asked = server;
-        cluster.await(
-            "the schedule is removed on server " + server,
-            () -> cluster.log(asked),
-            log -> log.contains(end));
+        cluster.awaitText(
+            "the schedule is removed on server " + server, () -> cluster.log(asked), end);
       }
     }
   }

@@ -36,10 +36,7 @@ public class DependencyCases {
   }
 
   private void require(String label) throws IOException, InterruptedException {
-    cluster.changeSetting(
-        1,
-        SETTING,
-        body -> ZeppelinClient.setProperty(body, "zeppelin.cluster.placement.labels", label));
+    cluster.changeProperty(1, SETTING, "zeppelin.cluster.placement.labels", label);
   }
 
   @Test
@@ -88,10 +85,7 @@ public class DependencyCases {
     Path copy = SHARED.dir().resolve("n" + WITHOUT).resolve("dep-repo/renewed").resolve(LIBRARY);
     cluster.await("the copy", () -> Files.readString(copy), "old"::equals);
     for (int server : List.of(1, WITHOUT)) {
-      cluster.await(
-          "status READY",
-          () -> cluster.setting(server, "renewed").get("status").getAsString(),
-          "READY"::equals);
+      cluster.awaitSetting(server, "renewed");
     }
     String note = cluster.note(1, "renewed");
     String paragraph = cluster.paragraph(1, note, "%renewed pid");

@@ -2,9 +2,7 @@
 package org.apache.zeppelin.clustering.real;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.ClassRule;
 import org.junit.rules.TemporaryFolder;
 import org.junit.runner.RunWith;
@@ -28,8 +26,7 @@ public class DistantServersIT {
         @Override
         String[] options(TemporaryFolder files) throws IOException {
           Path secret = files.newFile("secret").toPath();
-          Files.writeString(secret, "AnExampleOfASecret0123456789");
-          Files.setPosixFilePermissions(secret, PosixFilePermissions.fromString("rw-------"));
+          Secrets.write(secret, "AnExampleOfASecret0123456789");
           return settingsAnd(
               "--hosts",
               "127.0.0.1,127.0.0.2,127.0.0.3",

@@ -174,13 +174,7 @@ public class DisturbedRunsIT {
             RealCluster.setProperty(setting, "zeppelin.python.useIPython", "false");
             RealCluster.setProperty(setting, "zeppelin.pyspark.useIPython", "false");
           });
-      user.changeOption(
-          servers,
-          name,
-          option -> {
-            option.addProperty("perUser", "shared");
-            option.addProperty("perNote", "scoped");
-          });
+      user.changeBinding(servers, name, "shared", "scoped");
     }
   }
 

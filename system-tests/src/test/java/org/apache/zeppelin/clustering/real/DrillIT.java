@@ -8,7 +8,6 @@ import static org.junit.Assert.assertTrue;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -131,8 +130,7 @@ public class DrillIT {
     Logins.write(plainLogins);
     sharedLogins = folder.newFile("shared.ini").toPath();
     Logins.writeShared(sharedLogins);
-    login = Files.writeString(folder.newFile("login").toPath(), "ann:spring\n");
-    Files.setPosixFilePermissions(login, PosixFilePermissions.fromString("rw-------"));
+    login = Secrets.write(folder.newFile("login").toPath(), "ann:spring\n");
   }
 
   private void compare(String step, int servers) throws Exception {

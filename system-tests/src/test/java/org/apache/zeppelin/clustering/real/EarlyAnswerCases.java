@@ -53,12 +53,8 @@ public class EarlyAnswerCases {
     // dev/cluster.sh finds its processes by the property.
     String options =
         RealCluster.FAST_START + " -Dzeppelin.cluster.dev=" + dir + " -javaagent:" + agent;
-    server.changeSetting(
-        1, "sample", it -> RealCluster.setProperty(it, "ZEPPELIN_INTP_JAVA_OPTS", options));
-    server.await(
-        "the setting",
-        () -> server.setting(1, "sample").get("status").getAsString(),
-        "READY"::equals);
+    server.changeProperty(1, "sample", "ZEPPELIN_INTP_JAVA_OPTS", options);
+    server.awaitSetting(1, "sample");
   }
 
   private static String of(Class<?> type) {

@@ -6,7 +6,6 @@ import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -57,13 +56,7 @@ public class EventServerCases {
     cluster = SHARED.cluster();
     ann = SHARED.as("ann", "s3cret-a");
     bob = SHARED.as("bob", "s3cret-b");
-    ann.changeOption(
-        SERVERS,
-        "sample",
-        option -> {
-          option.addProperty("perUser", "isolated");
-          option.addProperty("perNote", "isolated");
-        });
+    ann.changeBinding(SERVERS, "sample", "isolated", "isolated");
     threads = Executors.newCachedThreadPool();
   }
 
@@ -78,10 +71,7 @@ public class EventServerCases {
   public void notes() throws Exception {
     secret = ann.note(1, "secret-" + System.nanoTime());
     treasure = ann.paragraph(1, secret, "%sample echo treasure");
-    ann.put(
-        1,
-        "/notebook/" + secret + "/permissions",
-        Map.of("owners", ANN, "readers", ANN, "writers", ANN, "runners", ANN));
+    ann.permit(1, secret, ANN);
     bobs = bob.note(2, "bob-" + System.nanoTime());
   }
 
@@ -95,7 +85,7 @@ public class EventServerCases {
   }
 
   private String status() throws Exception {
-    return ann.paragraphOf(1, secret, treasure).get("status").getAsString();
+    return ann.statusOf(1, secret, treasure);
   }
 
   @Test
@@ -116,10 +106,7 @@ public class EventServerCases {
     String own = bob.note(1, "own-" + System.nanoTime());
     String run = bob.paragraph(1, own, "%sample echo was run");
     bobRuns("run " + own).success();
-    cluster.await(
-        "a run of bob's own note",
-        () -> bob.paragraphOf(1, own, run).get("status").getAsString(),
-        "FINISHED"::equals);
+    bob.awaitStatus(1, own, run, "FINISHED");
   }
 
   @Test

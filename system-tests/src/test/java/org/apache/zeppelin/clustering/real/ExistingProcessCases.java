@@ -120,10 +120,7 @@ public class ExistingProcessCases {
   }
 
   private void awaitForgotten() throws IOException, InterruptedException {
-    for (int server = 1; server <= SERVERS; server++) {
-      int asked = server;
-      cluster.await("an empty list of processes", () -> cluster.processes(asked), List::isEmpty);
-    }
+    cluster.awaitOnEach(SERVERS, "an empty list of processes", cluster::processes, List::isEmpty);
   }
 
   private String pid() {
@@ -182,9 +179,7 @@ public class ExistingProcessCases {
 
     cluster.put(3, "/interpreter/setting/restart/" + SETTING, null);
     cluster.await(
-        "the end of the run",
-        () -> cluster.paragraphOf(2, note, paragraph).get("status").getAsString(),
-        ENDED::contains);
+        "the end of the run", () -> cluster.statusOf(2, note, paragraph), ENDED::contains);
     awaitForgotten();
     assertTrue("the process must still run", process.isAlive());
 

@@ -84,13 +84,13 @@ public class FirewallAndSystemdCases {
     String note = cluster.note(other, "last");
     String paragraph = cluster.paragraph(other, note, "%sample sleep 8000");
     cluster.start(other, note, paragraph);
-    cluster.await("the run", () -> status(note, paragraph), "RUNNING"::equals);
+    cluster.awaitStatus(other, note, paragraph, "RUNNING");
     machine("systemctl", "start", "--no-block", "poweroff.target");
     cluster.await(
         "the end of the network",
         () -> machine("run-as-root", "ip", "link", "show", "eth0"),
         link -> link.contains("state DOWN"));
-    assertEquals("FINISHED", status(note, paragraph));
+    assertEquals("FINISHED", cluster.statusOf(other, note, paragraph));
     assertEquals(List.of(), cluster.processes(other));
     cluster.run(other, "%sample pid").success();
   }
@@ -112,11 +112,6 @@ public class FirewallAndSystemdCases {
     assertEquals("success", unit("Result"));
     machine("systemctl", "start", "zeppelin");
     awaitProcessAtHome();
-  }
-
-  private static String status(String note, String paragraph)
-      throws IOException, InterruptedException {
-    return cluster.paragraphOf(other, note, paragraph).get("status").getAsString();
   }
 
   private static void awaitProcessAtHome() throws IOException, InterruptedException {

@@ -9,7 +9,6 @@ import com.google.common.collect.Iterables;
 import com.google.gson.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -71,10 +70,7 @@ public class FirstDayIT {
                 HOME + ":zeppelin.cluster.weight=0.001")) {
       ann = cluster.as(3, "ann", "spring");
       // With a shared storage, another server can list the notes before their home does.
-      ann.await(
-          "the home",
-          () -> ann.get(OTHER, "/cluster/status").toString(),
-          status -> status.contains("is held on " + ann.host(HOME)));
+      ann.awaitBody(OTHER, "/cluster/status", "is held on " + ann.host(HOME));
       assertFormerResults("by hand");
       onASchedule();
       awayAndBack();
@@ -102,14 +98,12 @@ public class FirstDayIT {
       ann = plain.as(1, "ann", "spring");
       plain.script("run", "1", "mkdir data && echo 42 >data/put && echo 'x = 7' >data/local.py");
       if (PYTHON) {
-        ann.changeSetting(
-            1, READER, it -> RealCluster.setProperty(it, "zeppelin.python.useIPython", "false"));
+        ann.changeProperty(1, READER, "zeppelin.python.useIPython", "false");
       } else {
         ann.sampleSetting(READER, Map.of());
       }
       ann.changeOption(1, READER, option -> option.addProperty("perUser", "isolated"));
-      ann.await(
-          "the setting", () -> ann.setting(1, READER).get("status").getAsString(), "READY"::equals);
+      ann.awaitSetting(1, READER);
       create("file", "42", "%sample cat " + DATA + "put", read("put"));
       create(
           "package",
@@ -201,16 +195,13 @@ public class FirstDayIT {
           page.heard("NOTICE").stream().filter(n -> n.toString().contains("the home of")).count());
     }
     ann.post(OTHER, "/notebook/job/" + note + "?blocking=true", null);
-    ann.await(
-        "the warning of the run",
-        () -> ann.get(OTHER, "/cluster/runs/" + note).toString(),
-        runs -> runs.contains("Interpreter sample was not on its home machine"));
+    ann.awaitBody(OTHER, "/cluster/runs/" + note, "Interpreter sample was not on its home machine");
     restart("sample");
     assertFormerResults("after the return");
   }
 
   private void awaitNotice(Browser page, String text) throws Exception {
-    ann.await("the notice", () -> page.heard("NOTICE").toString(), all -> all.contains(text));
+    page.awaitHeard("NOTICE", text);
   }
 
   private void afterARollingRestart() throws Exception {
@@ -246,8 +237,7 @@ public class FirstDayIT {
   }
 
   private String command(String... arguments) throws Exception {
-    Path login = Files.writeString(dir.resolve("login"), "ann:spring");
-    Files.setPosixFilePermissions(login, PosixFilePermissions.fromString("rw-------"));
+    Path login = Secrets.write(dir.resolve("login"), "ann:spring");
     List<String> command = CommandLine.command(arguments);
     command.addAll(
         List.of("--login", login.toString(), "--url", ann.url(HOME) + "," + ann.url(OTHER)));

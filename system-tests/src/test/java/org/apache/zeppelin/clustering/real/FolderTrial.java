@@ -5,7 +5,6 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertNotEquals;
 import static org.junit.Assert.assertTrue;
 
-import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -153,7 +152,7 @@ final class FolderTrial {
     }
     await(
         step + ": " + expected + " or an error",
-        () -> list(owner, 1),
+        () -> owner.notePaths(1),
         listed -> listed.equals(expected) || errors(browser) > errors);
     if (errors(browser) > errors) {
       System.out.println(step + " was refused");
@@ -294,9 +293,10 @@ final class FolderTrial {
   private void check(String step) throws Exception {
     for (int server = 1; server <= servers; server++) {
       int asked = server;
-      await(step + ": list of server " + server, () -> list(owner, asked), expected::equals);
+      await(step + ": list of server " + server, () -> owner.notePaths(asked), expected::equals);
       for (RealCluster stranger : strangers) {
-        assertEquals(step + ": notes in the list of a stranger", Map.of(), list(stranger, server));
+        assertEquals(
+            step + ": notes in the list of a stranger", Map.of(), stranger.notePaths(server));
       }
     }
     for (String note : checked.keySet()) {
@@ -343,15 +343,5 @@ final class FolderTrial {
   private <T> void await(String what, ZeppelinClient.Question<T> question, Predicate<T> fits)
       throws IOException, InterruptedException {
     owner.await(what, LIMIT_SECONDS, POLL_MILLIS, question, fits);
-  }
-
-  private static Map<String, String> list(RealCluster user, int server)
-      throws IOException, InterruptedException {
-    Map<String, String> paths = new TreeMap<>();
-    for (JsonElement note : user.get(server, "/notebook").getAsJsonArray()) {
-      JsonObject info = note.getAsJsonObject();
-      paths.put(info.get("id").getAsString(), info.get("path").getAsString());
-    }
-    return paths;
   }
 }

@@ -72,10 +72,7 @@ public class HangingDiskCases {
     // From Zeppelin 0.11 on, a session runs one paragraph at a time.
     on(sick, "touch " + file + ".end");
     assertEquals(pid, cluster.run(other, note, accepted.get(0)).success());
-    cluster.await(
-        "the end of the run",
-        () -> cluster.paragraphOf(other, note, running).get("status").getAsString(),
-        "FINISHED"::equals);
+    cluster.awaitStatus(other, note, running, "FINISHED");
     assertEquals("once", on(sick, "cat " + file));
 
     cluster.awaitHealth(other, " of " + cluster.host(sick) + " hangs.");

@@ -9,10 +9,6 @@ import static org.junit.Assert.assertTrue;
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -68,11 +64,6 @@ public class HealthCases {
     UserServers.endSampleProcesses(ann);
   }
 
-  private static String health(RealCluster user, int server)
-      throws IOException, InterruptedException {
-    return user.get(server, "/cluster/status").getAsJsonObject().get("health").toString();
-  }
-
   /** Waits until the health on all servers has these texts, and returns the last one. */
   private static String awaitHealth(String... texts) throws Exception {
     String last = "";
@@ -81,18 +72,15 @@ public class HealthCases {
       last =
           ann.await(
               Arrays.toString(texts),
-              () -> health(ann, asked),
+              () -> ann.findings(asked),
               health -> Stream.of(texts).allMatch(health::contains));
     }
     return last;
   }
 
   private static double metric(int server, String name) throws IOException, InterruptedException {
-    HttpRequest request =
-        HttpRequest.newBuilder(URI.create(cluster.url(server) + "/metrics")).build();
-    return HttpClient.newHttpClient()
-        .send(request, HttpResponse.BodyHandlers.ofString())
-        .body()
+    return cluster
+        .metrics(server)
         .lines()
         .filter(line -> line.matches("zeppelin_cluster_" + name + ".*"))
         .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
@@ -212,7 +200,7 @@ public class HealthCases {
               assertEquals("ERROR", ann.run(1, "%broken pid").code);
               assertEquals("ERROR", bob.run(1, own, closed).code);
               assertEquals(500, ann.call(3, "PUT", "/interpreter/setting/md", md).statusCode());
-              return health(ann, 3);
+              return ann.findings(3);
             },
             it -> titles.stream().allMatch(it::contains));
     assertTrue(health, health.contains("no licence") && health.contains("interpreter.json"));
@@ -221,7 +209,7 @@ public class HealthCases {
     assertFalse(health, health.contains(WELL) || health.contains("misused"));
     assertEquals(health, titles.size(), health.split("\"level\"", -1).length - 1);
     assertEquals(1, metric(2, "operation_failing.*\"save\""), 0);
-    String ofUser = health(bob, 3);
+    String ofUser = bob.findings(3);
     assertTrue(
         ofUser, ofUser.contains("Saving notes fails on Server 2.") && !ofUser.contains(note));
 
@@ -293,10 +281,7 @@ public class HealthCases {
     RealCluster eve = cluster.as(3, "eve", "winter");
     String note = eve.note(2, "private", "%sample pid");
     List<String> only = List.of("eve");
-    eve.put(
-        2,
-        "/notebook/" + note + "/permissions",
-        Map.of("owners", only, "readers", only, "writers", only, "runners", only));
+    eve.permit(2, note, only);
     eve.post(2, "/notebook/cron/" + note, Map.of("cron", "0 0 0 29 2 ?"));
     eve.await(
         "the schedule",
@@ -325,7 +310,7 @@ public class HealthCases {
     cluster.script("pause", "3");
     try {
       ann.await(
-          "the loss", () -> health(ann, 1), it -> it.contains(cluster.id(3) + " does not answer"));
+          "the loss", () -> ann.findings(1), it -> it.contains(cluster.id(3) + " does not answer"));
       // The first half has the lines of the event itself.
       beRefusedFor(seconds / 2);
       int[] half = {cluster.log(1).length(), cluster.log(2).length()};
@@ -449,7 +434,7 @@ public class HealthCases {
             .getAsString();
     cluster.script("kill", "3");
     ann.await(
-        "the loss", () -> health(ann, 1), it -> it.contains(cluster.id(3) + " does not answer"));
+        "the loss", () -> ann.findings(1), it -> it.contains(cluster.id(3) + " does not answer"));
     String drain = command(token, 1, "drain", cluster.id(2), "--wait");
     assertTrue(drain, drain.contains("Do not stop it") && drain.contains(cluster.id(3)));
     String status = command(token, 1, "status");

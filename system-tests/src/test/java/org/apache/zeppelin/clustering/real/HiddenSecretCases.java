@@ -63,12 +63,12 @@ public class HiddenSecretCases {
     if (interpreters.contains("spark")) {
       String spark = shared + "/spark";
       Shell.run("cp", "-rL", System.getenv("SPARK_HOME"), spark);
-      ann.changeSetting(1, "spark", it -> RealCluster.setProperty(it, "SPARK_HOME", spark));
+      ann.changeProperty(1, "spark", "SPARK_HOME", spark);
     }
 
     doctorBefore = doctor();
     for (String interpreter : interpreters) {
-      ann.changeSetting(1, interpreter, it -> RealCluster.setProperty(it, LABELS, "one"));
+      ann.changeProperty(1, interpreter, LABELS, "one");
       BEFORE.put(interpreter, read(1, interpreter, secret.toString()));
     }
 
@@ -153,10 +153,8 @@ public class HiddenSecretCases {
     Path end = shared.resolve("out/end");
     ann.run(1, "%parent child until [ -e " + end + " ]; do sleep 0.1; done; exit 3").success();
     Files.createFile(end);
-    ann.await(
-        "the explanation",
-        () -> ann.run(1, "%parent pid").toString(),
-        text -> text.contains("The next run starts a new one"));
+    ann.awaitText(
+        "the explanation", () -> ann.run(1, "%parent pid"), "The next run starts a new one");
   }
 
   private static void readsOnlyWithoutTheSetup(String interpreter) throws Exception {

@@ -30,10 +30,7 @@ public class IdleProcessesCases {
 
   private void setting(String name, Map<String, String> properties) throws Exception {
     cluster.sampleSetting(name, properties);
-    cluster.await(
-        "the setting",
-        () -> cluster.get(2, "/interpreter/setting").toString(),
-        all -> all.contains('"' + name + '"'));
+    cluster.awaitBody(2, "/interpreter/setting", '"' + name + '"');
   }
 
   private JsonObject status() throws IOException, InterruptedException {
@@ -51,11 +48,7 @@ public class IdleProcessesCases {
 
   /** The messages of a paragraph that has succeeded. */
   private List<String> result(int server, String note, String paragraph) throws Exception {
-    JsonObject ended =
-        cluster.await(
-            "the end of the run",
-            () -> cluster.paragraphOf(server, note, paragraph),
-            p -> p.get("status").getAsString().matches("FINISHED|ERROR|ABORT"));
+    JsonObject ended = cluster.awaitStatus(server, note, paragraph, "FINISHED|ERROR|ABORT");
     assertEquals(ended.toString(), "FINISHED", ended.get("status").getAsString());
     List<String> messages = new ArrayList<>();
     for (JsonElement message : ended.getAsJsonObject("results").getAsJsonArray("msg")) {

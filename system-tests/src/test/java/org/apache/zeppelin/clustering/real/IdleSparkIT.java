@@ -2,10 +2,7 @@
 package org.apache.zeppelin.clustering.real;
 
 import static org.junit.Assert.assertFalse;
-import static org.junit.Assume.assumeTrue;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import org.junit.Rule;
 import org.junit.Test;
@@ -29,11 +26,7 @@ public class IdleSparkIT {
 
   @Test
   public void streamingQueriesAndJobsKeepTheDriver() throws Exception {
-    assumeTrue("needs SPARK_HOME", System.getenv("SPARK_HOME") != null);
-    assumeTrue(
-        "needs -Dcluster.zeppelin=DIR with the interpreter spark",
-        Files.isDirectory(
-            Path.of(System.getProperty("cluster.zeppelin", ""), "interpreter/spark")));
+    LocalProgram.requireSpark();
     try (RealCluster cluster =
         Launcher.with(Unusual.NO_WARMING)
             .up(

@@ -11,9 +11,6 @@ import com.google.gson.Gson;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,14 +56,10 @@ public class ImportAndMirrorCases {
     remote = SHARED.remote();
     host = SHARED.host();
     configuration = SHARED.configuration();
-    login = Files.writeString(FOLDER.newFile().toPath(), "ann:spring");
-    Files.setPosixFilePermissions(login, PosixFilePermissions.fromString("rw-------"));
+    login = Secrets.write(FOLDER.newFile().toPath(), "ann:spring");
     ann = cluster.as(2, "ann", "spring");
     bob = cluster.as(2, "bob", "autumn");
-    ann.await(
-        "both servers accept imports",
-        () -> ann.call(2, "POST", "/cluster/import", Map.of("dryRun", true)).statusCode(),
-        status -> status == 200);
+    ann.awaitCode(200, 2, "POST", "/cluster/import", Map.of("dryRun", true));
   }
 
   private static String git(String... arguments) throws IOException, InterruptedException {
@@ -94,20 +87,13 @@ public class ImportAndMirrorCases {
     return user.call(server, "POST", "/cluster/import", Map.of("path", path, "text", text));
   }
 
-  private static JsonObject ask(Browser page, String op, Map<String, String> data, String answer)
-      throws IOException, InterruptedException {
-    int before = page.heard(answer).size();
-    page.say(op, new Gson().toJsonTree(data).getAsJsonObject());
-    return cluster.await(answer, () -> page.heard(answer), all -> all.size() > before).get(before);
-  }
-
   private static void assertHas(Object text, String part) {
     assertTrue(part + " is not in " + text, text.toString().contains(part));
   }
 
   private static void awaitText(ZeppelinClient.Question<Object> question, String part)
       throws IOException, InterruptedException {
-    cluster.await(part, () -> question.ask().toString(), text -> text.contains(part));
+    cluster.awaitText(part, question, part);
   }
 
   @Test
@@ -140,10 +126,10 @@ public class ImportAndMirrorCases {
       assertHas(importFrom(files, 2), "0 added, 0 updated, 3 unchanged, 0 failed");
       List<Object> texts = new ArrayList<>();
       for (JsonElement each :
-          ask(far, HISTORY, Map.of("noteId", plan), HISTORY).getAsJsonArray("revisionList")) {
+          far.ask(HISTORY, Map.of("noteId", plan), HISTORY).getAsJsonArray("revisionList")) {
         String id = each.getAsJsonObject().get("id").getAsString();
         texts.add(
-            ask(far, "NOTE_REVISION", Map.of("noteId", plan, "revisionId", id), "NOTE_REVISION"));
+            far.ask("NOTE_REVISION", Map.of("noteId", plan, "revisionId", id), "NOTE_REVISION"));
       }
       assertEquals(2, texts.size());
       assertHas(texts.get(0), "pelican");
@@ -337,10 +323,10 @@ public class ImportAndMirrorCases {
     String id = bob.note(1, "diary", "%sample echo private");
     Path away = Files.move(remote, remote.resolveSibling("away"));
     try (Browser page = Browser.open(bob, 2, id)) {
-      ask(page, "CHECKPOINT_NOTE", Map.of("noteId", id, "commitMessage", "Monday"), HISTORY);
+      page.ask("CHECKPOINT_NOTE", Map.of("noteId", id, "commitMessage", "Monday"), HISTORY);
       for (int server : List.of(1, 2)) {
         awaitText(() -> ann.get(server, "/cluster/status"), "The last attempt has failed");
-        assertFalse(metrics(server).contains("mirror_failures 0.0"));
+        assertFalse(cluster.metrics(server).contains("mirror_failures 0.0"));
       }
       // The servers have different URLs, and health names that setting to all users.
       String shown = bob.get(1, "/cluster/status").toString();
@@ -353,8 +339,8 @@ public class ImportAndMirrorCases {
     assertHas(git("show", "HEAD:diary_" + id + ".zpln"), "echo private");
     git("fsck", "--strict");
     for (int server : List.of(1, 2)) {
-      awaitText(() -> metrics(server), "zeppelin_cluster_mirror_failures 0.0");
-      assertHas(metrics(server), "zeppelin_cluster_mirror_delay_seconds ");
+      awaitText(() -> cluster.metrics(server), "zeppelin_cluster_mirror_failures 0.0");
+      assertHas(cluster.metrics(server), "zeppelin_cluster_mirror_delay_seconds ");
       assertHas(ann.get(server, "/cluster/status"), "The Git mirror was up to date");
     }
     String pushes = "This server pushes to the Git mirror";
@@ -393,7 +379,8 @@ public class ImportAndMirrorCases {
     }
     git("fsck", "--strict");
     for (int server : List.of(1, 2)) {
-      String shown = cluster.log(server) + metrics(server) + ann.get(server, "/configurations/all");
+      String shown =
+          cluster.log(server) + cluster.metrics(server) + ann.get(server, "/configurations/all");
       assertFalse("the token on server " + server, shown.contains(TOKEN));
     }
   }
@@ -448,17 +435,11 @@ public class ImportAndMirrorCases {
 
   /** Changes all three files, and waits until they are written. */
   private static void changeConfiguration(String word) throws IOException, InterruptedException {
-    ann.changeSetting(1, "md", body -> ZeppelinClient.setProperty(body, "word", word));
+    ann.changeProperty(1, "md", "word", word);
     String id = ann.note(2, "configuration/" + word);
     ann.put(1, "/credential", Map.of("entity", word, "username", "ann", "password", "any"));
     awaitText(() -> Files.readString(configuration.resolve("interpreter.json")), word);
     awaitText(() -> Files.readString(configuration.resolve("notebook-authorization.json")), id);
     awaitText(() -> Files.readString(configuration.resolve("credentials.json")), word);
-  }
-
-  private static String metrics(int server) throws IOException, InterruptedException {
-    HttpRequest request =
-        HttpRequest.newBuilder(URI.create(cluster.url(server) + "/metrics")).build();
-    return HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString()).body();
   }
 }

@@ -55,10 +55,7 @@ public class JobCases {
   }
 
   private String status(String note) throws IOException, InterruptedException {
-    return cluster
-        .paragraphOf(1, note, cluster.paragraphIds(1, note).get(0))
-        .get("status")
-        .getAsString();
+    return cluster.statusOf(1, note, cluster.paragraphIds(1, note).get(0));
   }
 
   private void awaitStatus(String note, String status) throws Exception {
@@ -183,10 +180,8 @@ public class JobCases {
     for (int i = 0; i < 2; i++) {
       int owner = i + 1;
       cluster.start(owner, notes.get(i), id);
-      cluster.await(
-          "the job's turn",
-          () -> cluster.log(owner),
-          log -> log.contains("Run paragraph [paragraph_id: " + id));
+      cluster.awaitText(
+          "the job's turn", () -> cluster.log(owner), "Run paragraph [paragraph_id: " + id);
     }
     cluster.run(2, "%sample sleep 500").success();
 
@@ -220,8 +215,7 @@ public class JobCases {
       }
       String last = notes.get(10);
       cluster.delete(1, "/notebook/job/" + last);
-      cluster.await(
-          "its end", () -> runs(last, "history").toString(), all -> all.contains("cancelled"));
+      cluster.awaitText("its end", () -> runs(last, "history"), "cancelled");
     } finally {
       Files.createFile(gate);
       for (String note : notes) {

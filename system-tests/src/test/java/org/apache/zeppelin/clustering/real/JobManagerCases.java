@@ -47,13 +47,11 @@ public class JobManagerCases {
 
   private void awaitRest(String path, String noteId, Predicate<List<String>> fits)
       throws IOException, InterruptedException {
-    for (int server = 1; server <= SERVERS; server++) {
-      int asked = server;
-      cluster.await(
-          "jobs of " + noteId + " on server " + server,
-          () -> statuses(cluster.get(asked, path).getAsJsonObject(), noteId),
-          fits);
-    }
+    cluster.awaitOnEach(
+        SERVERS,
+        "jobs of " + noteId,
+        server -> statuses(cluster.get(server, path).getAsJsonObject(), noteId),
+        fits);
   }
 
   @Test

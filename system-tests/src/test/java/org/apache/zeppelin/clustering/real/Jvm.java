@@ -2,7 +2,6 @@
 package org.apache.zeppelin.clustering.real;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -10,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.zeppelin.clustering.chaos.Shell;
 
 /** Reads the threads and the memory of another JVM on this machine with the JDK's {@code jcmd}. */
 final class Jvm {
@@ -63,14 +63,6 @@ final class Jvm {
 
   private String ask(String command) throws IOException, InterruptedException {
     Path jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd");
-    Process process =
-        new ProcessBuilder(jcmd.toString(), String.valueOf(pid), command)
-            .redirectErrorStream(true)
-            .start();
-    String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    if (process.waitFor() != 0) {
-      throw new IOException(jcmd + " " + pid + " " + command + ": " + text);
-    }
-    return text;
+    return Shell.run(jcmd.toString(), String.valueOf(pid), command);
   }
 }

@@ -109,12 +109,11 @@ final class KubernetesScenario {
 
   private void prepare() throws IOException, InterruptedException {
     Kubelet.makeNetwork();
-    String release = System.getProperty("cluster.zeppelin", "");
     Shell.run(
         "bash",
         KubernetesIT.script("image.sh"),
         dir + "/image",
-        release.isEmpty() ? System.getProperty("zeppelin.home") : release,
+        CommandLine.zeppelinHome(),
         System.getProperty("cluster.jar"),
         KubernetesIT.REPOSITORY.toString());
     api.start(user);
@@ -304,10 +303,10 @@ final class KubernetesScenario {
     List<PlayedPod> before = pods(3);
     kubectl("scale", "statefulset", "zeppelin", "--replicas=4");
     awaitLog(4, "waits to be added");
-    user.await(
+    user.awaitText(
         "the name of the unlisted pod",
         () -> Files.readString(kubelet.hosts()),
-        hosts -> hosts.contains("zeppelin-3" + SUFFIX));
+        "zeppelin-3" + SUFFIX);
     // The leader adds before it removes. So its refusal shows that it has passed over the new pod.
     String refusal = "Members do not follow their file, retrying reasons=[Server " + id(3);
     assertFalse(logs(before).contains(refusal));

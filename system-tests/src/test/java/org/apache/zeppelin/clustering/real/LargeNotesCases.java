@@ -77,9 +77,7 @@ public class LargeNotesCases {
   }
 
   private static List<JsonObject> paragraphs(JsonObject note) {
-    List<JsonObject> paragraphs = new ArrayList<>();
-    note.getAsJsonArray("paragraphs").forEach(p -> paragraphs.add(p.getAsJsonObject()));
-    return paragraphs;
+    return ZeppelinClient.objects(note.get("paragraphs"));
   }
 
   /** Returns the number of characters in all results of the note. */

@@ -91,12 +91,23 @@ public class LastUsersCases {
     for (String name : List.of("ann", "bob")) {
       RealCluster user = name.equals("ann") ? ann : bob;
       try (Browser page = Browser.open(user, server, note)) {
-        page.say("UPDATE_PERSONALIZED_MODE", data(Map.of("id", note, "personalized", "true")));
-        JsonObject run = data(Map.of("id", paragraph, "title", "", "config", Map.of()));
+        page.say("UPDATE_PERSONALIZED_MODE", Map.of("id", note, "personalized", "true"));
         // Zeppelin clears a personal result after the start, so the run must not end before that.
-        run.addProperty("paragraph", "%sample sleep 500\necho ${city=none} text-of-" + name);
-        run.add("params", data(Map.of("city", "city-of-" + name)));
-        page.say("RUN_PARAGRAPH", run);
+        String code = "%sample sleep 500\necho ${city=none} text-of-" + name;
+        Map<String, String> form = Map.of("city", "city-of-" + name);
+        page.say(
+            "RUN_PARAGRAPH",
+            Map.of(
+                "id",
+                paragraph,
+                "title",
+                "",
+                "config",
+                Map.of(),
+                "paragraph",
+                code,
+                "params",
+                form));
         page.awaitStatus(paragraph, "FINISHED");
       }
       assertEquals(
@@ -116,27 +127,19 @@ public class LastUsersCases {
   /** Checks the export, a revision and the messages. The shared paragraph has the text of bob. */
   private static void assertHiddenFromBob(String note) throws Exception {
     try (Browser page = Browser.open(bob, STAYS, note)) {
-      page.say("CHECKPOINT_NOTE", data(Map.of("noteId", note, "commitMessage", "first")));
+      page.say("CHECKPOINT_NOTE", Map.of("noteId", note, "commitMessage", "first"));
       JsonElement revision =
-          answer(page, "LIST_REVISION_HISTORY").getAsJsonArray("revisionList").get(0);
+          page.awaitFirst("LIST_REVISION_HISTORY").getAsJsonArray("revisionList").get(0);
       String id = revision.getAsJsonObject().get("id").getAsString();
-      page.say("NOTE_REVISION", data(Map.of("noteId", note, "revisionId", id)));
+      page.say("NOTE_REVISION", Map.of("noteId", note, "revisionId", id));
       for (String seen :
           List.of(
-              answer(page, "NOTE_REVISION").toString(),
+              page.awaitFirst("NOTE_REVISION").toString(),
               bob.get(STAYS, "/notebook/export/" + note).toString(),
               page.messages().toString())) {
         assertTrue(seen, seen.contains("text-of-bob") && !seen.contains("-of-ann"));
       }
     }
-  }
-
-  private static JsonObject answer(Browser page, String operation) throws Exception {
-    return cluster.await(operation, () -> page.heard(operation), all -> !all.isEmpty()).get(0);
-  }
-
-  private static JsonObject data(Map<String, Object> fields) {
-    return new Gson().toJsonTree(fields).getAsJsonObject();
   }
 
   /** Gives both users a credential, and allows the interpreter only to their roles. */
@@ -151,11 +154,7 @@ public class LastUsersCases {
           option.add("owners", new Gson().toJsonTree(List.of("admin", "guest")));
         });
     for (int server = 1; server <= SERVERS; server++) {
-      int asked = server;
-      ann.await(
-          "the changed setting",
-          () -> ann.setting(asked, "sample").get("status").getAsString(),
-          "READY"::equals);
+      ann.awaitSetting(server, "sample");
     }
   }
 
@@ -236,9 +235,7 @@ public class LastUsersCases {
   private static void change(RealCluster user, String operation, String id, String... paths)
       throws Exception {
     try (Browser page = Browser.connect(user, STAYS)) {
-      JsonObject data = new JsonObject();
-      data.addProperty("id", id);
-      page.say(operation, data);
+      page.say(operation, Map.of("id", id));
       cluster.await(operation, LastUsersCases::scratchPaths, Set.of(paths)::equals);
     }
   }

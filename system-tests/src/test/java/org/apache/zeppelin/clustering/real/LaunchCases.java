@@ -51,10 +51,7 @@ public class LaunchCases {
   }
 
   private static void awaitReady(String setting) throws IOException, InterruptedException {
-    cluster.await(
-        "status READY",
-        () -> cluster.setting(1, setting).get("status").getAsString(),
-        "READY"::equals);
+    cluster.awaitSetting(1, setting);
   }
 
   @Test

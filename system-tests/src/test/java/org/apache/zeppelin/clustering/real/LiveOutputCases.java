@@ -56,13 +56,7 @@ public class LiveOutputCases {
   @BeforeClass
   public static void giveEachNoteASession() throws Exception {
     RealCluster cluster = SHARED.cluster();
-    cluster.changeOption(
-        SERVERS,
-        "sample",
-        option -> {
-          option.addProperty("perUser", "shared");
-          option.addProperty("perNote", "scoped");
-        });
+    cluster.changeBinding(SERVERS, "sample", "shared", "scoped");
   }
 
   @Before
@@ -118,10 +112,10 @@ public class LiveOutputCases {
       } finally {
         cluster.script("resume", String.valueOf(manager));
       }
-      cluster.await(
+      cluster.awaitText(
           "the loss of the process",
           () -> cluster.log(manager).substring(logged),
-          log -> log.contains("phase=RELEASED"));
+          "phase=RELEASED");
       cluster.awaitOnline(SERVERS);
       own.awaitOutputOfFault();
       Files.writeString(end, "");

@@ -66,7 +66,7 @@ public class LocalFilesCases {
   }
 
   private static void require(String setting, String label) throws Exception {
-    cluster.changeSetting(1, setting, body -> RealCluster.setProperty(body, LABELS, label));
+    cluster.changeProperty(1, setting, LABELS, label);
   }
 
   private static String machine(int server) throws Exception {

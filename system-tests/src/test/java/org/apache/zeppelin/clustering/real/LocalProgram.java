@@ -82,4 +82,13 @@ final class LocalProgram implements AutoCloseable {
   public void close() {
     process.destroy();
   }
+
+  /** Skips the test without Spark or its interpreter. */
+  static void requireSpark() {
+    assumeTrue("needs SPARK_HOME", System.getenv("SPARK_HOME") != null);
+    assumeTrue(
+        "needs -Dcluster.zeppelin=DIR with the interpreter spark",
+        Files.isDirectory(
+            Path.of(System.getProperty("cluster.zeppelin", ""), "interpreter/spark")));
+  }
 }

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
 import org.junit.Test;
@@ -107,8 +108,7 @@ public class LoginCases {
     RealCluster dan = cluster.as(1, "dan", "summer");
     String last = dan.servers(1).get(SERVERS - 1).get("id").getAsString();
     String drain = "/cluster/servers/" + last + "/drain";
-    JsonObject stay = new JsonObject();
-    stay.addProperty("processes", "stay");
+    Map<String, String> stay = Map.of("processes", "stay");
     for (int server = 1; server <= SERVERS; server++) {
       for (String path : List.of("servers", "address", "nodes", "node/" + last + "/all")) {
         assertEquals(path, 403, bob.call(server, "GET", "/cluster/" + path, null).statusCode());
@@ -153,10 +153,7 @@ public class LoginCases {
       JsonObject invalid = new JsonObject();
       invalid.addProperty("id", Double.NaN);
       browser.say("LIST_NOTES", invalid);
-      cluster.await(
-          "the error for invalid JSON",
-          () -> browser.heard("ERROR_INFO"),
-          errors -> errors.toString().contains("not valid JSON"));
+      browser.awaitHeard("ERROR_INFO", "not valid JSON");
       assertEquals(2, browser.heard("ERROR_INFO").size());
     } finally {
       browser.close();

@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.junit.After;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
@@ -123,10 +122,7 @@ public class LoginEndCases {
     RealCluster ann = cluster.as(owner, "ann", "spring");
     String note = ann.note(owner, "for-role2-" + System.nanoTime(), "%sample echo meow");
     List<String> own = List.of("ann");
-    ann.put(
-        owner,
-        "/notebook/" + note + "/permissions",
-        Map.of("owners", own, "writers", own, "runners", own, "readers", List.of("role2")));
+    ann.permit(owner, note, own, own, List.of("role2"));
     return note;
   }
 
@@ -137,10 +133,7 @@ public class LoginEndCases {
     RealCluster ann = cluster.as(1, "ann", "spring");
     String note = ann.note(1, "watched-" + System.nanoTime());
     List<String> both = List.of("ann", "eve");
-    ann.put(
-        1,
-        "/notebook/" + note + "/permissions",
-        Map.of("owners", both, "readers", both, "writers", both, "runners", both));
+    ann.permit(1, note, both);
     String paragraph = ann.paragraph(1, note, "%sample echo meow");
     try (Browser here = eve.browser(cluster.url(1));
         Browser there = again.browser(cluster.url(3))) {

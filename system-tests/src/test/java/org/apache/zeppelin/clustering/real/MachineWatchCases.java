@@ -133,10 +133,7 @@ public class MachineWatchCases {
     String note = cluster.note(1, "limited");
     try (Browser browser = Browser.open(cluster, 1, note)) {
       expect("of memory, and its limit is 500 MB", run(note, grow("limited", 600)));
-      cluster.await(
-          "the warning",
-          () -> browser.heard("ERROR_INFO").toString(),
-          all -> all.contains("Above 500 MB"));
+      browser.awaitHeard("ERROR_INFO", "Above 500 MB");
     }
     awaitEndOfPython();
     run(note, set("limited")).success();
@@ -176,10 +173,7 @@ public class MachineWatchCases {
     RealCluster.setProperty(setting, "zeppelin.python.useIPython", String.valueOf(IPYTHON != null));
     properties.forEach((key, value) -> RealCluster.setProperty(setting, key, value));
     cluster.post(1, "/interpreter/setting", setting);
-    cluster.await(
-        "the setting",
-        () -> cluster.get(2, "/interpreter/setting").toString(),
-        all -> all.contains('"' + name + '"'));
+    cluster.awaitBody(2, "/interpreter/setting", '"' + name + '"');
   }
 
   private static String python(String setting, String statements) {

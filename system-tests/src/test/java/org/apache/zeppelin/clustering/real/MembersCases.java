@@ -64,7 +64,7 @@ public class MembersCases {
     cluster.script("remove", "1");
     cluster.await("removal of server 1", () -> all(2, "id"), servers -> !servers.contains(first));
     assertEquals(List.of("voter", "voter", "voter"), all(2, "role"));
-    cluster.await("a log entry", () -> cluster.log(1), log -> log.contains("is no member of"));
+    cluster.awaitText("a log entry", () -> cluster.log(1), "is no member of");
     cluster.await(
         "an error of the removed server",
         () -> cluster.call(1, "GET", "/notebook/" + note, null).statusCode(),

@@ -82,10 +82,7 @@ public class MetricsCases {
       cluster.start(1, note, paragraph);
       press(browser, "runs 1 of 1 processes (zeppelin.cluster.placement.max)", "Stop this process");
       press(browser, "Cancel", "Stop ");
-      cluster.await(
-          "the end of the run",
-          () -> cluster.paragraphOf(1, note, paragraph).get("status").getAsString(),
-          "FINISHED"::equals);
+      cluster.awaitStatus(1, note, paragraph, "FINISHED");
     } finally {
       cluster.put(1, "/interpreter/setting/restart/md", null);
     }

@@ -89,9 +89,8 @@ final class MirrorServers extends SharedServers {
 
   /** Links to the files of the release, and to the client of Hadoop that Spark has. */
   private static Path zeppelinWithHadoop(TemporaryFolder files) throws IOException {
-    String release = System.getProperty("cluster.zeppelin", "");
     Path home = files.newFolder().toPath();
-    Path zeppelin = Path.of(release.isEmpty() ? System.getProperty("zeppelin.home") : release);
+    Path zeppelin = Path.of(CommandLine.zeppelinHome());
     link(home, zeppelin, "*");
     // Zeppelin's interpreter.sh does not search a directory that is a link.
     Files.delete(home.resolve("interpreter"));

@@ -37,7 +37,7 @@ public class MissedChangesCases {
         jobs -> JobManagerCases.statuses(jobs, closed).equals(List.of("READY")));
     String added = cluster.note(2, "added");
     cluster.delete(3, "/notebook/" + removed);
-    cluster.changeSetting(2, "stays", it -> RealCluster.setProperty(it, "changed", "meanwhile"));
+    cluster.changeProperty(2, "stays", "changed", "meanwhile");
     cluster.delete(3, SETTINGS + "/abandoned");
     setZone(2, "UTC");
 
@@ -56,7 +56,7 @@ public class MissedChangesCases {
     try (Browser author = Browser.open(cluster, 2, note);
         Browser reader = Browser.open(cluster, 3, note)) {
       author.commitText(note, paragraph, "%sample echo before");
-      awaitEdit(reader, "echo before");
+      reader.awaitHeard("PARAGRAPH", "echo before");
       int ofAuthor = author.heard("NOTE").size();
       int ofReader = reader.heard("NOTE").size();
 
@@ -65,16 +65,12 @@ public class MissedChangesCases {
       cluster.await("the note again", () -> author.heard("NOTE"), all -> all.size() > ofAuthor);
       cluster.await("the note again", () -> reader.heard("NOTE"), all -> all.size() > ofReader);
       author.commitText(note, paragraph, "%sample echo after");
-      awaitEdit(reader, "echo after");
+      reader.awaitHeard("PARAGRAPH", "echo after");
     }
   }
 
   private void setZone(int server, String zone) throws Exception {
     cluster.post(server, "/helium/config/clock/test:clock:1", Map.of("zone", zone));
-  }
-
-  private void awaitEdit(Browser page, String text) throws Exception {
-    cluster.await(text, () -> page.heard("PARAGRAPH").toString(), all -> all.contains(text));
   }
 
   private void awaitAnswer(int server, String path, Predicate<String> fits) throws Exception {

@@ -3,9 +3,7 @@ package org.apache.zeppelin.clustering.real;
 
 import static org.junit.Assert.assertEquals;
 
-import com.google.gson.Gson;
 import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -35,8 +33,7 @@ public class MovingNotesCases {
   /** With a mark, the message is one of the script's first round. */
   private void say(Browser page, String kind, String op, Map<String, ?> data) {
     number++;
-    JsonObject json = new Gson().toJsonTree(data).getAsJsonObject();
-    page.say(op, json, marked ? kind + " page 1 " + number : null);
+    page.say(op, data, marked ? kind + " page 1 " + number : null);
   }
 
   /** Changes the text, and returns the owner afterwards. */
@@ -64,7 +61,7 @@ public class MovingNotesCases {
   }
 
   private void awaitText(Browser page, String text) throws IOException, InterruptedException {
-    cluster.await(text, () -> page.messages().toString(), all -> all.contains(text));
+    cluster.awaitText(text, () -> page.messages(), text);
   }
 
   private void editUntilOwnerIs(int server, Browser page) throws Exception {

@@ -3,13 +3,10 @@ package org.apache.zeppelin.clustering.real;
 
 import static org.junit.Assert.assertEquals;
 
-import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.junit.ClassRule;
 import org.junit.Test;
@@ -23,24 +20,11 @@ public class NoteListCases {
 
   private final RealCluster cluster = SHARED.cluster();
 
-  /** Returns the paths of all notes, by note id. */
-  private Map<String, String> list(int server) throws IOException, InterruptedException {
-    Map<String, String> paths = new TreeMap<>();
-    for (JsonElement note : cluster.get(server, "/notebook").getAsJsonArray()) {
-      JsonObject info = note.getAsJsonObject();
-      paths.put(info.get("id").getAsString(), info.get("path").getAsString());
-    }
-    return paths;
-  }
-
   private void awaitList(Predicate<Map<String, String>> fits) throws Exception {
-    for (int server = 1; server <= SERVERS; server++) {
-      int asked = server;
-      cluster.await("the list on server " + server, () -> list(asked), fits);
-    }
-    Map<String, String> first = list(1);
+    cluster.awaitOnEach(SERVERS, "the list", cluster::notePaths, fits);
+    Map<String, String> first = cluster.notePaths(1);
     for (int server = 2; server <= SERVERS; server++) {
-      assertEquals("on server " + server, first, list(server));
+      assertEquals("on server " + server, first, cluster.notePaths(server));
     }
   }
 
@@ -66,9 +50,7 @@ public class NoteListCases {
     String removed = cluster.note(1, "tidied/note");
     awaitList(paths -> paths.containsKey(removed));
     try (Browser browser = Browser.open(cluster, 1, open)) {
-      JsonObject folder = new JsonObject();
-      folder.addProperty("id", "tidied");
-      browser.say("REMOVE_FOLDER", folder);
+      browser.say("REMOVE_FOLDER", Map.of("id", "tidied"));
       awaitList(paths -> !paths.containsKey(removed));
       browser.run(paragraph, "%sample echo seen");
       browser.awaitStatus(paragraph, "FINISHED");
@@ -97,7 +79,7 @@ public class NoteListCases {
       browser.awaitStatus(running, "FINISHED");
       String now = cluster.get(3, path).getAsJsonObject().get("text").getAsString();
       assertEquals("%sample echo new", now);
-      assertEquals("FINISHED", cluster.paragraphOf(1, note, running).get("status").getAsString());
+      assertEquals("FINISHED", cluster.statusOf(1, note, running));
     }
     cluster.delete(1, "/notebook/" + note);
   }

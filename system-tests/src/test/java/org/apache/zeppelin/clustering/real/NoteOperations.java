@@ -340,7 +340,7 @@ final class NoteOperations {
       throws IOException, InterruptedException {
     String operation = "LIST_REVISION_HISTORY";
     int before = browser.heard(operation).size();
-    browser.say(operation, GSON.toJsonTree(Map.of("noteId", noteId)).getAsJsonObject());
+    browser.say(operation, Map.of("noteId", noteId));
     return cluster
         .await("the revisions", () -> browser.heard(operation), all -> all.size() > before)
         .get(before)

@@ -5,7 +5,6 @@ import com.google.common.io.Closer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -151,8 +150,7 @@ final class Office implements AutoCloseable {
   }
 
   private void command(int server, String... arguments) throws Exception {
-    Path login = Files.writeString(dir.resolve("login"), "ann:" + PASSWORDS.get("ann"));
-    Files.setPosixFilePermissions(login, PosixFilePermissions.fromString("rw-------"));
+    Path login = Secrets.write(dir.resolve("login"), "ann:" + PASSWORDS.get("ann"));
     List<String> command = CommandLine.command(arguments);
     String urls = cluster.url(server) + "," + cluster.url(server % SERVERS + 1);
     command.addAll(List.of("--login", login.toString(), "--url", urls));

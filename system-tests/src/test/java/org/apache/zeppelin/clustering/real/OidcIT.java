@@ -283,9 +283,7 @@ public class OidcIT extends CompanyLogin {
 
   /** Links to the files of Zeppelin, and adds the libraries as oidc-libraries.xml says. */
   private Path withLibraries() throws Exception {
-    String release = System.getProperty("cluster.zeppelin", "");
-    Path original =
-        Path.of(release.isEmpty() ? System.getProperty("zeppelin.home") : release).toRealPath();
+    Path original = Path.of(CommandLine.zeppelinHome()).toRealPath();
     Path home = folder.newFolder("zeppelin").toPath();
     Path lib = Files.createDirectory(home.resolve("lib"));
     for (Path file : files(Files.list(original))) {

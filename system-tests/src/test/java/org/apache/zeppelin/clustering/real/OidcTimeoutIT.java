@@ -56,8 +56,7 @@ public class OidcTimeoutIT {
     Path added = folder.newFolder().toPath();
     String pom = Balancer.conf("oidc-libraries.xml").toString();
     Shell.run("mvn", "-B", "-q", "-Dlib=" + added, "-f", pom, "-Pjavax");
-    String release = System.getProperty("cluster.zeppelin", "");
-    Path own = Path.of(release.isEmpty() ? System.getProperty("zeppelin.home") : release, "lib");
+    Path own = Path.of(CommandLine.zeppelinHome(), "lib");
     List<URL> urls = new ArrayList<>();
     for (Path lib : List.of(added, own)) {
       try (DirectoryStream<Path> jars = Files.newDirectoryStream(lib, "*.jar")) {

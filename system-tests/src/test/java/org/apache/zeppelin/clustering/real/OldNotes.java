@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.eclipse.jgit.api.Git;
 import org.eclipse.jgit.api.errors.GitAPIException;
 import org.eclipse.jgit.lib.ObjectId;
@@ -88,8 +89,7 @@ final class OldNotes {
 
   static int revisions(RealCluster user, String noteId) throws Exception {
     try (Browser browser = Browser.open(user, 1, noteId)) {
-      JsonObject request = new JsonObject();
-      request.addProperty("noteId", noteId);
+      Map<String, String> request = Map.of("noteId", noteId);
       return ask(user, browser, "LIST_REVISION_HISTORY", request)
           .getAsJsonArray("revisionList")
           .size();
@@ -99,9 +99,7 @@ final class OldNotes {
   /** Views and restores the revision of the copy, and checks both notes. */
   static void assertRestoresOnlyTheCopy(RealCluster user, String revision) throws Exception {
     try (Browser browser = Browser.open(user, 1, COPY)) {
-      JsonObject request = new JsonObject();
-      request.addProperty("noteId", COPY);
-      request.addProperty("revisionId", revision);
+      Map<String, String> request = Map.of("noteId", COPY, "revisionId", revision);
       assertEquals(
           COPY,
           ask(user, browser, "NOTE_REVISION", request)
@@ -114,7 +112,7 @@ final class OldNotes {
     assertEquals("old copy", text(user, COPY));
   }
 
-  private static JsonObject ask(RealCluster user, Browser browser, String op, JsonObject request)
+  private static JsonObject ask(RealCluster user, Browser browser, String op, Object request)
       throws Exception {
     browser.say(op, request);
     return user.await(op, () -> browser.heard(op), all -> !all.isEmpty()).get(0);

@@ -188,7 +188,7 @@ public class OldNotesIT {
   @Test
   public void differentNotesWithOneIdOnTwoServersAreReported() throws Exception {
     String conflict = "Other_2OTHER001.zpln cannot be imported: the cluster has another note";
-    String health = cluster.await("the conflict", this::health, all -> all.contains(conflict));
+    String health = cluster.awaitText("the conflict", this::health, conflict);
     assertFalse(health, health.contains("Equal_"));
     // The server with more notes imports first.
     assertEquals("of n1", OldNotes.text(cluster, "2OTHER001"));
@@ -218,8 +218,7 @@ public class OldNotesIT {
     cluster.await("the repaired note", () -> status(REPAIRED), code -> code == 200);
     assertEquals(1, OldNotes.revisions(cluster, REPAIRED));
     cluster.await("no report", this::health, all -> !all.contains("Repaired_"));
-    cluster.await(
-        "its schedule", () -> cluster.log(1) + cluster.log(2), log -> log.contains("Firing taken"));
+    cluster.awaitText("its schedule", () -> cluster.log(1) + cluster.log(2), "Firing taken");
   }
 
   private static int status(String note) throws IOException, InterruptedException {
@@ -227,7 +226,7 @@ public class OldNotesIT {
   }
 
   private String health() throws IOException, InterruptedException {
-    return cluster.get(1, "/cluster/status").getAsJsonObject().get("health").toString();
+    return cluster.findings(1);
   }
 
   private static void assertListed(String output) {

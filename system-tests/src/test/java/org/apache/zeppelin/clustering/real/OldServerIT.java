@@ -69,7 +69,7 @@ public class OldServerIT {
     };
     cluster = planned.launch(3, options);
     logIn();
-    ann.changeSetting(1, "md", md -> ZeppelinClient.setProperty(md, "tuned", "in the cluster"));
+    ann.changeProperty(1, "md", "tuned", "in the cluster");
     ann.put(1, "/credential", Map.of("entity", "db", "username", "new", "password", "new"));
     statusWithoutPermissions = status(bob, OldNotes.ORIGINAL);
     healthWithoutPermissions = health();
@@ -130,7 +130,7 @@ public class OldServerIT {
   }
 
   private static String health() throws IOException, InterruptedException {
-    return ann.get(1, "/cluster/status").getAsJsonObject().get("health").toString();
+    return ann.findings(1);
   }
 
   @Test
@@ -145,24 +145,17 @@ public class OldServerIT {
 
   @Test
   public void tunedSettingsReplaceDefaultsAndConflictsAreReported() throws Exception {
-    ann.await(
-        "the tuned setting on the fresh server",
-        () -> ann.setting(1, "sample").toString(),
-        setting -> setting.contains("for years"));
-    ann.await(
-        "the conflicts",
-        OldServerIT::health,
-        all -> all.contains("Interpreter md") && all.contains("credentials of user ann"));
+    ann.awaitText(
+        "the tuned setting on the fresh server", () -> ann.setting(1, "sample"), "for years");
+    ann.awaitText(
+        "the conflicts", OldServerIT::health, "Interpreter md", "credentials of user ann");
     assertFalse(health(), health().contains("sample") || health().contains("bob"));
     assertTrue(ann.setting(1, "md").toString().contains("in the cluster"));
-    bob.await(
-        "credentials without a conflict",
-        () -> bob.get(1, "/credential").toString(),
-        stored -> stored.contains("old"));
-    ann.await(
+    bob.awaitBody(1, "/credential", "old");
+    ann.awaitText(
         "the configuration of Helium on the fresh server",
         () -> ann.raw(1, "/helium/config"),
-        configuration -> configuration.contains("for years"));
+        "for years");
   }
 
   @Test

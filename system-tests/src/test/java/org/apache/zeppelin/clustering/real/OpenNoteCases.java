@@ -110,10 +110,8 @@ public class OpenNoteCases {
     }
     cluster.awaitOnline(SERVERS);
     // Server 1 tries to save the result of its run after the pause.
-    cluster.await(
-        "server 1 cannot save its run",
-        () -> cluster.log(1),
-        log -> log.contains("does not own note " + note));
+    cluster.awaitText(
+        "server 1 cannot save its run", () -> cluster.log(1), "does not own note " + note);
     cluster.await(
         "server 1 returns the edit of the new owner",
         () -> text(1),

@@ -75,10 +75,7 @@ public class OwnerCrashCases {
   @AfterClass
   public static void restart() throws Exception {
     if (interrupted != null) {
-      cluster.await(
-          "the removal",
-          () -> cluster.call(2, "DELETE", "/notebook/" + large, null).statusCode(),
-          status -> status == 200);
+      cluster.awaitCode(200, 2, "DELETE", "/notebook/" + large, null);
       cluster.script("start", "1");
     }
   }
@@ -90,10 +87,10 @@ public class OwnerCrashCases {
     backedUp =
         RealCluster.hasOwnStorageByDefault()
             ? Files.readString(cluster.storedNotes(2).resolve(file))
-            : cluster.await(
+            : cluster.awaitText(
                 "the typed text in the shared storage",
                 () -> Files.readString(dir.resolve("notebook").resolve(file)),
-                text -> text.contains("typed"));
+                "typed");
     note.close();
   }
 

@@ -3,7 +3,6 @@ package org.apache.zeppelin.clustering.real;
 
 import static org.junit.Assert.assertEquals;
 
-import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -23,31 +22,21 @@ public class PlainFoldersCases {
   public void theNoteIsStoredOnceAndStaysPrivate() throws Exception {
     note = ann.note(1, "drafts/plan");
     List<String> only = List.of("ann");
-    ann.put(
-        1,
-        "/notebook/" + note + "/permissions",
-        Map.of("owners", only, "writers", only, "runners", only, "readers", only));
+    ann.permit(1, note, only);
     ann.get(2, "/notebook-repositories/reload");
     assertAt(List.of("/drafts/plan"));
 
     try (Browser page = Browser.connect(ann, 2)) {
-      JsonObject rename = folder("/drafts");
-      rename.addProperty("name", "/final");
+      Map<String, String> rename = Map.of("id", "/drafts", "name", "/final");
       page.say("FOLDER_RENAME", rename);
       assertEditableAt("/final/plan");
-      page.say("MOVE_FOLDER_TO_TRASH", folder("final"));
+      page.say("MOVE_FOLDER_TO_TRASH", Map.of("id", "final"));
       assertAt(List.of("/~Trash/final/plan"));
-      page.say("RESTORE_FOLDER", folder("~Trash/final"));
+      page.say("RESTORE_FOLDER", Map.of("id", "~Trash/final"));
       assertEditableAt("/final/plan");
-      page.say("REMOVE_FOLDER", folder("final"));
+      page.say("REMOVE_FOLDER", Map.of("id", "final"));
       assertAt(List.of());
     }
-  }
-
-  private static JsonObject folder(String id) {
-    JsonObject data = new JsonObject();
-    data.addProperty("id", id);
-    return data;
   }
 
   /** A save must not bring the former file back. */

@@ -51,8 +51,7 @@ final class ProgramScript {
     this.dir = dir;
     this.seen = new Observations(dir.toString());
     // With this variable, each command is a process, as in a script.
-    String home = System.getProperty("cluster.zeppelin", "");
-    environment.put("ZEPPELIN_HOME", home.isEmpty() ? System.getProperty("zeppelin.home") : home);
+    environment.put("ZEPPELIN_HOME", CommandLine.zeppelinHome());
   }
 
   private boolean since(String first) {
@@ -169,10 +168,10 @@ final class ProgramScript {
     if (release.equals(PRESENT)) {
       // These fields come with a later heartbeat. An earlier release may have them already.
       awaitText("/cluster/status", "diskFree", "cpuSamples", "lastUse", "noteIds");
-      ann.await(
+      ann.awaitText(
           "the load of the process",
-          () -> ann.get(1, "/cluster/status").getAsJsonObject().get("processes").toString(),
-          processes -> processes.contains("cpuUsed"));
+          () -> ann.get(1, "/cluster/status").getAsJsonObject().get("processes"),
+          "cpuUsed");
     }
     for (String list : List.of("servers", "processes", "notes", "address", "nodes", "missing")) {
       rest("GET", "cluster/" + list, null);

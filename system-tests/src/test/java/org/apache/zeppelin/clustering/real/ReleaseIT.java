@@ -129,13 +129,13 @@ public class ReleaseIT {
     try (Browser browser = Browser.open(ann, 3, note)) {
       browser.run(paragraph, "%python print('x' * 5) # pelican");
       browser.awaitStatus(paragraph, "FINISHED");
-      browser.say("CHECKPOINT_NOTE", data("noteId", note, "commitMessage", "first"));
+      browser.say("CHECKPOINT_NOTE", Map.of("noteId", note, "commitMessage", "first"));
       JsonObject history =
           ann.await("a revision", () -> browser.heard("LIST_REVISION_HISTORY"), l -> !l.isEmpty())
               .get(0);
       String revision =
           RealCluster.objects(history.get("revisionList")).get(0).get("id").getAsString();
-      browser.say("NOTE_REVISION", data("noteId", note, "revisionId", revision));
+      browser.say("NOTE_REVISION", Map.of("noteId", note, "revisionId", revision));
       awaitText(() -> browser.heard("NOTE_REVISION"), "pelican");
     }
     ann.put(2, "/notebook/" + note + "/rename", Map.of("name", "/done/report"));
@@ -154,10 +154,7 @@ public class ReleaseIT {
     Person eve = Person.login(cluster, cluster.url(1), "eve", "winter");
     String note = ann.note(1, "private", "%md walrus");
     List<String> her = List.of("ann");
-    ann.put(
-        2,
-        "/notebook/" + note + "/permissions",
-        Map.of("owners", her, "writers", her, "runners", her, "readers", her));
+    ann.permit(2, note, her);
     for (int server = 1; server <= SERVERS; server++) {
       int asked = server;
       assertEquals(200, eve.status(cluster.url(server)));
@@ -248,13 +245,6 @@ public class ReleaseIT {
     String machine = dir + "/machines/" + server;
     cluster.execute(
         List.of(RealCluster.machineScript(), "run-as-root", machine, "bash", "-ec", install));
-  }
-
-  private static JsonObject data(String key, String value, String otherKey, String otherValue) {
-    JsonObject data = new JsonObject();
-    data.addProperty(key, value);
-    data.addProperty(otherKey, otherValue);
-    return data;
   }
 
   private static void awaitText(ZeppelinClient.Question<Object> question, String text)

@@ -53,10 +53,7 @@ final class Released {
       throws IOException, InterruptedException {
     if (commit.equals(COMMITS.get(0))) {
       // It has no readiness check.
-      cluster.await(
-          "a session",
-          () -> cluster.as(1, "ann", "spring").servers(1).toString(),
-          all -> all.contains("ONLINE"));
+      cluster.awaitText("a session", () -> cluster.as(1, "ann", "spring").servers(1), "ONLINE");
       return;
     }
     cluster.awaitOnline(servers);

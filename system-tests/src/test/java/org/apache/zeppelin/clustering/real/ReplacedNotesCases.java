@@ -6,7 +6,6 @@ import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 
-import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -73,7 +72,7 @@ public class ReplacedNotesCases {
             () -> {
               String heard = page.heard("NOTE").toString();
               if (!heard.contains(second)) {
-                page.say("RELOAD_NOTE", json(Map.of("id", note)));
+                page.say("RELOAD_NOTE", Map.of("id", note));
               }
               return heard;
             },
@@ -91,8 +90,8 @@ public class ReplacedNotesCases {
       String error = assertThrows(IOException.class, () -> reload(3, note)).getMessage();
       assertTrue(read(note).contains("precious"));
       assertTrue(error, error.contains("500") && error.contains("its file is damaged"));
-      page.say("RELOAD_NOTE", json(Map.of("id", note)));
-      awaitHeard(page, "ERROR_INFO", "its file is damaged");
+      page.say("RELOAD_NOTE", Map.of("id", note));
+      page.awaitHeard("ERROR_INFO", "its file is damaged");
 
       cluster.paragraph(1, note, "%md more");
       assertTrue(Files.readString(file).contains("precious"));
@@ -115,7 +114,7 @@ public class ReplacedNotesCases {
           "a refusal",
           () -> {
             change(file, "new");
-            page.say("RELOAD_NOTE", json(Map.of("id", note)));
+            page.say("RELOAD_NOTE", Map.of("id", note));
             try {
               return reload(3, note);
             } catch (IOException e) {
@@ -133,7 +132,7 @@ public class ReplacedNotesCases {
     String note = cluster.note(1, "restored", "%md first");
     Path end = SHARED.dir().resolve("end");
     try (Browser page = Browser.open(cluster, 2, note)) {
-      JsonObject restore = checkpoint(page, note);
+      Map<String, String> restore = checkpoint(page, note);
       String later = cluster.paragraph(1, note, "");
       page.run(later, "%sample wait " + end);
       page.awaitStatus(later, "RUNNING");
@@ -143,19 +142,19 @@ public class ReplacedNotesCases {
           "an answer",
           () -> page.heard("ERROR_INFO").size() + page.heard("SET_NOTE_REVISION").size(),
           answers -> answers > 0);
-      String path = "/notebook/" + note + "/revision/" + restore.get("revisionId").getAsString();
+      String path = "/notebook/" + note + "/revision/" + restore.get("revisionId");
       String refusal =
           assertThrows(IOException.class, () -> cluster.put(2, path, Map.of())).getMessage();
       assertTrue(refusal, refusal.contains("409") && refusal.contains("the note is running"));
       try (Browser scripted = Browser.connect(cluster, 3)) {
         scripted.say("SET_NOTE_REVISION", restore, "other page 0 1");
-        awaitHeard(scripted, "CLUSTER_RECEIPT", "\"outcome\":\"refused\"");
+        scripted.awaitHeard("CLUSTER_RECEIPT", "\"outcome\":\"refused\"");
       }
       Files.createFile(end);
       page.awaitStatus(later, "FINISHED");
       assertTrue("the run has saved its note", read(note).contains(later));
       assertEquals(List.of(), page.heard("SET_NOTE_REVISION"));
-      awaitHeard(page, "ERROR_INFO", "the note is running");
+      page.awaitHeard("ERROR_INFO", "the note is running");
     }
   }
 
@@ -173,14 +172,14 @@ public class ReplacedNotesCases {
             });
     new Thread(reads, "reads").start();
     try (Browser first = Browser.open(cluster, 1, note)) {
-      JsonObject restore = checkpoint(first, note);
+      Map<String, String> restore = checkpoint(first, note);
       for (int i = 0; i < RESTORES; i++) {
         String later = cluster.paragraph(3, note, "%md later");
         try (Browser page = Browser.connect(cluster, 1 + i % 2)) {
-          page.say("GET_NOTE", json(Map.of("id", note)), "open page" + i + " 1 1");
-          awaitHeard(page, "CLUSTER_RECEIPT", "done");
+          page.say("GET_NOTE", Map.of("id", note), "open page" + i + " 1 1");
+          page.awaitHeard("CLUSTER_RECEIPT", "done");
           page.say("SET_NOTE_REVISION", restore, "change page" + i + " 1 2");
-          awaitHeard(page, "CLUSTER_RECEIPT", "\"outcome\":\"saved\"");
+          page.awaitHeard("CLUSTER_RECEIPT", "\"outcome\":\"saved\"");
         }
         assertFalse("restore " + i, read(note).contains(later));
       }
@@ -205,20 +204,17 @@ public class ReplacedNotesCases {
     Files.copy(file, SHARED.dir().resolve("notebook").resolve(file.getFileName()));
     try (Browser page = Browser.connect(cluster, 1)) {
       page.say("RELOAD_NOTES_FROM_REPO", new JsonObject());
-      cluster.await(
-          "the note", () -> cluster.raw(1, "/notebook"), all -> all.contains("2NEW00001"));
+      cluster.awaitText("the note", () -> cluster.raw(1, "/notebook"), "2NEW00001");
     }
   }
 
   /** Returns the data of the message that restores the new revision. */
-  private JsonObject checkpoint(Browser page, String note) throws Exception {
-    page.say("CHECKPOINT_NOTE", json(Map.of("noteId", note, "commitMessage", "early")));
-    awaitHeard(page, "LIST_REVISION_HISTORY", "early");
+  private Map<String, String> checkpoint(Browser page, String note) throws Exception {
+    page.say("CHECKPOINT_NOTE", Map.of("noteId", note, "commitMessage", "early"));
+    page.awaitHeard("LIST_REVISION_HISTORY", "early");
     JsonObject list = page.heard("LIST_REVISION_HISTORY").get(0);
-    JsonObject restore = json(Map.of("noteId", note));
-    restore.add(
-        "revisionId", list.getAsJsonArray("revisionList").get(0).getAsJsonObject().get("id"));
-    return restore;
+    JsonObject revision = list.getAsJsonArray("revisionList").get(0).getAsJsonObject();
+    return Map.of("noteId", note, "revisionId", revision.get("id").getAsString());
   }
 
   private String reload(int server, String note) throws IOException, InterruptedException {
@@ -232,13 +228,5 @@ public class ReplacedNotesCases {
   private static String change(Path file, String word) throws IOException {
     Files.writeString(file, Files.readString(file).replaceAll("%md \\w+", "%md " + word));
     return word;
-  }
-
-  private void awaitHeard(Browser page, String op, String part) throws Exception {
-    cluster.await(op + " with " + part, () -> page.heard(op).toString(), all -> all.contains(part));
-  }
-
-  private static JsonObject json(Map<String, String> data) {
-    return new Gson().toJsonTree(data).getAsJsonObject();
   }
 }

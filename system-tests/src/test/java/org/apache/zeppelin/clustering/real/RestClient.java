@@ -5,7 +5,9 @@ import com.google.gson.Gson;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.io.IOException;
+import java.net.URI;
 import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.HashMap;
 import java.util.Map;
@@ -100,6 +102,11 @@ class RestClient {
    */
   HttpResponse<String> health(int server, String kind) throws IOException, InterruptedException {
     return anonymous.get(url(server) + "/health/" + kind, SECONDS);
+  }
+
+  String metrics(int server) throws IOException, InterruptedException {
+    HttpRequest request = HttpRequest.newBuilder(URI.create(url(server) + "/metrics")).build();
+    return HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString()).body();
   }
 
   /** The id of the session that the logged-in user has at the server. */

@@ -66,17 +66,18 @@ public class ReturningNoteCases {
     int loggedByNew = cluster.log(to).length();
     cluster.script("pause", String.valueOf(from));
     try {
-      cluster.await(
+      cluster.awaitText(
           "both notes on server " + to,
           () -> cluster.log(to).substring(loggedByNew),
-          log -> log.contains("Run continued") && log.contains("Continue job"));
+          "Run continued",
+          "Continue job");
     } finally {
       cluster.script("resume", String.valueOf(from));
     }
-    cluster.await(
+    cluster.awaitText(
         "a new session of server " + from,
         () -> cluster.log(from).substring(loggedByOld),
-        log -> log.contains("Session opened"));
+        "Session opened");
   }
 
   /** Only the interrupted code prints this text. */

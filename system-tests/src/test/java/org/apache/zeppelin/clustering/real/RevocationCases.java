@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -55,13 +56,6 @@ public class RevocationCases {
     threads.shutdownNow();
   }
 
-  private void permit(int server, List<String> names) throws Exception {
-    ann.put(
-        server,
-        "/notebook/" + note + "/permissions",
-        Map.of("owners", names, "readers", names, "writers", names, "runners", names));
-  }
-
   /** The REST calls for a note: method, path and body. They succeed while bob has all rights. */
   private List<Object[]> calls() {
     String base = "/notebook/" + note;
@@ -100,11 +94,11 @@ public class RevocationCases {
     int revoking = 0;
     for (Object[] call : calls()) {
       revoking = revoking % SERVERS + 1;
-      permit(revoking, BOTH);
+      ann.permit(revoking, note, BOTH);
       for (int server : others(revoking)) {
         assertEquals(200, bob.call(server, "GET", "/notebook/" + note, null).statusCode());
       }
-      permit(revoking, NOBODY_ELSE);
+      ann.permit(revoking, note, NOBODY_ELSE);
       List<Callable<HttpResponse<String>>> work = new ArrayList<>();
       for (int server : others(revoking)) {
         work.add(() -> bob.call(server, (String) call[0], (String) call[1], call[2]));
@@ -122,38 +116,37 @@ public class RevocationCases {
 
   @Test
   public void otherServersRefuseEveryMessageRightAfterARevocation() throws Exception {
-    permit(1, BOTH);
+    ann.permit(1, note, BOTH);
     for (int server = 1; server <= SERVERS; server++) {
       browsers.add(Browser.open(bob, server, note));
     }
-    JsonObject edit = data("id", paragraph, "noteId", note, "title", "", "paragraph", "stolen");
-    edit.add("params", new JsonObject());
-    edit.add("config", new JsonObject());
-    JsonObject insert = new JsonObject();
-    insert.addProperty("index", 0);
-    Map<String, JsonObject> messages =
+    Map<String, Object> edit =
+        new HashMap<>(Map.of("id", paragraph, "noteId", note, "title", "", "paragraph", "stolen"));
+    edit.put("params", Map.of());
+    edit.put("config", Map.of());
+    Map<String, Object> messages =
         Map.of(
             "COMMIT_PARAGRAPH",
             edit,
             "RUN_PARAGRAPH",
             edit,
             "INSERT_PARAGRAPH",
-            insert,
+            Map.of("index", 0),
             "PARAGRAPH_REMOVE",
-            data("id", paragraph),
+            Map.of("id", paragraph),
             "NOTE_RENAME",
-            data("id", note, "name", "mine"),
+            Map.of("id", note, "name", "mine"),
             "MOVE_NOTE_TO_TRASH",
-            data("id", note),
+            Map.of("id", note),
             "DEL_NOTE",
-            data("id", note),
+            Map.of("id", note),
             "GET_NOTE",
-            data("id", note));
+            Map.of("id", note));
     int revoking = 0;
-    for (Map.Entry<String, JsonObject> message : messages.entrySet()) {
+    for (Map.Entry<String, Object> message : messages.entrySet()) {
       revoking = revoking % SERVERS + 1;
-      permit(revoking, BOTH);
-      permit(revoking, NOBODY_ELSE);
+      ann.permit(revoking, note, BOTH);
+      ann.permit(revoking, note, NOBODY_ELSE);
       for (int server : others(revoking)) {
         Browser browser = browsers.get(server - 1);
         int before = browser.heard("AUTH_INFO").size();
@@ -169,23 +162,15 @@ public class RevocationCases {
         "%sample echo treasure", ann.paragraphOf(3, note, paragraph).get("text").getAsString());
   }
 
-  private static JsonObject data(String... namesAndValues) {
-    JsonObject data = new JsonObject();
-    for (int i = 0; i < namesAndValues.length; i += 2) {
-      data.addProperty(namesAndValues[i], namesAndValues[i + 1]);
-    }
-    return data;
-  }
-
   @Test
   public void noListContainsTheNoteRightAfterARevocation() throws Exception {
     try (Browser browser = Browser.connect(bob, 1)) {
       for (int revoking = 1; revoking <= SERVERS; revoking++) {
-        permit(revoking, BOTH);
+        ann.permit(revoking, note, BOTH);
         for (int server = 1; server <= SERVERS; server++) {
           assertTrue(listed(server));
         }
-        permit(revoking, NOBODY_ELSE);
+        ann.permit(revoking, note, NOBODY_ELSE);
         for (int server : others(revoking)) {
           assertFalse("listed on " + server, listed(server));
         }
@@ -204,14 +189,14 @@ public class RevocationCases {
 
   @Test
   public void searchDoesNotFindTheNoteRightAfterARevocation() throws Exception {
-    permit(2, BOTH);
+    ann.permit(2, note, BOTH);
     // The name of the note contains the number.
     String search = "/notebook/search?q=" + number;
     cluster.await("the search result", () -> found(search), found -> found.contains(note));
     for (int revoking = 2; revoking <= SERVERS; revoking++) {
-      permit(revoking, BOTH);
+      ann.permit(revoking, note, BOTH);
       assertTrue(found(search).contains(note));
-      permit(revoking, NOBODY_ELSE);
+      ann.permit(revoking, note, NOBODY_ELSE);
       assertFalse(found(search).contains(note));
     }
   }
@@ -235,14 +220,14 @@ public class RevocationCases {
 
   @Test
   public void resumedServerAppliesARevocationMadeDuringItsPause() throws Exception {
-    permit(3, BOTH);
+    ann.permit(3, note, BOTH);
     assertEquals(200, bob.call(3, "GET", "/notebook/" + note, null).statusCode());
     long paused = ann.pid(3);
     BadLuckCases.signal("STOP", paused);
     List<Future<HttpResponse<String>>> answers = new ArrayList<>();
     try {
       // Server 1 owns the note, so the pause of server 3 does not change the owner.
-      permit(1, NOBODY_ELSE);
+      ann.permit(1, note, NOBODY_ELSE);
       for (String path : List.of("/notebook/" + note, "/notebook/export/" + note, "/notebook")) {
         answers.add(threads.submit(() -> bob.call(3, "GET", path, null)));
       }
@@ -258,7 +243,7 @@ public class RevocationCases {
 
   @Test
   public void serverWithoutMajorityDeniesAllAccess() throws Exception {
-    permit(1, BOTH);
+    ann.permit(1, note, BOTH);
     List<Long> paused = List.of(ann.pid(2), ann.pid(3));
     for (long pid : paused) {
       BadLuckCases.signal("STOP", pid);
@@ -281,9 +266,6 @@ public class RevocationCases {
       }
     }
     ann.awaitOnline(SERVERS);
-    cluster.await(
-        "server 1 serves the note again",
-        () -> bob.call(1, "GET", "/notebook/" + note, null).statusCode(),
-        status -> status == 200);
+    bob.awaitCode(200, 1, "GET", "/notebook/" + note, null);
   }
 }

@@ -12,13 +12,10 @@ import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -82,8 +79,7 @@ public class RunReportsCases {
   }
 
   private static Path file(String name, String text) throws IOException {
-    Path file = Files.writeString(FOLDER.newFile(name).toPath(), text);
-    return Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+    return Secrets.write(FOLDER.newFile(name).toPath(), text);
   }
 
   private static JsonObject json(String text) {
@@ -112,20 +108,14 @@ public class RunReportsCases {
 
   private static void letEveRead(String note) throws Exception {
     List<String> owner = List.of("bob");
-    bob.put(
-        1,
-        "/notebook/" + note + "/permissions",
-        Map.of("owners", owner, "writers", owner, "runners", owner, "readers", List.of("eve")));
+    bob.permit(1, note, owner, owner, List.of("eve"));
   }
 
   /** Returns the sum of all servers. */
   private static double metric(String name) throws IOException, InterruptedException {
     double sum = 0;
     for (int server = 1; server <= SERVERS; server++) {
-      HttpRequest request =
-          HttpRequest.newBuilder(URI.create(cluster.url(server) + "/metrics")).build();
-      String all =
-          HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString()).body();
+      String all = cluster.metrics(server);
       String line =
           all.lines()
               .filter(each -> each.startsWith("zeppelin_cluster_" + name))
@@ -180,7 +170,7 @@ public class RunReportsCases {
         all -> all.get(0).equals(all.get(1)) && all.get(2).equals(all.get(3)));
     assertEquals("/night", text(awaitPost(note, "failed"), "path"));
     assertEquals(failure.get("error"), awaitPost(note, "failed").get("error"));
-    cluster.await("the schedule", () -> runsOf(note), runs -> runs.toString().contains(NEVER));
+    cluster.awaitText("the schedule", () -> runsOf(note), NEVER);
     assertEquals(SERVERS, metric("failing_schedules{outcome=\"failed\""), 0);
     assertFalse(cluster.log(1).contains("s3cret") || cluster.log(2).contains("s3cret"));
   }
@@ -223,7 +213,7 @@ public class RunReportsCases {
   }
 
   private static String health() throws IOException, InterruptedException {
-    return eve.get(2, "/cluster/status").getAsJsonObject().get("health").toString();
+    return eve.findings(2);
   }
 
   private static void assertContains(String text, String part) {
@@ -397,7 +387,7 @@ public class RunReportsCases {
             .redirectError(err.toFile())
             .start();
     try {
-      cluster.await("progress", () -> Files.readString(err), said -> said.contains("running"));
+      cluster.awaitText("progress", () -> Files.readString(err), "running");
       String run = text(runsOf(note).getAsJsonArray("running").get(0).getAsJsonObject(), "id");
       List<String> paragraphs = bob.paragraphIds(1, note);
       cluster.await(

@@ -2,7 +2,6 @@
 package org.apache.zeppelin.clustering.real;
 
 import com.google.gson.Gson;
-import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -43,9 +42,8 @@ final class RunStarts {
    * @param paragraphs each with its {@code id}, and its text as {@code paragraph}
    */
   static void runAll(Browser browser, String noteId, List<Map<String, String>> paragraphs) {
-    JsonObject data = new JsonObject();
-    data.addProperty("noteId", noteId);
-    data.addProperty("paragraphs", new Gson().toJson(paragraphs));
-    browser.say("RUN_ALL_PARAGRAPHS", data);
+    browser.say(
+        "RUN_ALL_PARAGRAPHS",
+        Map.of("noteId", noteId, "paragraphs", new Gson().toJson(paragraphs)));
   }
 }

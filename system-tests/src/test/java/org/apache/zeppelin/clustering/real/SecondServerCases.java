@@ -67,10 +67,7 @@ public class SecondServerCases {
 
   @Test
   public void aServerWithoutAScheduleShowsTheLastBackupOfTheCluster() throws Exception {
-    cluster.await(
-        "the backup of server 1",
-        () -> cluster.get(1, "/cluster/status").toString(),
-        own -> own.contains("The last good backup of"));
+    cluster.awaitBody(1, "/cluster/status", "The last good backup of");
     // A server that has added a note has applied all earlier changes.
     cluster.note(2, "later");
     String status = cluster.get(2, "/cluster/status").toString();

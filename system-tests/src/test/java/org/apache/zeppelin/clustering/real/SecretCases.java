@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import org.apache.zeppelin.clustering.security.ClusterTls;
 import org.apache.zeppelin.clustering.security.SecuritySettings;
 import org.junit.ClassRule;
@@ -50,10 +49,10 @@ public class SecretCases {
     Files.writeString(site, Files.readString(site).replace(usual, secret(OTHER).toString()));
     ann.script("start", "3");
 
-    ann.await(
+    ann.awaitText(
         "the rejected server logs the reason",
         () -> ann.log(3),
-        log -> log.contains("do not accept each other's certificates"));
+        "do not accept each other's certificates");
     ann.await(
         "the end of its lease",
         () -> ann.server(1, 3).get("state").getAsString(),
@@ -75,7 +74,6 @@ public class SecretCases {
 
   /** Creates a file with the secret that only its owner can read. */
   private static Path secret(String secret) throws IOException {
-    Path file = Files.writeString(FOLDER.newFile().toPath(), secret);
-    return Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+    return Secrets.write(FOLDER.newFile().toPath(), secret);
   }
 }

@@ -7,11 +7,12 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Checks that files and responses contain no secrets. */
+/** Writes secrets, and checks that other files and responses contain none. */
 final class Secrets {
 
   private Secrets() {}
@@ -31,5 +32,11 @@ final class Secrets {
           at < 0 ? "" : all.substring(Math.max(0, at - 200), Math.min(all.length(), at + 100));
       assertEquals(each + " is in " + where, "", around);
     }
+  }
+
+  /** Writes a file that only its owner can read. */
+  static Path write(Path file, String text) throws IOException {
+    Files.writeString(file, text);
+    return Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
   }
 }

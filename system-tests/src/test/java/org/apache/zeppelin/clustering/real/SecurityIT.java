@@ -11,7 +11,6 @@ import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -81,8 +80,7 @@ public class SecurityIT {
           certify(ours, "localhost", "elsewhere.example.com");
           Files.writeString(shiro, AuditCases.shiro());
           Path url = files.newFile("url").toPath();
-          Files.writeString(url, "http://127.0.0.1:" + FreePorts.one() + "/s3cret\n");
-          Files.setPosixFilePermissions(url, PosixFilePermissions.fromString("rw-------"));
+          Secrets.write(url, "http://127.0.0.1:" + FreePorts.one() + "/s3cret\n");
           return List.of(
               "--set", "zeppelin.cluster.runs.webhook.url.file=" + url,
               "--set", Settings.TLS_CERTIFICATE.key() + "=" + ours.resolve("localhost.pem"),

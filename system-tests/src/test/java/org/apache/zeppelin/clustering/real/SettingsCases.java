@@ -84,8 +84,7 @@ public class SettingsCases {
 
     assertEquals("none", cluster.run(1, SHOW).success());
 
-    cluster.changeSetting(
-        3, "made", setting -> ZeppelinClient.setProperty(setting, "colour", "green"));
+    cluster.changeProperty(3, "made", "colour", "green");
     for (int server = 1; server <= SERVERS; server++) {
       await(server, "made", setting -> propertyOf(setting, "colour").equals("green"));
       assertEquals("green", cluster.run(server, SHOW).success());
@@ -123,10 +122,7 @@ public class SettingsCases {
             () -> {
               for (int round = 1; round <= 5; round++) {
                 String value = "round " + round;
-                cluster.changeSetting(
-                    asked,
-                    names.get(asked - 1),
-                    setting -> ZeppelinClient.setProperty(setting, "round", value));
+                cluster.changeProperty(asked, names.get(asked - 1), "round", value);
               }
               return null;
             });
@@ -157,11 +153,7 @@ public class SettingsCases {
   }
 
   private void awaitRepository(String id, boolean there) throws Exception {
-    for (int server = 1; server <= SERVERS; server++) {
-      int asked = server;
-      cluster.await(
-          id + " on server " + server, () -> hasRepository(asked, id), has -> has == there);
-    }
+    cluster.awaitOnEach(SERVERS, id, server -> hasRepository(server, id), has -> has == there);
   }
 
   @Test

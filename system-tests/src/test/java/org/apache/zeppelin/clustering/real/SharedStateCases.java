@@ -37,17 +37,9 @@ public class SharedStateCases {
 
   private final RealCluster cluster = SHARED.cluster();
 
-  private static JsonObject data(String... pairs) {
-    JsonObject data = new JsonObject();
-    for (int i = 0; i < pairs.length; i += 2) {
-      data.addProperty(pairs[i], pairs[i + 1]);
-    }
-    return data;
-  }
-
   private JsonArray commit(Browser browser, String note, String message) throws Exception {
     int before = browser.heard("LIST_REVISION_HISTORY").size();
-    browser.say("CHECKPOINT_NOTE", data("noteId", note, "commitMessage", message));
+    browser.say("CHECKPOINT_NOTE", Map.of("noteId", note, "commitMessage", message));
     cluster.await(
         "revision " + message,
         () -> browser.heard("LIST_REVISION_HISTORY").size(),
@@ -76,14 +68,14 @@ public class SharedStateCases {
       cluster.put(1, "/notebook/" + looked + "/paragraph/" + first, Map.of("text", "%md new"));
       cluster.put(2, "/notebook/" + edited + "/paragraph/" + second, Map.of("text", "%md new"));
       Path file = file(edited);
-      cluster.await("the edit", () -> Files.readString(file), text -> text.contains("%md new"));
+      cluster.awaitText("the edit", () -> Files.readString(file), "%md new");
 
       AtomicBoolean done = new AtomicBoolean();
       FutureTask<Integer> readsWithoutTheEdit = new FutureTask<>(() -> read(file, done));
       new Thread(readsWithoutTheEdit).start();
       try {
         for (int look = 1; look <= 10; look++) {
-          one.say("NOTE_REVISION", data("noteId", looked, "revisionId", revision));
+          one.say("NOTE_REVISION", Map.of("noteId", looked, "revisionId", revision));
           int wanted = look;
           cluster.await(
               "revision", () -> one.heard("NOTE_REVISION").size(), count -> count == wanted);
@@ -117,7 +109,7 @@ public class SharedStateCases {
         for (int i = 0; i < SERVERS; i++) {
           browsers
               .get(i)
-              .say("CHECKPOINT_NOTE", data("noteId", notes.get(i), "commitMessage", "" + round));
+              .say("CHECKPOINT_NOTE", Map.of("noteId", notes.get(i), "commitMessage", "" + round));
         }
         int wanted = round;
         for (Browser browser : browsers) {
@@ -160,10 +152,7 @@ public class SharedStateCases {
   }
 
   private void awaitEnabled(String... names) throws Exception {
-    for (int server = 1; server <= SERVERS; server++) {
-      int asked = server;
-      cluster.await("packages on server " + server, () -> enabled(asked), List.of(names)::equals);
-    }
+    cluster.awaitOnEach(SERVERS, "packages", server -> enabled(server), List.of(names)::equals);
   }
 
   private void helium(int server, String path, String body) throws Exception {
@@ -183,10 +172,10 @@ public class SharedStateCases {
     awaitEnabled("clock");
     for (int server = 1; server <= SERVERS; server++) {
       int asked = server;
-      cluster.await(
+      cluster.awaitText(
           "Helium configuration on server " + server,
           () -> cluster.raw(asked, "/helium/config"),
-          all -> all.contains("\"zone\":\"UTC\""));
+          "\"zone\":\"UTC\"");
     }
   }
 

@@ -6,6 +6,7 @@ import static org.junit.Assert.assertEquals;
 import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.After;
 import org.junit.BeforeClass;
@@ -39,11 +40,7 @@ public class SharedValuesCases {
     apart.getAsJsonObject("option").addProperty("perNote", "isolated");
     cluster.post(1, "/interpreter/setting", apart);
     for (int server = 1; server <= SERVERS; server++) {
-      int asked = server;
-      cluster.await(
-          "the setting on server " + server,
-          () -> cluster.get(asked, "/interpreter/setting").toString(),
-          settings -> settings.contains("\"apart\""));
+      cluster.awaitBody(server, "/interpreter/setting", "\"apart\"");
     }
   }
 
@@ -127,10 +124,10 @@ public class SharedValuesCases {
     runIn(1, note, "%sample bind taste sweet");
     for (int server = 1; server <= 2; server++) {
       int owner = server;
-      cluster.await(
+      cluster.awaitText(
           "server " + server + " releases the note",
           () -> cluster.log(owner),
-          log -> log.contains("Note released note=" + note));
+          "Note released note=" + note);
       cluster.await(
           "the note has no owner",
           () -> cluster.get(1, "/cluster/notes").toString(),
@@ -183,20 +180,18 @@ public class SharedValuesCases {
   public void noteWithoutAnOwnerCanBeRunFromAnotherNote() throws Exception {
     String called = cluster.note(2, "called");
     String paragraph = cluster.paragraph(2, called, "%sample echo old");
-    JsonObject text = new JsonObject();
-    text.addProperty("text", "%sample echo new");
-    cluster.put(2, "/notebook/" + called + "/paragraph/" + paragraph, text);
-    cluster.await(
-        "server 2 releases the note",
-        () -> cluster.log(2),
-        log -> log.contains("Note released note=" + called));
+    cluster.put(
+        2, "/notebook/" + called + "/paragraph/" + paragraph, Map.of("text", "%sample echo new"));
+    cluster.awaitText(
+        "server 2 releases the note", () -> cluster.log(2), "Note released note=" + called);
     runIn(1, cluster.note(1, "caller"), "%sample run " + called);
     for (int server = SERVERS; server > 0; server--) {
       int asked = server;
-      cluster.await(
+      cluster.awaitText(
           "the result on server " + server,
-          () -> cluster.paragraphOf(asked, called, paragraph).toString(),
-          found -> found.contains("FINISHED") && found.contains("new\\n"));
+          () -> cluster.paragraphOf(asked, called, paragraph),
+          "FINISHED",
+          "new\\n");
     }
   }
 }

@@ -4,8 +4,6 @@ package org.apache.zeppelin.clustering.real;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertTrue;
 
-import com.google.gson.Gson;
-import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -108,10 +106,6 @@ public class ShortParagraphsCases {
     return counts[counts.length / 2];
   }
 
-  private static JsonObject json(Map<String, Object> data) {
-    return new Gson().toJsonTree(data).getAsJsonObject();
-  }
-
   private void awaitReceipt(Browser page, String outcome) throws Exception {
     cluster.await(
         "receipt " + outcome + " " + number,
@@ -132,7 +126,7 @@ public class ShortParagraphsCases {
   private void transmit(Browser page, String op, String id, String text) throws Exception {
     page.say(
         op,
-        json(Map.of("id", id, "paragraph", text, "config", Map.of(), "params", Map.of())),
+        Map.of("id", id, "paragraph", text, "config", Map.of(), "params", Map.of()),
         "change " + name + " " + round + " " + ++number);
     awaitReceipt(page, "saved");
   }
@@ -140,7 +134,7 @@ public class ShortParagraphsCases {
   private Browser open(String note) throws Exception {
     Browser page = Browser.connect(cluster, 1);
     round = ++number;
-    page.say("GET_NOTE", json(Map.of("id", note)), "open " + name + " " + round + " " + number);
+    page.say("GET_NOTE", Map.of("id", note), "open " + name + " " + round + " " + number);
     awaitReceipt(page, "done");
     return page;
   }

@@ -5,7 +5,6 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertNotEquals;
 
 import com.google.gson.JsonObject;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -31,11 +30,6 @@ public class SparkCases {
   @ClassRule public static final SharedServers SHARED = UnequalServers.THREE;
 
   private final RealCluster cluster = SHARED.cluster();
-
-  private String status(int server, String note, String paragraph)
-      throws IOException, InterruptedException {
-    return cluster.paragraphOf(server, note, paragraph).get("status").getAsString();
-  }
 
   private static String text(JsonObject paragraph) {
     JsonObject results = paragraph.getAsJsonObject("results");
@@ -67,9 +61,9 @@ public class SparkCases {
     } finally {
       browser.close();
     }
-    cluster.await("the run", () -> status(third, note, paragraph), "RUNNING"::equals);
+    cluster.awaitStatus(third, note, paragraph, "RUNNING");
     cluster.script("kill", String.valueOf(manager));
-    cluster.await("end of the query", () -> status(third, note, paragraph), "FINISHED"::equals);
+    cluster.awaitStatus(third, note, paragraph, "FINISHED");
     List<String> ids =
         text(cluster.paragraphOf(third, note, paragraph))
             .lines()
@@ -97,10 +91,10 @@ public class SparkCases {
   private void drainDuringAStreamingQuery(String id, int other) throws Exception {
     cluster.run(other, "%spark stream sales").success();
     CommandLine.run(cluster, other, "drain", id, "--processes", "restart");
-    cluster.await(
+    cluster.awaitText(
         "the name of the query",
         () -> CommandLine.run(cluster, other, "servers"),
-        said -> said.contains("waiting for spark-shared_process (streaming queries: sales)"));
+        "waiting for spark-shared_process (streaming queries: sales)");
     cluster.await(
         "a waiting driver below the default of idle.cpu.percent",
         () -> cluster.statusOfProcess("spark"),

@@ -2,10 +2,7 @@
 package org.apache.zeppelin.clustering.real;
 
 import static org.junit.Assert.assertEquals;
-import static org.junit.Assume.assumeTrue;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
@@ -17,11 +14,7 @@ public class SparkLinksIT {
 
   @Test
   public void linksGoOnAfterADrainAndACrashOfTheManager() throws Exception {
-    assumeTrue("needs SPARK_HOME", System.getenv("SPARK_HOME") != null);
-    assumeTrue(
-        "needs -Dcluster.zeppelin=DIR with the interpreter spark",
-        Files.isDirectory(
-            Path.of(System.getProperty("cluster.zeppelin", ""), "interpreter/spark")));
+    LocalProgram.requireSpark();
     try (RealCluster cluster =
         Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
             .up(folder.newFolder().toPath(), 3)) {
@@ -58,9 +51,9 @@ public class SparkLinksIT {
     String note = cluster.note(server, name, "%spark sc.range(0, 10).count");
     String id = cluster.paragraphIds(server, note).get(0);
     cluster.run(server, note, id).success();
-    cluster.await(
+    cluster.awaitText(
         "the link",
         () -> String.valueOf(cluster.paragraphOf(server, note, id).get("runtimeInfos")),
-        infos -> infos.contains("/jobs/job?id="));
+        "/jobs/job?id=");
   }
 }

@@ -5,7 +5,6 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertTrue;
 import static org.junit.Assume.assumeTrue;
 
-import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -72,10 +71,6 @@ public class StartedCodeIT {
     repairs.add(() -> cluster.end(fault, server));
     cluster.begin(fault, server);
     cluster.awaitLoss(server);
-  }
-
-  private static JsonObject json(Map<String, ?> data) {
-    return new Gson().toJsonTree(data).getAsJsonObject();
   }
 
   /** A note whose first paragraph waits until {@link #release}. */
@@ -262,20 +257,14 @@ public class StartedCodeIT {
     String id = note.ids.get(0);
     cluster.begin(EffectCluster.Fault.UNPLUG, 3);
     try {
-      ann.await(
-          "the silence",
-          () -> ann.paragraphOf(1, note.id, id).toString(),
-          it -> it.contains("Waiting for machine"));
+      ann.awaitText("the silence", () -> ann.paragraphOf(1, note.id, id), "Waiting for machine");
       errors.checkSucceeds(
           () ->
               EffectCluster.confirmed(ann, "DELETE", "/notebook/job/" + note.id + "/" + id, null));
     } finally {
       cluster.end(EffectCluster.Fault.UNPLUG, 3);
     }
-    ann.await(
-        "the end of the code",
-        () -> ann.paragraphOf(1, note.id, id).get("status").getAsString(),
-        "ABORT"::equals);
+    ann.awaitStatus(1, note.id, id, "ABORT");
     assertTrue(ann.paragraphOf(1, note.id, id).toString().contains("SIGTERM"));
     assertEquals(List.of("start 0 started ann form default"), note.effects());
   }
@@ -361,12 +350,8 @@ public class StartedCodeIT {
 
     Note personal = new Note("personal", QUEUE);
     try (Browser browser = Browser.open(ann, OWNER, personal.id)) {
-      browser.say(
-          "UPDATE_PERSONALIZED_MODE", json(Map.of("id", personal.id, "personalized", "true")));
-      ann.await(
-          "personalised mode",
-          () -> browser.heard("NOTE").toString(),
-          notes -> notes.contains("\"personalizedMode\":\"true\""));
+      browser.say("UPDATE_PERSONALIZED_MODE", Map.of("id", personal.id, "personalized", "true"));
+      browser.awaitHeard("NOTE", "\"personalizedMode\":\"true\"");
     }
     personal.post(cluster.bob, 0, "his");
     personal.edit(0);
@@ -397,8 +382,7 @@ public class StartedCodeIT {
     for (String id : pressed.ids) {
       errors.checkSucceeds(
           () -> {
-            assertEquals(
-                "FINISHED", ann.paragraphOf(1, pressed.id, id).get("status").getAsString());
+            assertEquals("FINISHED", ann.statusOf(1, pressed.id, id));
             return null;
           });
     }
@@ -407,10 +391,7 @@ public class StartedCodeIT {
   private static void queueAndDeny(Note note) throws Exception {
     note.post(cluster.bob, 0, "form");
     List<String> only = List.of("ann");
-    ann.put(
-        1,
-        "/notebook/" + note.id + "/permissions",
-        Map.of("owners", only, "writers", only, "runners", only, "readers", only));
+    ann.permit(1, note.id, only);
   }
 
   private static Void assertDenied(Note note) throws Exception {

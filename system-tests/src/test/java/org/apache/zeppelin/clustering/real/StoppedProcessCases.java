@@ -57,7 +57,7 @@ public class StoppedProcessCases {
     cluster.put(3, "/interpreter/setting/restart/" + SETTING, null);
     assertToldOnce(notes, "restarted");
 
-    cluster.changeSetting(3, SETTING, it -> RealCluster.setProperty(it, "changed", "yes"));
+    cluster.changeProperty(3, SETTING, "changed", "yes");
     assertToldOnce(notes, "setting was changed");
 
     JsonObject killed = cluster.process(1, SETTING);
@@ -75,10 +75,7 @@ public class StoppedProcessCases {
   }
 
   private static void assertToldOnce(List<String> notes, String cause) throws Exception {
-    for (int server = 1; server <= SERVERS; server++) {
-      int asked = server;
-      cluster.await("the process is removed", () -> cluster.processes(asked), List::isEmpty);
-    }
+    cluster.awaitOnEach(SERVERS, "the process is removed", cluster::processes, List::isEmpty);
     for (String note : notes) {
       assertEquals("hi", echo(note).success());
       String failing = cluster.paragraph(3, note, "%sample get missing");
@@ -103,10 +100,7 @@ public class StoppedProcessCases {
     assertNotEquals(before, after);
     try (Browser page = Browser.open(cluster, 2, note)) {
       assertEquals("hi", echo(note).success());
-      cluster.await(
-          "the notice",
-          () -> page.heard("NOTICE").toString(),
-          all -> all.contains("was restarted"));
+      page.awaitHeard("NOTICE", "was restarted");
     }
     assertEquals(after, cluster.run(1, "%sample pid").success());
     assertEquals(1, SHARED.liveProcesses("sample-shared_process"));
@@ -167,10 +161,7 @@ public class StoppedProcessCases {
       String text = "%sample append " + file + " " + line + "\necho " + line;
       String id = cluster.paragraph(server, note, text);
       cluster.start(server, note, id);
-      cluster.await(
-          "the end of a run",
-          () -> cluster.paragraphOf(server, note, id),
-          p -> p.get("status").getAsString().matches("FINISHED|ERROR|ABORT"));
+      cluster.awaitStatus(server, note, id, "FINISHED|ERROR|ABORT");
       // Zeppelin writes the result before the status, without a lock. The run can end in between.
       JsonObject run = cluster.paragraphOf(server, note, id);
       String status = run.get("status").getAsString();

@@ -140,10 +140,10 @@ public class SurroundingsCases {
           answer -> answer.startsWith("200"));
     }
     String note = cluster.note(1, "elsewhere", "%md owned by another server");
-    cluster.await(
+    cluster.awaitText(
         "a forwarded call",
         () -> get(url + "/api/notebook/" + note).body(),
-        body -> body.contains("owned by another server"));
+        "owned by another server");
     assertContains(get(url + "/api/cluster/console/").body(), "main.js");
     assertContains(get(url + "/api/cluster/status").body(), "\"majority\":true");
     assertContains(get(url + "/metrics").body(), "zeppelin_cluster_");
@@ -215,10 +215,10 @@ public class SurroundingsCases {
                         .replace("uri /health", "uri /team/zeppelin/health")
                         .replace(authority, certificate.toString()))) {
       for (Balancer balancer : List.of(nginx, haproxy)) {
-        cluster.await(
+        cluster.awaitText(
             "an answer through " + balancer.url(),
             () -> get(balancer.url() + "/team/zeppelin/api/cluster/status").body(),
-            body -> body.contains("\"server\":\"" + id(3) + "\""));
+            "\"server\":\"" + id(3) + "\"");
       }
     }
   }
@@ -253,10 +253,7 @@ public class SurroundingsCases {
     cluster.delete(1, "/cluster/servers/" + id(3) + "/drain");
 
     String move = "/cluster/processes/sample-shared_process/move";
-    cluster.await(
-        "server 3 as the manager",
-        () -> cluster.call(1, "POST", move, Map.of("server", id(3))).statusCode(),
-        status -> status == 200);
+    cluster.awaitCode(200, 1, "POST", move, Map.of("server", id(3)));
     Files.delete(keys);
     assertContains(assertThrows(IOException.class, () -> execStop(3)).getMessage(), url);
     cluster.script("stop", "3");
@@ -295,7 +292,9 @@ public class SurroundingsCases {
     command.add("JAVA_TOOL_OPTIONS=" + RealCluster.FAST_START + " -Djdk.net.hosts.file=" + hosts);
     for (String word : dropIn("ExecStop").replaceAll("^-| \\$AT_SHUTDOWN", "").split(" ", -1)) {
       command.add(
-          word.equals("/opt/zeppelin") ? home() : word.replace("/opt/zeppelin-cluster/bin", bin));
+          word.equals("/opt/zeppelin")
+              ? CommandLine.zeppelinHome()
+              : word.replace("/opt/zeppelin-cluster/bin", bin));
     }
     return cluster.execute(command);
   }
@@ -303,10 +302,7 @@ public class SurroundingsCases {
   @Test
   public void runsOfAnotherServerAreCancelledBeforeClose() throws Exception {
     endDuringARun(manager -> cluster.put(manager, "/interpreter/setting/restart/slow", null));
-    endDuringARun(
-        manager ->
-            cluster.changeSetting(
-                manager, "slow", body -> ZeppelinClient.setProperty(body, "colour", "red")));
+    endDuringARun(manager -> cluster.changeProperty(manager, "slow", "colour", "red"));
     String stop = "/cluster/processes/slow-shared_process/stop";
     assertContains(
         endDuringARun(manager -> cluster.post(manager, stop, null)),
@@ -362,10 +358,7 @@ public class SurroundingsCases {
   }
 
   private static void lead(int server) throws Exception {
-    cluster.await(
-        "server " + server + " as the leader",
-        () -> cluster.call(1, "POST", "/cluster/leader", Map.of("server", id(server))),
-        answer -> answer.statusCode() == 200);
+    cluster.awaitCode(200, 1, "POST", "/cluster/leader", Map.of("server", id(server)));
   }
 
   private static void awaitThird(String state) throws Exception {
@@ -424,13 +417,8 @@ public class SurroundingsCases {
     command.addAll(List.of(RealCluster.FAST_START.split(" ")));
     command.addAll(List.of("-jar", System.getProperty("cluster.jar")));
     command.addAll(List.of(arguments));
-    command.add(home());
+    command.add(CommandLine.zeppelinHome());
     return cluster.execute(command);
-  }
-
-  private static String home() {
-    String release = System.getProperty("cluster.zeppelin", "");
-    return release.isEmpty() ? System.getProperty("zeppelin.home") : release;
   }
 
   private static String tool(String name) {

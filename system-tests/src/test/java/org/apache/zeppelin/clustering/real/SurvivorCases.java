@@ -36,7 +36,7 @@ public class SurvivorCases {
   public void aSurvivorThatWasBehindMakesNoNotePublic() throws Exception {
     String known = SHARED.ann().note(1, "known");
     Path permissions = dir.resolve("n1/conf/notebook-authorization.json");
-    cluster.await("Zeppelin's file", () -> Files.readString(permissions), t -> t.contains(known));
+    cluster.awaitText("Zeppelin's file", () -> Files.readString(permissions), known);
     String[] recover = {"recover", dir.resolve("n1/raft").toString(), "--members", cluster.id(1)};
     assertTrue(CommandLine.at(dir, 1, 2, recover).contains("Stop it"));
     cluster.script("stop", "1");

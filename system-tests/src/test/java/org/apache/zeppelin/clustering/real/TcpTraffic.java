@@ -2,13 +2,13 @@
 package org.apache.zeppelin.clustering.real;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.chaos.Shell;
 
 /**
  * Counts what TCP connections receive, with {@code ss}. Linux only. A connection that was closed
@@ -61,11 +61,7 @@ final class TcpTraffic {
 
   /** Reads the counters of the open connections. */
   void sample() throws IOException, InterruptedException {
-    Process ss = new ProcessBuilder(command).redirectErrorStream(true).start();
-    String output = new String(ss.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    if (ss.waitFor() != 0) {
-      throw new IOException(String.join(" ", command) + ": " + output);
-    }
+    String output = Shell.run(command.toArray(new String[0]));
     for (String line : output.split("\n")) {
       Matcher socket = SOCKET.matcher(line);
       if (line.contains(part) && socket.find()) {

@@ -56,10 +56,7 @@ public class TokenCases {
     String paragraph = ann.paragraph(1, note, "%sample echo meow");
     List<String> own = List.of("ann");
     List<String> role = List.of("role2");
-    ann.put(
-        1,
-        "/notebook/" + note + "/permissions",
-        Map.of("owners", own, "writers", own, "runners", role, "readers", role));
+    ann.permit(1, note, own, role, role);
     Bearer token = Bearer.of(bob);
     Bearer admin = Bearer.of(dan);
     for (int server = 1; server <= SERVERS; server++) {
@@ -67,7 +64,7 @@ public class TokenCases {
       String result = token.send("POST", url, "/notebook/run/" + note + "/" + paragraph, "").body();
       assertTrue(result, result.contains("SUCCESS") && result.contains("meow"));
       expect(200, token.send("POST", url, "/notebook/job/" + note + "?blocking=true", ""));
-      assertEquals("FINISHED", ann.paragraphOf(1, note, paragraph).get("status").getAsString());
+      assertEquals("FINISHED", ann.statusOf(1, note, paragraph));
       expect(403, token.send("DELETE", url, "/notebook/" + note, ""));
       assertEquals(403, token.status(url, "/notebook/" + hidden));
       assertEquals(403, token.status(url, "/cluster/servers"));

@@ -44,10 +44,10 @@ final class TrialSchedule {
 
   /** Removes the schedule, and returns a batch for each time at which it was due. */
   List<Batch> end() throws IOException, InterruptedException {
-    client.await(
+    client.awaitText(
         "a scheduled run that succeeds",
-        () -> EffectCluster.history(client, note).toString(),
-        runs -> runs.contains("\"succeeded\""));
+        () -> EffectCluster.history(client, note),
+        "\"succeeded\"");
     long period = TimeUnit.SECONDS.toMillis(PERIOD_SECONDS);
     // The removal can overtake the last firing.
     long until = System.currentTimeMillis() - period;

@@ -76,10 +76,10 @@ public class TwoStoragesCases {
       assertTrue(Files.readString(file("", note)).contains("%md first"));
       cluster.put(1, path, Map.of("text", "%md second"));
       for (String suffix : new String[] {"", SecondFolder.SUFFIX}) {
-        cluster.await(
+        cluster.awaitText(
             "the edit in notebook" + suffix,
             () -> Files.readString(file(suffix, note)),
-            text -> text.contains("%md second"));
+            "%md second");
       }
       assertEquals("%md second", cluster.get(2, path).getAsJsonObject().get("text").getAsString());
       assertTrue(browser.heard("ERROR_INFO").isEmpty());
@@ -94,13 +94,11 @@ public class TwoStoragesCases {
     String text = Files.readString(model).replace(note, copy).replace("model-", "copy-");
     Files.writeString(folder(SecondFolder.SUFFIX).resolve("copy_" + copy + ".zpln"), text);
     reloadNotes(2);
-    for (int server = 1; server <= SERVERS; server++) {
-      int asked = server;
-      cluster.await(
-          "the note on server " + server,
-          () -> cluster.raw(asked, "/notebook/" + copy),
-          answer -> answer.startsWith("200") && answer.contains("%md copied"));
-    }
+    cluster.awaitOnEach(
+        SERVERS,
+        "the note",
+        server -> cluster.raw(server, "/notebook/" + copy),
+        answer -> answer.startsWith("200") && answer.contains("%md copied"));
     assertTrue(Files.readString(file("", copy)).contains("%md copied"));
   }
 
@@ -113,9 +111,8 @@ public class TwoStoragesCases {
       List<Callable<String>> clicks = new ArrayList<>();
       for (int i = 0; i < STUDENTS; i++) {
         int server = 1 + i % SERVERS;
-        JsonObject name = new JsonObject();
-        name.addProperty("name", SecondFolder.SLOW + i);
-        name.addProperty("notePath", "/" + SecondFolder.SLOW + i);
+        Map<String, String> name =
+            Map.of("name", SecondFolder.SLOW + i, "notePath", "/" + SecondFolder.SLOW + i);
         clicks.add(() -> cluster.post(server, "/notebook/" + lesson, name).getAsString());
       }
       for (Future<String> clone : students.invokeAll(clicks)) {
@@ -125,12 +122,10 @@ public class TwoStoragesCases {
       students.shutdownNow();
     }
     assertEquals(STUDENTS, clones.size());
-    for (int server = 1; server <= SERVERS; server++) {
-      int asked = server;
-      cluster.await(
-          "all clones in the list of server " + server,
-          () -> cluster.get(asked, "/notebook").toString(),
-          list -> clones.stream().allMatch(list::contains));
-    }
+    cluster.awaitOnEach(
+        SERVERS,
+        "all clones in the list",
+        server -> cluster.get(server, "/notebook").toString(),
+        list -> clones.stream().allMatch(list::contains));
   }
 }

@@ -391,9 +391,7 @@ public class TypingIT {
     typist.awaitNotice(typist.typed());
     typist.awaitHeartbeats(2);
     assertEquals(String.format(Typist.FORM, "", ""), office.savedText(1, typist));
-    assertEquals(
-        "READY",
-        cluster.paragraphOf(1, typist.note, typist.paragraphs.get(1)).get("status").getAsString());
+    assertEquals("READY", cluster.statusOf(1, typist.note, typist.paragraphs.get(1)));
   }
 
   @Test

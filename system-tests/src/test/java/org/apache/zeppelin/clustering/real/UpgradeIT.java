@@ -57,10 +57,7 @@ public class UpgradeIT {
       String warmNote = bob.note(1, "warm", "%warm pid");
       Browser browser = Browser.open(bob, 1, warmNote);
       try (browser) {
-        ann.await(
-            "a warm process",
-            () -> cluster.log(1),
-            log -> log.contains("Process is warm group=warm-"));
+        ann.awaitText("a warm process", () -> cluster.log(1), "Process is warm group=warm-");
       }
       String warmPid = ann.process(1, "warm").get("pid").getAsString();
 
@@ -112,7 +109,7 @@ public class UpgradeIT {
   private void drain(int server) throws Exception {
     String id = ann.server(1, server).get("id").getAsString();
     ann.post(1, "/cluster/servers/" + id + "/drain", Map.of("processes", "stay"));
-    ann.await("the drain", () -> ann.log(server), log -> log.contains("Drain complete"));
+    ann.awaitText("the drain", () -> ann.log(server), "Drain complete");
   }
 
   private void assertProcessesKept(String pid) throws Exception {

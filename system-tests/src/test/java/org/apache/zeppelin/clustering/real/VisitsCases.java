@@ -7,6 +7,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -20,12 +21,6 @@ public class VisitsCases {
   @ClassRule public static final StateServers SHARED = StateServers.THREE;
 
   private final RealCluster cluster = SHARED.cluster();
-
-  private static void open(Browser browser, String noteId) {
-    JsonObject note = new JsonObject();
-    note.addProperty("id", noteId);
-    browser.say("GET_NOTE", note);
-  }
 
   private static List<String> shown(Browser browser) {
     return browser.heard("NOTE").stream()
@@ -82,8 +77,8 @@ public class VisitsCases {
     try (Browser owner = Browser.open(cluster, 2, small);
         Browser browser = Browser.connect(cluster, 3)) {
       for (int i = 0; i < 3; i++) {
-        open(browser, large);
-        open(browser, small);
+        browser.say("GET_NOTE", Map.of("id", large));
+        browser.say("GET_NOTE", Map.of("id", small));
         awaitLast(browser, small);
         // The owner sends the large note to server 3 again. By then, its first answer has arrived.
         Browser.open(cluster, 3, large).close();
@@ -104,7 +99,7 @@ public class VisitsCases {
         Browser browser = Browser.connect(cluster, 3)) {
       for (int i = 0; i < 20; i++) {
         for (String note : List.of(first, second, first)) {
-          open(browser, note);
+          browser.say("GET_NOTE", Map.of("id", note));
         }
         awaitHandled(browser);
         owner.commitText(first, paragraph, "%sample echo " + i);
@@ -119,7 +114,7 @@ public class VisitsCases {
     String note = cluster.note(1, "left");
     for (int i = 0; i < 10; i++) {
       Browser browser = Browser.connect(cluster, 2 + i % 2);
-      open(browser, note);
+      browser.say("GET_NOTE", Map.of("id", note));
       browser.close();
     }
     cluster.await(

@@ -100,10 +100,7 @@ public class WarmCases {
         "echo invisible\nappend " + ran + " warm-up");
     String noteId = ann.note(1, "own", "%own append " + ran + " paragraph");
     List<String> both = List.of("ann", "eve");
-    ann.put(
-        1,
-        "/notebook/" + noteId + "/permissions",
-        Map.of("owners", both, "writers", both, "runners", both, "readers", List.of("bob")));
+    ann.permit(1, noteId, both, both, List.of("bob"));
     String configured = ann.note(1, "configured", "%own echo a", "%own.conf\nsize 2");
     RealCluster bob = cluster.as(SERVERS, "bob", "autumn");
     RealCluster eve = cluster.as(SERVERS, "eve", "winter");
@@ -172,10 +169,7 @@ public class WarmCases {
       // Zeppelin keeps the type of a value only if it sends all variables before the first run.
       String paragraph = ann.paragraph(1, noteId, "%slow sleep 500\npid\nbound list");
       browser.bind(noteId, paragraph, "list", List.of("x", "y"));
-      cluster.await(
-          "the variable",
-          () -> ann.get(1, "/notebook/" + noteId).toString(),
-          note -> note.contains("[\"x\",\"y\"]"));
+      ann.awaitBody(1, "/notebook/" + noteId, "[\"x\",\"y\"]");
       assertEquals(pid("slow") + "\n[x, y]", ann.run(2, noteId, paragraph).success());
       awaitLogged("Warm-up stopped group=slow-shared_process", 1);
       assertEquals(List.of(), browser.heard("ERROR_INFO"));
@@ -188,7 +182,7 @@ public class WarmCases {
     String other = ann.note(1, "other", "%changed.conf\nsize 3");
     try (Browser browser = Browser.open(ann, 2, ann.note(1, "changed", "%changed echo a"))) {
       awaitLogged(WARM + "changed-shared_process", 1);
-      ann.changeSetting(1, "changed", setting -> RealCluster.setProperty(setting, "size", "2"));
+      ann.changeProperty(1, "changed", "size", "2");
       awaitLogged(WARM + "changed-shared_process", 2);
       assertEquals(List.of(), browser.heard("ERROR_INFO"));
     }
@@ -291,7 +285,7 @@ public class WarmCases {
       statuses.add(
           cluster.await(
               "the end of the run",
-              () -> ann.paragraphOf(1, noteId, paragraphId).get("status").getAsString(),
+              () -> ann.statusOf(1, noteId, paragraphId),
               status -> status.matches("FINISHED|ERROR|ABORT")));
     }
     return statuses;
@@ -328,8 +322,7 @@ public class WarmCases {
     cluster.await("the run", () -> Files.readAllLines(ran), List.of("done")::equals);
     cluster.await("the end of its process", () -> processes("timed"), List::isEmpty);
 
-    ann.changeSetting(
-        1, "timed", it -> RealCluster.setProperty(it, "zeppelin.cluster.warm.at", "* * * * * ?"));
+    ann.changeProperty(1, "timed", "zeppelin.cluster.warm.at", "* * * * * ?");
     awaitLogged(WARM + "timed-shared_process", 1);
   }
 

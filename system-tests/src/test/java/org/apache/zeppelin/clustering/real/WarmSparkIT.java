@@ -4,7 +4,6 @@ package org.apache.zeppelin.clustering.real;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
-import static org.junit.Assume.assumeTrue;
 
 import com.google.gson.JsonObject;
 import java.io.IOException;
@@ -39,20 +38,13 @@ public class WarmSparkIT {
 
   @Test
   public void aWarmSparkGivesTheSameResults() throws Exception {
-    assumeTrue("needs SPARK_HOME", System.getenv("SPARK_HOME") != null);
-    assumeTrue(
-        "needs -Dcluster.zeppelin=DIR with the interpreter spark",
-        Files.isDirectory(
-            Path.of(System.getProperty("cluster.zeppelin", ""), "interpreter/spark")));
+    LocalProgram.requireSpark();
     Path dir = folder.newFolder().toPath();
     try (RealCluster started =
         Launcher.with(Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
             .up(dir, 2, RealCluster.USUAL_JVMS)) {
       cluster = started;
-      cluster.changeSetting(
-          1,
-          "spark",
-          spark -> RealCluster.setProperty(spark, "spark.sql.warehouse.dir", dir + "/warehouse"));
+      cluster.changeProperty(1, "spark", "spark.sql.warehouse.dir", dir + "/warehouse");
       String text = cluster.note(1, "text", "%md # Title");
       String noteId = cluster.note(1, "spark", PARAGRAPHS.toArray(new String[0]));
 

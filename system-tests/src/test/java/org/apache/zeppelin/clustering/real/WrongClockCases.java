@@ -69,7 +69,7 @@ public class WrongClockCases {
     String noon = schedule(1, "0 0 12 1 1 ? 2098");
     String due = OffsetDateTime.of(2098, 1, 1, 12, 0, 0, 0, EAST).toInstant().toString();
     for (int server : List.of(1, 2)) {
-      ann.await(due, () -> ann.raw(server, "/cluster/runs/" + noon), runs -> runs.contains(due));
+      ann.awaitText(due, () -> ann.raw(server, "/cluster/runs/" + noon), due);
     }
 
     String ofOwner = schedule(1, inHours(0, 1));
@@ -98,7 +98,7 @@ public class WrongClockCases {
     setClock("+0");
     ann.await(
         "the end of the warning",
-        () -> ann.get(1, "/cluster/status").getAsJsonObject().get("health").toString(),
+        () -> ann.findings(1),
         health -> !health.contains("The clock of"));
   }
 

@@ -9,11 +9,13 @@ import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Uses notes, interpreter settings and the lists of the cluster through REST. */
 class ZeppelinClient extends RestClient {
@@ -103,6 +105,45 @@ class ZeppelinClient extends RestClient {
     return get(server, "/notebook/" + noteId + "/paragraph/" + paragraphId).getAsJsonObject();
   }
 
+  String statusOf(int server, String noteId, String paragraphId)
+      throws IOException, InterruptedException {
+    return paragraphOf(server, noteId, paragraphId).get("status").getAsString();
+  }
+
+  /** Waits until the status of the paragraph matches the pattern, and returns the paragraph. */
+  JsonObject awaitStatus(int server, String noteId, String paragraphId, String pattern)
+      throws IOException, InterruptedException {
+    return await(
+        pattern + " in note " + noteId + " on server " + server,
+        () -> paragraphOf(server, noteId, paragraphId),
+        paragraph -> paragraph.get("status").getAsString().matches(pattern));
+  }
+
+  /** The paths of the notes that the server lists, by id. */
+  Map<String, String> notePaths(int server) throws IOException, InterruptedException {
+    Map<String, String> paths = new TreeMap<>();
+    for (JsonObject note : objects(get(server, "/notebook"))) {
+      paths.put(note.get("id").getAsString(), note.get("path").getAsString());
+    }
+    return paths;
+  }
+
+  /** Gives all permissions of the note to these users or roles only. */
+  void permit(int server, String noteId, List<String> names)
+      throws IOException, InterruptedException {
+    permit(server, noteId, names, names, names);
+  }
+
+  /** Sets the permissions of the note. Its owners are also its writers. */
+  void permit(
+      int server, String noteId, List<String> owners, List<String> runners, List<String> readers)
+      throws IOException, InterruptedException {
+    put(
+        server,
+        "/notebook/" + noteId + "/permissions",
+        Map.of("owners", owners, "writers", owners, "runners", runners, "readers", readers));
+  }
+
   /** The interpreter setting as the server returns it. */
   JsonObject setting(int server, String setting) throws IOException, InterruptedException {
     JsonElement found = get(server, "/interpreter/setting/" + setting);
@@ -115,6 +156,19 @@ class ZeppelinClient extends RestClient {
     JsonObject body = setting(server, setting);
     change.accept(body);
     put(server, "/interpreter/setting/" + setting, body);
+  }
+
+  void changeProperty(int server, String setting, String name, String value)
+      throws IOException, InterruptedException {
+    changeSetting(server, setting, body -> setProperty(body, name, value));
+  }
+
+  /** Waits until the setting is ready on the server. */
+  void awaitSetting(int server, String name) throws IOException, InterruptedException {
+    await(
+        "setting " + name,
+        () -> setting(server, name).get("status").getAsString(),
+        "READY"::equals);
   }
 
   /** Creates a setting of the sample interpreter on server 1. Its default is no warming. */
@@ -149,6 +203,17 @@ class ZeppelinClient extends RestClient {
           () -> setting(asked, setting).get("option"),
           changed::equals);
     }
+  }
+
+  void changeBinding(int servers, String setting, String perUser, String perNote)
+      throws IOException, InterruptedException {
+    changeOption(
+        servers,
+        setting,
+        option -> {
+          option.addProperty("perUser", perUser);
+          option.addProperty("perNote", perNote);
+        });
   }
 
   List<JsonObject> processes(int server) throws IOException, InterruptedException {
@@ -222,12 +287,14 @@ class ZeppelinClient extends RestClient {
         leads -> leads);
   }
 
+  /** The health in the status that the server reports, as JSON. */
+  String findings(int server) throws IOException, InterruptedException {
+    return get(server, "/cluster/status").getAsJsonObject().get("health").toString();
+  }
+
   /** Waits until the health that the server reports has this text. */
   void awaitHealth(int asked, String text) throws IOException, InterruptedException {
-    await(
-        text + " in the health of server " + asked,
-        () -> get(asked, "/cluster/status").getAsJsonObject().get("health").toString(),
-        health -> health.contains(text));
+    awaitText(text + " in the health of server " + asked, () -> findings(asked), text);
   }
 
   static List<JsonObject> objects(JsonElement array) {
@@ -279,6 +346,39 @@ class ZeppelinClient extends RestClient {
       pause = Math.min(2 * pause, pollMillis);
     }
     throw new AssertionError(what + ": timed out; last answer: " + answer + logs.get(), error);
+  }
+
+  /** Waits until the answer, as text, contains all parts, and returns this text. */
+  String awaitText(String what, Question<?> question, String... parts)
+      throws IOException, InterruptedException {
+    return await(
+        what, () -> question.ask().toString(), text -> Stream.of(parts).allMatch(text::contains));
+  }
+
+  /** Repeats a GET request until the body contains all parts, and returns the body. */
+  String awaitBody(int server, String path, String... parts)
+      throws IOException, InterruptedException {
+    String what = List.of(parts) + " in " + path + " on server " + server;
+    return awaitText(what, () -> get(server, path), parts);
+  }
+
+  /** Repeats the request until the response has this status code. */
+  void awaitCode(int code, int server, String method, String path, Object body)
+      throws IOException, InterruptedException {
+    await("status " + code, () -> call(server, method, path, body), it -> it.statusCode() == code);
+  }
+
+  /** Waits for an answer that fits from each of the first servers in turn. */
+  <T> void awaitOnEach(int servers, String what, ServerQuestion<T> question, Predicate<T> fits)
+      throws IOException, InterruptedException {
+    for (int server = 1; server <= servers; server++) {
+      int asked = server;
+      await(what + " on server " + server, () -> question.ask(asked), fits);
+    }
+  }
+
+  interface ServerQuestion<T> {
+    T ask(int server) throws IOException, InterruptedException;
   }
 
   interface Question<T> {

@@ -62,26 +62,17 @@ public class ZeppelinUpgradeIT {
     ann = cluster.as(SERVERS, "ann", "spring");
     bob = cluster.as(SERVERS, "bob", "autumn");
 
-    ann.changeSetting(
-        1,
-        "python",
-        python -> RealCluster.setProperty(python, "zeppelin.python.useIPython", "false"));
+    ann.changeProperty(1, "python", "zeppelin.python.useIPython", "false");
     ann.put(1, "/credential", Map.of("entity", "db", "username", "ann", "password", "any"));
     secret = ann.note(1, "plans/secret one");
     ann.run(1, secret, ann.paragraph(1, secret, "%python x = 41\nprint(x)")).success();
     ann.post(1, "/notebook/cron/" + secret, Map.of("cron", "0 0 0 1 1 ? 2098"));
     try (Browser browser = Browser.open(ann, 1, secret)) {
-      JsonObject revision = new JsonObject();
-      revision.addProperty("noteId", secret);
-      revision.addProperty("commitMessage", "first");
-      browser.say("CHECKPOINT_NOTE", revision);
+      browser.say("CHECKPOINT_NOTE", Map.of("noteId", secret, "commitMessage", "first"));
       ann.await("a revision", () -> browser.heard("LIST_REVISION_HISTORY"), l -> !l.isEmpty());
     }
     List<String> her = List.of("ann");
-    ann.put(
-        1,
-        "/notebook/" + secret + "/permissions",
-        Map.of("owners", her, "writers", her, "runners", her, "readers", her));
+    ann.permit(1, secret, her);
   }
 
   @After
@@ -109,7 +100,7 @@ public class ZeppelinUpgradeIT {
         balancer.unlock();
       }
       ann.post(1, "/cluster/servers/" + cluster.id(server) + "/drain", Map.of("processes", "stay"));
-      ann.await("the drain", () -> cluster.log(drained), log -> log.contains("Drain complete"));
+      ann.awaitText("the drain", () -> cluster.log(drained), "Drain complete");
       cluster.script("stop", String.valueOf(server));
       cluster.script("start", String.valueOf(server), "--zeppelin", next);
       ann.awaitOnline(SERVERS);
@@ -135,10 +126,8 @@ public class ZeppelinUpgradeIT {
     up("cluster.upgrade.stopped");
     cluster.script("stop", "3");
     cluster.script("start", "3", "--zeppelin", next);
-    ann.await(
-        "the refusal",
-        () -> cluster.log(3),
-        log -> log.contains("stop all servers and start them with Zeppelin"));
+    ann.awaitText(
+        "the refusal", () -> cluster.log(3), "stop all servers and start them with Zeppelin");
     ann.awaitReadiness(3, 500, "has not joined the cluster");
     assertEquals("OFFLINE", ann.server(1, 3).get("state").getAsString());
     assertEquals("1", ann.run(2, "%python print(1)").success());
@@ -181,13 +170,8 @@ public class ZeppelinUpgradeIT {
       assertTrue(properties.get("zeppelin.python.useIPython").toString().contains("false"));
     }
     try (Browser browser = Browser.open(ann, 2, secret)) {
-      JsonObject note = new JsonObject();
-      note.addProperty("noteId", secret);
-      browser.say("LIST_REVISION_HISTORY", note);
-      ann.await(
-          "the revision",
-          () -> browser.heard("LIST_REVISION_HISTORY").toString(),
-          history -> history.contains("first"));
+      browser.say("LIST_REVISION_HISTORY", Map.of("noteId", secret));
+      browser.awaitHeard("LIST_REVISION_HISTORY", "first");
     }
   }
 

@@ -45,7 +45,6 @@ final class SampleCommand {
     SHARED("NAME"),
     SLEEP("MILLIS"),
     STARTUP(),
-    STDERR("TEXT"),
     STREAM("N", "MILLIS"),
     THROW("TEXT"),
     TICK("MILLIS", "FILE"),

@@ -293,9 +293,6 @@ public final class SampleInterpreter extends Interpreter {
           return pause(command.number(0));
         case STARTUP:
           return print("startup file " + VARIABLES.get(STARTUP_FILE));
-        case STDERR:
-          System.err.println(command.text(0));
-          return true;
         case STREAM:
           return stream(command.number(0), command.number(1));
         case THROW:
