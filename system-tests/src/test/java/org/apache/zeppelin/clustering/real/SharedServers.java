@@ -165,8 +165,7 @@ class SharedServers extends ExternalResource {
       cluster.await(
           "no former process on server " + server,
           () -> cluster.processes(asked),
-          all ->
-              all.stream().allMatch(process -> epoch(process) > lastEpoch));
+          all -> all.stream().allMatch(process -> epoch(process) > lastEpoch));
     }
   }
 
