@@ -72,6 +72,10 @@ public class DependencyCases {
               shown.get("status").getAsString().matches(status)
                   && shown.toString().contains("could not download the dependencies of interp"));
     }
+    // Only a download resets the status in Zeppelin 0.10.0, not the removal of the dependency.
+    Files.writeString(SHARED.dir().resolve("n" + WITHOUT).resolve(LIBRARY), "any");
+    require("");
+    cluster.await("status READY", () -> status(WITHOUT), "READY"::equals);
   }
 
   @Test
