@@ -2,6 +2,8 @@
 package org.apache.zeppelin.clustering.real;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.repo.VFSNotebookRepo;
@@ -17,6 +19,8 @@ public class SecondFolder extends VFSNotebookRepo {
 
   @Override
   protected void setNotebookDirectory(String path) throws IOException {
+    // Zeppelin fails if another server creates the folder at the same moment.
+    Files.createDirectories(Path.of(path + SUFFIX));
     super.setNotebookDirectory(path + SUFFIX);
   }
 
