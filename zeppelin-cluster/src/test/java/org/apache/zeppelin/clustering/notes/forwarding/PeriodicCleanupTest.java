@@ -20,6 +20,7 @@ import org.apache.zeppelin.clustering.notes.NoteMoves;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.junit.Test;
 
+/** Tests the periodic cleanup of the open notes of a server. */
 public class PeriodicCleanupTest {
 
   private final RemoteBrowsers remoteBrowsers = mock(RemoteBrowsers.class);
