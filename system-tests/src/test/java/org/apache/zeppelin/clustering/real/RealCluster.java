@@ -190,8 +190,10 @@ public final class RealCluster extends ZeppelinClient implements AutoCloseable {
   /** Logs a user in at the first servers. The returned object sends its requests as this user. */
   RealCluster as(int servers, String userName, String password)
       throws IOException, InterruptedException {
+    // Zeppelin ends the session whose cookie comes with a login.
+    RealCluster nobody = launcher.at(dir, hosts, port, environment);
     return new RealCluster(
-        launcher, dir, hosts, port, logIn(servers, userName, password), environment);
+        launcher, dir, hosts, port, nobody.logIn(servers, userName, password), environment);
   }
 
   /** The process id of the server. */
