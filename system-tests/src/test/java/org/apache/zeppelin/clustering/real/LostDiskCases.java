@@ -61,6 +61,7 @@ public class LostDiskCases {
         disks -> disks.stream().distinct().count() == 1 && !disks.get(0).isEmpty());
     // The next owner reads the note from its own disk.
     ann.await("the release", () -> ann.owner(2, note), String::isEmpty);
+    edit(2, note, " after");
     for (Map.Entry<String, String> edit : acknowledged.entrySet()) {
       JsonObject paragraph = ann.paragraphOf(2, note, edit.getKey());
       assertEquals(edit.getValue(), paragraph.get("text").getAsString());
