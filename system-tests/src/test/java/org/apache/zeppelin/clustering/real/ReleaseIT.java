@@ -29,7 +29,7 @@ import org.junit.runners.Parameterized;
 /**
  * Runs the same short suite on unpacked releases of Zeppelin, unmodified or built with {@code
  * -Pcluster}. Each runs on three machines as a package does: its home belongs to root, and its data
- * are in /var/lib. docs/testing.md has the command and its properties.
+ * are in /var/lib. docs/trials.md has the command and its properties.
  */
 @RunWith(Parameterized.class)
 @FixMethodOrder(MethodSorters.NAME_ASCENDING)
