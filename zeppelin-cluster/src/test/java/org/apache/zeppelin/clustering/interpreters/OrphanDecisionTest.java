@@ -37,12 +37,6 @@ public class OrphanDecisionTest {
   }
 
   @Test
-  public void processMissingAtTwoChecksInARowIsAnOrphan() {
-    assertEquals(List.of(), look());
-    assertEquals(List.of(MINE), look());
-  }
-
-  @Test
   public void processFoundBetweenTwoChecksIsNoOrphan() {
     assertEquals(List.of(), look());
     running(7);

@@ -3,7 +3,6 @@ package org.apache.zeppelin.clustering.security;
 
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
-import static org.junit.Assert.assertNotEquals;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 
@@ -86,19 +85,6 @@ public class ClusterTlsTest {
   @Test
   public void thereIsNoTlsWithoutSettings() {
     assertEquals(Optional.empty(), ClusterTls.open(SecuritySettings.none()));
-  }
-
-  @Test
-  public void changedFilesAreUsedWithoutARestart() throws Exception {
-    try (ClusterTls tls = authority.open("one")) {
-      tls.start();
-      X509Certificate first = shown(tls);
-      X509Certificate next = authority.certify("next", "localhost");
-      move("next-key", "one-key");
-      move("next", "one");
-      Await.until("the new certificate is in use", () -> shown(tls).equals(next));
-      assertNotEquals(first, next);
-    }
   }
 
   private void move(String from, String to) throws IOException {

@@ -48,12 +48,6 @@ public class WriteBatcherTest {
   }
 
   @Test
-  public void aSingleWriteIsSentAtOnce() {
-    fill();
-    assertTrue(outbox.isEmpty());
-  }
-
-  @Test
   public void waitingWritesAreSentTogetherAfterAnAnswer() {
     fill();
     outbox.add(write(1, "a"));

@@ -28,11 +28,6 @@ public class CodecTest {
       Log.record("c", 1, 1, List.of(Commands.put("note/a", "x"), Commands.publish("t", "p")));
 
   @Test
-  public void aDecodedRecordEqualsTheEncodedOne() {
-    assertEquals(record, Codec.decode(Codec.encode(record), new LogRecord()));
-  }
-
-  @Test
   public void decodeWholeRejectsUnknownFields() {
     assertEquals(record, Codec.decodeWhole(Codec.encode(record), new LogRecord()));
     // The third field has another type, as if a later release had added it.

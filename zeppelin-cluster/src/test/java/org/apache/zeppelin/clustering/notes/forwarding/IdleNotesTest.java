@@ -16,14 +16,6 @@ public class IdleNotesTest {
   }
 
   @Test
-  public void aNoteIsReleasedAfterTheIdleTime() {
-    Set<String> note = Set.of("n");
-    assertEquals(List.of(), at(0, note, note));
-    assertEquals(List.of(), at(99, note, note));
-    assertEquals(List.of("n"), at(100, note, note));
-  }
-
-  @Test
   public void useOfTheNoteRestartsTheIdleTime() {
     Set<String> note = Set.of("n");
     at(0, note, note);

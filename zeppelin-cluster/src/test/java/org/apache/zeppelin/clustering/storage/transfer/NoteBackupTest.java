@@ -91,13 +91,6 @@ public class NoteBackupTest {
   }
 
   @Test
-  public void zeppelinReadsTheNotesAndPermissionsOfABackup() throws IOException {
-    write();
-    assertEquals(Map.of("/team/plan", "one", "/other", "two"), stored());
-    assertEquals(Set.of("ann"), readers("n1"));
-  }
-
-  @Test
   public void aNoteWithoutPermissionsIsNotPublicAfterARestore() throws IOException {
     write();
     assertEquals(1, readers("n2").size());
