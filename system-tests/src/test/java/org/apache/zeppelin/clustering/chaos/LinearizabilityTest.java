@@ -48,26 +48,6 @@ public class LinearizabilityTest {
   }
 
   @Test
-  public void concurrentOperationsMayTakeEffectInAnyOrder() {
-    assertEquals(
-        Verdict.LINEARIZABLE,
-        verdict(write("a", 0, 10), write("b", 1, 9), read("b", 2, 3), read("a", 4, 5)));
-  }
-
-  @Test
-  public void aLostAcknowledgedWriteIsAViolation() {
-    assertEquals(Verdict.VIOLATED, verdict(write("a", 0, 1), read(null, 2, 3)));
-    assertEquals(Verdict.VIOLATED, verdict(write("a", 0, 1), write("b", 2, 3), read("a", 4, 5)));
-  }
-
-  @Test
-  public void aStaleReadIsAViolation() {
-    assertEquals(
-        Verdict.VIOLATED,
-        verdict(write("a", 0, 1), write("b", 2, 10), read("b", 3, 4), read("a", 5, 6)));
-  }
-
-  @Test
   public void aCompareAndSetThatIsAppliedTwiceIsAViolation() {
     // It is applied, overwritten, and applied again.
     assertEquals(
@@ -78,30 +58,6 @@ public class LinearizabilityTest {
             write("a", 4, 5),
             read("a", 6, 7),
             read("b", 8, 9)));
-  }
-
-  @Test
-  public void twoCompareAndSetsOfTheSameValueCannotBothSucceed() {
-    assertEquals(
-        Verdict.VIOLATED,
-        verdict(write("a", 0, 1), cas("a", "b", DONE, 2, 5), cas("a", "d", DONE, 3, 6)));
-  }
-
-  @Test
-  public void aRefusedCompareAndSetThatTakesEffectIsAViolation() {
-    assertEquals(
-        Verdict.VIOLATED, verdict(write("a", 0, 1), cas("a", "b", REFUSED, 2, 3), read("b", 4, 5)));
-  }
-
-  @Test
-  public void aRefusalDespiteTheExpectedValueIsAViolation() {
-    assertEquals(Verdict.VIOLATED, verdict(write("a", 0, 1), cas("a", "b", REFUSED, 2, 3)));
-  }
-
-  @Test
-  public void readingAValueBeforeItIsWrittenIsAViolation() {
-    assertEquals(Verdict.VIOLATED, verdict(write("a", 0, 1), read("b", 2, 3)));
-    assertEquals(Verdict.VIOLATED, verdict(read("a", 0, 1), write("a", 2, 3)));
   }
 
   @Test

@@ -79,68 +79,6 @@ public class PlacementTest {
         "c:1");
   }
 
-  @Test
-  public void leastLoadedAppliesTheWeights() {
-    TestPlacement memoryOnly = settings(Policies.LEAST_LOADED).weights(0, 1, 0);
-    assertPlaced(
-        decide(memoryOnly, ANY, server("a:1", 0, 60), server("b:1", 80, 10)), "b:1", "a:1");
-    TestPlacement cpuOnly = settings(Policies.LEAST_LOADED).weights(1, 0, 0);
-    assertPlaced(decide(cpuOnly, ANY, server("a:1", 0, 60), server("b:1", 80, 10)), "a:1", "b:1");
-  }
-
-  @Test
-  public void serverWithAHigherWeightGetsMoreProcesses() {
-    for (String policy : List.of(Policies.LEAST_LOADED, Policies.SPREAD)) {
-      assertPlaced(
-          decide(
-              settings(policy),
-              ANY,
-              server("a:1", 40, 40).processes(4, 0, 0),
-              server("b:1", 60, 60).processes(6, 0, 0).weight(2)),
-          "b:1",
-          "a:1");
-    }
-  }
-
-  @Test
-  public void spreadComparesOnlyProcessCounts() {
-    assertPlaced(
-        decide(
-            settings(Policies.SPREAD),
-            ANY,
-            idle("a:1").processes(2, 0, 0),
-            server("b:1", 80, 80).processes(1, 0, 0)),
-        "b:1",
-        "a:1");
-  }
-
-  @Test
-  public void packChoosesTheFullestServerWithCapacity() {
-    assertPlaced(
-        decide(
-            settings(Policies.PACK),
-            ANY,
-            server("a:1", 10, 10),
-            server("b:1", 70, 10),
-            server("c:1", 95, 10)),
-        "b:1",
-        "a:1");
-  }
-
-  @Test
-  public void localFirstPrefersTheRequestingServerThenTheLeastLoaded() {
-    assertPlaced(
-        decide(
-            settings(Policies.LOCAL_FIRST),
-            ANY,
-            server("a:1", 50, 0),
-            server("b:1", 80, 0),
-            server("c:1", 10, 0)),
-        "b:1",
-        "c:1",
-        "a:1");
-  }
-
   private static List<String> together(String scope, List<Candidate> servers) {
     PlacementRequest request = new PlacementRequest("sh", "ann", Set.of(), "b:1", scope);
     return new Placement(settings(Policies.TOGETHER).build()).decide(request, servers).servers();

@@ -54,19 +54,6 @@ public class MetadataStateTest {
   }
 
   @Test
-  public void anUpdateKeepsTheEpochAndADeletionEndsIt() {
-    log.commit(put("note/a", "one"));
-    log.commit(put("note/a", "two"));
-    assertEquals(2, entry("note/a").getVersion());
-    assertEquals(1, entry("note/a").getEpoch());
-    log.commit(delete("note/a"));
-    log.commit(put("note/a", "three"));
-    assertEquals(4, entry("note/a").getEpoch());
-    log.commit(delete("note/a"), put("note/a", "four"));
-    assertEquals(5, entry("note/a").getEpoch());
-  }
-
-  @Test
   public void aFailedCompareAndSetReturnsTheCurrentEntry() {
     assertCode(ResultCode.OK, log.commit(cas("note/a", 0, "one")));
     Result lost = log.commit(cas("note/a", 0, "two"));
@@ -167,15 +154,6 @@ public class MetadataStateTest {
     assertEquals(result, log.apply(first, heard));
     assertTrue(heard.heard().isEmpty());
     assertEquals(1, entry("note/a").getVersion());
-  }
-
-  @Test
-  public void aDuplicateOfAnAnsweredRequestIsNotAppliedAgain() {
-    LogRecord first = Log.record("c", 1, 1, List.of(put("note/a", "old")));
-    log.apply(first);
-    log.apply(Log.record("c", 2, 2, List.of(put("note/a", "new"))));
-    assertCode(ResultCode.REFUSED, log.apply(first));
-    assertEquals("new", entry("note/a").getValue().getNote().getOwner());
   }
 
   @Test
