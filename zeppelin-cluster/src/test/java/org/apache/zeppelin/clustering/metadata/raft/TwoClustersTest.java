@@ -12,12 +12,16 @@ import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 
 import java.io.IOException;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.apache.log4j.Logger;
+import org.apache.log4j.SimpleLayout;
+import org.apache.log4j.WriterAppender;
 import org.apache.ratis.client.RaftClientRpc;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
@@ -110,7 +114,15 @@ public class TwoClustersTest extends RaftServers {
 
   @Test
   public void aServerWithForeignDataIsNotWrittenTo() throws Exception {
-    assertTheSurvivorIsLeftAlone(false);
+    StringWriter lines = new StringWriter();
+    Logger logger = Logger.getLogger(PeerStatusClient.class);
+    logger.addAppender(new WriterAppender(new SimpleLayout(), lines));
+    try {
+      assertTheSurvivorIsLeftAlone(false);
+    } finally {
+      logger.removeAllAppenders();
+    }
+    assertTrue(lines.toString(), lines.toString().contains("Server of another cluster found"));
   }
 
   @Test
