@@ -7,6 +7,7 @@ import static org.junit.Assert.assertNotEquals;
 import com.google.gson.JsonObject;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.ClassRule;
@@ -39,7 +40,7 @@ public class SparkCases {
   }
 
   @Test
-  public void sharedDriverSurvivesTheLossOfItsManagerAndEndsWithADrain() throws Exception {
+  public void sharedDriverSurvivesTheLossOfItsManagerAndEndsWithARestartOrADrain() throws Exception {
     cluster.run(1, "%spark create temporary view numbers as select id from range(10)").success();
     assertEquals("45", cluster.run(2, "%spark select sum(id) from numbers").success());
     JsonObject process = cluster.process(3, "spark");
@@ -81,16 +82,25 @@ public class SparkCases {
     cluster.await("end of the other process", neighbour::isAlive, alive -> !alive);
     cluster.script("start", String.valueOf(manager));
     cluster.awaitOnline(SERVERS);
-    int next = cluster.manager(third, "spark");
-    assertNotEquals(manager, next);
-    drainDuringAStreamingQuery(cluster.id(next), next == third ? owner : third);
+    assertNotEquals(manager, cluster.manager(third, "spark"));
+    assertEquals("45", cluster.run(third, "%spark select sum(id) from numbers").success());
+    cluster.put(third, "/interpreter/setting/restart/spark", null);
     cluster.await("end of the driver", driver::isAlive, alive -> !alive);
+    cluster.await("the end of the process", () -> cluster.processes(owner), List::isEmpty);
+
+    drainDuringAStreamingQuery(owner);
   }
 
   /** The drain waits for the query and names it. */
-  private void drainDuringAStreamingQuery(String id, int other) throws Exception {
-    cluster.run(other, "%spark stream sales").success();
-    CommandLine.run(cluster, other, "drain", id, "--processes", "restart");
+  private void drainDuringAStreamingQuery(int server) throws Exception {
+    cluster.run(server, "%spark stream sales").success();
+    long pid = cluster.process(server, "spark").get("pid").getAsLong();
+    ProcessHandle driver = ProcessHandle.of(pid).orElseThrow();
+    int manager = cluster.manager(server, "spark");
+    int other = manager % SERVERS + 1;
+    String[] command = {"drain", String.valueOf(manager), "--restart-processes"};
+    FutureTask<String> drain = new FutureTask<>(() -> cluster.script(command));
+    new Thread(drain, "drain").start();
     cluster.awaitText(
         "the name of the query",
         () -> CommandLine.run(cluster, other, "servers"),
@@ -101,5 +111,7 @@ public class SparkCases {
         it -> it.has("cpuUsed") && it.get("cpuUsed").getAsLong() < 100);
     cluster.run(other, "%spark stop").success();
     cluster.await("the end of the process", () -> cluster.processes(other), List::isEmpty);
+    cluster.await("end of the driver", driver::isAlive, alive -> !alive);
+    drain.get();
   }
 }
