@@ -10,13 +10,14 @@ import java.util.stream.Collectors;
 import org.junit.ClassRule;
 import org.junit.Test;
 
-/** Changes the folder of a private note in a shared directory without Git. */
+/** Changes the folder of a private note in a shared directory without Git, during edits. */
 public class PlainFoldersCases {
 
   @ClassRule public static final GuardedServers SHARED = GuardedServers.THREE;
 
   private final RealCluster ann = SHARED.ann();
   private String note;
+  private NoteEditors editors;
 
   @Test
   public void theNoteIsStoredOnceAndStaysPrivate() throws Exception {
@@ -26,7 +27,10 @@ public class PlainFoldersCases {
     ann.get(2, "/notebook-repositories/reload");
     assertAt(List.of("/drafts/plan"));
 
+    editors = new NoteEditors(ann, SHARED.servers(), 1);
     try (Browser page = Browser.connect(ann, 2)) {
+      editors.add(note, ann.paragraph(1, note, NoteEditors.text(0)));
+      assertEditableAt("/drafts/plan");
       Map<String, String> rename = Map.of("id", "/drafts", "name", "/final");
       page.say("FOLDER_RENAME", rename);
       assertEditableAt("/final/plan");
@@ -36,13 +40,24 @@ public class PlainFoldersCases {
       assertEditableAt("/final/plan");
       page.say("REMOVE_FOLDER", Map.of("id", "final"));
       assertAt(List.of());
+    } finally {
+      editors.stop();
     }
+    assertAt(List.of());
   }
 
   /** A save must not bring the former file back. */
   private void assertEditableAt(String path) throws Exception {
     assertAt(List.of(path));
     ann.paragraph(3, note, "%sample echo moved");
+    int before = editors.acknowledged().get(note);
+    Map<String, Integer> edits =
+        ann.await("a further edit", editors::acknowledged, all -> all.get(note) > before);
+    // The directory also has the notes of other classes.
+    ann.await(
+        "the edit in the file",
+        () -> new StoredNotes(ann.storedNotes(1)).differences(Map.of(note, path), edits),
+        wrong -> !wrong.toString().contains(note));
     assertAt(List.of(path));
   }
 
