@@ -65,6 +65,9 @@ public class FirstDayIT {
                 // A process for the next minute's run would outlast its deleted schedule.
                 "--set",
                 "zeppelin.cluster.warm.lead.ms=0",
+                // The default, which dev/cluster.sh would replace.
+                "--set",
+                "zeppelin.cluster.placement.threshold.cpu=",
                 // By load alone, this machine would get no process.
                 "--set",
                 HOME + ":zeppelin.cluster.weight=0.001")) {
