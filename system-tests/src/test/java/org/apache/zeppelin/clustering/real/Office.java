@@ -149,6 +149,21 @@ final class Office implements AutoCloseable {
     cluster.awaitOnline(SERVERS);
   }
 
+  void rollingRestart() throws Exception {
+    // The last digit of a machine's address is its number.
+    String script =
+        "'"
+            + System.getProperty("cluster.script")
+            + "' %s ${h##*.} --dir '"
+            + dir.resolve("cluster")
+            + "'";
+    command(
+        1,
+        "rolling-restart",
+        "--command",
+        "h={host}; " + String.format(script, "stop") + " && " + String.format(script, "start"));
+  }
+
   private void command(int server, String... arguments) throws Exception {
     Path login = Secrets.write(dir.resolve("login"), "ann:" + PASSWORDS.get("ann"));
     List<String> command = CommandLine.command(arguments);

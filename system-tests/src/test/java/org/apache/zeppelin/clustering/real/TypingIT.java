@@ -26,7 +26,7 @@ import org.junit.rules.TemporaryFolder;
 import org.junit.runners.MethodSorters;
 
 /**
- * Users type and run in Chromium while machines are drained, stopped and lost. Two work alone in
+ * Users type and run in Chromium while machines are drained, restarted and lost. Two work alone in
  * their notes, and two in one paragraph. With {@code -Dcluster.zeppelin}, they use both web
  * interfaces of that release.
  */
@@ -201,6 +201,14 @@ public class TypingIT {
     pair.get(0).run();
     finish(1);
     assertOneInsertionEach(1);
+  }
+
+  @Test
+  public void restartOfAllServersLosesNothing() throws Exception {
+    seatAll(1, 2);
+    runAll();
+    Office.typeDuring(ALL, office::rollingRestart);
+    finish(1);
   }
 
   @Test
