@@ -116,6 +116,8 @@ public class AdministratorIT extends InstallScripts {
 
   /** Returns the reason for a refused start, or an empty text when the web port answers. */
   private String startServer() throws Exception {
+    StartedClusters.CLUSTERS.addAndGet(Files.exists(home.resolve("logs")) ? 0 : 1);
+    StartedClusters.SERVERS.incrementAndGet();
     Path logs = Files.createDirectories(home.resolve("logs"));
     succeed(command("bash", "-c", "rm -f \"$0\"/*.out", logs));
     if (Files.exists(daemon())) {

@@ -76,6 +76,7 @@ public class BackupCases {
     backup = FOLDER.newFolder().toPath();
     String written = backUp(cluster, backup);
     assertTrue(written, written.contains("is complete"));
+    assertTrue(cluster.get(1, "/cluster/backup").getAsJsonObject().has("progress"));
     assertTrue(written, written.contains("lists /Top 5% users as /Top 5(percent) users~"));
     assertTrue(written, written.contains("bersicht as /Ubersicht~"));
     assertTrue(run(dir, 2, "restore", backup.toString()).contains("Stop it"));

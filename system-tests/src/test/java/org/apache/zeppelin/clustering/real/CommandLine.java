@@ -110,6 +110,7 @@ final class CommandLine {
     List<String> arguments = new ArrayList<>(List.of("restore", backup.toString()));
     arguments.addAll(List.of(options));
     String output = at(dir, 1, 0, arguments.toArray(new String[0]));
+    assertTrue(output, output.contains("Verifying the backup ..."));
     assertTrue(output, output.contains("The backup is restored.\n"));
   }
 

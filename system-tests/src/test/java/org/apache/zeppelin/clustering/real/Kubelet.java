@@ -38,6 +38,9 @@ final class Kubelet {
   private static final String NET = "198.18.0.";
   static final String NODE_ADDRESS = NET + "254";
 
+  /** Begins the line of output for each pod. */
+  static final String STARTS = "Starting the pod ";
+
   /** DNS publishes an address so long after its EndpointSlice, when its server has started. */
   private static final long DNS_DELAY_NANOS = TimeUnit.SECONDS.toNanos(4);
 
@@ -164,6 +167,7 @@ final class Kubelet {
         CORE + "/pods/" + name + "/binding",
         "{'metadata':{'name':'" + name + "'},'target':{'name':'node'}}");
     started++;
+    System.out.println(STARTS + name);
     PlayedPod played = new PlayedPod(api, dir, pod, NET + started, volumes);
     pods.put(text(pod, "metadata.uid"), played);
     publishNames();

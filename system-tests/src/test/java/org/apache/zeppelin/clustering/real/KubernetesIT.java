@@ -151,6 +151,8 @@ public class KubernetesIT {
             new InputStreamReader(scenario.getInputStream(), StandardCharsets.UTF_8))) {
       StringBuilder output = new StringBuilder();
       lines.lines().peek(System.out::println).forEach(line -> output.append(line).append('\n'));
+      StartedClusters.CLUSTERS.incrementAndGet();
+      StartedClusters.SERVERS.addAndGet(output.toString().split(Kubelet.STARTS, -1).length - 1);
       assertEquals(output.toString(), 0, scenario.waitFor());
     } finally {
       scenario.destroyForcibly();
