@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.files;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -71,16 +72,22 @@ public class DurableFiles {
 
   /**
    * Writes the name of a directory to disk, and those of all directories above it. Skips a parent
-   * that cannot be flushed.
+   * that this user may not read. Ignores errors of other file systems, which may have no fsync.
    */
-  public void flushPath(Path directory) {
+  public void flushPath(Path directory) throws IOException {
     for (Path at = directory.toAbsolutePath().getParent(); at != null; at = at.getParent()) {
       try {
         flushNames(at);
       } catch (IOException e) {
-        // A parent can be unreadable for this user, or on a file system without fsync.
+        if (!(e instanceof AccessDeniedException) && device(at).equals(device(directory))) {
+          throw e;
+        }
       }
     }
+  }
+
+  private static Object device(Path path) throws IOException {
+    return Files.getAttribute(path, "unix:dev");
   }
 
   /**

@@ -5,6 +5,7 @@ import static org.junit.Assert.assertArrayEquals;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertThrows;
+import static org.junit.Assume.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,7 +48,7 @@ public class DurableFilesTest {
   }
 
   @Test
-  public void aDirectoryWhoseNameIsNotOnDiskIsDeleted() {
+  public void aFailedFlushOfANameIsReportedAndANewDirectoryIsDeleted() {
     Path directory = folder.getRoot().toPath().resolve("new");
     DurableFiles failing =
         new DurableFiles() {
@@ -58,5 +59,13 @@ public class DurableFilesTest {
         };
     assertThrows(IOException.class, () -> failing.createDirectory(directory));
     assertFalse(Files.exists(directory));
+    assertThrows(IOException.class, () -> failing.flushPath(folder.newFolder().toPath()));
+  }
+
+  @Test
+  public void aPathCanLeadThroughAFileSystemWithoutFsync() throws IOException {
+    Path directory = Path.of("/proc/self/root" + folder.getRoot());
+    assumeTrue(Files.exists(directory));
+    disk.flushPath(directory);
   }
 }
