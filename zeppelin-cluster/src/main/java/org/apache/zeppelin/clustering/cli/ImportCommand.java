@@ -134,12 +134,17 @@ final class ImportCommand extends ClusterCommand {
     if ((note.copy || note.lacksFolder()) && !replace) {
       Json plan = post(client, note, text, true);
       String result = plan.get("result").text();
-      if (result.equals("updated")) {
+      String path = plan.get("path").text();
+      String move = plan.get("plan").get("path").text();
+      if (!note.copy && !List.of("", "kept", path).contains(move)) {
+        throw refused("The file would rename a note (path: " + move + "). Use --replace for that");
+      }
+      if (result.equals("updated") && (note.copy || note.id.isEmpty())) {
         throw refused(
             note.copy
                 ? "The note has changed since the backup. Use --replace to reset it"
                 : "A single file has no folder, so it would replace the note "
-                    + plan.get("path").text()
+                    + path
                     + ". Use --replace for that. For a note in a folder, import the directory"
                     + " that contains the folder");
       }

@@ -110,11 +110,9 @@ final class ImportFiles {
               : "/" + (hasId ? note.substring(0, mark) : note);
     }
 
-    /** True for a file that was named alone, and can belong to a note in any folder. */
+    /** True for a file that was named alone, so that its path has no folder. */
     boolean lacksFolder() {
-      return file.equals(start)
-          && id.isEmpty()
-          && !Files.exists(directory.resolve(NoteFiles.PATHS));
+      return file.equals(start) && !Files.exists(directory.resolve(NoteFiles.PATHS));
     }
 
     /** True for a format that a directory of notes can also have by chance. */

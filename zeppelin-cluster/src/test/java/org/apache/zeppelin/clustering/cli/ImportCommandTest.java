@@ -223,6 +223,22 @@ public class ImportCommandTest extends Terminal {
   }
 
   @Test
+  public void aSingleFileRenamesANoteOnlyOnRequest() throws IOException {
+    for (String path : List.of("/R, the note moves to /R (A)", "moved from /a/R", "/R", "kept")) {
+      server.close();
+      Json plan = Json.object("path", "/R").with("plan", Json.object("path", path));
+      server = new FakeServer().on("POST import", plan.toString());
+      boolean renames = path.contains("move");
+      for (String name : List.of("R.zpln", "R_2A94M5J1Z.zpln")) {
+        write(name, "{}");
+        assertEquals(path, renames ? ExitStatus.PROBLEM : ExitStatus.OK, run("/" + name));
+        assertEquals(renames, last().get("dryRun").isTrue());
+        assertEquals(ExitStatus.OK, run("/" + name, "--replace"));
+      }
+    }
+  }
+
+  @Test
   public void aSingleFileOfTheMirrorKeepsItsPath() throws IOException {
     write("clone/.note-paths.json", "{\"A\":\"/team/C++\"}");
     write("clone/team/C~2B~2B_A.zpln", "{}");
