@@ -238,7 +238,12 @@ public final class ClusterSettings {
 
   /** The directory of notes that all servers must share; empty with any other kind of storage. */
   public Optional<Path> sharedDirectory() {
-    return ownStorage() ? Optional.empty() : StorageChoice.usedDirectory(reader, home);
+    return ownStorage() ? Optional.empty() : usedDirectory();
+  }
+
+  /** The directory of notes that Zeppelin opens at its start, also with own storage. */
+  public Optional<Path> usedDirectory() {
+    return StorageChoice.usedDirectory(reader, home);
   }
 
   /** Empty if no webhook reports runs. Can hold a secret. */

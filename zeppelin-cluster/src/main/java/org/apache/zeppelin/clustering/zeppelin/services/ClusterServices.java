@@ -299,6 +299,8 @@ public final class ClusterServices {
     config
         .get(Settings.MEMBERS_FILE)
         .ifPresent(file -> followMembersFile(new MembersFile(file), refuse));
+    // Zeppelin fails if another server creates it at the same moment, and reports other failures.
+    settings.usedDirectory().map(Path::toFile).ifPresent(File::mkdirs);
     // In the background: a server without a majority must start, and tell its users so.
     DaemonThreads.start("cluster-directory-check", () -> checkDirectory(refuse));
     return first;

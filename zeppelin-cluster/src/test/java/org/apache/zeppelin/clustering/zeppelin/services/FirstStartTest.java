@@ -19,7 +19,7 @@ import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
 
-/** Tests what an interrupted first start leaves for the next one. */
+/** Tests what a first start leaves for Zeppelin, and for the next start. */
 public class FirstStartTest {
 
   @Rule public final TemporaryFolder home = new TemporaryFolder();
@@ -48,5 +48,16 @@ public class FirstStartTest {
     // A kill a moment later would also leave this file.
     Files.writeString(cluster.resolve("member"), "cluster=zeppelin\nserver=localhost:1\n");
     assertTrue(settings(ports).ownStorage());
+  }
+
+  @Test(timeout = 60_000)
+  public void theDirectoryOfNotesExistsBeforeZeppelinOpensIt() throws Exception {
+    ClusterServices services = new ClusterServices(settings(FreePorts.some(2)), "test");
+    try {
+      services.start(refusal -> {});
+      assertTrue(Files.isDirectory(home.getRoot().toPath().resolve("notebook")));
+    } finally {
+      services.close();
+    }
   }
 }
