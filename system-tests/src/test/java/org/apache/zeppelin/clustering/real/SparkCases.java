@@ -40,7 +40,8 @@ public class SparkCases {
   }
 
   @Test
-  public void sharedDriverSurvivesTheLossOfItsManagerAndEndsWithARestartOrADrain() throws Exception {
+  public void sharedDriverSurvivesTheLossOfItsManagerAndEndsWithARestartOrADrain()
+      throws Exception {
     cluster.run(1, "%spark create temporary view numbers as select id from range(10)").success();
     assertEquals("45", cluster.run(2, "%spark select sum(id) from numbers").success());
     JsonObject process = cluster.process(3, "spark");
