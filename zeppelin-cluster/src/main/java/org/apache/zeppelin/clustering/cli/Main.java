@@ -24,7 +24,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
     exitCodeList = {
       ExitStatus.OK + ":success",
       ExitStatus.PROBLEM
-          + ":the cluster or the installation has a problem, or a time limit was reached",
+          + ":the cluster or the installation has a problem, or --timeout has passed",
       ExitStatus.USAGE + ":wrong arguments, or a file that cannot be used",
       ExitStatus.UNREACHABLE + ":no server answers",
       ExitStatus.NOT_PERMITTED + ":the user is not logged in, or lacks the role",

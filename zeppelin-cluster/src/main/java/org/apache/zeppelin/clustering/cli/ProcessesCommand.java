@@ -44,6 +44,12 @@ final class ProcessesCommand extends ReadCommand {
               ? ""
               : Words.size(process.get("memoryUsed").number()),
           state(process, now));
+      String machine = process.get("machine").text();
+      if (!machine.isEmpty() && !machine.equals(process.get("server").text())) {
+        String name = process.get("interpreterGroupId").text();
+        err()
+            .println(Words.printable(name + " and its PID are on the machine of " + machine + "."));
+      }
     }
     // Scripts read each line of the standard output as a process.
     err().print(sums());

@@ -24,7 +24,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "runs",
     description = {
-      "Lists the schedules and runs of the notes that the user may read, failures first.",
+      "Lists, starts, cancels or awaits runs of notes.",
+      "Without NOTE, lists the schedules and runs of the notes that you may read, failures first.",
       "With NOTE, lists the last runs of this note, or starts, cancels or awaits one."
     })
 final class RunsCommand extends ClusterCommand {

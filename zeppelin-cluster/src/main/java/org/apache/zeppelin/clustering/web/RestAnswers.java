@@ -169,8 +169,7 @@ public final class RestAnswers {
     // Below these, a user has routes, and needs no role to learn that another one does not exist.
     boolean ofUsers = path.matches("(runs|tokens)(/.*)?");
     Optional<Outcome> refusal =
-        rights.refusal(
-            method, route.map(each -> each.access).orElse(ofUsers ? USERS : ADMINS), asker);
+        rights.refusal(route.map(each -> each.access).orElse(ofUsers ? USERS : ADMINS), asker);
     if (refusal.isPresent()) {
       LOGGER.warn(
           "Request refused method={} path=/cluster/{} user={} reason={}",

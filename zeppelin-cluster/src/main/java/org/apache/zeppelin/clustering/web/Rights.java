@@ -23,7 +23,7 @@ public final class Rights {
   }
 
   /** Returns the reason to refuse a call; empty if the call is allowed. */
-  Optional<Outcome> refusal(String method, Route.Access access, Asker asker) {
+  Optional<Outcome> refusal(Route.Access access, Asker asker) {
     if (!asker.hasToLogIn()) {
       return Optional.empty();
     }
@@ -37,9 +37,7 @@ public final class Rights {
         Outcome.forbidden(
             "User "
                 + asker.name()
-                + " may not "
-                + (method.equals("GET") ? "view" : "change")
-                + " the servers of the cluster. This requires the role "
+                + " may not administer the cluster. This requires the role "
                 + adminRole
                 + " (zeppelin.cluster.admin.role)"));
   }

@@ -152,6 +152,15 @@ public class CommandsTest extends Terminal {
   }
 
   @Test
+  public void aPidOnAnotherMachineThanItsServerIsExplained() {
+    String process = "{'interpreterGroupId':'%s','server':'a:1','machine':'%s'}".replace('\'', '"');
+    String both = String.format(process + "," + process, "md", "a:1", "sh", "b:1");
+    server.on("GET status", "{\"processes\":[" + both + "]}");
+    assertEquals(0, run("processes"));
+    assertEquals("sh and its PID are on the machine of b:1.", err.toString().strip());
+  }
+
+  @Test
   public void userWithoutTheRoleDoesNotSeeServers() {
     server.on("GET status", "{\"user\":\"bob\",\"admin\":false,\"adminRole\":\"boss\"}");
     assertEquals(ExitStatus.NOT_PERMITTED, run("servers"));

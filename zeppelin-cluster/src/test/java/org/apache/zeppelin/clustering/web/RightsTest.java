@@ -24,9 +24,9 @@ public class RightsTest {
     return asker;
   }
 
-  private int status(String method, Asker asker) {
+  private int status(Asker asker) {
     return rights
-        .refusal(method, Route.Access.ADMINS, asker)
+        .refusal(Route.Access.ADMINS, asker)
         .map(refusal -> refusal.status)
         .orElse(ALLOWED);
   }
@@ -39,23 +39,17 @@ public class RightsTest {
 
   @Test
   public void withoutLoginsEveryUserMayDoEverything() {
-    for (String method : new String[] {"GET", "POST", "DELETE"}) {
-      assertEquals(ALLOWED, status(method, asker(false, false)));
-    }
+    assertEquals(ALLOWED, status(asker(false, false)));
   }
 
   @Test
   public void callsWithoutALoginAreRefused() {
-    for (String method : new String[] {"GET", "POST", "DELETE"}) {
-      assertEquals(401, status(method, asker(true, false, "chief")));
-    }
+    assertEquals(401, status(asker(true, false, "chief")));
   }
 
   @Test
   public void onlyAdministratorsSeeAndChangeServers() {
-    for (String method : new String[] {"GET", "POST", "DELETE", "PUT"}) {
-      assertEquals(403, status(method, asker(true, true, "clerk", "chiefs")));
-      assertEquals(ALLOWED, status(method, asker(true, true, "clerk", "chief")));
-    }
+    assertEquals(403, status(asker(true, true, "clerk", "chiefs")));
+    assertEquals(ALLOWED, status(asker(true, true, "clerk", "chief")));
   }
 }
