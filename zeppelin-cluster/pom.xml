@@ -304,8 +304,13 @@
             </goals>
             <configuration>
               <target>
-                <delete dir="${project.build.directory}/java8"/>
                 <mkdir dir="${project.build.directory}/java8"/>
+                <!-- Deletes the classes after any change: javac would check only its own five files. -->
+                <dependset>
+                  <srcfileset dir="${project.build.sourceDirectory}"/>
+                  <srcfilelist dir="${project.basedir}" files="pom.xml ../pom.xml"/>
+                  <targetfileset dir="${project.build.directory}/java8"/>
+                </dependset>
                 <javac srcdir="${project.build.sourceDirectory}" destdir="${project.build.directory}/java8" release="8" debug="true" encoding="UTF-8" classpathref="maven.compile.classpath" includeantruntime="false">
                   <filename regex="(BackgroundWork|DeadPython|ReceivedParagraphs|ReconnectedProcess|ResentOutput)\.java"/>
                   <compilerarg line="-proc:none -Xprefer:source -Xlint:-options"/>
