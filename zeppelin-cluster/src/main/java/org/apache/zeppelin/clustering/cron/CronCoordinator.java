@@ -122,7 +122,7 @@ public final class CronCoordinator implements AutoCloseable {
 
   /** Handles another server's request to decide a firing. Returns at once. */
   public void asked(String noteId, long scheduledMillis) {
-    // A server of release 0.1.0 asks by its own clock. Each server asks until there is a decision.
+    // The other server can be wrong about the time. It asks again until there is a decision.
     if (scheduledMillis <= servers.scheduleClock().estimate() + ScheduleClock.TOLERANCE_MILLIS) {
       of(noteId).add(scheduledMillis);
     }
