@@ -23,7 +23,7 @@ public class AskedChangesIT {
   public static final SharedServers SHARED =
       new SharedServers(
           // The cases run no %md, and choose the owners of their notes.
-          Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS),
+          Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS),
           "zeppelin.notebook.cron.enable=true",
           "zeppelin.cluster.notes.storage=auto",
           "1:zeppelin.cluster.note.idle.ms=2000") {

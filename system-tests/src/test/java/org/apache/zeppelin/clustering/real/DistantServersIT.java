@@ -18,7 +18,7 @@ public class DistantServersIT {
   public static final SharedServers SHARED =
       new SharedServers(
           // The cases count processes.
-          Launcher.with(Unusual.NO_WARMING, Unusual.LONG_ELECTIONS),
+          Launcher.with(Unusual.NO_WARMING),
           "zeppelin.cluster.note.move.ms=1",
           "zeppelin.server.addr=0.0.0.0",
           "zeppelin.server.allowed.origins=*",

@@ -28,7 +28,7 @@ final class GuardedServers extends SharedServers {
    * The cases about binding modes count processes, and a changed setting warms its process again.
    */
   private GuardedServers() {
-    super(Launcher.with(Unusual.NO_WARMING, Unusual.LONG_ELECTIONS));
+    super(Launcher.with(Unusual.NO_WARMING));
   }
 
   @Override

@@ -15,7 +15,7 @@ final class MachineServers extends SharedServers {
   /** With the README's ranges of ports. By load alone, each process would start on machine 2. */
   static final MachineServers THREE =
       new MachineServers(
-          Launcher.with(Unusual.LONG_ELECTIONS),
+          Launcher.USUAL,
           "zeppelin.server.rpc.portRange=7001:7001",
           "zeppelin.interpreter.rpc.portRange=7002:7199",
           "zeppelin.cluster.notes.storage=own",
@@ -27,7 +27,7 @@ final class MachineServers extends SharedServers {
   /** The cases choose the machine of each process and the owner of each note, also with a page. */
   static final MachineServers LOCAL_FIRST =
       new MachineServers(
-          Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS),
+          Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS),
           "zeppelin.cluster.placement.policy=local-first",
           "2:zeppelin.cluster.labels=watched",
           "zeppelin.cluster.idle.check.ms=500",

@@ -26,7 +26,7 @@ final class MirrorServers extends SharedServers {
   private MirrorServers() {
     super(
         // The cases choose the owners of their notes.
-        Launcher.with(Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS),
+        Launcher.with(Unusual.FIXED_OWNERS),
         "zeppelin.notebook.public=false",
         "zeppelin.notebook.cron.enable=true",
         "zeppelin.metric.enable.prometheus=true",

@@ -22,7 +22,7 @@ public class OrdinaryMachinesIT {
   public static final UserServers SHARED =
       new UserServers(
           // The cases choose the owners of their notes.
-          Launcher.with(Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS),
+          Launcher.with(Unusual.FIXED_OWNERS),
           "1:zeppelin.cluster.labels=one",
           // A process is warmed, whatever else runs on this host.
           "zeppelin.cluster.warm.memory.fraction=1",

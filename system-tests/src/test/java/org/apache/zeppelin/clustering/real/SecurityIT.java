@@ -48,7 +48,7 @@ public class SecurityIT {
   public static final UserServers SHARED =
       new UserServers(
           // The cases choose the owners of their notes.
-          Launcher.with(Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS),
+          Launcher.with(Unusual.FIXED_OWNERS),
           "zeppelin.notebook.public=false",
           "zeppelin.metric.enable.prometheus=true",
           // A case waits for renewed certificates.

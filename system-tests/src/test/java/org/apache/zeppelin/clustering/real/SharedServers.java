@@ -23,9 +23,6 @@ import org.junit.rules.TemporaryFolder;
  */
 class SharedServers extends ExternalResource {
 
-  /** Two suites run at a time. No case depends on warming, or on a note that stays. */
-  private static final Launcher LAUNCHER = Launcher.with(Unusual.LONG_ELECTIONS);
-
   /** Servers with the usual settings. */
   static final SharedServers THREE = new SharedServers();
 
@@ -43,7 +40,7 @@ class SharedServers extends ExternalResource {
    * @param options settings of the servers as NAME=VALUE
    */
   SharedServers(String... options) {
-    this(LAUNCHER, options);
+    this(Launcher.USUAL, options);
   }
 
   SharedServers(Launcher launcher, String... options) {

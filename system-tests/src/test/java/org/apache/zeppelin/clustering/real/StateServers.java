@@ -22,7 +22,7 @@ final class StateServers extends SharedServers {
   private StateServers() {
     super(
         // The cases show %md without running it.
-        Launcher.with(Unusual.NO_WARMING, Unusual.LONG_ELECTIONS),
+        Launcher.with(Unusual.NO_WARMING),
         RealCluster.SHARED_STORAGE,
         "zeppelin.notebook.storage=org.apache.zeppelin.notebook.repo.GitNotebookRepo,"
             + SecondFolder.class.getName(),

@@ -18,7 +18,7 @@ public class TwoServersIT {
   public static final SharedServers SHARED =
       new SharedServers(
           // The cases choose the owners of their notes.
-          Launcher.with(Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS),
+          Launcher.with(Unusual.FIXED_OWNERS),
           "zeppelin.cluster.idle.check.ms=200",
           "zeppelin.cluster.idle.cpu.percent=0",
           "zeppelin.cluster.heartbeat.interval.ms=300",

@@ -59,7 +59,7 @@ final class UnequalServers extends SharedServers {
   private UnequalServers() {
     super(
         // The cases count processes, and choose the owners of their notes.
-        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS),
+        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS),
         "zeppelin.jobmanager.enable=true",
         "zeppelin.websocket.max.text.message.size=100000000",
         "zeppelin.interpreter.output.limit=100000000",

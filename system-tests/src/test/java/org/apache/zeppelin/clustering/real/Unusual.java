@@ -19,8 +19,8 @@ public enum Unusual {
   FIXED_OWNERS("zeppelin.cluster.note.move.ms=0"),
 
   /**
-   * For servers that share two cores with those of another class. While those start, a heartbeat
-   * can be later than the default of 600 ms, and leaders would be elected again and again.
+   * For a test whose leader must stay, or that starts browsers, Spark or further servers beside its
+   * own. On two cores, these can delay a heartbeat beyond the default of 600 ms.
    */
   LONG_ELECTIONS(
       "zeppelin.cluster.election.timeout.min.ms=2000",

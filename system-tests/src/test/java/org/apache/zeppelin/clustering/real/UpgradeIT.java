@@ -38,11 +38,10 @@ public class UpgradeIT {
         options(
             RealCluster.SHARED_STORAGE,
             "zeppelin.notebook.dir=" + notes,
-            "zeppelin.cluster.warm=true",
             "zeppelin.cluster.warm.memory.fraction=1",
             "zeppelin.cluster.idle.check.ms=200");
     try (RealCluster cluster =
-        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
+        Launcher.with(Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
             .up(dir(), SERVERS, options)) {
       ann = cluster.as(SERVERS, "ann", "spring");
       RealCluster bob = cluster.as(SERVERS, "bob", "autumn");
