@@ -5,12 +5,17 @@ import com.google.gson.Gson;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 
 /** Sends HTTP requests to any server as one user. Follows no redirect. Thread safe. */
 public final class Caller {
@@ -24,6 +29,11 @@ public final class Caller {
   private final Map<String, String> headers;
   private final String ticket;
 
+  /** Has no login, and its own connections. */
+  public Caller() {
+    this(HttpClient.newHttpClient());
+  }
+
   /** Has no login. */
   public Caller(HttpClient http) {
     this(http, Map.of(), "anonymous");
@@ -35,6 +45,11 @@ public final class Caller {
     this.ticket = ticket;
   }
 
+  /** Like {@link #Caller()}, but offers no upgrade to HTTP/2. */
+  public static Caller http1() {
+    return new Caller(HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build());
+  }
+
   /** An empty cookie is not sent. */
   public Caller withCookie(String cookie, String itsTicket) {
     return new Caller(http, cookie.isEmpty() ? Map.of() : Map.of("Cookie", cookie), itsTicket);
@@ -42,6 +57,13 @@ public final class Caller {
 
   public Caller withToken(String token) {
     return new Caller(http, Map.of("Authorization", "Bearer " + token), "");
+  }
+
+  /** Keeps the other headers. */
+  public Caller withHeader(String name, String value) {
+    Map<String, String> all = new HashMap<>(headers);
+    all.put(name, value);
+    return new Caller(http, all, ticket);
   }
 
   public String cookie() {
@@ -108,14 +130,44 @@ public final class Caller {
   public HttpResponse<String> send(
       String method, String address, String type, String body, long seconds)
       throws IOException, InterruptedException {
+    return http.send(
+        request(method, address, type, BodyPublishers.ofString(body), seconds),
+        BodyHandlers.ofString());
+  }
+
+  /** Sends a request without a body, and does not wait for the response. */
+  public CompletableFuture<HttpResponse<String>> begin(
+      String method, String address, long seconds) {
+    return http.sendAsync(
+        request(method, address, null, BodyPublishers.noBody(), seconds), BodyHandlers.ofString());
+  }
+
+  /** Posts JSON in chunks, without declaring its length. */
+  public HttpResponse<String> upload(String address, Iterable<byte[]> chunks, long seconds)
+      throws IOException, InterruptedException {
+    return http.send(
+        request("POST", address, JSON, BodyPublishers.ofByteArrays(chunks), seconds),
+        BodyHandlers.ofString());
+  }
+
+  /** Like {@link #get}, but returns before the body has arrived. */
+  public HttpResponse<InputStream> download(String address, long seconds)
+      throws IOException, InterruptedException {
+    return http.send(
+        request("GET", address, null, BodyPublishers.noBody(), seconds),
+        BodyHandlers.ofInputStream());
+  }
+
+  private HttpRequest request(
+      String method, String address, String type, HttpRequest.BodyPublisher body, long seconds) {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(URI.create(address))
             .timeout(Duration.ofSeconds(seconds))
-            .method(method, HttpRequest.BodyPublishers.ofString(body));
+            .method(method, body);
     headers.forEach(request::header);
     if (type != null) {
       request.header("Content-Type", type);
     }
-    return http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+    return request.build();
   }
 }

@@ -8,8 +8,6 @@ import static org.junit.Assume.assumeTrue;
 
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
@@ -24,6 +22,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.zeppelin.clustering.client.Caller;
 import org.apache.zeppelin.clustering.config.Setting;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.config.Spellings;
@@ -42,7 +41,7 @@ public class AdministratorIT extends InstallScripts {
   private static final String REFUSAL = "Zeppelin does not start: ";
   private static final String MEMORY = "zeppelin.cluster.process.memory.max.mb";
 
-  private final HttpClient http = HttpClient.newHttpClient();
+  private final Caller http = new Caller();
   private List<Integer> ports;
   private String self;
   private String url;
@@ -174,12 +173,7 @@ public class AdministratorIT extends InstallScripts {
 
   private HttpResponse<String> call(String method, String path, String body)
       throws IOException, InterruptedException {
-    return http.send(
-        HttpRequest.newBuilder(URI.create(url + "/api/" + path))
-            .header("Content-Type", "application/json")
-            .method(method, HttpRequest.BodyPublishers.ofString(body))
-            .build(),
-        HttpResponse.BodyHandlers.ofString());
+    return http.send(method, url + "/api/" + path, Caller.JSON, body, 180);
   }
 
   private static void assertSays(String said, String... words) {
@@ -259,16 +253,12 @@ public class AdministratorIT extends InstallScripts {
     assertEquals(
         400, call("GET", "cluster/processes/" + "x".repeat(2_000) + "/log", "").statusCode());
 
-    HttpRequest.Builder login =
-        HttpRequest.newBuilder(URI.create(url + "/api/login"))
-            // What HttpURLConnection sends.
-            .header("Accept", "text/html, image/gif, image/jpeg, */*; q=.2");
-    assertEquals(
-        405, http.send(login.build(), HttpResponse.BodyHandlers.discarding()).statusCode());
-    HttpResponse<Void> page =
-        http.send(
-            login.setHeader("Accept", "text/html,application/xhtml+xml,*/*;q=0.8").build(),
-            HttpResponse.BodyHandlers.discarding());
+    String login = url + "/api/login";
+    // What HttpURLConnection sends.
+    Caller program = http.withHeader("Accept", "text/html, image/gif, image/jpeg, */*; q=.2");
+    assertEquals(405, program.get(login, 60).statusCode());
+    HttpResponse<String> page =
+        http.withHeader("Accept", "text/html,application/xhtml+xml,*/*;q=0.8").get(login, 60);
     assertEquals(302, page.statusCode());
     assertEquals("/", URI.create(page.headers().firstValue("Location").orElseThrow()).getPath());
     savesOnlyPropertiesWithAnEffect();

@@ -14,16 +14,15 @@ import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.apache.zeppelin.clustering.client.Caller;
 import org.junit.Before;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
@@ -350,17 +349,14 @@ public class AskedChangesCases {
         "/",
         exchange -> {
           if (basic.equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
-            HttpRequest.Builder request =
-                HttpRequest.newBuilder(URI.create(cluster.url(1) + exchange.getRequestURI()));
+            Caller caller = new Caller();
             for (String header : List.of("Authorization", "X-Zeppelin-Token")) {
-              request.header(header, exchange.getRequestHeaders().getFirst(header));
+              caller = caller.withHeader(header, exchange.getRequestHeaders().getFirst(header));
             }
-            HttpResponse<byte[]> answer =
-                HttpClient.newHttpClient()
-                    .sendAsync(request.build(), HttpResponse.BodyHandlers.ofByteArray())
-                    .join();
+            HttpResponse<String> answer =
+                caller.begin("GET", cluster.url(1) + exchange.getRequestURI(), 60).join();
             exchange.sendResponseHeaders(answer.statusCode(), 0);
-            exchange.getResponseBody().write(answer.body());
+            exchange.getResponseBody().write(answer.body().getBytes(StandardCharsets.UTF_8));
           } else {
             exchange.sendResponseHeaders(401, -1);
           }

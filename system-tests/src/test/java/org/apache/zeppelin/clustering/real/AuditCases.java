@@ -9,10 +9,7 @@ import com.google.gson.Gson;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.io.IOException;
-import java.net.URI;
 import java.net.URLEncoder;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -28,6 +25,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.client.Caller;
 import org.junit.Before;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
@@ -45,7 +43,7 @@ public class AuditCases {
   @ClassRule public static final UserServers SHARED = SecurityIT.SHARED;
 
   private static final Gson GSON = new Gson();
-  private static final HttpClient HTTP = HttpClient.newHttpClient();
+  private static final Caller HTTP = new Caller();
 
   /** Part of all passwords, values of settings and paragraphs. */
   private static final String SECRET = "s3cret";
@@ -119,8 +117,8 @@ public class AuditCases {
 
   @Test
   public void loginsLogoutsAndRefusalsOfShiro() throws Exception {
-    assertEquals(302, status(request("/api/notebook?code=s3cret")));
-    assertEquals(400, status(request("/api/helium;JSESSIONID=s3cret")));
+    assertEquals(302, status("/api/notebook?code=s3cret"));
+    assertEquals(400, status("/api/helium;JSESSIONID=s3cret"));
     Person cat = Person.login(cluster, cluster.url(1), "cat", "s3cret-c");
     cat.logout(cluster.url(2));
     try (Browser late = cat.browser(cluster.url(2))) {
@@ -130,14 +128,14 @@ public class AuditCases {
     }
     String odd = "x\"}\n{\"user\":\"${env:HOME}\u001b";
     String name = URLEncoder.encode(odd, StandardCharsets.UTF_8);
-    assertEquals(403, status(form("/api/login", "userName=" + name + "&password=s3cret")));
-    assertEquals(302, status(form("/api/callback", "username=cat&password=s3cret-c")));
+    assertEquals(403, statusOfForm("/api/login", "userName=" + name + "&password=s3cret"));
+    assertEquals(302, statusOfForm("/api/callback", "username=cat&password=s3cret-c"));
     // Zeppelin's second web interface has a Shiro of its own.
-    String second = status(request("/next/api/version")) == 200 ? "/next" : "/classic";
-    assertEquals(403, status(form(second + "/api/login", "userName=bob&password=s3cret")));
-    assertEquals(200, status(basic("ann:s3cret-a")));
-    assertEquals(401, status(basic("ann:s3cret")));
-    assertEquals(401, status(basic("cat:s3cret-c")));
+    String second = status("/next/api/version") == 200 ? "/next" : "/classic";
+    assertEquals(403, statusOfForm(second + "/api/login", "userName=bob&password=s3cret"));
+    assertEquals(200, statusWithBasic("ann:s3cret-a"));
+    assertEquals(401, statusWithBasic("ann:s3cret"));
+    assertEquals(401, statusWithBasic("cat:s3cret-c"));
     assertEquals(401, bob.call(2, "DELETE", "/interpreter/setting/md", null).statusCode());
     assertLines(
         "2 anonymous request refused GET notebook",
@@ -270,13 +268,8 @@ public class AuditCases {
   public void whenTheOwnerCrashesItsRunIsLoggedAndByDefaultNothingIs() throws Exception {
     String note = note("long", "N");
     String path = "/api/notebook/run/" + note + "/" + paragraph(note, "%sample sleep 600000", "P");
-    CompletableFuture<HttpResponse<Void>> answer =
-        HTTP.sendAsync(
-            request(path)
-                .header("Cookie", "JSESSIONID=" + ann.sessionId(2))
-                .POST(HttpRequest.BodyPublishers.noBody())
-                .build(),
-            HttpResponse.BodyHandlers.discarding());
+    CompletableFuture<HttpResponse<String>> answer =
+        ann.caller(2).begin("POST", cluster.url(2) + path, 600);
     String begun = "1 ann paragraph.run accepted POST notebook/run/N/P P N /long";
     assertLines(begun);
     cluster.script("kill", "1");
@@ -351,24 +344,19 @@ public class AuditCases {
     cluster.await("the answer", () -> browser.heard("CONFIGURATIONS_INFO").size(), n -> n > before);
   }
 
-  private static HttpRequest.Builder request(String path) {
-    return HttpRequest.newBuilder(URI.create(cluster.url(2) + path));
+  private static int status(String path) throws Exception {
+    return HTTP.get(cluster.url(2) + path, 60).statusCode();
   }
 
-  private static HttpRequest.Builder form(String path, String fields) {
-    return request(path)
-        .header("Content-Type", "application/x-www-form-urlencoded")
-        .POST(HttpRequest.BodyPublishers.ofString(fields));
+  private static int statusOfForm(String path, String fields) throws Exception {
+    return HTTP.send("POST", cluster.url(2) + path, Caller.FORM, fields, 60).statusCode();
   }
 
-  private static HttpRequest.Builder basic(String login) {
+  private static int statusWithBasic(String login) throws Exception {
     byte[] bytes = login.getBytes(StandardCharsets.UTF_8);
-    return request("/api/configurations/all")
-        .header("Authorization", "Basic " + Base64.getEncoder().encodeToString(bytes));
-  }
-
-  private static int status(HttpRequest.Builder request) throws IOException, InterruptedException {
-    return HTTP.send(request.build(), HttpResponse.BodyHandlers.discarding()).statusCode();
+    return HTTP.withHeader("Authorization", "Basic " + Base64.getEncoder().encodeToString(bytes))
+        .get(cluster.url(2) + "/api/configurations/all", 60)
+        .statusCode();
   }
 
   /** The complete lines of a server. */

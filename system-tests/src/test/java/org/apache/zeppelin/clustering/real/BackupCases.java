@@ -10,10 +10,6 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +23,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.zeppelin.clustering.client.Caller;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
 import org.junit.Test;
@@ -211,14 +208,8 @@ public class BackupCases {
 
   private static void importMoreThanTheHeap(RealCluster cluster) throws Exception {
     List<byte[]> mebibytes = Collections.nCopies(600, new byte[1 << 20]);
-    HttpRequest request =
-        HttpRequest.newBuilder(URI.create(cluster.url(1) + "/api/cluster/import"))
-            .version(HttpClient.Version.HTTP_1_1)
-            .header("Content-Type", "application/json")
-            .POST(HttpRequest.BodyPublishers.ofByteArrays(mebibytes))
-            .build();
     String answer =
-        HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString()).body();
+        Caller.http1().upload(cluster.url(1) + "/api/cluster/import", mebibytes, 180).body();
     assertTrue(answer, answer.contains("The file is larger than 1000000 bytes"));
   }
 

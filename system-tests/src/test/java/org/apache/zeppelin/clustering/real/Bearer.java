@@ -5,7 +5,6 @@ import static org.junit.Assert.assertFalse;
 
 import com.google.gson.JsonElement;
 import java.io.IOException;
-import java.net.http.HttpClient;
 import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Map;
@@ -24,9 +23,7 @@ final class Bearer {
   Bearer(JsonElement created) {
     this.id = created.getAsJsonObject().get("id").getAsString();
     this.secret = created.getAsJsonObject().get("token").getAsString();
-    this.caller =
-        new Caller(HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build())
-            .withToken(secret);
+    this.caller = Caller.http1().withToken(secret);
   }
 
   /** Creates a token at server 1. */

@@ -5,15 +5,12 @@ import com.google.gson.Gson;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.client.Caller;
 import org.apache.zeppelin.clustering.ports.FreePorts;
 
 /** Chromium without a window, for tests of web pages. It is controlled through chromedriver. */
@@ -32,7 +29,7 @@ final class Chromium implements AutoCloseable {
           "--disable-sync",
           "--no-first-run");
 
-  private final HttpClient http = HttpClient.newHttpClient();
+  private final Caller http = new Caller();
   private final Process driver;
   private final String url;
   private String session;
@@ -187,16 +184,8 @@ final class Chromium implements AutoCloseable {
 
   private JsonElement send(String method, String path, Object body)
       throws IOException, InterruptedException {
-    HttpRequest request =
-        HttpRequest.newBuilder(URI.create(url + path))
-            .timeout(Duration.ofMinutes(1))
-            .method(
-                method,
-                body == null
-                    ? HttpRequest.BodyPublishers.noBody()
-                    : HttpRequest.BodyPublishers.ofString(GSON.toJson(body)))
-            .build();
-    HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());
+    HttpResponse<String> response =
+        http.send(method, url + path, null, body == null ? "" : GSON.toJson(body), 60);
     if (response.statusCode() != 200) {
       throw new IOException(method + " " + path + ": " + response.body());
     }

@@ -5,17 +5,14 @@ import com.google.gson.Gson;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import org.apache.zeppelin.clustering.chaos.Shell;
+import org.apache.zeppelin.clustering.client.Caller;
 
 /**
  * Runs etcd and the real API server and controllers of Kubernetes. They use fixed ports of the
@@ -27,8 +24,7 @@ final class ControlPlane {
 
   private final Path dir;
   private final String kubeconfig;
-  private final HttpClient http =
-      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+  private final Caller http = Caller.http1();
 
   ControlPlane(Path dir) {
     this.dir = dir;
@@ -89,13 +85,8 @@ final class ControlPlane {
   HttpResponse<String> call(String method, String path, String json)
       throws IOException, InterruptedException {
     String type = method.equals("PATCH") ? "strategic-merge-patch+json" : "json";
-    return http.send(
-        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + PROXY_PORT + path))
-            .timeout(Duration.ofSeconds(30))
-            .header("Content-Type", "application/" + type)
-            .method(method, HttpRequest.BodyPublishers.ofString(json.replace('\'', '"')))
-            .build(),
-        HttpResponse.BodyHandlers.ofString());
+    String url = "http://127.0.0.1:" + PROXY_PORT + path;
+    return http.send(method, url, "application/" + type, json.replace('\'', '"'), 30);
   }
 
   /** Like {@link #call}, but fails for an error. */

@@ -8,9 +8,6 @@ import static org.junit.Assert.assertTrue;
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -326,12 +323,10 @@ public class CronCases {
     cluster.await("no schedule", CronCases::doctor, output -> !output.contains(listed));
   }
 
-  private static String metrics() throws IOException {
+  private static String metrics() throws IOException, InterruptedException {
     StringBuilder all = new StringBuilder();
     for (int server = 1; server <= SERVERS; server++) {
-      try (InputStream in = URI.create(cluster.url(server) + "/metrics").toURL().openStream()) {
-        all.append(new String(in.readAllBytes(), StandardCharsets.UTF_8));
-      }
+      all.append(cluster.metrics(server));
     }
     return all.toString();
   }

@@ -7,9 +7,6 @@ import static org.junit.Assert.assertTrue;
 import static org.junit.Assume.assumeTrue;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -115,13 +112,12 @@ public class HangingDiskCases {
     return cluster.script("run", String.valueOf(machine), command).trim();
   }
 
-  private static String metric(int server, String disk) throws IOException {
-    try (InputStream text = URI.create(cluster.url(server) + "/metrics").toURL().openStream()) {
-      return new String(text.readAllBytes(), StandardCharsets.UTF_8)
-          .lines()
-          .filter(line -> line.startsWith("zeppelin_cluster_disk_hanging{") && line.contains(disk))
-          .findFirst()
-          .orElse("");
-    }
+  private static String metric(int server, String disk) throws IOException, InterruptedException {
+    return cluster
+        .metrics(server)
+        .lines()
+        .filter(line -> line.startsWith("zeppelin_cluster_disk_hanging{") && line.contains(disk))
+        .findFirst()
+        .orElse("");
   }
 }

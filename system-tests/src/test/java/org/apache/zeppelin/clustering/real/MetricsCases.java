@@ -9,16 +9,13 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.apache.zeppelin.clustering.client.Caller;
 import org.junit.ClassRule;
 import org.junit.FixMethodOrder;
 import org.junit.Test;
@@ -35,7 +32,7 @@ public class MetricsCases {
   @ClassRule public static final SharedServers SHARED = SurroundingsIT.SHARED;
   @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
 
-  private static final HttpClient HTTP = HttpClient.newHttpClient();
+  private static final Caller HTTP = new Caller();
 
   private final RealCluster cluster = SHARED.cluster();
 
@@ -109,14 +106,12 @@ public class MetricsCases {
 
   /** Waits until a few requests through the load balancer reach this number of servers. */
   private void awaitAnswering(Balancer balancer, int servers) throws Exception {
-    HttpRequest request =
-        HttpRequest.newBuilder(URI.create(balancer.url() + "/api/version")).build();
     cluster.await(
         "answers of " + servers + " servers",
         () -> {
           Set<String> answering = new TreeSet<>();
           for (int i = 0; i < 2 * SERVERS; i++) {
-            HTTP.send(request, HttpResponse.BodyHandlers.ofString())
+            HTTP.get(balancer.url() + "/api/version", 60)
                 .headers()
                 .firstValue(Balancer.ANSWERED_BY)
                 .ifPresent(answering::add);

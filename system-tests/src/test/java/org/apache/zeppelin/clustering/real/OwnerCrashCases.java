@@ -11,9 +11,6 @@ import com.google.gson.JsonObject;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -27,6 +24,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.zeppelin.clustering.client.Caller;
 import org.apache.zeppelin.clustering.real.NoteOperations.Step;
 import org.junit.AfterClass;
 import org.junit.BeforeClass;
@@ -142,14 +140,10 @@ public class OwnerCrashCases {
   }
 
   private static InputStream download(int server, String noteId) throws Exception {
-    URI note = URI.create(cluster.url(server) + "/api/notebook/" + noteId);
     HttpResponse<InputStream> answer =
-        HttpClient.newHttpClient()
-            .send(
-                HttpRequest.newBuilder(note)
-                    .header("Cookie", "JSESSIONID=" + cluster.sessionId(server))
-                    .build(),
-                HttpResponse.BodyHandlers.ofInputStream());
+        new Caller()
+            .withHeader("Cookie", "JSESSIONID=" + cluster.sessionId(server))
+            .download(cluster.url(server) + "/api/notebook/" + noteId, 180);
     assertEquals(200, answer.statusCode());
     assertEquals("application/json", answer.headers().firstValue("Content-Type").orElseThrow());
     return answer.body();

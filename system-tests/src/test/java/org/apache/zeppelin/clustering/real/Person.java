@@ -4,7 +4,6 @@ package org.apache.zeppelin.clustering.real;
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import java.io.IOException;
-import java.net.http.HttpClient;
 import java.net.http.HttpResponse;
 import org.apache.zeppelin.clustering.client.Caller;
 
@@ -26,8 +25,7 @@ final class Person {
 
   static Person login(RealCluster cluster, String url, String name, String password)
       throws IOException, InterruptedException {
-    return new Person(
-        cluster, name, new Caller(HttpClient.newHttpClient()).logIn(url, name, password, SECONDS));
+    return new Person(cluster, name, new Caller().logIn(url, name, password, SECONDS));
   }
 
   String ticket() {

@@ -7,14 +7,9 @@ import static org.apache.zeppelin.clustering.real.ControlPlane.text;
 
 import com.google.gson.JsonObject;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,6 +19,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.apache.zeppelin.clustering.chaos.Shell;
+import org.apache.zeppelin.clustering.client.Caller;
 
 /**
  * Runs a pod as a real server on a machine of {@code dev/machine.sh}, with the user, environment,
@@ -31,8 +27,7 @@ import org.apache.zeppelin.clustering.chaos.Shell;
  */
 final class PlayedPod {
 
-  private static final HttpClient HTTP =
-      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+  private static final Caller HTTP = Caller.http1();
 
   final String name;
   final String address;
@@ -264,12 +259,9 @@ final class PlayedPod {
 
     private boolean succeeds() throws InterruptedException {
       String host = address + ":" + port(text(spec, "httpGet.port"));
-      HttpRequest request =
-          HttpRequest.newBuilder(URI.create("http://" + host + text(spec, "httpGet.path")))
-              .timeout(Duration.ofSeconds(number("timeoutSeconds")))
-              .build();
+      String url = "http://" + host + text(spec, "httpGet.path");
       try {
-        return HTTP.send(request, HttpResponse.BodyHandlers.discarding()).statusCode() == 200;
+        return HTTP.get(url, number("timeoutSeconds")).statusCode() == 200;
       } catch (IOException e) {
         return false;
       }

@@ -11,9 +11,6 @@ import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -28,6 +25,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.chaos.Shell;
+import org.apache.zeppelin.clustering.client.Caller;
 
 /** Uses the command line and one server of a release as the scripts of an operator do. */
 final class ProgramScript {
@@ -288,9 +286,7 @@ final class ProgramScript {
 
   /** Records the names of the module's metrics, with their types and the names of their labels. */
   private void metrics() throws Exception {
-    HttpRequest request = HttpRequest.newBuilder(URI.create(ann.url(1) + "/metrics")).build();
-    String page =
-        HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString()).body();
+    String page = new Caller().get(ann.url(1) + "/metrics", 60).body();
     assertEquals(page, since("59e6c84c"), page.contains("zeppelin_cluster"));
     for (String line : page.lines().toArray(String[]::new)) {
       String[] words = line.split("[ {]", -1);

@@ -6,16 +6,14 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.io.IOException;
-import java.net.URI;
 import java.net.URLEncoder;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.TreeSet;
+import org.apache.zeppelin.clustering.client.Caller;
 import org.apache.zeppelin.clustering.ports.FreePorts;
 
 /**
@@ -25,7 +23,7 @@ import org.apache.zeppelin.clustering.ports.FreePorts;
 final class Prometheus implements AutoCloseable {
 
   private final LocalProgram program;
-  private final HttpClient http = HttpClient.newHttpClient();
+  private final Caller http = new Caller();
 
   private Prometheus(LocalProgram program) {
     this.program = program;
@@ -50,8 +48,7 @@ final class Prometheus implements AutoCloseable {
   }
 
   private JsonObject get(String path) throws IOException, InterruptedException {
-    HttpRequest request = HttpRequest.newBuilder(URI.create(program.url() + path)).build();
-    HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());
+    HttpResponse<String> response = http.get(program.url() + path, 60);
     if (response.statusCode() != 200) {
       throw new IOException(path + ": " + response.statusCode() + " " + response.body());
     }

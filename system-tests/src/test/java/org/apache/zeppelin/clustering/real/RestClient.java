@@ -5,9 +5,6 @@ import com.google.gson.Gson;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.HashMap;
 import java.util.Map;
@@ -22,7 +19,7 @@ class RestClient {
   /** For requests that wait for a run. */
   private static final long RUN_SECONDS = 180;
 
-  private final Caller anonymous = new Caller(HttpClient.newHttpClient());
+  private final Caller anonymous = new Caller();
   final int port;
   private final Map<Integer, String> cookies;
 
@@ -105,8 +102,16 @@ class RestClient {
   }
 
   String metrics(int server) throws IOException, InterruptedException {
-    HttpRequest request = HttpRequest.newBuilder(URI.create(url(server) + "/metrics")).build();
-    return HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString()).body();
+    return page(server, "/metrics");
+  }
+
+  /** Returns the text at a path below the URL of the server, without a login. */
+  String page(int server, String path) throws IOException, InterruptedException {
+    HttpResponse<String> response = anonymous.get(url(server) + path, RUN_SECONDS);
+    if (response.statusCode() != 200) {
+      throw new IOException(response + ": " + response.body());
+    }
+    return response.body();
   }
 
   /** The id of the session that the logged-in user has at the server. */
@@ -114,7 +119,7 @@ class RestClient {
     return cookies.get(server).substring(cookies.get(server).indexOf('=') + 1);
   }
 
-  private Caller caller(int server) {
+  Caller caller(int server) {
     return anonymous.withCookie(cookies.getOrDefault(server, ""), "");
   }
 

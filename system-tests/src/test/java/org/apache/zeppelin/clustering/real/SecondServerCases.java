@@ -8,11 +8,6 @@ import static org.junit.Assert.assertTrue;
 import com.google.gson.Gson;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
-import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -26,25 +21,16 @@ public class SecondServerCases {
 
   private final RealCluster cluster = SHARED.cluster();
 
-  private String download(String path) throws IOException, InterruptedException {
-    HttpResponse<String> answer =
-        HttpClient.newHttpClient()
-            .send(
-                HttpRequest.newBuilder(URI.create(cluster.url(2) + path)).build(),
-                HttpResponse.BodyHandlers.ofString());
-    assertEquals(path, 200, answer.statusCode());
-    return answer.body();
-  }
-
   @Test
   public void aNoteOf36MegabytesArrivesWhole() throws Exception {
     String table = LargeNote.text(new Random(36), 1_000_000).replace('0', '\t').replace('1', '\n');
     String noteId = NoteOperations.imported(cluster, "large", 36, table);
     cluster.paragraph(2, noteId, "%sample echo last");
     Gson gson = new Gson();
-    JsonObject shown = gson.fromJson(download("/api/notebook/" + noteId), JsonObject.class);
+    JsonObject shown = gson.fromJson(cluster.page(2, "/api/notebook/" + noteId), JsonObject.class);
     assertWhole(table, shown.getAsJsonObject("body"));
-    JsonObject export = gson.fromJson(download("/api/notebook/export/" + noteId), JsonObject.class);
+    JsonObject export =
+        gson.fromJson(cluster.page(2, "/api/notebook/export/" + noteId), JsonObject.class);
     assertWhole(table, gson.fromJson(export.get("body").getAsString(), JsonObject.class));
     assertFalse(cluster.log(1).contains("OutOfMemoryError"));
     assertFalse(cluster.log(2).contains("OutOfMemoryError"));
@@ -72,7 +58,7 @@ public class SecondServerCases {
     cluster.note(2, "later");
     String status = cluster.get(2, "/cluster/status").toString();
     assertTrue(status, status.contains("The last good backup of"));
-    String metrics = download("/metrics");
+    String metrics = cluster.page(2, "/metrics");
     assertTrue(metrics, metrics.matches("(?s).*\nzeppelin_cluster_backup_age_seconds \\d.*"));
     assertTrue(metrics, metrics.contains("\nzeppelin_cluster_backup_interval_seconds 86400"));
   }

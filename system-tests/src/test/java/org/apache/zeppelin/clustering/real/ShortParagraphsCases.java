@@ -5,9 +5,6 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertTrue;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -83,15 +80,14 @@ public class ShortParagraphsCases {
         "%sample echo kept", cluster.paragraphOf(1, note, ids.get(1)).get("text").getAsString());
   }
 
-  private static long commits() throws IOException {
-    try (InputStream in = URI.create(cluster.url(1) + "/metrics").toURL().openStream()) {
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8)
-          .lines()
-          .filter(line -> line.startsWith("zeppelin_cluster_commit_seconds_count"))
-          .mapToLong(line -> (long) Double.parseDouble(line.substring(line.lastIndexOf(' '))))
-          .findFirst()
-          .orElseThrow();
-    }
+  private static long commits() throws IOException, InterruptedException {
+    return cluster
+        .metrics(1)
+        .lines()
+        .filter(line -> line.startsWith("zeppelin_cluster_commit_seconds_count"))
+        .mapToLong(line -> (long) Double.parseDouble(line.substring(line.lastIndexOf(' '))))
+        .findFirst()
+        .orElseThrow();
   }
 
   /** The median, because work in the background also commits, such as the fold of a patch. */

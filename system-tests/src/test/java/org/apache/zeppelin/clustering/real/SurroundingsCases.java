@@ -12,13 +12,11 @@ import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
@@ -28,6 +26,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.cli.client.Trust;
+import org.apache.zeppelin.clustering.client.Caller;
 import org.junit.Before;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
@@ -52,7 +51,7 @@ public class SurroundingsCases {
   private static String site;
   private static RealCluster cluster;
 
-  private HttpClient http = HttpClient.newHttpClient();
+  private Caller http = new Caller();
 
   @BeforeClass
   public static void start() throws Exception {
@@ -126,7 +125,7 @@ public class SurroundingsCases {
 
     Path keys = folder().resolve("keys.p12");
     Path certificate = certificate(keys);
-    http = HttpClient.newBuilder().sslContext(Trust.of(certificate)).build();
+    http = new Caller(HttpClient.newBuilder().sslContext(Trust.of(certificate)).build());
     int port = URI.create(cluster.url(3)).getPort();
     startThird("127.0.0.4", https(keys));
     String url = "https://localhost:" + port + "/team/zeppelin";
@@ -240,10 +239,8 @@ public class SurroundingsCases {
     }
     awaitThird("ONLINE");
     String url = "https://" + ELSEWHERE + ":" + settings.get("zeppelin.server.ssl.port");
-    http =
-        HttpClient.newBuilder()
-            .sslContext(Trust.of(keys.resolveSibling("certificate.pem")))
-            .build();
+    Path trusted = keys.resolveSibling("certificate.pem");
+    http = new Caller(HttpClient.newBuilder().sslContext(Trust.of(trusted)).build());
     cluster.await(
         "readiness",
         () -> get(url + "/team/zeppelin/health/readiness").statusCode(),
@@ -438,9 +435,7 @@ public class SurroundingsCases {
   }
 
   private HttpResponse<String> get(String url) throws IOException, InterruptedException {
-    return http.send(
-        HttpRequest.newBuilder(URI.create(url)).timeout(Duration.ofSeconds(30)).build(),
-        HttpResponse.BodyHandlers.ofString());
+    return http.get(url, 30);
   }
 
   private static void assertContains(String text, String part) {

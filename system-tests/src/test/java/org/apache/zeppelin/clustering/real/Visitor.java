@@ -7,14 +7,11 @@ import com.google.gson.Gson;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.client.Caller;
 
 /**
  * Sends HTTP requests with the cookies of one person, and follows no redirect. Unlike a browser, it
@@ -24,14 +21,14 @@ final class Visitor {
 
   private static final Gson GSON = new Gson();
 
-  private final HttpClient http;
+  private final Caller http;
   private final Map<String, String> cookies = new TreeMap<>();
 
   Visitor() {
-    this(HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build());
+    this(Caller.http1());
   }
 
-  private Visitor(HttpClient http) {
+  private Visitor(Caller http) {
     this.http = http;
   }
 
@@ -50,44 +47,28 @@ final class Visitor {
    * @param headers names and values in turn
    */
   HttpResponse<String> get(String url, String... headers) throws IOException, InterruptedException {
-    return send("GET", url, HttpRequest.BodyPublishers.noBody(), headers);
+    return send("GET", url, null, "", headers);
   }
 
   HttpResponse<String> json(String method, String url, Object body)
       throws IOException, InterruptedException {
-    return send(
-        method,
-        url,
-        HttpRequest.BodyPublishers.ofString(GSON.toJson(body)),
-        "Content-Type",
-        "application/json");
+    return send(method, url, Caller.JSON, GSON.toJson(body));
   }
 
   HttpResponse<String> form(String url, String body) throws IOException, InterruptedException {
-    return send(
-        "POST",
-        url,
-        HttpRequest.BodyPublishers.ofString(body),
-        "Content-Type",
-        "application/x-www-form-urlencoded");
+    return send("POST", url, Caller.FORM, body);
   }
 
   private HttpResponse<String> send(
-      String method, String url, HttpRequest.BodyPublisher body, String... headers)
+      String method, String url, String type, String body, String... headers)
       throws IOException, InterruptedException {
-    HttpRequest.Builder request =
-        HttpRequest.newBuilder(URI.create(url))
-            .timeout(Duration.ofSeconds(30))
-            .method(method, body);
-    if (headers.length > 0) {
-      request.headers(headers);
+    String all =
+        cookies.entrySet().stream().map(Object::toString).collect(Collectors.joining("; "));
+    Caller caller = http.withCookie(all, "");
+    for (int i = 0; i < headers.length; i += 2) {
+      caller = caller.withHeader(headers[i], headers[i + 1]);
     }
-    if (!cookies.isEmpty()) {
-      request.header(
-          "Cookie",
-          cookies.entrySet().stream().map(Object::toString).collect(Collectors.joining("; ")));
-    }
-    HttpResponse<String> answer = http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+    HttpResponse<String> answer = caller.send(method, url, type, body, 30);
     for (String header : answer.headers().allValues("Set-Cookie")) {
       String[] cookie = header.split(";", 2)[0].split("=", 2);
       if (header.contains("Max-Age=0")) {
