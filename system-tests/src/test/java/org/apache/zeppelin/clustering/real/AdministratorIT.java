@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.real;
 
+import static org.apache.zeppelin.clustering.real.Texts.assertHas;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
-import static org.junit.Assert.assertTrue;
 import static org.junit.Assume.assumeTrue;
 
 import java.io.IOException;
@@ -176,12 +176,6 @@ public class AdministratorIT extends InstallScripts {
     return http.send(method, url + "/api/" + path, Caller.JSON, body, 180);
   }
 
-  private static void assertSays(String said, String... words) {
-    for (String word : words) {
-      assertTrue("'" + word + "' is missing in: " + said, said.contains(word));
-    }
-  }
-
   @Test
   public void aMistakeChangesNoFile() throws Exception {
     String addr = "zeppelin.cluster.addr=" + self;
@@ -232,7 +226,7 @@ public class AdministratorIT extends InstallScripts {
                 "zeppelin.cluster.idle.timeout.ms=2h",
                 "zeppelin.cluster.backup.dir=my backups",
                 "--set-from " + secrets));
-    assertSays(said, "zeppelin.server.addr");
+    assertHas(said, "zeppelin.server.addr");
     Files.writeString(
         home.resolve("conf/zeppelin-site.xml"),
         "<configuration><property><name>zeppelin.cluster.lables</name><value>gpu</value></property></configuration>");
@@ -246,8 +240,8 @@ public class AdministratorIT extends InstallScripts {
             + MEMORY
             + "':{'value':'lots','type':'string'}}}}}");
     assertEquals("", startServer());
-    assertSays(call("GET", "cluster/servers", "").body(), "\"id\":\"" + self);
-    assertSays(
+    assertHas(call("GET", "cluster/servers", "").body(), "\"id\":\"" + self);
+    assertHas(
         call("GET", "cluster/servers/" + self.toUpperCase(Locale.ROOT) + "/log", "").body(),
         "\"next\"");
     assertEquals(
@@ -274,7 +268,7 @@ public class AdministratorIT extends InstallScripts {
     Await.until(
         "health names the misspelled key",
         () -> call("GET", "cluster/status", "").body().contains("lables is unknown"));
-    assertSays(call("GET", "cluster/status", "").body(), "Interpreter old: " + MEMORY);
+    assertHas(call("GET", "cluster/status", "").body(), "Interpreter old: " + MEMORY);
     stopServer();
 
     Files.delete(home.resolve("conf/zeppelin-site.xml"));
@@ -282,7 +276,7 @@ public class AdministratorIT extends InstallScripts {
     refused(checked("zeppelin.cluster.dir=other"), "without its data in " + home + "/cluster");
     succeed(checked("--unset zeppelin.cluster.idle.timeout.ms"));
     said = succeed(tool("settings", home));
-    assertSays(
+    assertHas(
         said,
         "zeppelin.cluster.addr=" + self + "  # install.sh --set",
         "encryptKey=(hidden)  # install.sh --set-from");
@@ -304,7 +298,7 @@ public class AdministratorIT extends InstallScripts {
     stopServer();
 
     Files.writeString(env(), "# written by a tool\n");
-    assertSays(startServer(), "zeppelin-env.sh does not load the module", "Run install.sh again");
+    assertHas(startServer(), "zeppelin-env.sh does not load the module", "Run install.sh again");
     assertFalse(answers());
     refused(checked("--unset zeppelin.cluster.addr"), "has the data of a member");
     refused(checked("--unset zeppelin.cluster.dir"), "without its data");
@@ -314,7 +308,7 @@ public class AdministratorIT extends InstallScripts {
 
     succeed(tool("restore", top.resolve("last")));
     assertEquals("", startServer());
-    assertSays(call("GET", "notebook", "").body(), "kept");
+    assertHas(call("GET", "notebook", "").body(), "kept");
   }
 
   private String group() {
@@ -328,12 +322,12 @@ public class AdministratorIT extends InstallScripts {
             + "','dependencies':[],'option':{'remote':true},'properties':{'KEY':{'name':'KEY','value':'VALUE'}}}";
     Await.until(
         "the server is online", () -> call("GET", "cluster/servers", "").body().contains("ONLINE"));
-    assertSays(
+    assertHas(
         call("POST", "interpreter/setting", setting.replace("KEY", MEMORY).replace("VALUE", "lots"))
             .body(),
         "300MB",
         "Nothing was saved");
-    assertSays(
+    assertHas(
         call(
                 "POST",
                 "interpreter/setting",
@@ -352,7 +346,7 @@ public class AdministratorIT extends InstallScripts {
   public void doctorNamesTheOwnerOfTheDataAndTheAddressOfTheWebPort() throws Exception {
     assumeTrue("needs root", Files.getOwner(home).getName().equals("root"));
     succeed(checked("zeppelin.cluster.addr=" + self, "--no-verify"));
-    assertSays(run(tool("doctor", home)).said, "zeppelin.server.addr");
+    assertHas(run(tool("doctor", home)).said, "zeppelin.server.addr");
     Path log =
         Files.createFile(Files.createDirectories(home.resolve("cluster/raft")).resolve("log"));
     succeed(
@@ -371,7 +365,7 @@ public class AdministratorIT extends InstallScripts {
             home));
     String jar = home.resolve("lib").resolve(modules().get(0)).toString();
     String java = System.getProperty("java.home") + "/bin/java";
-    assertSays(
+    assertHas(
         run(command("runuser", "-u", "nobody", "--", java, "-jar", jar, "doctor", home)).said,
         log + " belongs to the user root",
         "chown -R nobody");
@@ -395,9 +389,9 @@ public class AdministratorIT extends InstallScripts {
         pick(value.right, random).ifPresent(text -> right.put(setting.key(), text));
         pick(value.wrong, random).ifPresent(text -> wrong.put(setting.key(), text));
       }
-      assertSays(settingsThrough(way, right), expected.toArray(new String[0]));
+      assertHas(settingsThrough(way, right), expected.toArray(new String[0]));
       String said = settingsThrough(way, wrong);
-      wrong.forEach((key, text) -> assertSays(said, "PROBLEM  " + key + "="));
+      wrong.forEach((key, text) -> assertHas(said, "PROBLEM  " + key + "="));
     }
   }
 

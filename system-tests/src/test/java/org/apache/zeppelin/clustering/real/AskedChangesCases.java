@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.real;
 import static org.apache.zeppelin.clustering.real.AskedChangesIT.jupyter;
 import static org.apache.zeppelin.clustering.real.AskedChangesIT.note;
 import static org.apache.zeppelin.clustering.real.AskedChangesIT.scheduled;
+import static org.apache.zeppelin.clustering.real.Texts.assertHas;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
@@ -108,12 +109,6 @@ public class AskedChangesCases {
         Map.of("id", id, "path", "/free", "text", note(""), "dryRun", "true");
     ann.await(
         "the end of the permissions", () -> ann.post(1, "/cluster/import", dryRun), any -> true);
-  }
-
-  private static void assertHas(Object text, String... parts) {
-    for (String part : parts) {
-      assertTrue(part + " is not in " + text, text.toString().contains(part));
-    }
   }
 
   private static void assertLacks(Object text, String part) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.real;
 
+import static org.apache.zeppelin.clustering.real.Texts.assertHas;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
@@ -98,17 +99,17 @@ public class HiddenSecretCases {
   @Test
   public void sparkReadsTheSecretOnlyWithoutTheSetup() throws Exception {
     readsOnlyWithoutTheSetup("spark");
-    assertContains("4950", ann.run(1, "%spark.sql select sum(id) from range(100)").success());
+    assertHas(ann.run(1, "%spark.sql select sum(id) from range(100)").success(), "4950");
   }
 
   @Test
   public void doctorWarnsWhileTheSecretIsReadableAndStillSucceeds() throws Exception {
-    assertContains(WARNING, doctorBefore);
+    assertHas(doctorBefore, WARNING);
     String after = doctor();
     assertFalse(after, after.contains("Logins are on, but"));
     asRoot("chgrp paragraphs " + secret + "; chmod g+r " + secret);
     try {
-      assertContains("admit the user paragraphs", doctor());
+      assertHas(doctor(), "admit the user paragraphs");
     } finally {
       asRoot("chmod g-r " + secret);
     }
@@ -118,7 +119,7 @@ public class HiddenSecretCases {
   public void aConfParagraphSetsPropertiesButNoVariables() throws Exception {
     ann.sampleSetting("tuned", Map.of("TZ", "UTC", "SCRATCH", "/tmp/#{user}/#{noteId}"));
     ann.run(1, "%tuned.conf\nTZ Asia/Tokyo").success();
-    assertContains("may not set TZ", ann.run(1, "%tuned pid").text);
+    assertHas(ann.run(1, "%tuned pid").text, "may not set TZ");
     ann.put(1, "/interpreter/setting/restart/tuned", null);
     ann.run(1, "%tuned.conf\ncolour green").success();
     assertEquals("green", ann.run(1, "%tuned property colour").success());
@@ -159,7 +160,7 @@ public class HiddenSecretCases {
 
   private static void readsOnlyWithoutTheSetup(String interpreter) throws Exception {
     assumeTrue("this Zeppelin cannot run %" + interpreter, BEFORE.containsKey(interpreter));
-    assertContains(Files.readString(secret).strip(), BEFORE.get(interpreter));
+    assertHas(BEFORE.get(interpreter), Files.readString(secret).strip());
     for (int server = 1; server <= 2; server++) {
       assertDenied(read(server, interpreter, secret.toString()));
     }
@@ -228,9 +229,5 @@ public class HiddenSecretCases {
 
   private static void assertDenied(String output) {
     assertTrue(output, output.matches("paragraphs\ncat: .*: Permission denied\n"));
-  }
-
-  private static void assertContains(String part, String text) {
-    assertTrue(text, text.contains(part));
   }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.real;
 
+import static org.apache.zeppelin.clustering.real.Texts.assertHas;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertThrows;
@@ -85,10 +86,6 @@ public class ImportAndMirrorCases {
   private static HttpResponse<String> send(RealCluster user, int server, String path, String text)
       throws IOException, InterruptedException {
     return user.call(server, "POST", "/cluster/import", Map.of("path", path, "text", text));
-  }
-
-  private static void assertHas(Object text, String part) {
-    assertTrue(part + " is not in " + text, text.toString().contains(part));
   }
 
   private static void awaitText(ZeppelinClient.Question<Object> question, String part)

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.real;
 
+import static org.apache.zeppelin.clustering.real.Texts.assertHas;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertNotEquals;
 import static org.junit.Assert.assertThrows;
-import static org.junit.Assert.assertTrue;
 import static org.junit.Assume.assumeTrue;
 
 import java.io.IOException;
@@ -52,7 +52,7 @@ public class MachineToolCases {
     assertEquals("machine2 zeppelin /var/lib/zeppelin", on(2, "echo $HOSTNAME $(id -un) $PWD"));
     assertNotEquals(0, Files.getAttribute(Path.of("/proc/" + cluster.pid(1)), "unix:uid"));
     assertEquals("1", on(1, "grep -ls 'Zeppelin[S]erver' /proc/[0-9]*/cmdline | wc -l"));
-    assertContains(cluster.host(2), on(1, "getent hosts machine2"));
+    assertHas(on(1, "getent hosts machine2"), cluster.host(2));
     assertNotEquals(on(1, "cat /etc/hosts"), on(2, "cat /etc/hosts"));
     assertEquals("", on(1, "ip route show default"));
     for (String file : List.of("/tmp/own", "/var/lib/zeppelin/own", "/opt/zeppelin/own")) {
@@ -101,11 +101,11 @@ public class MachineToolCases {
     String allocate = "choom -n 1000 -- dd if=/dev/zero of=/dev/null bs=1G count=1; echo status $?";
     cluster.script("memory", "3", "1024");
     try {
-      assertContains("status 137", on(3, allocate));
+      assertHas(on(3, allocate), "status 137");
     } finally {
       cluster.script("memory", "3", "unlimited");
     }
-    assertContains("status 0", on(3, allocate));
+    assertHas(on(3, allocate), "status 0");
   }
 
   /** The last test by its name. */
@@ -146,8 +146,8 @@ public class MachineToolCases {
       assertThrows(SocketTimeoutException.class, () -> another.connect(address, SILENCE_MILLIS));
     }
     // With these entries, no ARP request can fail later.
-    assertContains("PERMANENT", Shell.run("ip", "neighbour", "show", cluster.host(3)));
-    assertContains("PERMANENT", on(1, "ip neighbour show " + cluster.host(3)));
+    assertHas(Shell.run("ip", "neighbour", "show", cluster.host(3)), "PERMANENT");
+    assertHas(on(1, "ip neighbour show " + cluster.host(3)), "PERMANENT");
   }
 
   private static String on(int machine, String command) throws IOException, InterruptedException {
@@ -159,11 +159,6 @@ public class MachineToolCases {
   }
 
   private static void assertRefused(String reason, String... command) {
-    assertContains(
-        reason, assertThrows(IOException.class, () -> cluster.script(command)).getMessage());
-  }
-
-  private static void assertContains(String part, String text) {
-    assertTrue(text, text.contains(part));
+    assertHas(assertThrows(IOException.class, () -> cluster.script(command)).getMessage(), reason);
   }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.real;
 
+import static org.apache.zeppelin.clustering.real.Texts.assertHas;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertTrue;
 
@@ -41,21 +42,19 @@ public class OrdinaryMachineCases {
   public void serversShareAProcessAtTheNetworkAddressOfItsMachine() throws Exception {
     String pid = cluster.run(1, "%sample pid").success();
     for (int server = 1; server <= 3; server++) {
-      assertContains("127.0.1.1", on(server, "getent ahostsv4 $HOSTNAME"));
+      assertHas(on(server, "getent ahostsv4 $HOSTNAME"), "127.0.1.1");
       assertEquals(pid, cluster.run(server, "%sample pid").success());
-      assertContains(
-          cluster.host(server), on(server, "grep -a 'Event server announced' logs/zeppelin.log"));
+      assertHas(
+          on(server, "grep -a 'Event server announced' logs/zeppelin.log"), cluster.host(server));
     }
-    assertContains(
-        cluster.host(3).replaceFirst("3$", ""),
-        cluster.process(1, "sample").get("host").getAsString());
+    assertHas(
+        cluster.process(1, "sample").get("host").getAsString(), cluster.host(3).replaceFirst("3$", ""));
   }
 
   @Test
   public void theLineIsReportedOnlyWithoutASecret() throws Exception {
-    assertContains(
-        "No problem found",
-        on(1, "ZEPPELIN_CONF_DIR=$PWD/conf " + TOOLS + "zeppelin-cluster doctor /opt/zeppelin"));
+    assertHas(
+        on(1, "ZEPPELIN_CONF_DIR=$PWD/conf " + TOOLS + "zeppelin-cluster doctor /opt/zeppelin"), "No problem found");
     on(
         1,
         "mkdir -p other/{lib,conf} && cp -r /opt/zeppelin/bin other"
@@ -63,9 +62,9 @@ public class OrdinaryMachineCases {
     String install = TOOLS + "install.sh --no-verify other --set zeppelin.cluster.";
     on(1, install + "insecure=true");
     String checked = install.replace(" --no-verify", "");
-    assertContains(LINE, on(1, checked + "addr=machine1:6000,machine2:6000"));
+    assertHas(on(1, checked + "addr=machine1:6000,machine2:6000"), LINE);
     on(1, install + "addr=machine1:6000,machine2:6000");
-    assertContains(LINE, on(1, "ZEPPELIN_HOME=$PWD/other timeout 60 other/bin/zeppelin.sh"));
+    assertHas(on(1, "ZEPPELIN_HOME=$PWD/other timeout 60 other/bin/zeppelin.sh"), LINE);
     String said = on(1, checked + "secret.file=" + dir.resolve("shared/secret"));
     assertTrue(said, said.contains("is installed") && !said.contains("/etc/hosts"));
   }
@@ -107,7 +106,7 @@ public class OrdinaryMachineCases {
         cluster.script("resume", String.valueOf(third));
       }
     }
-    assertContains("queue is full", on(owner, "grep -a 'Live output' logs/zeppelin.log"));
+    assertHas(on(owner, "grep -a 'Live output' logs/zeppelin.log"), "queue is full");
     try (Browser here = Browser.open(cluster, owner, note);
         Browser distant = Browser.open(cluster, manager, note)) {
       awaitEndOfFlood(here, paragraph, 1);
@@ -153,9 +152,5 @@ public class OrdinaryMachineCases {
   /** Returns the output, whatever the exit status is. */
   private String on(int machine, String command) throws Exception {
     return cluster.script("run", String.valueOf(machine), command + " || true").trim();
-  }
-
-  private static void assertContains(String part, String text) {
-    assertTrue(text, text.contains(part));
   }
 }

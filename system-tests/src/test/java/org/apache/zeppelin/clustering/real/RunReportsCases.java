@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.real;
 
+import static org.apache.zeppelin.clustering.real.Texts.assertHas;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
@@ -190,16 +191,16 @@ public class RunReportsCases {
           "the run", () -> runsOf(hanging).getAsJsonArray("running").size(), size -> size > 0);
       schedule(queued, "0/2 * * * * ?");
 
-      assertContains(text(awaitPost(hanging, "overdue"), "text"), "Scheduled runs are skipped");
-      assertContains(text(awaitPost(queued, "waiting"), "text"), "cron.runs.max");
+      assertHas(text(awaitPost(hanging, "overdue"), "text"), "Scheduled runs are skipped");
+      assertHas(text(awaitPost(queued, "waiting"), "text"), "cron.runs.max");
       for (String state : List.of("overdue", "waiting")) {
         cluster.await(state, () -> metric("late_runs{state=\"" + state), sum -> sum == SERVERS);
       }
       assertTrue(runsOf(hanging).has("overdue"));
       assertTrue(runsOf(queued).has("waiting"));
-      assertContains(text(runsOf(queued).getAsJsonObject("last"), "error"), "had not started");
-      assertContains(health(), "1 run is overdue");
-      assertContains(health(), "1 scheduled run cannot start");
+      assertHas(text(runsOf(queued).getAsJsonObject("last"), "error"), "had not started");
+      assertHas(health(), "1 run is overdue");
+      assertHas(health(), "1 scheduled run cannot start");
       assertEquals(1, posts(hanging, "overdue").count());
     } finally {
       bob.delete(1, "/notebook/cron/" + hanging);
@@ -216,25 +217,21 @@ public class RunReportsCases {
     return eve.findings(2);
   }
 
-  private static void assertContains(String text, String part) {
-    assertTrue(text, text.contains(part));
-  }
-
   /** No cancel ends the write to a pipe. */
   @Test
   public void limitsEndRunsButNoSharedProcess() throws Exception {
     String pid = bob.run(1, "%sample pid").success();
     String slow = bob.note(1, "limited", "%sample(runTimeoutSeconds=2) sleep 600000");
-    assertContains(text(runToItsEnd(slow), "error"), "time limit of 2 s");
+    assertHas(text(runToItsEnd(slow), "error"), "time limit of 2 s");
     String invalid = bob.note(1, "invalid", "%sample(runTimeoutSeconds=1h) echo hi");
-    assertContains(text(runToItsEnd(invalid), "error"), "must be a whole number");
+    assertHas(text(runToItsEnd(invalid), "error"), "must be a whole number");
 
     Path pipe = FOLDER.getRoot().toPath().resolve("pipe");
     assertEquals(0, new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor());
     String deaf = bob.note(1, "deaf");
     String paragraph =
         bob.paragraph(1, deaf, "%sample(runTimeoutSeconds=10) append " + pipe + " x");
-    assertContains(text(runToItsEnd(deaf), "error"), "restart its interpreter");
+    assertHas(text(runToItsEnd(deaf), "error"), "restart its interpreter");
     assertEquals("x\n", Files.readString(pipe));
     cluster.await(
         "the end of the paragraph",
@@ -261,10 +258,10 @@ public class RunReportsCases {
         "word=given",
         "--timeout=60",
         login);
-    assertContains(bob.paragraphOf(1, note, paragraph).get("results").toString(), "word given");
+    assertHas(bob.paragraphOf(1, note, paragraph).get("results").toString(), "word given");
 
     runToItsEnd(note);
-    assertContains(bob.paragraphOf(1, note, paragraph).get("results").toString(), "word own");
+    assertHas(bob.paragraphOf(1, note, paragraph).get("results").toString(), "word own");
     Map<String, Object> large = Map.of("params", Map.of("word", "x".repeat(65_536)));
     HttpResponse<String> refused = bob.call(2, "POST", RUNS + "/" + note, large);
     assertEquals(refused.body(), 400, refused.statusCode());
@@ -273,7 +270,7 @@ public class RunReportsCases {
   @Test
   public void errorAndChatLineHaveTheExceptionAsText() throws Exception {
     String note = bob.note(1, "chat", "%sample echo loading\nthrow <!channel> & co");
-    assertContains(text(runToItsEnd(note), "error"), "Exception: <!channel> & co");
+    assertHas(text(runToItsEnd(note), "error"), "Exception: <!channel> & co");
     String line = text(awaitPost(note, "failed"), "text");
     assertTrue(line, line.matches("Run failed: note `/chat` [^<]*&lt;!channel&gt; &amp; co`"));
   }
@@ -303,7 +300,7 @@ public class RunReportsCases {
     runToItsEnd(note);
 
     String seen = eve.raw(2, RUNS + "/" + note) + awaitPost(note, "failed");
-    assertContains(seen, "not recorded in personalised mode");
+    assertHas(seen, "not recorded in personalised mode");
     assertFalse(seen, seen.contains("salary"));
   }
 

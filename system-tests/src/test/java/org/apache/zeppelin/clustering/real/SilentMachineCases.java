@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.real;
 
+import static org.apache.zeppelin.clustering.real.Texts.assertHas;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertTrue;
 import static org.junit.Assume.assumeTrue;
@@ -209,7 +210,7 @@ public class SilentMachineCases {
           "RUNNING",
           running.await("status").get("status").getAsString());
 
-      assertContains("did not answer for", running.awaitEnd("ERROR"));
+      assertHas(running.awaitEnd("ERROR"), "did not answer for");
       assertAfresh("did not answer for", unsent, "needed");
     } finally {
       cluster.script("plug", "3");
@@ -234,15 +235,14 @@ public class SilentMachineCases {
       cluster.script("boot", "3");
     }
     on("test ! -e /tmp/" + note);
-    assertContains("has ended with its", running.awaitEnd("ERROR"));
+    assertHas(running.awaitEnd("ERROR"), "has ended with its");
     assertAfresh("has ended with its", new Started(1, note, set("rebooted")), "rebooted");
   }
 
   /** Without a page, the reason for the new process waits for the note's next error. */
   private static void assertAfresh(String reason, Started first, String setting) throws Exception {
     assertEquals("", first.awaitEnd("FINISHED"));
-    assertContains(
-        reason, new Started(1, first.note, "%" + setting + " unknown").awaitEnd("ERROR"));
+    assertHas(new Started(1, first.note, "%" + setting + " unknown").awaitEnd("ERROR"), reason);
   }
 
   /** Without a server on its machine, the connections to a process are direct. */
@@ -346,9 +346,5 @@ public class SilentMachineCases {
 
   private static String on(String command) throws IOException, InterruptedException {
     return cluster.script("run", "3", command).trim();
-  }
-
-  private static void assertContains(String part, String text) {
-    assertTrue(text, text.contains(part));
   }
 }

@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.real;
 
 import static org.apache.zeppelin.clustering.real.SurroundingsIT.id;
 import static org.apache.zeppelin.clustering.real.SurroundingsIT.resolve;
+import static org.apache.zeppelin.clustering.real.Texts.assertHas;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertThrows;
@@ -97,8 +98,8 @@ public class SurroundingsCases {
         answered.add(other.headers().firstValue(Balancer.ANSWERED_BY).get().replaceAll(".* ", ""));
       }
       assertEquals(log.body(), 500, log.statusCode());
-      assertContains(log.body(), "The log cannot be read");
-      assertContains(log.body(), "\"SERVICE_UNAVAILABLE\"");
+      assertHas(log.body(), "The log cannot be read");
+      assertHas(log.body(), "\"SERVICE_UNAVAILABLE\"");
     }
     assertEquals(answered.toString(), 2, answered.size());
   }
@@ -106,7 +107,7 @@ public class SurroundingsCases {
   @Test
   public void doctorFindsANameThatDoesNotResolve() {
     String output = assertThrows(IOException.class, () -> command(1, "doctor")).getMessage();
-    assertContains(output, "PROBLEM  The name node3 in zeppelin.cluster.addr does not resolve");
+    assertHas(output, "PROBLEM  The name node3 in zeppelin.cluster.addr does not resolve");
     assertFalse(output, output.contains("firewall"));
   }
 
@@ -115,7 +116,7 @@ public class SurroundingsCases {
       throws Exception {
     cluster.script("kill", "2");
     cluster.script("start", "2");
-    assertContains(cluster.log(2), "The name node3 in zeppelin.cluster.addr does not resolve");
+    assertHas(cluster.log(2), "The name node3 in zeppelin.cluster.addr does not resolve");
     cluster.awaitReadiness(1, 200, "");
     cluster.awaitReadiness(2, 200, "");
     lead(1);
@@ -143,9 +144,9 @@ public class SurroundingsCases {
         "a forwarded call",
         () -> get(url + "/api/notebook/" + note).body(),
         "owned by another server");
-    assertContains(get(url + "/api/cluster/console/").body(), "main.js");
-    assertContains(get(url + "/api/cluster/status").body(), "\"majority\":true");
-    assertContains(get(url + "/metrics").body(), "zeppelin_cluster_");
+    assertHas(get(url + "/api/cluster/console/").body(), "main.js");
+    assertHas(get(url + "/api/cluster/status").body(), "\"majority\":true");
+    assertHas(get(url + "/metrics").body(), "zeppelin_cluster_");
     throughBalancers(certificate);
   }
 
@@ -153,9 +154,9 @@ public class SurroundingsCases {
   public void aServerWithAPublicAddressButNoSecretDoesNotStart() {
     Map<String, String> open = Map.of("zeppelin.cluster.bind", "0.0.0.0");
     String said = assertThrows(IOException.class, () -> startThird("127.0.0.1", open)).getMessage();
-    assertContains(said, "ended during its start");
-    assertContains(said, "zeppelin.cluster.secret.file");
-    assertContains(said, "zeppelin.cluster.insecure");
+    assertHas(said, "ended during its start");
+    assertHas(said, "zeppelin.cluster.secret.file");
+    assertHas(said, "zeppelin.cluster.insecure");
   }
 
   @Test
@@ -165,8 +166,8 @@ public class SurroundingsCases {
         assertThrows(
                 IOException.class, () -> startThird("127.0.0.1", Map.of(), "--zeppelin", other))
             .getMessage();
-    assertContains(said, "cannot hook into " + UnfitZeppelin.CHANGED);
-    assertContains(said, "remove zeppelin.cluster.addr");
+    assertHas(said, "cannot hook into " + UnfitZeppelin.CHANGED);
+    assertHas(said, "remove zeppelin.cluster.addr");
   }
 
   /** The settings of server 3 for HTTPS and a context path. */
@@ -245,18 +246,18 @@ public class SurroundingsCases {
         "readiness",
         () -> get(url + "/team/zeppelin/health/readiness").statusCode(),
         status -> status == 200);
-    assertContains(execStop(3), id(3) + " is drained");
+    assertHas(execStop(3), id(3) + " is drained");
     awaitThird("DRAINING");
     cluster.delete(1, "/cluster/servers/" + id(3) + "/drain");
 
     String move = "/cluster/processes/sample-shared_process/move";
     cluster.awaitCode(200, 1, "POST", move, Map.of("server", id(3)));
     Files.delete(keys);
-    assertContains(assertThrows(IOException.class, () -> execStop(3)).getMessage(), url);
+    assertHas(assertThrows(IOException.class, () -> execStop(3)).getMessage(), url);
     cluster.script("stop", "3");
     forgetThird();
     assertEquals(pid, cluster.run(2, "%sample pid").success());
-    assertContains(cluster.log(3), "Server stopped without a drain");
+    assertHas(cluster.log(3), "Server stopped without a drain");
     UserServers.endSampleProcesses(cluster);
   }
 
@@ -301,7 +302,7 @@ public class SurroundingsCases {
     endDuringARun(manager -> cluster.put(manager, "/interpreter/setting/restart/slow", null));
     endDuringARun(manager -> cluster.changeProperty(manager, "slow", "colour", "red"));
     String stop = "/cluster/processes/slow-shared_process/stop";
-    assertContains(
+    assertHas(
         endDuringARun(manager -> cluster.post(manager, stop, null)),
         "an administrator has stopped");
   }
@@ -338,7 +339,7 @@ public class SurroundingsCases {
     try {
       // Server 3 is down, so a stop would end the majority.
       String said = assertThrows(IOException.class, () -> execStop(2)).getMessage();
-      assertContains(said, id(2) + " is drained. Do not stop it");
+      assertHas(said, id(2) + " is drained. Do not stop it");
     } finally {
       cluster.delete(1, "/cluster/servers/" + id(2) + "/drain");
       cluster.awaitReadiness(2, 200, "");
@@ -436,9 +437,5 @@ public class SurroundingsCases {
 
   private HttpResponse<String> get(String url) throws IOException, InterruptedException {
     return http.get(url, 30);
-  }
-
-  private static void assertContains(String text, String part) {
-    assertTrue(part + " is missing in: " + text, text.contains(part));
   }
 }
