@@ -107,20 +107,15 @@ public class AdministrationCases {
         Browser second = Browser.connect(cluster, 2);
         Browser third = Browser.open(cluster, 3, note)) {
       second.say("LIST_NOTES", new JsonObject());
-      cluster.await("the list of notes", () -> second.heard("NOTES_INFO"), e -> !e.isEmpty());
+      second.awaitFirst("NOTES_INFO");
       JsonObject shown =
           cluster.post(2, "/cluster/notice", Map.of("text", "<b>Stop</b>")).getAsJsonObject();
       assertEquals(SERVERS, shown.get("servers").getAsInt());
       for (Browser browser : List.of(first, second, third)) {
-        List<JsonObject> errors =
-            cluster.await("the notice", () -> browser.heard("ERROR_INFO"), e -> !e.isEmpty());
-        assertEquals(NOTICE, errors.get(0).get("info").getAsString());
+        assertEquals(NOTICE, browser.awaitFirst("ERROR_INFO").get("info").getAsString());
       }
       try (Browser later = Browser.open(cluster, 1, note)) {
-        cluster.await(
-            "the notice in a browser that connects later",
-            () -> later.heard("ERROR_INFO"),
-            e -> !e.isEmpty());
+        later.awaitFirst("ERROR_INFO");
       }
     } finally {
       assertEquals(200, cluster.call(3, "DELETE", "/cluster/notice", null).statusCode());

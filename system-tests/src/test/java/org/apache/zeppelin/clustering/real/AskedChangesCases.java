@@ -9,8 +9,6 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -82,10 +80,7 @@ public class AskedChangesCases {
   /** The ids by path of the notes in a folder that the user may read. */
   private static Map<String, String> notes(RealCluster user, String folder) throws Exception {
     Map<String, String> ids = new TreeMap<>();
-    for (JsonElement each : user.get(1, "/notebook").getAsJsonArray()) {
-      JsonObject note = each.getAsJsonObject();
-      ids.put(note.get("path").getAsString(), note.get("id").getAsString());
-    }
+    user.notePaths(1).forEach((id, path) -> ids.put(path, id));
     ids.keySet().removeIf(path -> !path.startsWith(folder));
     return ids;
   }

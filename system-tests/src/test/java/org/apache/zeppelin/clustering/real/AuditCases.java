@@ -124,7 +124,7 @@ public class AuditCases {
     try (Browser late = cat.browser(cluster.url(2))) {
       late.say("PING", Map.of());
       late.say("EMPTY_TRASH", Map.of());
-      cluster.await("the refusal", () -> late.heard("SESSION_LOGOUT"), all -> !all.isEmpty());
+      late.awaitFirst("SESSION_LOGOUT");
     }
     String odd = "x\"}\n{\"user\":\"${env:HOME}\u001b";
     String name = URLEncoder.encode(odd, StandardCharsets.UTF_8);
@@ -339,9 +339,7 @@ public class AuditCases {
 
   /** A server handles the messages of a browser one after the other. */
   private static void awaitHandled(Browser browser) throws IOException, InterruptedException {
-    int before = browser.heard("CONFIGURATIONS_INFO").size();
-    browser.say("LIST_CONFIGURATIONS", Map.of());
-    cluster.await("the answer", () -> browser.heard("CONFIGURATIONS_INFO").size(), n -> n > before);
+    browser.ask("LIST_CONFIGURATIONS", Map.of(), "CONFIGURATIONS_INFO");
   }
 
   private static int status(String path) throws Exception {

@@ -119,10 +119,7 @@ public class BackupCases {
 
       cluster.await("the same paths", () -> cluster.notePaths(1), paths::equals);
       // Before anything opens the notes.
-      cluster.await(
-          "all notes in the search",
-          () -> cluster.get(1, "/notebook/search?q=last").toString(),
-          hits -> IDS.values().stream().allMatch(hits::contains));
+      cluster.awaitBody(1, "/notebook/search?q=last", IDS.values().toArray(new String[0]));
       cluster.awaitCode(404, 1, "GET", "/interpreter/setting/md", null);
       cluster.awaitText("Helium", () -> cluster.raw(1, "/helium/config"), "UTC");
       assertEquals(content, content(cluster));

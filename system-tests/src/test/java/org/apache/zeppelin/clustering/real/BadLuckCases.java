@@ -154,10 +154,7 @@ public class BadLuckCases {
     try {
       cluster.script("pause", "2");
       cluster.script("pause", "3");
-      cluster.await(
-          "a notice of the lost connection",
-          () -> browser.heard("ERROR_INFO"),
-          told -> told.stream().anyMatch(t -> t.toString().contains("has lost its connection")));
+      browser.awaitHeard("ERROR_INFO", "has lost its connection");
       int told = browser.heard("ERROR_INFO").size();
       browser.run(paragraph, "%sample echo two");
       cluster.await(

@@ -91,7 +91,7 @@ public class BypassCases {
         assertTrue(known, known.contains(user));
         String own = ann.note(other, "uses-" + System.nanoTime());
         String text = "%sample(injectCredentials=true) echo as {db" + server + ".user}";
-        assertEquals("as " + user, ann.run(other, own, ann.paragraph(other, own, text)).success());
+        assertEquals("as " + user, ann.runIn(other, own, text).success());
         assertFalse(bob.get(other, "/credential").toString().contains(user));
       }
     }
@@ -108,7 +108,7 @@ public class BypassCases {
     ann.put(1, "/credential", Map.of("entity", "vault", "username", "sa", "password", password));
     String text = "%sample(injectCredentials=true) echo as {vault.user}";
     String own = ann.note(2, "uses-" + System.nanoTime());
-    assertEquals("as sa", ann.run(2, own, ann.paragraph(2, own, text)).success());
+    assertEquals("as sa", ann.runIn(2, own, text).success());
     String ticket = ann.get(3, "/security/ticket").getAsJsonObject().get("ticket").getAsString();
     List<String> secrets = List.of(password, SECRET, ENCRYPT_KEY, ticket, ann.sessionId(1));
 

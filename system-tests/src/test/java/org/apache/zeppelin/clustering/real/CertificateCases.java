@@ -113,11 +113,8 @@ public class CertificateCases {
     for (String file : List.of("localhost-key.pem", "localhost.pem")) {
       Files.move(next.resolve(file), ours.resolve(file), StandardCopyOption.REPLACE_EXISTING);
     }
-    for (int server = 1; server <= SERVERS; server++) {
-      int asked = server;
-      cluster.awaitText(
-          "new certificate on server " + server, () -> cluster.log(asked), "Certificates reloaded");
-    }
+    cluster.awaitOnEach(
+        SERVERS, "new certificate", cluster::log, log -> log.contains("Certificates reloaded"));
     assertEquals(cluster.run(1, "%sample pid").success(), cluster.run(2, "%sample pid").success());
   }
 }

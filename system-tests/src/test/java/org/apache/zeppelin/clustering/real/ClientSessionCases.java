@@ -173,7 +173,6 @@ public class ClientSessionCases {
     // Waiting for the result would race with the removal of its note.
     session.submit("exit 0");
     String id = session.getSessionId();
-    cluster.await(
-        "no session " + id, () -> ask(ann, 1, "GET", id).statusCode(), status -> status == 404);
+    ann.awaitCode(404, 1, "GET", "/session/" + id, null);
   }
 }

@@ -72,10 +72,7 @@ public class ConsoleCases {
       ann.run(2, "%sample echo hi").success();
       awaitText(browser, "sample for all users");
       // The row can come from a moment when the process was still starting.
-      cluster.await(
-          "the actions",
-          () -> browser.run(ACTIONS),
-          actions -> actions.contains("Drain") && actions.contains("Stop"));
+      cluster.awaitText("the actions", () -> browser.run(ACTIONS), "Drain", "Stop");
 
       press(browser, "sample for all users");
       cluster.await("the log", () -> browser.run(LOG), text -> text.contains("finished by"));

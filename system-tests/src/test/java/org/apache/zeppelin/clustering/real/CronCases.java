@@ -258,7 +258,7 @@ public class CronCases {
     try (Browser browser = Browser.open(bob, 3, note.id)) {
       Map<String, Object> commit = Map.of("noteId", note.id, "commitMessage", "scheduled");
       String revision =
-          ask(browser, "CHECKPOINT_NOTE", commit, "LIST_REVISION_HISTORY")
+          browser.ask("CHECKPOINT_NOTE", commit, "LIST_REVISION_HISTORY")
               .getAsJsonArray("revisionList")
               .get(0)
               .getAsJsonObject()
@@ -267,7 +267,7 @@ public class CronCases {
       note.schedule(2, "0 0 0 2 2 ? 2098");
       awaitSchedule(note.id, "0 0 0 2 2 ? 2098");
       Map<String, Object> restore = Map.of("noteId", note.id, "revisionId", revision);
-      ask(browser, "SET_NOTE_REVISION", restore, "SET_NOTE_REVISION");
+      browser.ask("SET_NOTE_REVISION", restore, "SET_NOTE_REVISION");
     }
     awaitSchedule(note.id, FAR_AWAY);
     assertEquals("bob [\"guest\"]", userAndRoles(note.id));
@@ -282,7 +282,7 @@ public class CronCases {
         Map.of("cron", FAR_AWAY, "cronExecutingUser", "guest", "cronExecutingRoles", "[]");
     try (Browser browser = Browser.open(bob, 2, note.id)) {
       Map<String, Object> update = Map.of("id", note.id, "name", note.name, "config", config);
-      JsonObject shown = ask(browser, "NOTE_UPDATE", update, "NOTE_UPDATED");
+      JsonObject shown = browser.ask("NOTE_UPDATE", update, "NOTE_UPDATED");
       assertEquals("bob", shown.getAsJsonObject("config").get("cronExecutingUser").getAsString());
     }
     assertEquals("bob [\"guest\"]", userAndRoles(note.id));
@@ -333,7 +333,6 @@ public class CronCases {
 
   /** Returns the output for server 3, also if it has problems. */
   private static String doctor() throws InterruptedException {
-    String release = System.getProperty("cluster.zeppelin", "");
     try {
       return cluster.execute(
           List.of(
@@ -343,16 +342,10 @@ public class CronCases {
               "-jar",
               System.getProperty("cluster.jar"),
               "doctor",
-              release.isEmpty() ? System.getProperty("zeppelin.home") : release));
+              CommandLine.zeppelinHome()));
     } catch (IOException e) {
       return e.getMessage();
     }
-  }
-
-  private static JsonObject ask(Browser browser, String op, Map<String, Object> data, String answer)
-      throws Exception {
-    browser.say(op, data);
-    return browser.awaitFirst(answer);
   }
 
   private static String userAndRoles(String noteId) throws Exception {
@@ -429,11 +422,8 @@ public class CronCases {
     }
     try (Browser browser = Browser.connect(ann, 2)) {
       browser.say("EMPTY_TRASH", new JsonObject());
-      for (int server = 1; server <= SERVERS; server++) {
-        int asked = server;
-        cluster.awaitText(
-            "the schedule is removed on server " + server, () -> cluster.log(asked), end);
-      }
+      cluster.awaitOnEach(
+          SERVERS, "the schedule is removed", cluster::log, log -> log.contains(end));
     }
   }
 }

@@ -76,7 +76,7 @@ public class EventServerCases {
   }
 
   private Outcome bobRuns(String text) throws Exception {
-    return bob.run(2, bobs, bob.paragraph(2, bobs, "%sample " + text));
+    return bob.runIn(2, bobs, "%sample " + text);
   }
 
   private static void assertRefused(Outcome outcome) {
@@ -199,8 +199,7 @@ public class EventServerCases {
   public void variablesAreSharedBetweenTheProcessesOfOneUser() throws Exception {
     bobRuns("share colour green").success();
     String other = bob.note(2, "other-" + System.nanoTime());
-    assertEquals(
-        "green", bob.run(2, other, bob.paragraph(2, other, "%sample shared colour")).success());
+    assertEquals("green", bob.runIn(2, other, "%sample shared colour").success());
     Set<String> groups =
         bob.processes(2).stream()
             .map(process -> process.get("interpreterGroupId").getAsString())
@@ -208,7 +207,6 @@ public class EventServerCases {
     Set<String> own = Set.of("sample-bob-" + bobs, "sample-bob-" + other);
     assertTrue("each note has its own process: " + groups, groups.containsAll(own));
     String anns = ann.note(2, "ann-" + System.nanoTime());
-    assertEquals(
-        "none", ann.run(2, anns, ann.paragraph(2, anns, "%sample shared colour")).success());
+    assertEquals("none", ann.runIn(2, anns, "%sample shared colour").success());
   }
 }

@@ -26,7 +26,6 @@ import java.util.TreeSet;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
 import org.junit.FixMethodOrder;
@@ -69,11 +68,7 @@ public class HealthCases {
     String last = "";
     for (int server = 1; server <= 3; server++) {
       int asked = server;
-      last =
-          ann.await(
-              Arrays.toString(texts),
-              () -> ann.findings(asked),
-              health -> Stream.of(texts).allMatch(health::contains));
+      last = ann.awaitText(Arrays.toString(texts), () -> ann.findings(asked), texts);
     }
     return last;
   }
@@ -169,7 +164,7 @@ public class HealthCases {
     Files.createFile(folder);
     bob.await("the setting", () -> bob.setting(1, "misused"), Objects::nonNull);
     String own = bob.note(1, "own");
-    bob.run(1, own, bob.paragraph(1, own, "%misused.conf\nZEPPELIN_INTP_JAVA_OPTS -XX:Nonsense"))
+    bob.runIn(1, own, "%misused.conf\nZEPPELIN_INTP_JAVA_OPTS -XX:Nonsense")
         .success();
     String misuse = bob.paragraph(1, own, "%misused pid");
     String closed = bob.paragraph(1, own, "%closed pid");
@@ -309,8 +304,7 @@ public class HealthCases {
     int[] before = {cluster.log(1).length(), cluster.log(2).length()};
     cluster.script("pause", "3");
     try {
-      ann.await(
-          "the loss", () -> ann.findings(1), it -> it.contains(cluster.id(3) + " does not answer"));
+      ann.awaitHealth(1, cluster.id(3) + " does not answer");
       // The first half has the lines of the event itself.
       beRefusedFor(seconds / 2);
       int[] half = {cluster.log(1).length(), cluster.log(2).length()};
@@ -433,8 +427,7 @@ public class HealthCases {
             .get("token")
             .getAsString();
     cluster.script("kill", "3");
-    ann.await(
-        "the loss", () -> ann.findings(1), it -> it.contains(cluster.id(3) + " does not answer"));
+    ann.awaitHealth(1, cluster.id(3) + " does not answer");
     String drain = command(token, 1, "drain", cluster.id(2), "--wait");
     assertTrue(drain, drain.contains("Do not stop it") && drain.contains(cluster.id(3)));
     String status = command(token, 1, "status");

@@ -154,8 +154,7 @@ public class IdleProcessesCases {
     assertTrue(refused.text, refused.text.contains("zeppelin.cluster.placement.user.memory.mb"));
     cluster.put(1, "/interpreter/setting/restart/staying", null);
     cluster.run(1, note, paragraph).success();
-    String reason =
-        cluster.run(1, note, cluster.paragraph(1, note, "%yielding get missing")).afresh;
+    String reason = cluster.runIn(1, note, "%yielding get missing").afresh;
     assertTrue(reason, reason.contains(AFRESH) && reason.contains("another start needed"));
     cluster.put(1, "/interpreter/setting/restart/yielding", null);
   }

@@ -48,7 +48,7 @@ public class LargeNotesCases {
     return paragraph;
   }
 
-  private static JsonObject text(String text) {
+  static JsonObject text(String text) {
     JsonObject paragraph = new JsonObject();
     paragraph.addProperty("text", text);
     paragraph.add("config", new JsonObject());
@@ -56,7 +56,7 @@ public class LargeNotesCases {
     return paragraph;
   }
 
-  private static JsonObject exported(String name, List<JsonObject> paragraphs) {
+  static JsonObject exported(String name, List<JsonObject> paragraphs) {
     JsonArray all = new JsonArray();
     paragraphs.forEach(all::add);
     JsonObject note = new JsonObject();

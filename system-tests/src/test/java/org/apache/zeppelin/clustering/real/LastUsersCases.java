@@ -241,10 +241,7 @@ public class LastUsersCases {
   }
 
   private static Set<String> scratchPaths() throws IOException, InterruptedException {
-    Set<String> paths = new TreeSet<>();
-    for (JsonElement note : ann.get(STAYS, "/notebook").getAsJsonArray()) {
-      paths.add(note.getAsJsonObject().get("path").getAsString());
-    }
+    Set<String> paths = new TreeSet<>(ann.notePaths(STAYS).values());
     paths.removeIf(path -> !path.contains("/scratch"));
     return paths;
   }

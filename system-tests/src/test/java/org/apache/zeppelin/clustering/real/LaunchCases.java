@@ -50,10 +50,6 @@ public class LaunchCases {
         .count();
   }
 
-  private static void awaitReady(String setting) throws IOException, InterruptedException {
-    cluster.awaitSetting(1, setting);
-  }
-
   @Test
   public void sparkIsAskedForItsScalaVersionOnlyIfItsJarsDoNotShowIt() throws Exception {
     Path spark = home("spark-submit", "exit 1");
@@ -69,7 +65,7 @@ public class LaunchCases {
           ZeppelinClient.setProperty(setting, "spark.master", "yarn");
           ZeppelinClient.setProperty(setting, "spark.submit.deployMode", "cluster");
         });
-    awaitReady("spark");
+    cluster.awaitSetting(1, "spark");
     RealCluster.Outcome outcome = cluster.run(1, "%spark select 1");
     assertEquals(List.of(), Files.readAllLines(spark.resolve("calls")));
     assertTrue(outcome.text, (outcome.text + cluster.log(1)).contains("spark/scala-2.13"));
@@ -96,7 +92,7 @@ public class LaunchCases {
           ZeppelinClient.setProperty(setting, "JAVA_HOME", java.toString());
           setting.getAsJsonArray("dependencies").add(library);
         });
-    awaitReady("sample");
+    cluster.awaitSetting(1, "sample");
     cluster.run(1, "%sample pid").success();
     assertEquals(1, calls(java, "RemoteInterpreterDownloader"));
     assertEquals("content", Files.readString(dir.resolve("n1/local-repo/sample/library.jar")));

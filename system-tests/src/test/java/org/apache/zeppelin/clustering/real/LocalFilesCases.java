@@ -31,7 +31,7 @@ public class LocalFilesCases {
     cluster.sampleSetting("own", Map.of());
     cluster.changeOption(3, "own", option -> option.addProperty("perUser", "isolated"));
     String note = cluster.note(1, "together");
-    cluster.run(1, note, cluster.paragraph(1, note, "%common append /tmp/both a")).success();
+    cluster.runIn(1, note, "%common append /tmp/both a").success();
     String failing = cluster.paragraph(1, note, "%own append /tmp/both b\ncat /tmp/missing");
     assertFalse(cluster.run(1, note, failing).text.contains(HINT));
     assertEquals("a\nb", cluster.script("run", "1", "cat /tmp/both").trim());
@@ -40,7 +40,7 @@ public class LocalFilesCases {
     String text = cluster.run(1, note, failing).text;
     assertTrue(
         text, text.contains(HINT + machine(2) + ", but interpreter common runs on " + machine(1)));
-    String other = cluster.run(1, note, cluster.paragraph(1, note, "%own throw typo")).text;
+    String other = cluster.runIn(1, note, "%own throw typo").text;
     assertTrue(other, other.contains("typo") && !other.contains(HINT));
   }
 

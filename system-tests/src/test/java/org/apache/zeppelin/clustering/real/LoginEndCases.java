@@ -150,8 +150,7 @@ public class LoginEndCases {
         SHARED.awaitStatus(again, server, LoginServers.REDIRECTED_TO_LOGIN);
       }
       for (Browser browser : List.of(here, there)) {
-        cluster.await(
-            "the logout message", () -> browser.heard("SESSION_LOGOUT"), h -> !h.isEmpty());
+        browser.awaitFirst("SESSION_LOGOUT");
       }
       // Eve's browsers must not receive later output of the note.
       assertEquals("SUCCESS", ann.run(1, note, paragraph).code);

@@ -208,7 +208,7 @@ public class MachineWatchCases {
   }
 
   private static ZeppelinClient.Outcome run(String note, String text) throws Exception {
-    return cluster.run(1, note, cluster.paragraph(1, note, text));
+    return cluster.runIn(1, note, text);
   }
 
   private static void awaitEndOfPython() throws Exception {

@@ -90,10 +90,8 @@ public class OpenNoteCases {
     cluster.script("pause", "1");
     try {
       browser(2).commitText(note, paragraph, "%sample echo lost or said");
-      cluster.await(
-          "the user gets an error for the uncertain edit",
-          () -> browser(2).heard("ERROR_INFO"),
-          errors -> !errors.isEmpty());
+      // The user gets an error for the uncertain edit.
+      browser(2).awaitFirst("ERROR_INFO");
       cluster.await(
           "another server becomes the owner",
           () -> cluster.owner(3, note),

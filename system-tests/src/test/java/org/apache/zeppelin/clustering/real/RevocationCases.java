@@ -9,7 +9,6 @@ import static org.junit.Assert.assertNotEquals;
 import static org.junit.Assert.assertTrue;
 
 import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.util.ArrayList;
@@ -174,11 +173,7 @@ public class RevocationCases {
         for (int server : others(revoking)) {
           assertFalse("listed on " + server, listed(server));
         }
-        int before = browser.heard("NOTES_INFO").size();
-        browser.say("LIST_NOTES", new JsonObject());
-        cluster.await(
-            "the list", () -> browser.heard("NOTES_INFO"), lists -> lists.size() > before);
-        assertFalse(browser.heard("NOTES_INFO").get(before).toString().contains(note));
+        assertFalse(browser.ask("LIST_NOTES", Map.of(), "NOTES_INFO").toString().contains(note));
       }
     }
   }

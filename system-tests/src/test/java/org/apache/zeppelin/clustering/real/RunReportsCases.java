@@ -387,10 +387,7 @@ public class RunReportsCases {
       cluster.awaitText("progress", () -> Files.readString(err), "running");
       String run = text(runsOf(note).getAsJsonArray("running").get(0).getAsJsonObject(), "id");
       List<String> paragraphs = bob.paragraphIds(1, note);
-      cluster.await(
-          "the start of the paragraph",
-          () -> text(bob.paragraphOf(1, note, paragraphs.get(paragraphs.size() - 1)), "status"),
-          "RUNNING"::equals);
+      bob.awaitStatus(1, note, paragraphs.get(paragraphs.size() - 1), "RUNNING");
       cluster.script("kill", "2");
       cluster.script("start", "2");
       cluster.await(

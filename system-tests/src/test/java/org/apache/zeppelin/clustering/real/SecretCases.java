@@ -53,10 +53,7 @@ public class SecretCases {
         "the rejected server logs the reason",
         () -> ann.log(3),
         "do not accept each other's certificates");
-    ann.await(
-        "the end of its lease",
-        () -> ann.server(1, 3).get("state").getAsString(),
-        "OFFLINE"::equals);
+    ann.awaitState(3, "OFFLINE");
     ann.awaitOnline(2);
     for (int server = 1; server <= 2; server++) {
       ann.run(server, "%md text").success();

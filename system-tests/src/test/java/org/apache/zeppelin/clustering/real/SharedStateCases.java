@@ -38,13 +38,9 @@ public class SharedStateCases {
   private final RealCluster cluster = SHARED.cluster();
 
   private JsonArray commit(Browser browser, String note, String message) throws Exception {
-    int before = browser.heard("LIST_REVISION_HISTORY").size();
-    browser.say("CHECKPOINT_NOTE", Map.of("noteId", note, "commitMessage", message));
-    cluster.await(
-        "revision " + message,
-        () -> browser.heard("LIST_REVISION_HISTORY").size(),
-        count -> count > before);
-    return browser.heard("LIST_REVISION_HISTORY").get(before).getAsJsonArray("revisionList");
+    Map<String, String> data = Map.of("noteId", note, "commitMessage", message);
+    JsonObject history = browser.ask("CHECKPOINT_NOTE", data, "LIST_REVISION_HISTORY");
+    return history.getAsJsonArray("revisionList");
   }
 
   private static Path file(String note) throws IOException {

@@ -64,7 +64,7 @@ public class SharedValuesCases {
   }
 
   private static String runIn(int server, String noteId, String text) throws Exception {
-    return cluster.run(server, noteId, cluster.paragraph(server, noteId, text)).success();
+    return cluster.runIn(server, noteId, text).success();
   }
 
   @Test

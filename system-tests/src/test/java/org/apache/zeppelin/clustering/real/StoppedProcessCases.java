@@ -71,7 +71,7 @@ public class StoppedProcessCases {
   }
 
   private static RealCluster.Outcome echo(String note) throws Exception {
-    return cluster.run(3, note, cluster.paragraph(3, note, "%sample echo hi"));
+    return cluster.runIn(3, note, "%sample echo hi");
   }
 
   private static void assertToldOnce(List<String> notes, String cause) throws Exception {

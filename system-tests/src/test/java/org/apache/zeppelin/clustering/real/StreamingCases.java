@@ -43,8 +43,7 @@ public class StreamingCases {
   /** Starts a process, and returns the number of a server that does not manage it. */
   private int notTheManager() throws Exception {
     cluster.run(1, "%sample pid").success();
-    String manager = cluster.process(1, SETTING).get("server").getAsString();
-    return cluster.numberOf(1, manager) % SERVERS + 1;
+    return cluster.manager(1, SETTING) % SERVERS + 1;
   }
 
   @Test
@@ -122,9 +121,8 @@ public class StreamingCases {
     Browser browser = open(server, note);
     browser.run(paragraph, text);
     browser.awaitStatus(paragraph, "FINISHED");
-    List<JsonObject> infos =
-        cluster.await(
-            "paragraph info", () -> browser.heard("PARAS_INFO"), heard -> !heard.isEmpty());
+    browser.awaitFirst("PARAS_INFO");
+    List<JsonObject> infos = browser.heard("PARAS_INFO");
     assertEquals(infos.toString(), 1, infos.size());
     assertEquals(paragraph, infos.get(0).get("id").getAsString());
     JsonObject info = infos.get(0).getAsJsonObject("infos").getAsJsonObject("jobUrl");

@@ -238,7 +238,7 @@ public class SurroundingsCases {
     } finally {
       Files.writeString(dir.resolve("cluster"), layout);
     }
-    awaitThird("ONLINE");
+    cluster.awaitState(3, "ONLINE");
     String url = "https://" + ELSEWHERE + ":" + settings.get("zeppelin.server.ssl.port");
     Path trusted = keys.resolveSibling("certificate.pem");
     http = new Caller(HttpClient.newBuilder().sslContext(Trust.of(trusted)).build());
@@ -247,7 +247,7 @@ public class SurroundingsCases {
         () -> get(url + "/team/zeppelin/health/readiness").statusCode(),
         status -> status == 200);
     assertHas(execStop(3), id(3) + " is drained");
-    awaitThird("DRAINING");
+    cluster.awaitState(3, "DRAINING");
     cluster.delete(1, "/cluster/servers/" + id(3) + "/drain");
 
     String move = "/cluster/processes/sample-shared_process/move";
@@ -326,11 +326,7 @@ public class SurroundingsCases {
     end.at(manager);
     assertFalse("close has timed out", cluster.log(manager).contains("Interpreters not closed"));
     assertTrue(Files.exists(files.resolve("closed")));
-    return cluster
-        .await(
-            "the end of the run",
-            () -> cluster.paragraphOf(other, note, paragraph),
-            run -> run.get("status").getAsString().matches("ERROR|ABORT"))
+    return cluster.awaitStatus(other, note, paragraph, "ERROR|ABORT")
         .toString();
   }
 
@@ -359,13 +355,8 @@ public class SurroundingsCases {
     cluster.awaitCode(200, 1, "POST", "/cluster/leader", Map.of("server", id(server)));
   }
 
-  private static void awaitThird(String state) throws Exception {
-    cluster.await(
-        "server 3 " + state, () -> cluster.server(1, 3).get("state").getAsString(), state::equals);
-  }
-
   private static void forgetThird() throws Exception {
-    awaitThird("OFFLINE");
+    cluster.awaitState(3, "OFFLINE");
     resolve("");
     cluster.awaitReadiness(1, 200, "");
     cluster.awaitReadiness(2, 200, "");

@@ -3,7 +3,6 @@ package org.apache.zeppelin.clustering.real;
 
 import static org.junit.Assert.assertEquals;
 
-import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,10 +36,7 @@ public class VisitsCases {
 
   /** Waits until the server has handled all earlier messages of the browser. */
   private void awaitHandled(Browser browser) throws Exception {
-    int before = browser.heard("CONFIGURATIONS_INFO").size();
-    browser.say("LIST_CONFIGURATIONS", new JsonObject());
-    cluster.await(
-        "the answer", () -> browser.heard("CONFIGURATIONS_INFO").size(), now -> now > before);
+    browser.ask("LIST_CONFIGURATIONS", Map.of(), "CONFIGURATIONS_INFO");
   }
 
   private void awaitText(Browser browser, String text) throws Exception {
@@ -55,18 +51,8 @@ public class VisitsCases {
 
   /** Creates a note of 8 MB, which is sent between servers more slowly than a small one. */
   private String largeNote(int server) throws Exception {
-    JsonObject paragraph = new JsonObject();
-    paragraph.addProperty("text", "%sample echo " + "0123456789".repeat(800_000));
-    paragraph.add("config", new JsonObject());
-    paragraph.add("settings", new JsonObject());
-    JsonArray paragraphs = new JsonArray();
-    paragraphs.add(paragraph);
-    JsonObject note = new JsonObject();
-    note.addProperty("name", "large");
-    note.addProperty("path", "/large");
-    note.add("paragraphs", paragraphs);
-    note.add("config", new JsonObject());
-    note.add("info", new JsonObject());
+    JsonObject paragraph = LargeNotesCases.text("%sample echo " + "0123456789".repeat(800_000));
+    JsonObject note = LargeNotesCases.exported("large", List.of(paragraph));
     return cluster.post(server, "/notebook/import", note).getAsString();
   }
 

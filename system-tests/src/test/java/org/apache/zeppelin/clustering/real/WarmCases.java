@@ -82,11 +82,6 @@ public class WarmCases {
     return ann.process(1, setting).get("pid").getAsString();
   }
 
-  private static RealCluster.Outcome run(RealCluster user, String noteId, String text)
-      throws Exception {
-    return user.run(2, noteId, user.paragraph(2, noteId, text));
-  }
-
   @Test
   public void aProcessIsReadyForTheUserWhoOpensANoteAndAtTheNextLogin() throws Exception {
     Path ran = FILES.newFile().toPath();
@@ -116,7 +111,7 @@ public class WarmCases {
         assertFalse(browser.messages().toString().contains("invisible"));
       }
     }
-    assertEquals(pid("own"), run(eve, noteId, "%own pid").success());
+    assertEquals(pid("own"), eve.runIn(2, noteId, "%own pid").success());
     assertEquals(List.of("precode of eve", "warm-up"), Files.readAllLines(ran));
     assertEquals(1, logged(USED + "own-eve "));
     assertEquals(0, logged("warm_up"));
@@ -128,7 +123,7 @@ public class WarmCases {
     ann.put(1, "/interpreter/setting/restart/own", null);
     cluster.as(1, "eve", "winter");
     awaitLogged(WARM + "own-eve ", 2);
-    assertEquals(pid("own"), run(eve, noteId, "%own pid").success());
+    assertEquals(pid("own"), eve.runIn(2, noteId, "%own pid").success());
     assertEquals(4, Files.readAllLines(ran).size());
   }
 
@@ -145,12 +140,12 @@ public class WarmCases {
       awaitLogged(WARM + "late-" + kept, 1);
       String warm = pid("late");
       bob.run(2, "%shell echo unrelated").success();
-      assertEquals(warm, run(ann, kept, "%late pid").success());
+      assertEquals(warm, ann.runIn(2, kept, "%late pid").success());
 
       browser.open(prepared);
       awaitLogged(WARM + "late-" + prepared, 1);
       ann.run(2, "%shell append " + ran + " setup").success();
-      run(ann, prepared, "%late echo a").success();
+      ann.runIn(2, prepared, "%late echo a").success();
       assertEquals(List.of("opened", "opened", "setup", "opened"), Files.readAllLines(ran));
     } finally {
       ann.delete(1, "/interpreter/setting/late");
@@ -188,9 +183,9 @@ public class WarmCases {
     }
     String warm = pid("changed");
     ann.run(1, other, ann.paragraphIds(1, other).get(0)).success();
-    assertEquals("3", run(ann, other, "%changed property size").success());
+    assertEquals("3", ann.runIn(2, other, "%changed property size").success());
     assertNotEquals(warm, pid("changed"));
-    assertEquals("ERROR", run(ann, other, "%changed.conf\nsize 4").code);
+    assertEquals("ERROR", ann.runIn(2, other, "%changed.conf\nsize 4").code);
   }
 
   /** Each server owns one of the notes, so one note is on the server that launches the process. */
@@ -282,11 +277,8 @@ public class WarmCases {
   private static List<String> endedAs(String noteId) throws Exception {
     List<String> statuses = new ArrayList<>();
     for (String paragraphId : ann.paragraphIds(1, noteId)) {
-      statuses.add(
-          cluster.await(
-              "the end of the run",
-              () -> ann.statusOf(1, noteId, paragraphId),
-              status -> status.matches("FINISHED|ERROR|ABORT")));
+      JsonObject ended = ann.awaitStatus(1, noteId, paragraphId, "FINISHED|ERROR|ABORT");
+      statuses.add(ended.get("status").getAsString());
     }
     return statuses;
   }
@@ -305,7 +297,7 @@ public class WarmCases {
       assertEquals(1, logged("Process not warmed group=broken-shared_process"));
       assertFalse(browser.messages().toString().contains("no licence"));
     }
-    assertTrue(run(ann, noteId, "%broken echo a").text.contains("no licence"));
+    assertTrue(ann.runIn(2, noteId, "%broken echo a").text.contains("no licence"));
   }
 
   @Test
@@ -338,12 +330,12 @@ public class WarmCases {
           RealCluster.setProperty(it, "zeppelin.cluster.warm.at", "* * * * * ?");
         };
     RealCluster eve = cluster.as(SERVERS, "eve", "winter");
-    run(eve, eve.note(2, "of eve"), "%club echo a").success();
+    eve.runIn(2, eve.note(2, "of eve"), "%club echo a").success();
     ann.changeSetting(1, "club", restrict);
     awaitLogged(WARM + "club-shared_process", 1);
     assertEquals("eve", ann.statusOfProcess("club").get("user").getAsString());
 
-    assertEquals(pid("club"), run(ann, ann.note(2, "of ann"), "%club pid").success());
+    assertEquals(pid("club"), ann.runIn(2, ann.note(2, "of ann"), "%club pid").success());
     JsonObject used =
         cluster.await(
             "the first user",

@@ -60,6 +60,11 @@ class ZeppelinClient extends RestClient {
   /** Runs the text in a new note on the server and waits for the result. */
   Outcome run(int server, String text) throws IOException, InterruptedException {
     String noteId = note(server, "run-" + server + "-" + System.nanoTime());
+    return runIn(server, noteId, text);
+  }
+
+  /** Runs the text in a new paragraph of the note and waits for the result. */
+  Outcome runIn(int server, String noteId, String text) throws IOException, InterruptedException {
     return run(server, noteId, paragraph(server, noteId, text));
   }
 
@@ -249,6 +254,11 @@ class ZeppelinClient extends RestClient {
   /** The entry of a server in the list that server {@code asked} returns. */
   JsonObject server(int asked, int server) throws IOException, InterruptedException {
     return servers(asked).get(server - 1);
+  }
+
+  /** Waits until server 1 lists the server in this state. */
+  void awaitState(int server, String state) throws IOException, InterruptedException {
+    await("state " + state, () -> server(1, server).get("state").getAsString(), state::equals);
   }
 
   /** The number of the server with the id, according to server {@code asked}. */
