@@ -34,6 +34,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.client.Caller;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.chaos.Shell;
@@ -227,7 +228,7 @@ final class KubernetesScenario {
     URL url =
         new URL(
             "http", pod(1).address, pod(1).port(text(endpoint, "port")), text(endpoint, "path"));
-    String metrics = new String(url.openStream().readAllBytes(), StandardCharsets.UTF_8);
+    String metrics = Caller.http1().get(url.toString(), 60).body();
     assertTrue(metrics, metrics.contains("zeppelin_cluster_members"));
     say("launcher and monitor");
   }

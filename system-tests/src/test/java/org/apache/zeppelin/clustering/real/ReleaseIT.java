@@ -166,9 +166,7 @@ public class ReleaseIT {
 
   @Test
   public void pagesHaveTheScriptAndTheConsole() throws Exception {
-    HttpRequest request = HttpRequest.newBuilder(URI.create(cluster.url(2) + "/")).build();
-    String index =
-        HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString()).body();
+    String index = cluster.page(2, "/");
     assertTrue(index, index.contains("<script>/*zeppelin-cluster*/"));
     assertEquals(200, ann.call(2, "GET", "/cluster/console/", null).statusCode());
     awaitText(() -> ann.get(2, "/cluster/status").getAsJsonObject().get("health"), "All is well");
