@@ -14,6 +14,7 @@ import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.doReturn;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.verify;
+import static org.mockito.Mockito.verifyNoInteractions;
 import static org.mockito.Mockito.when;
 
 import com.google.gson.Gson;
@@ -43,44 +44,70 @@ import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.scheduler.Job;
 import org.apache.zeppelin.user.AuthenticationInfo;
+import org.junit.Before;
 import org.junit.Test;
 
-/** How a continued run treats the paragraph of its lost owner, and which errors it records. */
+/** How a run treats a lost owner and a lapsed lease, and which errors it records. */
 public class ZeppelinRunTest {
   private static final String MARK = "job:7:owner 1/group";
 
+  private final ZeppelinRuns runs = mock(ZeppelinRuns.class);
+  private final Recovery recovery = mock(Recovery.class);
+  private final RunDriver control = mock(RunDriver.class);
+  private final Note note = mock(Note.class);
+  private final Paragraph paragraph = failed();
+  private final ParagraphJob job = mock(ParagraphJob.class, RETURNS_DEEP_STUBS);
+  private final Jobs jobs = mock(Jobs.class, call -> job);
+  private final AuthenticationInfo user = new AuthenticationInfo("ann");
+  private final RunSetup setup = new RunSetup(RunSetup.Mode.PAGE);
+
+  /** A server whose lease has lapsed cannot read permissions, and denies every right. */
+  private boolean leased;
+
+  @Before
+  public void prepare() {
+    when(note.getId()).thenReturn("n");
+    when(note.getParagraph("p")).thenReturn(paragraph);
+    when(job.shown()).thenReturn(paragraph);
+    when(runs.jobs()).thenReturn(jobs);
+    when(runs.recovery()).thenReturn(recovery);
+    when(runs.owns("n")).thenAnswer(call -> leased);
+    when(runs.mayRun("n", user)).thenAnswer(call -> leased);
+    when(control.left())
+        .thenAnswer(
+            call -> {
+              leased = true;
+              return false;
+            });
+  }
+
   /** Returns what the next owner does about the sent paragraph. */
-  private static String recovery(String mark, boolean personal, Job.Status stored, String run)
+  private String recovery(String mark, boolean personal, Job.Status stored, String run)
       throws IOException {
     return recovery(mark, personal, stored, run, Optional.empty());
   }
 
-  private static String recovery(
+  private String recovery(
       String mark, boolean personal, Job.Status stored, String run, Optional<String> formerStart)
       throws IOException {
-    ZeppelinRuns runs = mock(ZeppelinRuns.class);
-    Note note = new Note();
-    ZeppelinRun continued = personalRun(runs, note);
-    note.setPersonalizedMode(personal);
-    note.getParagraph("p").setStatusWithoutNotification(stored);
+    Note real = new Note();
+    ZeppelinRun continued = personalRun(real);
+    real.setPersonalizedMode(personal);
+    real.getParagraph("p").setStatusWithoutNotification(stored);
     Date started =
         Date.from(
             LocalDateTime.parse("2026-05-04T10:00:00").atZone(ZoneId.systemDefault()).toInstant());
-    note.getParagraph("p").setDateStarted(started);
-    note.getParagraph("p").setDateFinished(started);
+    real.getParagraph("p").setDateStarted(started);
+    real.getParagraph("p").setDateFinished(started);
     List<String> done = new ArrayList<>();
-    ParagraphJob job = mock(ParagraphJob.class, RETURNS_DEEP_STUBS);
-    when(job.shown()).thenReturn(note.getParagraph("p"));
+    when(job.shown()).thenReturn(real.getParagraph("p"));
     JobList list = new JobList("");
     list.addRun("r", new Gson().fromJson(run, RunCode.class));
-    Jobs jobs = mock(Jobs.class, call -> done.add(call.getMethod().getName()) ? job : null);
-    doReturn(list).when(jobs).listOf(note);
-    Recovery recovery = mock(Recovery.class);
+    Jobs recording = mock(Jobs.class, call -> done.add(call.getMethod().getName()) ? job : null);
+    doReturn(list).when(recording).listOf(real);
     doAnswer(call -> done.add("unknown")).when(recovery).fail(any(), contains("not known"));
-    when(runs.jobs()).thenReturn(jobs);
-    when(runs.recovery()).thenReturn(recovery);
+    when(runs.jobs()).thenReturn(recording);
     when(runs.owns(any())).thenReturn(true);
-    RunDriver control = mock(RunDriver.class);
     when(control.givesUp()).thenReturn(true);
     when(control.formerStart()).thenReturn(formerStart);
     continued.begin();
@@ -120,47 +147,29 @@ public class ZeppelinRunTest {
 
   @Test
   public void pagesGetTheFormerValuesOfANoteThatWasSavedWithParameters() {
-    ZeppelinRuns runs = mock(ZeppelinRuns.class);
-    Note note = new Note();
-    ZeppelinRun run = personalRun(runs, note);
-    note.setPersonalizedMode(false);
-    Paragraph paragraph = note.getParagraph("p");
-    paragraph.settings.setParams(Map.of("day", "tue"));
+    Note real = new Note();
+    ZeppelinRun run = personalRun(real);
+    real.setPersonalizedMode(false);
+    Paragraph shared = real.getParagraph("p");
+    shared.settings.setParams(Map.of("day", "tue"));
     run.use(new RunSetup.Parameters(Map.of("day", "tue")));
 
     run.continues(null);
 
-    assertEquals(Map.of(), paragraph.settings.getParams());
-    verify(runs).showToScripts(paragraph);
+    assertEquals(Map.of(), shared.settings.getParams());
+    verify(runs).showToScripts(shared);
   }
 
   @Test
   public void aRunThatGivesUpStopsAProcessThatWasStillStarting() {
 
-    ZeppelinRuns runs = mock(ZeppelinRuns.class);
-
     AtomicInteger checksLeft = new AtomicInteger(2);
     when(runs.isStarting(any(), any())).then(call -> checksLeft.decrementAndGet() > 0);
     List<Integer> stops = new ArrayList<>();
     doAnswer(call -> stops.add(checksLeft.get())).when(runs).stopProcesses(any(), any());
-    Note note = mock(Note.class);
-    Paragraph paragraph = new Paragraph("p", note, null);
-    when(note.getParagraph("p")).thenReturn(paragraph);
-    ParagraphJob job = mock(ParagraphJob.class, RETURNS_DEEP_STUBS);
-    when(job.shown()).thenReturn(paragraph);
-    Jobs jobs = mock(Jobs.class, call -> job);
-    when(runs.jobs()).thenReturn(jobs);
     when(runs.owns(any())).thenReturn(true);
-    RunDriver control = mock(RunDriver.class);
     when(control.givesUp()).thenReturn(true);
-    ZeppelinRun run =
-        new ZeppelinRun(
-            runs,
-            note,
-            null,
-            new AuthenticationInfo("ann"),
-            new RunSetup(RunSetup.Mode.PAGE),
-            true);
+    ZeppelinRun run = new ZeppelinRun(runs, note, null, user, setup, true);
     run.execute("p", control);
     run.stopProcesses();
 
@@ -169,23 +178,20 @@ public class ZeppelinRunTest {
 
   @Test
   public void aPersonalErrorIsNotRecorded() {
-    Note note = mock(Note.class);
-    Paragraph shared = failed(note);
-    when(note.getParagraph("p")).thenReturn(shared);
-    assertEquals("KeyError: salary", run(note, Run.Trigger.BROWSER).recordedError(shared));
-    assertFalse(run(note, Run.Trigger.BROWSER).recordedError(failed(note)).contains("salary"));
+    assertEquals("KeyError: salary", run(note, Run.Trigger.BROWSER).recordedError(paragraph));
+    assertFalse(run(note, Run.Trigger.BROWSER).recordedError(failed()).contains("salary"));
 
     when(note.isPersonalizedMode()).thenReturn(true);
     for (Run.Trigger trigger : Run.Trigger.values()) {
-      String error = run(note, trigger).recordedError(shared);
+      String error = run(note, trigger).recordedError(paragraph);
       assertEquals(error, trigger == Run.Trigger.SCHEDULE, error.contains("salary"));
     }
   }
 
   @Test
   public void theExceptionIsRecordedBetweenOutputAndAPlot() {
-    Note note = mock(Note.class);
-    Paragraph paragraph = failed(note);
+    // Also of a paragraph that was removed during its run.
+    when(note.getParagraph("p")).thenReturn(null);
     paragraph.getReturn().add(InterpreterResult.Type.TEXT, "loading\nKeyError: 1");
     paragraph.getReturn().add(InterpreterResult.Type.IMG, "iVBOR");
     assertEquals("KeyError: 1", run(note, Run.Trigger.REST).recordedError(paragraph));
@@ -193,8 +199,6 @@ public class ZeppelinRunTest {
 
   @Test
   public void theReasonForLostVariablesIsNotTheError() {
-    Note note = mock(Note.class);
-    Paragraph paragraph = failed(note);
     paragraph
         .getReturn()
         .add(
@@ -206,8 +210,6 @@ public class ZeppelinRunTest {
 
   @Test
   public void aParagraphSetsTheTimeLimitOfItsNote() throws IOException {
-    Note note = mock(Note.class);
-    Paragraph paragraph = new Paragraph("p", note, null);
     when(note.getParagraphCount()).thenReturn(1);
     when(note.getParagraph(0)).thenReturn(paragraph);
     ZeppelinRun run = run(note, Run.Trigger.REST);
@@ -220,17 +222,8 @@ public class ZeppelinRunTest {
 
   @Test
   public void aRunSavesItsResultAfterALapseOfTheLeaseBeforeItMovesOn() throws Exception {
-    ZeppelinRuns runs = mock(ZeppelinRuns.class);
-    Note note = mock(Note.class);
-    Paragraph paragraph = failed(note);
-    when(note.getParagraph("p")).thenReturn(paragraph);
-    ParagraphJob job = mock(ParagraphJob.class, RETURNS_DEEP_STUBS);
-    when(job.shown()).thenReturn(paragraph);
-    Jobs jobs = mock(Jobs.class, call -> job);
-    when(runs.jobs()).thenReturn(jobs);
     when(job.life().outcome()).thenReturn(Optional.of(Outcome.FAILED));
     when(runs.executions()).thenReturn(new ConcurrentHashMap<>());
-    when(note.getId()).thenReturn("n");
     AtomicInteger lapsedChecks = new AtomicInteger();
     when(runs.owns("n")).then(call -> lapsedChecks.getAndDecrement() <= 0);
     when(job.awaitEnd(anyLong()))
@@ -242,36 +235,34 @@ public class ZeppelinRunTest {
     List<Boolean> savedWithLease = new ArrayList<>();
     doAnswer(call -> savedWithLease.add(lapsedChecks.get() < 0)).when(runs).flush(note);
 
-    ofAnn(runs, note).recover("p", MARK, mock(RunDriver.class));
+    run(note, Run.Trigger.BROWSER).recover("p", MARK, control);
 
     assertEquals(List.of(true), savedWithLease);
   }
 
-  private static ZeppelinRun personalRun(ZeppelinRuns runs, Note note) {
-    note.addParagraph(new Paragraph("p", note, null));
-    note.setPersonalizedMode(true);
-    Jobs jobs = mock(Jobs.class, RETURNS_DEEP_STUBS);
-    when(runs.jobs()).thenReturn(jobs);
-    return ofAnn(runs, note);
+  private ZeppelinRun personalRun(Note real) {
+    real.addParagraph(new Paragraph("p", real, null));
+    real.setPersonalizedMode(true);
+    doReturn(mock(Jobs.class, RETURNS_DEEP_STUBS)).when(runs).jobs();
+    return run(real, Run.Trigger.BROWSER);
   }
 
-  private static Paragraph failed(Note note) {
-    Paragraph paragraph = new Paragraph("p", note, null);
-    paragraph.setResult(new InterpreterResult(InterpreterResult.Code.ERROR, "KeyError: salary"));
-    return paragraph;
+  private Paragraph failed() {
+    Paragraph made = new Paragraph("p", note, null);
+    made.setResult(new InterpreterResult(InterpreterResult.Code.ERROR, "KeyError: salary"));
+    return made;
   }
 
-  private static ZeppelinRun run(Note note, Run.Trigger trigger) {
+  private ZeppelinRun run(Note of, Run.Trigger trigger) {
     Run run = Run.builder("r", "n").trigger(trigger).build();
-    return new ZeppelinRun(
-        mock(ZeppelinRuns.class), note, run, null, new RunSetup(RunSetup.Mode.PAGE), false);
+    return new ZeppelinRun(runs, of, run, user, setup, false);
   }
 
   @Test
   public void aPersonalPageIsSavedInBothParagraphsAndTakenBackFromBoth() throws IOException {
-    Note note = new Note();
-    ZeppelinRun run = personalRun(mock(ZeppelinRuns.class), note);
-    Paragraph shared = note.getParagraph("p");
+    Note real = new Note();
+    ZeppelinRun run = personalRun(real);
+    Paragraph shared = real.getParagraph("p");
     shared.setText("former");
     run.add("p", new PageParagraph(Map.of("paragraph", "sent")));
 
@@ -288,31 +279,77 @@ public class ZeppelinRunTest {
   public void aStoppedRunTakesBackNoLaterRequest() throws IOException {
     List<Consumer<Paragraph>> requests =
         List.of(
-            paragraph -> paragraph.setText(String.join("", "se", "nt")),
-            paragraph -> paragraph.settings.setParams(new HashMap<>(Map.of("value", "sent"))),
-            paragraph -> paragraph.mergeConfig(Map.of("lineNumbers", true)),
-            paragraph -> paragraph.setTitle("later"));
+            each -> each.setText(String.join("", "se", "nt")),
+            each -> each.settings.setParams(new HashMap<>(Map.of("value", "sent"))),
+            each -> each.mergeConfig(Map.of("lineNumbers", true)),
+            each -> each.setTitle("later"));
     for (Consumer<Paragraph> request : requests) {
-      Note note = new Note();
-      ZeppelinRun run = personalRun(mock(ZeppelinRuns.class), note);
-      Paragraph paragraph = note.getParagraph("p");
-      paragraph.setText("former");
+      Note real = new Note();
+      ZeppelinRun run = personalRun(real);
+      Paragraph shared = real.getParagraph("p");
+      shared.setText("former");
       run.add(
           "p", new PageParagraph(Map.of("paragraph", "sent", "params", Map.of("value", "sent"))));
       run.savePage();
-      request.accept(paragraph);
-      Map<String, Object> config = new HashMap<>(paragraph.getConfig());
+      request.accept(shared);
+      Map<String, Object> config = new HashMap<>(shared.getConfig());
 
       run.takeBackPage();
-      assertEquals("sent", paragraph.getText());
-      assertEquals(Map.of("value", "sent"), paragraph.settings.getParams());
-      assertEquals(config, paragraph.getConfig());
+      assertEquals("sent", shared.getText());
+      assertEquals(Map.of("value", "sent"), shared.settings.getParams());
+      assertEquals(config, shared.getConfig());
     }
   }
 
-  private static ZeppelinRun ofAnn(ZeppelinRuns runs, Note note) {
-    Run run = Run.builder("r", "n").build();
-    AuthenticationInfo ann = new AuthenticationInfo("ann");
-    return new ZeppelinRun(runs, note, run, ann, new RunSetup(RunSetup.Mode.PAGE), false);
+  private void executeWithRights() throws InterruptedException {
+    when(job.awaitEnd(anyLong())).thenReturn(true);
+    when(job.life().outcome()).thenReturn(Optional.of(Outcome.FINISHED));
+    setup.permitted = true;
+    run(note, Run.Trigger.BROWSER).execute("p", control);
+  }
+
+  @Test
+  public void runGoesOnWhenTheLeaseIsRenewed() throws InterruptedException {
+    executeWithRights();
+
+    verifyNoInteractions(recovery);
+    verify(job).start();
+  }
+
+  @Test
+  public void rightIsCheckedAgainIfTheLeaseLapsesDuringTheCheck() throws InterruptedException {
+    leased = true;
+    when(runs.mayRun("n", user))
+        .thenAnswer(
+            call -> {
+              leased = false;
+              return false;
+            })
+        .thenAnswer(call -> leased);
+
+    executeWithRights();
+
+    verifyNoInteractions(recovery);
+    verify(job).start();
+  }
+
+  @Test
+  public void formerOwnerNeitherRunsNorFailsAParagraph() throws InterruptedException {
+    doReturn(false, true).when(control).left();
+
+    executeWithRights();
+
+    verifyNoInteractions(recovery);
+    verifyNoInteractions(jobs);
+  }
+
+  @Test
+  public void ownerRefusesAUserWhoHasLostTheRight() throws InterruptedException {
+    when(runs.mayRun("n", user)).thenReturn(false);
+
+    executeWithRights();
+
+    verify(recovery).fail(any(), contains("ann may no longer run"));
+    verifyNoInteractions(jobs);
   }
 }
