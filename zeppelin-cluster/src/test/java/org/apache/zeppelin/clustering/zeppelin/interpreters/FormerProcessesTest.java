@@ -92,6 +92,7 @@ public class FormerProcessesTest {
   private final CurrentParagraph current = new CurrentParagraph(noteId -> null);
   private final RemoteInterpreterEventService.Iface service =
       mock(RemoteInterpreterEventService.Iface.class);
+  private int port;
   private int eventPort;
   private TServer events;
   private Thread serving;
@@ -137,10 +138,11 @@ public class FormerProcessesTest {
   }
 
   /**
-   * Starts an interpreter process that listens on the port, and waits until it has registered.
+   * Starts an interpreter process on a new {@link #port}, and waits until it has registered.
    * Before that, it opens the port only for a moment, to check that the port is free.
    */
-  private Process interpreter(int port) throws Exception {
+  private Process interpreter() throws Exception {
+    port = FreePorts.one();
     long before = registrations();
     Process process =
         start(
@@ -199,8 +201,7 @@ public class FormerProcessesTest {
 
   @Test
   public void processThatAnswersIsAskedToStop() throws Exception {
-    int port = FreePorts.one();
-    Process process = interpreter(port);
+    Process process = interpreter();
     former.end(entry(HOST, port, process.pid()));
     awaitEnd(process);
     assertFalse(former.answers(entry(HOST, port, 0)));
@@ -209,10 +210,9 @@ public class FormerProcessesTest {
   /** In one case, so that the timeouts of the three calls pass at the same time. */
   @Test
   public void aHungProcessCannotBeReconnectedAndIsKilledIfItsPidIsKnown() throws Exception {
-    int knownPort = FreePorts.one();
-    Process known = interpreter(knownPort);
-    int port = FreePorts.one();
-    Process unknown = interpreter(port);
+    Process known = interpreter();
+    int knownPort = port;
+    Process unknown = interpreter();
     pause(known);
     pause(unknown);
     ProcessEntry withoutPid = entry(HOST, port, 0);
@@ -267,8 +267,7 @@ public class FormerProcessesTest {
 
   @Test
   public void processThatAnAdministratorStartedIsNotEnded() throws Exception {
-    int port = FreePorts.one();
-    Process process = interpreter(port);
+    Process process = interpreter();
     former.end(entry(HOST, port, process.pid()).setExisting(true));
     assertTrue(process.isAlive());
     assertTrue(former.answers(entry(HOST, port, 0)));
@@ -284,17 +283,10 @@ public class FormerProcessesTest {
   }
 
   /** Writes and reads shared values, as the code of users does. */
-  public static final class Sharing extends Interpreter {
-
+  public static final class Sharing extends Counting {
     public Sharing(Properties properties) {
       super(properties);
     }
-
-    @Override
-    public void open() {}
-
-    @Override
-    public void close() {}
 
     @Override
     public InterpreterResult interpret(String line, InterpreterContext context) {
@@ -310,19 +302,6 @@ public class FormerProcessesTest {
           InterpreterResult.Code.SUCCESS,
           resource == null ? "none" : resource.get() + " " + variable.get());
     }
-
-    @Override
-    public void cancel(InterpreterContext context) {}
-
-    @Override
-    public FormType getFormType() {
-      return FormType.SIMPLE;
-    }
-
-    @Override
-    public int getProgress(InterpreterContext context) {
-      return 0;
-    }
   }
 
   private static String interpret(RemoteInterpreterService.Client client, String line)
@@ -336,8 +315,7 @@ public class FormerProcessesTest {
 
   @Test
   public void reconnectedProcessKeepsItsValuesAndReadsThoseOfOthers() throws Exception {
-    int port = FreePorts.one();
-    interpreter(port);
+    interpreter();
     try (TSocket socket = new TSocket(HOST, port)) {
       socket.open();
       RemoteInterpreterService.Client client =
@@ -366,7 +344,7 @@ public class FormerProcessesTest {
   }
 
   /** Answers with the number of its runs, and the local properties that it sees. */
-  public static final class Counting extends Interpreter {
+  public static class Counting extends Interpreter {
     private int runs;
 
     public Counting(Properties properties) {
@@ -413,8 +391,10 @@ public class FormerProcessesTest {
     return TestJob.record(ReceivedParagraphs.id("owner", number), "p", GROUP, "session");
   }
 
-  private static TestJob job(JobRecord record) {
-    return TestJob.started(new JobQueues(false), record);
+  private static JobRecord bound(int number) {
+    JobRecord record = record(number);
+    record.bind(1, true);
+    return record;
   }
 
   /** What the network does with a request. */
@@ -495,7 +475,7 @@ public class FormerProcessesTest {
 
     String run(CurrentParagraph current, ParagraphSends sends, JobRecord record, Fate... next)
         throws Exception {
-      job = job(record);
+      job = TestJob.started(new JobQueues(false), record);
       current.begin(job, mock(Paragraph.class));
       fates.clear();
       fates.addAll(List.of(next));
@@ -520,10 +500,9 @@ public class FormerProcessesTest {
 
   @Test
   public void aRunHappensOnceAndGetsItsOwnResultWhateverIsLostOrLate() throws Exception {
-    int port = FreePorts.one();
-    interpreter(port);
+    interpreter();
     ParagraphSends sends = new ParagraphSends(current, former::prepare);
-    Unreliable client = connect(port);
+    Unreliable client = connect();
     int runs = 0;
     for (List<Fate> fates :
         Lists.cartesianProduct(Collections.nCopies(3, List.of(Fate.values())))) {
@@ -533,10 +512,8 @@ public class FormerProcessesTest {
 
     // Each next owner sends the job again, of which only the first has arrived.
     for (int number : List.of(runs, 1_000, 1_000)) {
-      JobRecord inherited = record(number);
-      inherited.bind(1, true);
       assertEquals(
-          (number == runs ? runs : runs + 1) + " {}", client.run(current, sends, inherited));
+          (number == runs ? runs : runs + 1) + " {}", client.run(current, sends, bound(number)));
     }
     runs++;
 
@@ -557,12 +534,11 @@ public class FormerProcessesTest {
 
   @Test
   public void aJobThatIsCancelledInTheQueueOfItsProcessDoesNotRunOrSaysSo() throws Exception {
-    int port = FreePorts.one();
-    Process process = interpreter(port);
+    Process process = interpreter();
     String type = Counting.class.getName();
-    Unreliable ahead = connect(port);
-    Unreliable client = connect(port);
-    Unreliable user = connect(port);
+    Unreliable ahead = connect();
+    Unreliable client = connect();
+    Unreliable user = connect();
     int runs = 0;
     List<Boolean> both = List.of(true, false);
     for (List<Boolean> each : Lists.cartesianProduct(List.of(both, both))) {
@@ -593,12 +569,11 @@ public class FormerProcessesTest {
 
   @Test
   public void aCancelByIdHitsOnlyItsJobWhereverThatIs() throws Exception {
-    int port = FreePorts.one();
-    Process process = interpreter(port);
+    Process process = interpreter();
     ParagraphSends sends = new ParagraphSends(current, former::prepare);
-    Unreliable ahead = connect(port);
-    Unreliable client = connect(port);
-    Unreliable user = connect(port);
+    Unreliable ahead = connect();
+    Unreliable client = connect();
+    Unreliable user = connect();
     assertEquals("the process has not loaded the module", Cancel.WANTED, cancel(user, 1));
     assertEquals("1 {}", client.run(current, sends));
 
@@ -633,12 +608,11 @@ public class FormerProcessesTest {
   /** The clones of a note have the same ids of paragraphs, and run side by side in sessions. */
   @Test
   public void eachJobHasItsOwnProgress() throws Exception {
-    int port = FreePorts.one();
-    interpreter(port);
+    interpreter();
     String type = Counting.class.getName();
     ParagraphSends sends = new ParagraphSends(null, former::prepare);
-    List<Unreliable> clones = List.of(connect(port), connect(port));
-    Unreliable user = connect(port);
+    List<Unreliable> clones = List.of(connect(), connect());
+    Unreliable user = connect();
     former.prepare(user);
     user.createInterpreter(
         GROUP, "other", type, Map.of("zeppelin.interpreter.localRepo", "r"), "user");
@@ -647,8 +621,7 @@ public class FormerProcessesTest {
 
     for (int number : List.of(1, 2)) {
       String session = number == 1 ? "session" : "other";
-      JobRecord job = record(number);
-      job.bind(1, true);
+      JobRecord job = bound(number);
       Await.until("the job runs", () -> sends.status(user, session, job).isRunning());
       int own = number == 1 ? 40 : 7;
       Await.until(
@@ -658,9 +631,8 @@ public class FormerProcessesTest {
 
   @Test
   public void aCallOfOtherParagraphsFailsUnlessAServerConfirmsIt() throws Exception {
-    int port = FreePorts.one();
-    interpreter(port);
-    Unreliable client = connect(port);
+    interpreter();
+    Unreliable client = connect();
     former.prepare(client);
     doNothing()
         .doThrow(new InterpreterRPCException("java.io.IOException: Not existed paragraphId: q"))
@@ -677,8 +649,7 @@ public class FormerProcessesTest {
   }
 
   private static Cancel cancel(Unreliable user, int number) throws TException {
-    JobRecord job = record(number);
-    job.bind(1, true);
+    JobRecord job = bound(number);
     return ParagraphSends.cancel(user, job.idInProcess(), "session", Counting.class.getName());
   }
 
@@ -689,8 +660,7 @@ public class FormerProcessesTest {
 
   @Test
   public void withoutTheModuleAResultCountsOnlyIfTheParagraphWasSeenRunning() throws Exception {
-    int port = FreePorts.one();
-    interpreter(port);
+    interpreter();
 
     ParagraphSends sends =
         new ParagraphSends(
@@ -698,7 +668,7 @@ public class FormerProcessesTest {
             client -> {
               throw new TTransportException("closed by the process");
             });
-    Unreliable client = connect(port);
+    Unreliable client = connect();
     assertEquals("1 {}", client.run(current, sends));
     assertTrue(client.run(current, sends, Fate.LOST).contains("result of this run is unknown"));
     client.afterBreak = TestJob::runs;
@@ -708,8 +678,8 @@ public class FormerProcessesTest {
   /** Its manager was lost between the start and the first run. */
   @Test
   public void processWithoutAnInterpreterIsTakenOver() throws Exception {
-    int port = FreePorts.one();
-    ProcessEntry process = entry(HOST, port, interpreter(port).pid());
+    long pid = interpreter().pid();
+    ProcessEntry process = entry(HOST, port, pid);
     try (TSocket socket = new TSocket(HOST, port)) {
       socket.open();
       new RemoteInterpreterService.Client(new TBinaryProtocol(socket)).init(Map.of());
@@ -722,7 +692,7 @@ public class FormerProcessesTest {
     verify(service).unRegisterInterpreterProcess(GROUP);
   }
 
-  private Unreliable connect(int port) throws TException {
+  private Unreliable connect() throws TException {
     TSocket socket = new TSocket(HOST, port);
     sockets.add(socket);
     return new Unreliable(socket);
