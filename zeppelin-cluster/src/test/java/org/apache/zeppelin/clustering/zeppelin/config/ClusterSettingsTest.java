@@ -36,13 +36,16 @@ public class ClusterSettingsTest {
     when(configuration.getString(anyString(), eq(name), any())).thenReturn(value);
   }
 
+  private String refusal() {
+    return assertThrows(InvalidSettingException.class, () -> ClusterSettings.read(configuration))
+        .getMessage();
+  }
+
   /** The server would join the cluster, run nothing and stop again. */
   @Test
   public void aServerThatIsToRunANoteAtItsStartIsRefused() {
     set("zeppelin.notebook.run.id", "2ABC");
-    String message =
-        assertThrows(InvalidSettingException.class, () -> ClusterSettings.read(configuration))
-            .getMessage();
+    String message = refusal();
     assertTrue(message, message.contains("POST /api/notebook/job/2ABC"));
   }
 
@@ -86,9 +89,7 @@ public class ClusterSettingsTest {
     Path root = home.getRoot().toPath();
     when(configuration.getAbsoluteDir(anyString())).thenReturn(root.toString());
     set("zeppelin.cluster.backup.dir", "~/backup");
-    String message =
-        assertThrows(InvalidSettingException.class, () -> ClusterSettings.read(configuration))
-            .getMessage();
+    String message = refusal();
     assertTrue(
         message, message.contains(root + "/~/backup") && message.contains("zeppelin-site.xml"));
 
@@ -103,15 +104,11 @@ public class ClusterSettingsTest {
   @Test
   public void timesMustFitTogether() {
     set("zeppelin.cluster.heartbeat.interval.ms", "2s");
-    String message =
-        assertThrows(InvalidSettingException.class, () -> ClusterSettings.read(configuration))
-            .getMessage();
+    String message = refusal();
     assertTrue(message, message.startsWith("zeppelin.cluster.session.timeout.ms=5000"));
     set("zeppelin.cluster.session.timeout.ms", "6s");
     set("zeppelin.cluster.load.window.ms", "1s");
-    message =
-        assertThrows(InvalidSettingException.class, () -> ClusterSettings.read(configuration))
-            .getMessage();
+    message = refusal();
     assertTrue(message, message.startsWith("zeppelin.cluster.load.window.ms=1000"));
   }
 }

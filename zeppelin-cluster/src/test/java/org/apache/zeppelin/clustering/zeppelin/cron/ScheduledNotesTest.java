@@ -5,6 +5,7 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
+import static org.mockito.AdditionalAnswers.answerVoid;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyString;
 import static org.mockito.ArgumentMatchers.eq;
@@ -73,13 +74,7 @@ public class ScheduledNotesTest {
         .thenReturn(CompletableFuture.completedFuture(new Result()));
     when(zeppelin.withNote(any(NoteManager.class), eq(NOTE), eq(false), any()))
         .thenAnswer(call -> call.<NoteUse<Object>>getArgument(3).with(note));
-    doAnswer(
-            call -> {
-              save();
-              return null;
-            })
-        .when(notes)
-        .saveNote(note);
+    doAnswer(answerVoid((Note saved) -> save())).when(notes).saveNote(note);
     DirectSchedulerFactory.getInstance().createVolatileScheduler(1);
     scheduler = DirectSchedulerFactory.getInstance().getScheduler();
     jobs.started(scheduler);

@@ -36,6 +36,10 @@ public class ChecksTest {
   private final OwnChecks own = new OwnChecks(findings);
 
   private void expect(String... parts) {
+    expect(findings, parts);
+  }
+
+  static void expect(Findings findings, String... parts) {
     List<String> problems = findings.problems();
     assertEquals(problems.toString(), parts.length, problems.size());
     for (int i = 0; i < parts.length; i++) {

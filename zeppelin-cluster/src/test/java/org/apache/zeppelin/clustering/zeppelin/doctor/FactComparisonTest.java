@@ -2,9 +2,7 @@
 package org.apache.zeppelin.clustering.zeppelin.doctor;
 
 import static org.junit.Assert.assertEquals;
-import static org.junit.Assert.assertTrue;
 
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.Test;
@@ -22,12 +20,6 @@ public class FactComparisonTest {
           "5678",
           "id-1");
 
-  private static List<String> compare(Facts other) {
-    Findings findings = new Findings();
-    FactComparison.compare(HERE, other, findings);
-    return findings.problems();
-  }
-
   private static Facts other(String address, String name, Set<String> interpreters) {
     return new Facts(
         "host2:6000",
@@ -41,11 +33,9 @@ public class FactComparisonTest {
   }
 
   private static void expect(Facts other, String... parts) {
-    List<String> problems = compare(other);
-    assertEquals(problems.toString(), parts.length, problems.size());
-    for (int i = 0; i < parts.length; i++) {
-      assertTrue(problems.get(i), problems.get(i).contains(parts[i]));
-    }
+    Findings findings = new Findings();
+    FactComparison.compare(HERE, other, findings);
+    ChecksTest.expect(findings, parts);
   }
 
   @Test

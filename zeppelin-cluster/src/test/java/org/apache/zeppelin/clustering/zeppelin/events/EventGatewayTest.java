@@ -67,6 +67,7 @@ public class EventGatewayTest {
 
   private static final String METHOD = "updateAllOutput";
   private static final Object[] OUTPUT = {new OutputUpdateAllEvent("note", "p", List.of())};
+  private static final RegisterInfo POD = new RegisterInfo("10.0.0.7", 4000, "pod");
 
   private final InterpreterCluster cluster = mock(InterpreterCluster.class);
   private final ProcessDirectory processes = mock(ProcessDirectory.class);
@@ -108,7 +109,7 @@ public class EventGatewayTest {
     when(registry.ofProcesses()).thenReturn(runs);
     when(cluster.events()).thenReturn(relay);
     when(registry.otherServerOf("note", "p")).thenReturn(Optional.of("other"));
-    byte[] answer = process(mock(RemoteInterpreterEventService.Iface.class), request());
+    byte[] answer = answerTo(request());
     when(relay.deliver(any(), any())).thenReturn(answer);
     calls(EventCaller.certainly("md"));
     audit.turn(false);
@@ -125,10 +126,9 @@ public class EventGatewayTest {
     return Arrays.copyOf(request.getArray(), request.length());
   }
 
-  private static byte[] process(RemoteInterpreterEventService.Iface handler, byte[] request)
-      throws TException {
+  private static byte[] answerTo(byte[] request) throws TException {
     TMemoryBuffer answer = new TMemoryBuffer(100);
-    new RemoteInterpreterEventService.Processor<>(handler)
+    new RemoteInterpreterEventService.Processor<>(mock(RemoteInterpreterEventService.Iface.class))
         .process(
             new TBinaryProtocol(new TMemoryInputTransport(request)), new TBinaryProtocol(answer));
     return Arrays.copyOf(answer.getArray(), answer.length());
@@ -266,7 +266,7 @@ public class EventGatewayTest {
   public void aProcessRepeatsARunOnlyIfItsOwnerWasGoneBefore() throws Exception {
     Object[] run = of(new RunParagraphsEvent("N", List.of("q"), List.of(), "p"));
     when(owners.other("N", false)).thenReturn(Optional.of("owner"));
-    byte[] answer = process(mock(RemoteInterpreterEventService.Iface.class), request());
+    byte[] answer = answerTo(request());
     IOException lost = new IOException("no answer");
     when(relay.deliver(any(), any())).thenThrow(lost).thenReturn(answer).thenThrow(lost);
     for (Class<?> error : List.of(TException.class, InterpreterRPCException.class)) {
@@ -367,28 +367,27 @@ public class EventGatewayTest {
 
   @Test
   public void registrationIsForwardedToTheServerThatWaitsForIt() throws Exception {
-    Object[] register = {new RegisterInfo("10.0.0.7", 4000, "pod")};
     calls(EventCaller.STRANGER);
-    assertThrows(
-        InterpreterRPCException.class,
-        () -> gateway.forward("registerInterpreterProcess", register));
+    assertThrows(InterpreterRPCException.class, this::register);
     verify(relay, never()).deliver(any(), any());
     when(processes.othersWhileStarting("pod")).thenReturn(List.of("idle", "other"));
-    byte[] taken = process(mock(RemoteInterpreterEventService.Iface.class), registration(register));
+    byte[] taken = answerTo(registration());
     when(relay.deliver(eq("idle"), any())).thenThrow(new IOException("not here"));
     when(relay.deliver(eq("other"), any())).thenReturn(taken);
-    assertNotNull(gateway.forward("registerInterpreterProcess", register));
+    assertNotNull(register());
     verifyDelivered(Set.of("pod"));
     calls(EventCaller.certainly("md"));
-    assertThrows(
-        InterpreterRPCException.class,
-        () -> gateway.forward("registerInterpreterProcess", register));
+    assertThrows(InterpreterRPCException.class, this::register);
   }
 
-  private static byte[] registration(Object[] register) throws TException {
+  private Object[] register() throws Exception {
+    return gateway.forward("registerInterpreterProcess", of(POD));
+  }
+
+  private static byte[] registration() throws TException {
     TMemoryBuffer request = new TMemoryBuffer(100);
     new RemoteInterpreterEventService.Client(new TBinaryProtocol(request))
-        .send_registerInterpreterProcess((RegisterInfo) register[0]);
+        .send_registerInterpreterProcess(POD);
     return Arrays.copyOf(request.getArray(), request.length());
   }
 
@@ -397,7 +396,6 @@ public class EventGatewayTest {
    * server.
    */
   private void receiveRegistration() throws Exception {
-    Object[] register = {new RegisterInfo("10.0.0.7", 4000, "pod")};
     doAnswer(invocation -> gateway.forward("registerInterpreterProcess", invocation.getArguments()))
         .when(server)
         .registerInterpreterProcess(any());
@@ -406,7 +404,7 @@ public class EventGatewayTest {
     RemoteInterpreterEventService.Client client =
         new RemoteInterpreterEventService.Client(
             new TBinaryProtocol(answer), new TBinaryProtocol(request));
-    client.send_registerInterpreterProcess((RegisterInfo) register[0]);
+    client.send_registerInterpreterProcess(POD);
     byte[] message = Arrays.copyOf(request.getArray(), request.length());
     EventCall call = new EventCall("pod", "other", 1, ByteBuffer.wrap(message));
     answer.reset(gateway.receive(call.setUnchecked(Set.of("pod"))));

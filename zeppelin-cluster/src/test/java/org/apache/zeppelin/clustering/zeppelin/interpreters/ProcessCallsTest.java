@@ -119,30 +119,14 @@ public class ProcessCallsTest {
             });
     assertEquals(7, answer);
     assertEquals(3, accepted.size());
-    RuntimeException failure =
-        assertThrows(
-            RuntimeException.class,
-            () ->
-                calls.call(
-                    client -> {
-                      called.incrementAndGet();
-                      throw new TException("broken");
-                    }));
+    RuntimeException failure = failureOf(new TException("broken"));
     assertTrue(failure.getMessage(), failure.getMessage().contains("sample"));
     assertEquals(1 + 3, called.get());
   }
 
   @Test
   public void errorOfTheProcessIsNotRetried() {
-    RuntimeException failure =
-        assertThrows(
-            RuntimeException.class,
-            () ->
-                calls.call(
-                    client -> {
-                      called.incrementAndGet();
-                      throw new InterpreterRPCException("no such interpreter");
-                    }));
+    RuntimeException failure = failureOf(new InterpreterRPCException("no such interpreter"));
     assertEquals("no such interpreter", failure.getMessage());
     assertEquals(1, called.get());
   }
@@ -162,5 +146,17 @@ public class ProcessCallsTest {
     calls.close();
     assertThrows(CompletionException.class, call::join);
     assertThrows(RuntimeException.class, () -> calls.call(this::echo));
+  }
+
+  /** Makes a call whose every attempt ends with the error. */
+  private RuntimeException failureOf(TException error) {
+    return assertThrows(
+        RuntimeException.class,
+        () ->
+            calls.call(
+                client -> {
+                  called.incrementAndGet();
+                  throw error;
+                }));
   }
 }

@@ -9,6 +9,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
+import org.apache.zeppelin.clustering.ports.FreePorts;
 import org.junit.Test;
 
 public class ProcessReachTest {
@@ -41,10 +42,6 @@ public class ProcessReachTest {
 
   @Test
   public void errorForARefusedConnectionNamesTheSetting() throws Exception {
-    int port;
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = socket.getLocalPort();
-    }
-    refused(at("127.0.0.1", port), "localhost", "Set ZEPPELIN_LOCAL_IP");
+    refused(at("127.0.0.1", FreePorts.one()), "localhost", "Set ZEPPELIN_LOCAL_IP");
   }
 }

@@ -35,9 +35,7 @@ public class ZeppelinProcessTest {
     ExecRemoteInterpreterProcess submitted = mock(ExecRemoteInterpreterProcess.class);
     when(submitted.isRunning()).thenReturn(true);
     when(submitted.getHost()).thenReturn("127.0.0.1");
-    ZeppelinProcess process =
-        new ZeppelinProcess(
-            "spark", submitted, Optional.empty(), false, PropertyDiffs.none(), ended -> {});
+    ZeppelinProcess process = withoutPid(submitted, () -> {});
     try (ServerSocket socket = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
       when(submitted.getPort()).thenReturn(socket.getLocalPort());
       assertEquals(Probe.Outcome.ANSWERS, process.probe());
@@ -51,9 +49,7 @@ public class ZeppelinProcessTest {
     // The lookup of this name fails without a query.
     when(distant.getHost()).thenReturn("[unknown");
 
-    ZeppelinProcess process =
-        new ZeppelinProcess(
-            "spark", distant, Optional.empty(), false, PropertyDiffs.none(), ended -> {});
+    ZeppelinProcess process = withoutPid(distant, () -> {});
     assertEquals(Probe.Outcome.SILENT, process.probe());
   }
 
@@ -65,16 +61,14 @@ public class ZeppelinProcessTest {
     CompletableFuture<Void> disconnected = new CompletableFuture<>();
     doAnswer(call -> disconnected.join()).when(distant).stop();
 
-    new ZeppelinProcess(
-            "spark",
-            distant,
-            Optional.empty(),
-            false,
-            PropertyDiffs.none(),
-            ended -> disconnected.complete(null))
-        .stop();
+    withoutPid(distant, () -> disconnected.complete(null)).stop();
 
     assertTrue(disconnected.isDone());
+  }
+
+  private static ZeppelinProcess withoutPid(ExecRemoteInterpreterProcess process, Runnable atEnd) {
+    return new ZeppelinProcess(
+        "spark", process, Optional.empty(), false, PropertyDiffs.none(), ended -> atEnd.run());
   }
 
   private static final class Exit extends CompletableFuture<ProcessHandle> {

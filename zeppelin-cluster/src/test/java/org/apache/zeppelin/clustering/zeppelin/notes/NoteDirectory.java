@@ -34,9 +34,7 @@ final class NoteDirectory {
   }
 
   void write(String noteId, String path, String text) throws IOException {
-    Path file = root.resolve(path.substring(1) + "_" + noteId + ".zpln");
-    Files.createDirectories(file.getParent());
-    Files.writeString(file, text);
+    TestFiles.write(root.resolve(path.substring(1) + "_" + noteId + ".zpln"), text);
   }
 
   /** The texts of all notes, by the names of their files without the extension. */

@@ -5,6 +5,7 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
+import static org.mockito.AdditionalAnswers.answerVoid;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyCollection;
 import static org.mockito.ArgumentMatchers.anyString;
@@ -63,7 +64,6 @@ public class NoteImportTest {
 
   private static final String SERVER = "a:1";
   private static final String OTHER = "b:1";
-  private static final EntryValue PUBLIC = Commands.everybody();
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
 
@@ -73,7 +73,7 @@ public class NoteImportTest {
   private final NoteClaimer claimer = mock(NoteClaimer.class);
   private final GitHistory history = mock(GitHistory.class);
   private final NoteImport.Schedules schedules = mock(NoteImport.Schedules.class);
-  private final Map<String, NoteInfo> notes = new TreeMap<>();
+  private final Map<String, NoteInfo> notes = notes("n1", "/one", "n2", "/two");
   private final Set<String> damaged = new HashSet<>();
 
   /** Notes that are claimed, so that they cannot be imported. */
@@ -102,8 +102,10 @@ public class NoteImportTest {
     when(storage.former()).thenReturn(former);
     when(former.list(any())).thenReturn(notes);
     when(former.get(anyString(), anyString(), any())).thenAnswer(call -> read(call.getArgument(0)));
-    doAnswer(call -> save(call.getArgument(0))).when(storage).importNote(any());
-    doAnswer(call -> saveAll(call.getArgument(0))).when(storage).importNotes(any());
+    doAnswer(answerVoid((Note note) -> save(note))).when(storage).importNote(any());
+    doAnswer(answerVoid((List<Note> all) -> all.forEach(this::save)))
+        .when(storage)
+        .importNotes(any());
     String session = server + log.state().index();
     log.apply(List.of(Commands.open(session, server)));
     Servers servers = mock(Servers.class);
@@ -119,7 +121,7 @@ public class NoteImportTest {
           @Override
           public void adopt(Map<String, String> paths) {
             steps.add("permissions " + paths.keySet());
-            paths.keySet().forEach(noteId -> log.put(Keys.permission(noteId), PUBLIC));
+            paths.keySet().forEach(log::permit);
           }
 
           @Override
@@ -178,8 +180,6 @@ public class NoteImportTest {
     log.apply(List.of(Commands.raise(Format.UNDERSTOOD, "test")));
     imports = create(SERVER, storage, notes, 0);
     toImport(Map.of(SERVER, 2));
-    notes.put("n1", new NoteInfo("n1", "/one"));
-    notes.put("n2", new NoteInfo("n2", "/two"));
   }
 
   private Note read(String noteId) throws IOException {
@@ -210,15 +210,9 @@ public class NoteImportTest {
     return unused;
   }
 
-  private Object saveAll(List<Note> all) {
-    all.forEach(this::save);
-    return null;
-  }
-
-  private Object save(Note note) {
+  private void save(Note note) {
     steps.add(note.getId());
     log.apply(List.of(EntryCommands.found(note.getId(), 0, note.getPath())));
-    return null;
   }
 
   @Test
