@@ -13,10 +13,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.zeppelin.clustering.config.TestConfig;
+import org.apache.zeppelin.clustering.fixtures.Sample;
 import org.apache.zeppelin.clustering.health.Operations;
+import org.apache.zeppelin.clustering.metadata.AppliedLog;
 import org.apache.zeppelin.clustering.metadata.KeyChanges;
-import org.apache.zeppelin.clustering.metadata.Metadata;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
@@ -28,7 +28,7 @@ public class ProcessFinderTest {
 
   private static final String GROUP = "sample-shared_process";
 
-  private final Metadata metadata = mock(Metadata.class);
+  private final AppliedLog log = new AppliedLog();
   private final Servers servers =
       when(mock(Servers.class).operations()).thenReturn(new Operations(() -> 0)).getMock();
   private final Peers peers = mock(Peers.class);
@@ -36,7 +36,7 @@ public class ProcessFinderTest {
   private final AtomicLong nanos = new AtomicLong();
   private final ProcessFinder finder =
       new ProcessFinder(
-          metadata,
+          log.metadata(),
           servers,
           peers,
           null,
@@ -48,12 +48,8 @@ public class ProcessFinderTest {
 
   @Test
   public void theWaitForTheEndOfAProcessCanBeCancelled() throws Exception {
-    ProcessEntry process =
-        new ProcessEntry().setState(ProcessState.STOPPING).setManagerSession("manager");
-    when(metadata.get(any()))
-        .thenReturn(
-            CompletableFuture.completedFuture(
-                Optional.of(new Entry(GROUP, EntryValue.process(process), 5, 5, 0))));
+    ProcessEntry process = Sample.process(GROUP, "ann", ProcessState.STOPPING, "other");
+    log.put(ProcessCommands.key(GROUP), EntryValue.process(process.setManagerSession("manager")));
     when(peers.sessionOpen("manager")).thenReturn(true);
     when(servers.session()).thenReturn(Optional.of("session"));
     when(changes.next(any())).thenReturn(CompletableFuture.completedFuture(null));

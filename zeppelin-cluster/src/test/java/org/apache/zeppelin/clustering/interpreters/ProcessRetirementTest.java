@@ -6,17 +6,14 @@ import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.verify;
-import static org.mockito.Mockito.when;
 
 import java.io.IOException;
-import java.util.List;
-import org.apache.zeppelin.clustering.metadata.Metadata;
-import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.fixtures.Sample;
+import org.apache.zeppelin.clustering.metadata.AppliedLog;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
-import org.junit.Before;
 import org.junit.Test;
 
 /**
@@ -25,37 +22,28 @@ import org.junit.Test;
  */
 public class ProcessRetirementTest {
 
-  private final Metadata metadata = mock(Metadata.class);
-  private final MetadataView view = mock(MetadataView.class);
+  private final AppliedLog log = new AppliedLog();
 
   private final LocalInterpreters local = mock(LocalInterpreters.class);
-  private final Effects effects = new Effects(metadata, local, null, null, null);
-  private final Entry old = entry("old", 5, 4000);
+  private final Effects effects = new Effects(log.metadata(), local, null, null, null);
+  private final Entry old = put("old", 4000);
 
-  private static Entry entry(String group, long epoch, int port) {
-    ProcessEntry process = new ProcessEntry();
-    process.setInterpreterGroupId(group).setState(ProcessState.RUNNING).setManager("lost");
-    process.setManagerSession("session").setHost("host").setPort(port);
-    return new Entry("process/" + group, EntryValue.process(process), epoch, epoch, 0);
-  }
-
-  @Before
-  public void cluster() {
-
-    when(metadata.local()).thenReturn(view);
-    when(view.version("process/old")).thenReturn(old.getVersion());
+  private Entry put(String group, int port) {
+    ProcessEntry process = Sample.process(group, "ann", ProcessState.RUNNING, "lost");
+    log.put("process/" + group, EntryValue.process(process.setHost("host").setPort(port)));
+    return log.state().get("process/" + group).orElseThrow();
   }
 
   @Test
   public void processOfALostManagerIsEnded() throws Exception {
-    when(view.list("process/")).thenReturn(List.of(old, entry("next", 8, 4001)));
+    put("next", 4001);
     effects.retire(old);
     verify(local).retire(any());
   }
 
   @Test
   public void newerProcessOnTheSamePortIsNotEnded() throws Exception {
-    when(view.list("process/")).thenReturn(List.of(old, entry("next", 8, 4000)));
+    put("next", 4000);
     effects.retire(old);
     verify(local, never()).retire(any());
   }
@@ -63,8 +51,7 @@ public class ProcessRetirementTest {
   /** The port may belong to a new process whose address is not committed yet. */
   @Test
   public void processThatAnotherServerHasEndedIsNotEndedAgain() throws Exception {
-    when(view.list("process/")).thenReturn(List.of());
-    when(view.version("process/old")).thenReturn(0L);
+    log.remove(old.getKey());
 
     assertThrows(IOException.class, () -> effects.retire(old));
     verify(local, never()).retire(any());

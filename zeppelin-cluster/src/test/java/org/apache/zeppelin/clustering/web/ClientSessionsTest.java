@@ -8,6 +8,7 @@ import static org.mockito.ArgumentMatchers.anyCollection;
 import static org.mockito.ArgumentMatchers.anySet;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
+import static org.mockito.Mockito.spy;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
@@ -15,21 +16,17 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import org.apache.zeppelin.clustering.hooks.ClusterRest.Answer;
 import org.apache.zeppelin.clustering.hooks.ClusterRest.Asker;
 import org.apache.zeppelin.clustering.hooks.ClusterRest.Call;
+import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
-import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.ClientSessionEntry;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
-import org.apache.zeppelin.clustering.metadata.wire.Result;
-import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.metadata.wire.TreeCommand;
 import org.apache.zeppelin.clustering.metadata.wire.TreeStep;
 import org.junit.After;
@@ -41,25 +38,16 @@ public class ClientSessionsTest {
   private static final String ID = "sample_1";
   private static final String NOTE = "2AAAAAAAA";
 
-  private final Metadata metadata = mock(Metadata.class);
-  private final InMemoryMetadata applied = new InMemoryMetadata(Format.TREE);
+  private final InMemoryMetadata metadata = spy(new InMemoryMetadata(Format.TREE));
   private final Permitted rights = mock(Permitted.class);
   private final ClientSessions.Zeppelin zeppelin = mock(ClientSessions.Zeppelin.class);
   private final ClientSessions sessions = new ClientSessions(metadata, rights, zeppelin);
 
   @Before
   public void oneSession() throws IOException {
-    Entry entry =
-        new Entry()
-            .setKey(Keys.clientSession(ID))
-            .setVersion(1)
-            .setValue(EntryValue.clientSession(new ClientSessionEntry(NOTE, "sample")));
-    when(metadata.get(Keys.clientSession(ID)))
-        .thenReturn(CompletableFuture.completedFuture(Optional.of(entry)));
-    applied.setOwners(NOTE, "ann");
-    when(metadata.local()).thenAnswer(call -> applied.local());
-    when(metadata.commit(any()))
-        .thenReturn(CompletableFuture.completedFuture(new Result().setCode(ResultCode.OK)));
+    EntryValue session = EntryValue.clientSession(new ClientSessionEntry(NOTE, "sample"));
+    metadata.apply(Commands.put(Keys.clientSession(ID), session));
+    metadata.setOwners(NOTE, "ann");
     when(rights.allowed(any(), anyCollection(), anySet())).thenReturn(Set.of(NOTE));
   }
 
@@ -86,19 +74,19 @@ public class ClientSessionsTest {
 
   @Test
   public void aNoteThatHasLeftTheTreeIsRemovedAlthoughItHasPermissions() {
-    applied.addNote(NOTE, "/session");
-    applied.apply(
+    metadata.addNote(NOTE, "/session");
+    metadata.apply(
         EntryCommands.set(Keys.STORAGE_LISTED, 0, EntryValue.lock(new LockEntry("", ""))));
     assertEquals(Optional.of(NOTE), sessions.noteOf(ID));
-    applied.apply(new TreeCommand(TreeStep.REMOVE_NOTE, NOTE));
-    assertTrue(applied.local().get(Keys.permission(NOTE)).isPresent());
+    metadata.apply(new TreeCommand(TreeStep.REMOVE_NOTE, NOTE));
+    assertTrue(metadata.local().get(Keys.permission(NOTE)).isPresent());
     assertEquals(Optional.empty(), sessions.noteOf(ID));
   }
 
   @Test
   public void aSessionWithoutItsNoteCanBeStoppedButNotUsed() throws IOException {
     assertEquals(Optional.of(NOTE), sessions.noteOf(ID));
-    applied.apply(EntryCommands.remove(Keys.permission(NOTE)));
+    metadata.apply(EntryCommands.remove(Keys.permission(NOTE)));
     when(rights.allowed(any(), anyCollection(), anySet())).thenReturn(Set.of());
     assertEquals(Optional.empty(), sessions.noteOf(ID));
     assertEquals(200, delete(404));

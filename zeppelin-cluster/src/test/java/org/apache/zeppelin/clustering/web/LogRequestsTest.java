@@ -13,14 +13,14 @@ import static org.mockito.Mockito.when;
 import com.google.gson.Gson;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import org.apache.zeppelin.clustering.metadata.Metadata;
-import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.fixtures.Sample;
+import org.apache.zeppelin.clustering.metadata.AppliedLog;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
+import org.apache.zeppelin.clustering.metadata.wire.ServerState;
 import org.apache.zeppelin.clustering.rpc.wire.ClusterService;
 import org.apache.zeppelin.clustering.rpc.wire.LogPart;
 import org.apache.zeppelin.clustering.rpc.wire.RefusedException;
@@ -35,29 +35,22 @@ public class LogRequestsTest {
   private static final String GROUP = "sh-ann";
   private static final Optional<String> END = Optional.empty();
 
-  private final Metadata metadata = mock(Metadata.class);
+  private final AppliedLog log = new AppliedLog();
   private final Peers peers = mock(Peers.class);
   private final ClusterService.Iface here = mock(ClusterService.Iface.class);
-  private final LogRequests logs = new LogRequests("a:1", metadata, peers, here, 1_000);
+  private final LogRequests logs = new LogRequests("a:1", log.metadata(), peers, here, 1_000);
 
   /** Server b manages a process that server a has started on its host. */
   @Before
   public void aProcessHasMoved() {
-    MetadataView view = mock(MetadataView.class);
-    when(metadata.local()).thenReturn(view);
-    when(view.list(Keys.SERVER_PREFIX)).thenReturn(List.of(server("a:1"), server("b:1")));
-    ProcessEntry process =
-        new ProcessEntry().setInterpreterGroupId(GROUP).setManager("b:1").setHost("a.invalid");
-    when(metadata.get(any())).thenReturn(CompletableFuture.completedFuture(Optional.empty()));
-    when(metadata.get(Keys.process(GROUP)))
-        .thenReturn(
-            CompletableFuture.completedFuture(
-                Optional.of(new Entry(Keys.process(GROUP), EntryValue.process(process), 1, 1, 0))));
-  }
-
-  private static Entry server(String id) {
-    ServerEntry server = new ServerEntry().setId(id).setHost(id.charAt(0) + ".invalid");
-    return new Entry(Keys.server(id), EntryValue.server(server), 1, 1, 0);
+    for (String name : List.of("a", "b")) {
+      ServerEntry server =
+          new ServerEntry(
+              name + ":1", name + ".invalid", 2, 3, 0, ServerState.ONLINE, List.of(), "test");
+      log.put(Keys.server(server.getId()), EntryValue.server(server));
+    }
+    ProcessEntry process = Sample.process(GROUP, "ann", ProcessState.RUNNING, "b:1");
+    log.put(Keys.process(GROUP), EntryValue.process(process.setHost("a.invalid")));
   }
 
   private void answer(TException failure) throws TException {

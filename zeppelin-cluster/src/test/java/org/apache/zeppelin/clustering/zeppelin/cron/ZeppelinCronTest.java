@@ -7,7 +7,6 @@ import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyLong;
 import static org.mockito.ArgumentMatchers.eq;
 import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
-import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.doReturn;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.verify;
@@ -20,13 +19,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TimeZone;
-import java.util.function.Function;
 import org.apache.zeppelin.clustering.config.Config;
-import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.AppliedLog;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.FiringEntry;
 import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
@@ -36,6 +32,8 @@ import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.clustering.zeppelin.runs.ZeppelinRuns;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
 import org.apache.zeppelin.notebook.NoteManager;
+import org.junit.After;
+import org.junit.Before;
 import org.junit.Test;
 
 /** What a server in Berlin records about firings that do not run. */
@@ -44,19 +42,39 @@ public class ZeppelinCronTest {
   private static final Instant SPRING = Instant.parse("2024-03-31T01:00:00Z");
   private static final Instant AUTUMN = Instant.parse("2024-10-27T01:00:00Z");
 
+  private final AppliedLog log = new AppliedLog();
+  private final NoteManager notes = mock(NoteManager.class);
+  private final ZeppelinRelease zeppelin = mock(ZeppelinRelease.class);
+  private final ZeppelinRuns runs = mock(ZeppelinRuns.class, RETURNS_DEEP_STUBS);
+  private ZeppelinCron local;
+
+  @Before
+  public void up() {
+    ClusterServices services = mock(ClusterServices.class, RETURNS_DEEP_STUBS);
+    when(services.config()).thenReturn(Config.DEFAULTS);
+    when(services.metadata()).thenReturn(log.metadata());
+    when(notes.getNotesInfo()).thenReturn(Map.of("N", "/Staff/Layoffs", "again", "/Sales"));
+    local = new ZeppelinCron(zeppelin, services, notes, null, null, null, runs);
+  }
+
+  @After
+  public void down() {
+    Metrics.globalRegistry.find("cronjob").timers().forEach(Metrics.globalRegistry::remove);
+  }
+
   @Test
   public void aMissedFiringGoesToTheHistory() {
-    ClusterServices services = mock(ClusterServices.class, RETURNS_DEEP_STUBS);
-    ZeppelinRuns runs = mock(ZeppelinRuns.class, RETURNS_DEEP_STUBS);
-    new ZeppelinCron(null, services, null, null, null, null, runs).missed("N", 1_000);
+    local.missed("N", 1_000);
     verify(runs.coordinator()).missed("N", 1_000);
   }
 
   @Test
   public void theMetricNamesOnlyPublicNotes() {
-    assertEquals("Layoffs", nameInMetric(Optional.of(List.of())));
-    assertEquals("N", nameInMetric(Optional.of(List.of("ann"))));
-    assertEquals("N", nameInMetric(Optional.empty()));
+    assertEquals("N", nameInMetric());
+    setReaders();
+    assertEquals("Layoffs", nameInMetric());
+    setReaders("ann");
+    assertEquals("N", nameInMetric());
   }
 
   @Test
@@ -64,44 +82,28 @@ public class ZeppelinCronTest {
     SimpleMeterRegistry exported = new SimpleMeterRegistry();
     Metrics.addRegistry(exported);
     try {
-      ZeppelinCron open = withReaders(Optional.of(List.of()));
-      open.skipped("N", 0);
-      open.hidePrivateNames();
+      setReaders();
+      local.skipped("N", 0);
+      local.hidePrivateNames();
       assertEquals(1, exported.find("cronjob").tag("name", "Layoffs").meters().size());
 
-      ZeppelinCron closed = withReaders(Optional.of(List.of("ann")));
-      closed.skipped("N", 0);
-      closed.hidePrivateNames();
+      setReaders("ann");
+      local.skipped("N", 0);
+      local.hidePrivateNames();
       assertEquals(0, exported.find("cronjob").tag("name", "Layoffs").meters().size());
       assertEquals(1, exported.find("cronjob").tag("name", "N").meters().size());
     } finally {
       Metrics.removeRegistry(exported);
-      for (Timer timer : Metrics.globalRegistry.find("cronjob").timers()) {
-        Metrics.globalRegistry.remove(timer);
-      }
     }
   }
 
-  private static ZeppelinCron withReaders(Optional<List<String>> readers) {
-    Optional<Entry> entry =
-        readers.map(
-            names ->
-                new Entry()
-                    .setValue(EntryValue.permission(new PermissionEntry().setReaders(names))));
-    ClusterServices services = mock(ClusterServices.class, RETURNS_DEEP_STUBS);
-    when(services.config()).thenReturn(Config.DEFAULTS);
-    MetadataView view = services.metadata().local();
-    doAnswer(call -> entry.map(call.<Function<Entry, Object>>getArgument(1)))
-        .when(view)
-        .read(eq(Keys.permission("N")), any());
-    NoteManager notes = mock(NoteManager.class);
-    when(notes.getNotesInfo()).thenReturn(Map.of("N", "/Staff/Layoffs"));
-    ZeppelinRuns runs = mock(ZeppelinRuns.class, RETURNS_DEEP_STUBS);
-    return new ZeppelinCron(null, services, notes, null, null, null, runs);
+  private void setReaders(String... readers) {
+    PermissionEntry entry = new PermissionEntry(List.of(), List.of(), List.of(), List.of());
+    log.put(Keys.permission("N"), EntryValue.permission(entry.setReaders(List.of(readers))));
   }
 
-  private static String nameInMetric(Optional<List<String>> readers) {
-    withReaders(readers).skipped("N", 0);
+  private String nameInMetric() {
+    local.skipped("N", 0);
     Timer timer = Metrics.globalRegistry.get("cronjob").tag("nodeid", "N").timer();
     Metrics.globalRegistry.remove(timer);
     return timer.getId().getTag("name");
@@ -167,20 +169,11 @@ public class ZeppelinCronTest {
 
   @Test
   public void aTimeThatPassesAgainRunsWithAWarningUnlessTheHistoryHasIt() throws Exception {
-    ClusterServices services = mock(ClusterServices.class, RETURNS_DEEP_STUBS);
-    when(services.config()).thenReturn(Config.DEFAULTS);
-    MetadataView view = services.metadata().local();
-    Entry healed = new Entry().setValue(EntryValue.firing(new FiringEntry(0, List.of(900_000L))));
-    doReturn(Optional.of(healed)).when(view).get(Keys.firing("again"));
-    doReturn(Optional.empty()).when(view).read(any(), any());
-    NoteManager notes = mock(NoteManager.class);
-    when(notes.getNotesInfo()).thenReturn(Map.of("again", "/Sales"));
+    log.put(Keys.firing("again"), EntryValue.firing(new FiringEntry(0, List.of(900_000L))));
     // For each firing, the note has a schedule, and is not busy.
-    ZeppelinRelease zeppelin = mock(ZeppelinRelease.class);
     doReturn(true, false, true, false, true, false)
         .when(zeppelin)
         .withNote(eq(notes), any(), eq(false), any());
-    ZeppelinRuns runs = mock(ZeppelinRuns.class, RETURNS_DEEP_STUBS);
     when(runs.coordinator().hasStarted("again", 2)).thenReturn(true);
     List<String> started = new ArrayList<>();
     when(runs.runScheduled(any(), anyLong(), any()))
@@ -190,12 +183,7 @@ public class ZeppelinCronTest {
                   call.getArgument(1) + " " + call.<String>getArgument(2).contains("set back"));
               return "succeeded";
             });
-    ZeppelinCron cron = new ZeppelinCron(zeppelin, services, notes, null, null, null, runs);
-    try {
-      List.of(1L, 2L, 960_000L).forEach(time -> cron.run("again", time));
-    } finally {
-      Metrics.globalRegistry.find("cronjob").timers().forEach(Metrics.globalRegistry::remove);
-    }
+    List.of(1L, 2L, 960_000L).forEach(time -> local.run("again", time));
     assertEquals(List.of("1 true", "960000 false"), started);
   }
 }

@@ -3,21 +3,14 @@ package org.apache.zeppelin.clustering.zeppelin.doctor;
 
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertTrue;
-import static org.mockito.ArgumentMatchers.any;
-import static org.mockito.ArgumentMatchers.eq;
-import static org.mockito.Mockito.doAnswer;
-import static org.mockito.Mockito.mock;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.function.Function;
 import org.apache.zeppelin.clustering.cron.ExposedSchedules;
-import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.AppliedLog;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
 import org.junit.Rule;
@@ -35,14 +28,11 @@ public class ScheduleCheckTest {
   private final ExposedSchedules exposed = new ExposedSchedules((noteId, path) -> user);
 
   private String firstNote(List<String> owners, List<String> writers) throws IOException {
-    PermissionEntry permission = new PermissionEntry().setOwners(owners).setWriters(writers);
-    Entry entry = new Entry().setValue(EntryValue.permission(permission));
-    MetadataView view = mock(MetadataView.class);
-    doAnswer(call -> Optional.of(call.<Function<Entry, Object>>getArgument(1).apply(entry)))
-        .when(view)
-        .read(eq(Keys.permission("N")), any());
+    PermissionEntry permission = new PermissionEntry(owners, List.of(), writers, List.of());
+    AppliedLog log = new AppliedLog();
+    log.put(Keys.permission("N"), EntryValue.permission(permission));
     Path directory = folder.getRoot().toPath();
-    exposed.update(directory, Map.of("N", "/two\nlines"), view);
+    exposed.update(directory, Map.of("N", "/two\nlines"), log.state());
     Findings findings = new Findings();
     ScheduleCheck.check(directory, findings);
     assertEquals(List.of(), findings.problems());
