@@ -25,11 +25,6 @@ import org.junit.experimental.categories.Category;
 @Category(Slow.class)
 public class DrainedProcessesTest extends ProcessServers {
 
-  private void drain(int node, Drain drain) throws Exception {
-    nodes.get(1).servers.drain(nodes.get(node).id, drain);
-    TestNodes.await("the server is drained", () -> nodes.get(node).servers.drain().isPresent());
-  }
-
   @Test
   public void processIsHandedOverWithItsInterpreters() throws Exception {
     RunningProcess process = find(0);
@@ -211,10 +206,5 @@ public class DrainedProcessesTest extends ProcessServers {
 
   private Entry entry() {
     return Blocking.await(nodes.get(1).metadata.get(ProcessCommands.key(GROUP))).orElseThrow();
-  }
-
-  private void giveAllAway(Drain drain, boolean all) throws Exception {
-    InterpreterCluster drained = nodes.get(0).cluster;
-    TestNodes.await("the server manages no process", () -> drained.giveAway(drain, all) == 0);
   }
 }

@@ -116,13 +116,7 @@ public final class FakeWorld {
         throw new IOException(failures.get(server));
       }
       beforeStart.run();
-      FakeProcess process =
-          new FakeProcess(
-              server,
-              request.interpreterGroupId(),
-              ports.getAndIncrement(),
-              elsewhere,
-              () -> whileStopping.run());
+      FakeProcess process = new FakeProcess(server, request.interpreterGroupId());
       process.properties = PropertyDiffs.between(Map.of(), request.properties());
       processes.add(process);
       return process;
@@ -231,7 +225,7 @@ public final class FakeWorld {
   }
 
   /** A process that records the calls to it. */
-  static final class FakeProcess implements LocalProcess {
+  final class FakeProcess implements LocalProcess {
     final String server;
     final String group;
     volatile PropertyDiff properties = PropertyDiffs.none();
@@ -240,17 +234,13 @@ public final class FakeWorld {
     volatile Runnable whileClosing = () -> {};
     final List<String> reportsTo = new CopyOnWriteArrayList<>();
     final AtomicInteger disconnections = new AtomicInteger();
-    private final int port;
-    private final boolean elsewhere;
-    private final Runnable stopping;
+    private final int port = ports.getAndIncrement();
+    private final boolean elsewhere = FakeWorld.this.elsewhere;
     private final CompletableFuture<Void> exit = new CompletableFuture<>();
 
-    FakeProcess(String server, String group, int port, boolean elsewhere, Runnable stopping) {
-      this.stopping = stopping;
+    FakeProcess(String server, String group) {
       this.group = group;
-      this.elsewhere = elsewhere;
       this.server = server;
-      this.port = port;
     }
 
     /** Ends the process without a request. */
@@ -316,7 +306,7 @@ public final class FakeWorld {
 
     @Override
     public void stop() {
-      stopping.run();
+      whileStopping.run();
       exit.complete(null);
     }
 

@@ -15,14 +15,17 @@ import static org.mockito.Mockito.times;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
+import com.google.common.util.concurrent.Futures;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.fixtures.TestThreads;
 import org.apache.zeppelin.clustering.metadata.Await;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
@@ -31,7 +34,7 @@ import org.apache.zeppelin.clustering.rpc.wire.InterpreterParam;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.rpc.wire.StaleException;
 import org.apache.zeppelin.clustering.rpc.wire.UnavailableException;
-import org.apache.zeppelin.clustering.threads.DaemonThreads;
+import org.junit.Rule;
 import org.junit.Test;
 import org.mockito.InOrder;
 
@@ -39,6 +42,8 @@ public class ManagedProcessTest {
 
   private static final InterpreterParam PARAM =
       new InterpreterParam(new ProcessRef("g", 1), "session", "a.B", "ann", Map.of());
+
+  @Rule public final TestThreads threads = new TestThreads();
 
   private final LocalProcess process = mock(LocalProcess.class);
   private final ManagedProcess managed = managed(new ProcessEntry(), 60_000);
@@ -144,13 +149,12 @@ public class ManagedProcessTest {
     managed.closeSession(
         "session",
         () ->
-            thread(
-                    () -> {
-                      managed.createInterpreter(param("second"), sessions -> {});
-                      managed.createInterpreter(param("third"), sessions -> {});
-                      return managed.closeSession("second", () -> {}, sessions -> {});
-                    })
-                .join(),
+            onAnotherThread(
+                () -> {
+                  managed.createInterpreter(param("second"), sessions -> {});
+                  managed.createInterpreter(param("third"), sessions -> {});
+                  return managed.closeSession("second", () -> {}, sessions -> {});
+                }),
         sessions -> {});
     InOrder order = inOrder(process);
     order.verify(process).closeInterpreter("second", "a.B");
@@ -161,22 +165,21 @@ public class ManagedProcessTest {
   public void aSessionThatIsBeingClosedIsOpenedAgainAfterwards() throws Exception {
     when(process.existing()).thenReturn(true);
     managed.createInterpreter(PARAM, sessions -> {});
-    AtomicReference<CompletableFuture<?>> opened = new AtomicReference<>();
+    AtomicReference<Future<?>> opened = new AtomicReference<>();
     managed.closeSession(
         "session",
         () -> {
           AtomicReference<Thread> opener = new AtomicReference<>();
           opened.set(
-              thread(
+              threads.start(
                   () -> {
                     opener.set(Thread.currentThread());
                     managed.createInterpreter(PARAM, sessions -> {});
-                    return null;
                   }));
           awaitWaiting(opener);
         },
         sessions -> {});
-    opened.get().join();
+    opened.get().get();
     InOrder order = inOrder(process);
     order.verify(process).createInterpreter("session", "a.B", "ann", Map.of());
     order.verify(process).closeInterpreter("session", "a.B");
@@ -189,13 +192,12 @@ public class ManagedProcessTest {
     managed.handOver(
         sessions -> {},
         version ->
-            thread(
-                    () -> {
-                      managed.createInterpreter(PARAM, sessions -> {});
-                      managed.createInterpreter(param("second"), sessions -> {});
-                      return managed.closeSession("session", () -> {}, sessions -> {});
-                    })
-                .join());
+            onAnotherThread(
+                () -> {
+                  managed.createInterpreter(PARAM, sessions -> {});
+                  managed.createInterpreter(param("second"), sessions -> {});
+                  return managed.closeSession("session", () -> {}, sessions -> {});
+                }));
     verify(process).createInterpreter("session", "a.B", "ann", Map.of());
     verify(process).closeInterpreter("session", "a.B");
   }
@@ -248,18 +250,8 @@ public class ManagedProcessTest {
     return new InterpreterParam(PARAM).setSessionId(session);
   }
 
-  private static CompletableFuture<?> thread(Callable<?> work) {
-    CompletableFuture<Object> result = new CompletableFuture<>();
-    DaemonThreads.start(
-        "test-session",
-        () -> {
-          try {
-            result.complete(work.call());
-          } catch (Exception e) {
-            result.completeExceptionally(e);
-          }
-        });
-    return result;
+  private void onAnotherThread(Callable<?> work) {
+    Futures.getUnchecked(threads.submit(work));
   }
 
   private static void awaitWaiting(AtomicReference<Thread> thread) {

@@ -162,8 +162,7 @@ public class ProcessControlTest extends ProcessServers {
   @OnRaft
   public void aMoveDuringADrainLeavesOneManager() throws Exception {
     RunningProcess process = find(0);
-    nodes.get(1).servers.drain(nodes.get(0).id, Drain.STAY);
-    TestNodes.await("the server is drained", () -> nodes.get(0).servers.drain().isPresent());
+    drain(0, Drain.STAY);
     Thread drain =
         DaemonThreads.start("drain", () -> nodes.get(0).cluster.giveAway(Drain.STAY, true));
     try {
@@ -173,9 +172,7 @@ public class ProcessControlTest extends ProcessServers {
       assertTrue(e.getMessage(), e.getMessage().contains("was not moved"));
     }
     drain.join();
-    TestNodes.await(
-        "the server manages no process",
-        () -> nodes.get(0).cluster.giveAway(Drain.STAY, false) == 0);
+    giveAllAway(Drain.STAY, false);
     assertEquals(process.epoch(), find(1).epoch());
     create(0, process, "one", "Sample");
     assertEquals(1, world.alive().size());

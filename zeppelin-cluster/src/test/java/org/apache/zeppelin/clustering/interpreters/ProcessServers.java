@@ -8,6 +8,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.zeppelin.clustering.fixtures.Sample;
 import org.apache.zeppelin.clustering.fixtures.TestThreads;
 import org.apache.zeppelin.clustering.rpc.wire.InterpreterParam;
+import org.apache.zeppelin.clustering.servers.Drain;
 import org.junit.After;
 import org.junit.Before;
 import org.junit.Rule;
@@ -56,5 +57,15 @@ abstract class ProcessServers {
 
   InterpreterCluster cluster(String server) {
     return nodes.stream().filter(n -> n.id.equals(server)).findFirst().orElseThrow().cluster;
+  }
+
+  void drain(int node, Drain drain) throws Exception {
+    nodes.get(1).servers.drain(nodes.get(node).id, drain);
+    TestNodes.await("the server is drained", () -> nodes.get(node).servers.drain().isPresent());
+  }
+
+  void giveAllAway(Drain drain, boolean all) throws Exception {
+    InterpreterCluster drained = nodes.get(0).cluster;
+    TestNodes.await("the server manages no process", () -> drained.giveAway(drain, all) == 0);
   }
 }

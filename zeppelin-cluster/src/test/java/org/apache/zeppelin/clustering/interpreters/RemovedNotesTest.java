@@ -4,7 +4,6 @@ package org.apache.zeppelin.clustering.interpreters;
 import static org.junit.Assert.assertEquals;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.Slow;
@@ -13,7 +12,6 @@ import org.apache.zeppelin.clustering.interpreters.NodesOfCase.OnRaft;
 import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.rpc.wire.InterpreterParam;
 import org.junit.Before;
 import org.junit.Test;
 import org.junit.experimental.categories.Category;
@@ -39,12 +37,6 @@ public class RemovedNotesTest extends ProcessServers {
   private RunningProcess find(int node, String group, String note) throws Exception {
     GroupRequest request = Sample.request(group, "ann", note);
     return nodes.get(node).cluster.find(request, reason -> {});
-  }
-
-  private void create(RunningProcess process, String session) throws Exception {
-    InterpreterParam param =
-        new InterpreterParam(process.ref(), session, "Sample", "ann", Map.of());
-    nodes.get(1).cluster.use().createInterpreter(process, param);
   }
 
   private void remove(String note) {
@@ -73,14 +65,14 @@ public class RemovedNotesTest extends ProcessServers {
   public void sessionsOfTheRemovedNoteEndInASharedProcess() throws Exception {
     RunningProcess process = find(0, GROUP, REMOVED);
     for (String session : List.of(NOTE, REMOVED, "ann:" + REMOVED, "ann:" + NOTE, "ann")) {
-      create(process, session);
+      create(1, process, session, "Sample");
     }
     remove(REMOVED);
     FakeWorld.FakeProcess only = world.all().get(0);
     Set<String> ended = Set.of(REMOVED + "/Sample", "ann:" + REMOVED + "/Sample");
     TestNodes.await(
         "the sessions of the removed note are closed", () -> Set.copyOf(only.closed).equals(ended));
-    create(process, NOTE);
+    create(1, process, NOTE, "Sample");
     assertEquals("no session was opened twice", 5, only.created.size());
     assertEquals(Set.of(GROUP), groups());
   }

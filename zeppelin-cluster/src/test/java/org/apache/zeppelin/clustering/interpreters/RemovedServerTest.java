@@ -43,12 +43,10 @@ public class RemovedServerTest extends ProcessServers {
     TestNode first = nodes.get(0);
     assertTrue(refusal(() -> control(1).remove(first.id)).contains("drain it first"));
     find(0);
-    nodes.get(1).servers.drain(first.id, Drain.STAY);
-    TestNodes.await("the server is drained", () -> first.servers.drain().isPresent());
+    drain(0, Drain.STAY);
     String left = refusal(() -> control(1).remove(first.id));
     assertTrue(left, left.contains("0 notes, 1 process and 0 running paragraphs"));
-    TestNodes.await(
-        "the server manages no process", () -> first.cluster.giveAway(Drain.STAY, false) == 0);
+    giveAllAway(Drain.STAY, false);
 
     control(1).remove(first.id);
     assertEquals(2, nodes.get(1).metadataServer.members().present().all().size());

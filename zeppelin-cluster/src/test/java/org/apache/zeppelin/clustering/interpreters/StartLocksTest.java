@@ -6,39 +6,35 @@ import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 
-import java.io.IOException;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.zeppelin.clustering.fixtures.TestThreads;
 import org.apache.zeppelin.clustering.metadata.Await;
 import org.apache.zeppelin.clustering.rpc.wire.StaleException;
+import org.junit.Rule;
 import org.junit.Test;
 
 public class StartLocksTest {
 
+  @Rule public final TestThreads threads = new TestThreads();
+
   private final StartLocks turns = new StartLocks();
   private final AtomicInteger ended = new AtomicInteger();
 
-  private CompletableFuture<Void> begin(String group, StartLocks.EndOther endOther) {
-    return CompletableFuture.runAsync(
-        () -> {
-          try {
-            turns.begin(group, endOther);
-          } catch (IOException | StaleException e) {
-            throw new CompletionException(e);
-          }
-        });
+  private Future<Void> begin(String group, StartLocks.EndOther endOther) {
+    return threads.start(() -> turns.begin(group, endOther));
   }
 
   @Test
   public void secondStartEndsTheFirstAndWaitsForIt() throws Exception {
     turns.begin("md", ended::incrementAndGet);
     assertEquals(0, ended.get());
-    CompletableFuture<Void> second = begin("md", ended::incrementAndGet);
+    Future<Void> second = begin("md", ended::incrementAndGet);
     Await.until("the first start was asked twice to end", () -> ended.get() > 1);
     assertFalse(second.isDone());
     turns.end("md");
-    second.join();
+    second.get();
     turns.end("md");
     turns.begin("md", ended::incrementAndGet);
   }
@@ -53,13 +49,13 @@ public class StartLocksTest {
   @Test
   public void startWithAnOutdatedClaimFails() throws Exception {
     turns.begin("md", ended::incrementAndGet);
-    CompletableFuture<Void> second =
+    Future<Void> second =
         begin(
             "md",
             () -> {
               throw new StaleException("a newer claim", 9);
             });
-    Throwable failure = assertThrows(CompletionException.class, second::join).getCause();
+    Throwable failure = assertThrows(ExecutionException.class, second::get).getCause();
     assertTrue(failure instanceof StaleException);
     turns.end("md");
     turns.begin("md", ended::incrementAndGet);

@@ -46,9 +46,7 @@ public class PlacementTest {
   private static PlacementDecision decide(
       Config settings, PlacementRequest request, TestServer... servers) {
     List<Candidate> candidates =
-        List.of(servers).stream()
-            .map(TestServer::build)
-            .collect(java.util.stream.Collectors.toList());
+        List.of(servers).stream().map(TestServer::build).collect(Collectors.toList());
     return new Placement(settings).decide(request, candidates);
   }
 
@@ -79,56 +77,51 @@ public class PlacementTest {
         "c:1");
   }
 
-  private static List<String> together(String scope, List<Candidate> servers) {
+  private static List<String> together(String scope, TestServer... servers) {
     PlacementRequest request = new PlacementRequest("sh", "ann", Set.of(), "b:1", scope);
-    return new Placement(settings(Policies.TOGETHER).build()).decide(request, servers).servers();
+    return decide(settings(Policies.TOGETHER), request, servers).servers();
   }
 
   @Test
   public void togetherChoosesTheSameServerOfAMachineBelowTheThreshold() {
     List<String> idle =
-        together(
-            "ann",
-            List.of(
-                new TestServer("a:1").build(),
-                new TestServer("a:2").build(),
-                new TestServer("a:3").build()));
-    List<Candidate> busy =
+        together("ann", new TestServer("a:1"), new TestServer("a:2"), new TestServer("a:3"));
+    TestServer[] busy =
         idle.stream()
-            .map(id -> new TestServer(id).cpu(1000, id.equals(idle.get(0)) ? 690 : 0).build())
-            .collect(Collectors.toList());
+            .map(id -> new TestServer(id).cpu(1000, id.equals(idle.get(0)) ? 690 : 0))
+            .toArray(TestServer[]::new);
     assertEquals(idle, together("ann", busy));
     // Without the first server, the others keep their order, so its scopes can return to it.
-    assertEquals(idle.subList(1, 3), together("ann", busy.subList(1, 3)));
+    assertEquals(idle.subList(1, 3), together("ann", busy[1], busy[2]));
   }
 
   @Test
   public void togetherChoosesTheLeastLoadedServerAboveTheThreshold() {
-    List<Candidate> full =
-        List.of(
-            new TestServer("a:1").cpu(1000, 800).build(),
-            new TestServer("b:1").cpu(1000, 750).build(),
-            new TestServer("c:1").memory(1000, 710).build());
+    TestServer[] full = {
+      new TestServer("a:1").cpu(1000, 800),
+      new TestServer("b:1").cpu(1000, 750),
+      new TestServer("c:1").memory(1000, 710)
+    };
     assertEquals(List.of("c:1", "b:1", "a:1"), together("ann", full));
   }
 
   @Test
   public void togetherFollowsTheFilesWhileTheirMachineHasRoom() {
-    List<Candidate> servers =
-        List.of(
-            new TestServer("a:1").distance(2).weight(1_000).build(),
-            new TestServer("b:1").distance(1).build(),
-            new TestServer("c:1").distance(0).cpu(1000, 750).build());
+    TestServer[] servers = {
+      new TestServer("a:1").distance(2).weight(1_000),
+      new TestServer("b:1").distance(1),
+      new TestServer("c:1").distance(0).cpu(1000, 750)
+    };
     assertEquals(List.of("b:1", "a:1", "c:1"), together("ann", servers));
   }
 
   @Test
   public void togetherDistributesScopesByWeight() {
-    List<Candidate> servers =
-        List.of(
-            new TestServer("a:1").build(),
-            new TestServer("b:1").build(),
-            new TestServer("c:1").weight(2).build());
+    TestServer[] servers = {
+      new TestServer("a:1"),
+      new TestServer("b:1"),
+      new TestServer("c:1").weight(2)
+    };
     Map<String, Long> first =
         IntStream.range(0, 4_000)
             .mapToObj(i -> together("user" + i, servers).get(0))
@@ -270,23 +263,20 @@ public class PlacementTest {
   @Test
   public void aDecisionNamesTheServersOnWhichTheEndOfAProcessHelps() {
     PlacementRequest request = new PlacementRequest("spark", "ann", Set.of(), "a", "ann");
-    List<Candidate> servers =
-        List.of(
-            new TestServer("a").memory(100, 99).build(),
-            new TestServer("b").processes(1, 0, 0).maxProcesses(1).build(),
-            new TestServer("c").processes(1, 0, 1).build(),
-            new TestServer("d").cpu(100, 99).build());
+    TestServer[] servers = {
+      new TestServer("a").memory(100, 99),
+      new TestServer("b").processes(1, 0, 0).maxProcesses(1),
+      new TestServer("c").processes(1, 0, 1),
+      new TestServer("d").cpu(100, 99)
+    };
     TestPlacement limits =
         new TestPlacement().with("user.server.max", 1).with("threshold.cpu", 0.9);
     assertEquals(
         Map.of("a", Shortage.MEMORY, "b", Shortage.PROCESSES, "c", Shortage.USER_PROCESSES),
-        new Placement(limits.build()).decide(request, servers).shortages());
+        decide(limits, request, servers).shortages());
     assertEquals(
         Shortage.USER_PROCESSES,
-        new Placement(limits.with("user.max", 1).build())
-            .decide(request, servers)
-            .shortages()
-            .get("d"));
+        decide(limits.with("user.max", 1), request, servers).shortages().get("d"));
   }
 
   @Test
