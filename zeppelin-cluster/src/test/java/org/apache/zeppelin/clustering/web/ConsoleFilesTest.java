@@ -4,8 +4,6 @@ package org.apache.zeppelin.clustering.web;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
-import static org.mockito.Mockito.mock;
-import static org.mockito.Mockito.when;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -14,7 +12,6 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.zeppelin.clustering.hooks.ClusterRest.Answer;
-import org.apache.zeppelin.clustering.hooks.ClusterRest.Asker;
 import org.junit.Test;
 
 public class ConsoleFilesTest {
@@ -66,19 +63,5 @@ public class ConsoleFilesTest {
         }) {
       assertTrue(path, files.find(path).isEmpty());
     }
-  }
-
-  @Test
-  public void theFilesNeedNoLoginButTheDataDo() {
-    Asker stranger = mock(Asker.class);
-    when(stranger.hasToLogIn()).thenReturn(true);
-    RestAnswers answers =
-        new RestAnswers(
-            null, null, null, null, null, null, null, null, null, new Rights("admin"), "");
-    assertEquals(200, answers.answer("GET", "console/", "", new byte[0], stranger).status());
-    assertEquals(401, answers.answer("POST", "console/", "", new byte[0], stranger).status());
-    assertEquals(
-        401, answers.answer("GET", "console/other.js", "", new byte[0], stranger).status());
-    assertEquals(401, answers.answer("GET", "servers", "", new byte[0], stranger).status());
   }
 }

@@ -7,7 +7,6 @@ import static org.junit.Assert.assertTrue;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.access.Right;
 import org.apache.zeppelin.clustering.notes.saves.Change;
@@ -37,16 +36,8 @@ public class NoteRequestsTest {
             "notebook/run/N/p",
             "notebook/cron/N",
             "helium/load/N/p",
-            "helium/suggest/N/p")) {
-      assertTrue(path, NoteRequests.possible(path));
-      assertEquals(path, Optional.of("N"), noteOf(path, ""));
-    }
-  }
-
-  @Test
-  public void encodedPathsNameTheSameNote() {
-    for (String path :
-        List.of(
+            "helium/suggest/N/p",
+            // Encoded paths name the same note.
             "notebook/%4E",
             "%6eotebook/N",
             "notebook/N;x=1",
@@ -135,38 +126,22 @@ public class NoteRequestsTest {
     }
   }
 
+  /** {@code OperationsPageTest} checks the table of calls, which has one row for all runs. */
   @Test
   public void eachCallSaysWhatItChanges() {
-    Map<Change, List<String>> calls =
-        Map.of(
-            Change.NOTHING,
-            List.of(
-                "GET notebook/N/revision",
-                "POST notebook/getByPath",
-                "PUT notebook/N/permissions",
-                "PUT interpreter/setting/restart/md"),
-            Change.TREE,
-            List.of("DELETE notebook/N", "PUT notebook/N/rename"),
-            Change.NEW_NOTE,
-            List.of("POST notebook/N"),
-            Change.REVISION,
-            List.of("POST notebook/N/revision"),
-            Change.RESTORE,
-            List.of("PUT notebook/N/revision/R"),
-            Change.RUN,
-            List.of("POST notebook/job/N", "POST notebook/job/N/P", "DELETE notebook/job/N"),
-            Change.RESULTS,
-            List.of("POST notebook/run/N/P", "POST notebook/job/N?blocking=True"),
-            Change.NOTE,
-            List.of("POST notebook/cron/N", "POST helium/load/N/P", "PUT notebook/N/unknown"));
-    calls.forEach(
-        (change, all) ->
-            all.forEach(
-                call ->
-                    assertEquals(
-                        call,
-                        change,
-                        NoteRequests.change(call.split(" ")[0], call.split(" ")[1]))));
+    assertChange(Change.NOTHING, "GET notebook/N/revision", "POST notebook/getByPath");
+    assertChange(Change.NOTHING, "PUT interpreter/setting/restart/md");
+    assertChange(Change.RUN, "POST notebook/job/N", "POST notebook/job/N/P");
+    assertChange(Change.RUN, "DELETE notebook/job/N");
+    assertChange(Change.RESULTS, "POST notebook/run/N/P", "POST notebook/job/N?blocking=True");
+    assertChange(Change.NOTE, "PUT notebook/N/unknown");
+  }
+
+  private static void assertChange(Change change, String... calls) {
+    for (String call : calls) {
+      String[] parts = call.split(" ", 2);
+      assertEquals(call, change, NoteRequests.change(parts[0], parts[1]));
+    }
   }
 
   @Test

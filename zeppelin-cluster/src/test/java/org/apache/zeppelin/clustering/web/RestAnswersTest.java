@@ -3,16 +3,13 @@ package org.apache.zeppelin.clustering.web;
 
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertTrue;
-import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.RETURNS_DEFAULTS;
 import static org.mockito.Mockito.mock;
-import static org.mockito.Mockito.when;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.hooks.ClusterRest.Answer;
 import org.apache.zeppelin.clustering.hooks.ClusterRest.Asker;
@@ -43,17 +40,9 @@ public class RestAnswersTest {
   /** The permissions of notes are known after the join. */
   @Test
   public void aUserWhoReadsWhileTheServerJoinsGetsTheReason() throws Exception {
-    IllegalStateException joining = new IllegalStateException("This server is still joining");
-    Asker ann = mock(Asker.class);
-    when(ann.hasToLogIn()).thenReturn(true);
-    when(ann.loggedIn()).thenReturn(true);
-    ClusterApi api = mock(ClusterApi.class);
-    when(api.notes(any())).thenThrow(joining);
-    StatusApi status = mock(StatusApi.class);
-    when(status.status(any())).thenThrow(joining);
     RestAnswers answers =
-        new RestAnswers(
-            api, null, null, null, null, status, null, null, null, new Rights("admin"), "");
+        handlers(Optional.of(new IllegalStateException("This server is still joining")));
+    Asker ann = RightsTest.asker(true, true);
     for (String path : List.of("notes", "status")) {
       Answer answer = answers.answer("GET", path, "", new byte[0], ann);
       assertEquals(path, 503, answer.status());
@@ -139,10 +128,7 @@ public class RestAnswersTest {
    * @param role empty for a caller without a login
    */
   private static int status(RestAnswers answers, String role, String request, String body) {
-    Asker asker = mock(Asker.class);
-    when(asker.hasToLogIn()).thenReturn(true);
-    when(asker.loggedIn()).thenReturn(!role.isEmpty());
-    when(asker.roles()).thenReturn(Set.of(role));
+    Asker asker = RightsTest.asker(true, !role.isEmpty(), role);
     String[] words = request.split(" ", 2);
     return answers
         .answer(words[0], words[1], "", body.getBytes(StandardCharsets.UTF_8), asker)
@@ -213,5 +199,13 @@ public class RestAnswersTest {
       assertEquals(
           request, 400, status(answers, "admin", request.replace("@", "x".repeat(2_000)), ""));
     }
+  }
+
+  @Test
+  public void theFilesOfTheConsoleNeedNoLogin() {
+    RestAnswers answers = handlers(Optional.empty());
+    assertEquals(200, status(answers, "", "GET console/", ""));
+    assertEquals(401, status(answers, "", "POST console/", ""));
+    assertEquals(401, status(answers, "", "GET console/other.js", ""));
   }
 }

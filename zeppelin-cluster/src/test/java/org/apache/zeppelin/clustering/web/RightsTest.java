@@ -15,7 +15,7 @@ public class RightsTest {
 
   private final Rights rights = new Rights("chief");
 
-  private static Asker asker(boolean hasToLogIn, boolean loggedIn, String... roles) {
+  static Asker asker(boolean hasToLogIn, boolean loggedIn, String... roles) {
     Asker asker = mock(Asker.class);
     when(asker.hasToLogIn()).thenReturn(hasToLogIn);
     when(asker.loggedIn()).thenReturn(loggedIn);

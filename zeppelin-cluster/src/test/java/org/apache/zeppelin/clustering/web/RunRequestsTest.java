@@ -9,7 +9,6 @@ import static org.apache.zeppelin.clustering.runs.Run.Outcome.SUCCEEDED;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
-import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
 import com.google.gson.Gson;
@@ -74,11 +73,9 @@ public class RunRequestsTest {
   }
 
   private Answer call(String user, String request, String content) {
-    Asker asker = mock(Asker.class);
-    when(asker.hasToLogIn()).thenReturn(true);
-    when(asker.loggedIn()).thenReturn(!user.isEmpty());
+    String role = user.equals("root") ? "admin" : "readers";
+    Asker asker = RightsTest.asker(true, !user.isEmpty(), role);
     when(asker.name()).thenReturn(user);
-    when(asker.roles()).thenReturn(Set.of(user.equals("root") ? "admin" : "readers"));
     String[] parts = (request + "?").split("[ ?]", -1);
     return answers.answer(
         parts[0], parts[1], parts[2], content.getBytes(StandardCharsets.UTF_8), asker);
