@@ -4,10 +4,12 @@ package org.apache.zeppelin.clustering.metadata;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertTrue;
 
+import com.google.common.collect.Sets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.Test;
@@ -107,8 +109,6 @@ public class MembershipTest {
   }
 
   private static int change(List<String> before, List<String> after) {
-    return (int)
-        (before.stream().filter(s -> !after.contains(s)).count()
-            + after.stream().filter(s -> !before.contains(s)).count());
+    return Sets.symmetricDifference(Set.copyOf(before), Set.copyOf(after)).size();
   }
 }

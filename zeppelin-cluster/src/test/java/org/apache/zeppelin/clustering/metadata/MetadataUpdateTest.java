@@ -6,18 +6,12 @@ import static org.apache.zeppelin.clustering.metadata.Commands.put;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
-import static org.mockito.ArgumentMatchers.any;
-import static org.mockito.Mockito.mock;
-import static org.mockito.Mockito.when;
 
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.CompletableFuture;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.Result;
-import org.junit.Before;
 import org.junit.Test;
 
 /** Each change appends a letter to the owner of a note, so a lost or repeated change is visible. */
@@ -25,22 +19,8 @@ public class MetadataUpdateTest {
 
   private static final String KEY = "note/n";
 
-  private final Metadata metadata = mock(Metadata.class);
-  private final AppliedLog log = new AppliedLog();
-  private boolean answered = true;
-
-  @Before
-  public void connect() {
-    when(metadata.update(any(), any())).thenCallRealMethod();
-    when(metadata.commit(any())).thenAnswer(call -> answer(log.apply(call.getArgument(0))));
-  }
-
-  private CompletableFuture<Result> answer(Result result) {
-    return answered
-        ? CompletableFuture.completedFuture(result)
-        : CompletableFuture.failedFuture(
-            new MetadataUnavailableException("no answer in time", List.of(), null));
-  }
+  private final InMemoryMetadata metadata = new InMemoryMetadata(Format.UNDERSTOOD);
+  private final long start = metadata.local().index();
 
   private static String owner(Optional<Entry> entry) {
     return entry.map(e -> e.getValue().getNote().getOwner()).orElse("");
@@ -54,27 +34,28 @@ public class MetadataUpdateTest {
   @Test
   public void aChangeIsComputedAgainIfAnotherOneIsCommittedFirst() {
     metadata.update(Optional.empty(), present -> append("a", present));
-    Optional<Entry> outdated = log.state().get(KEY);
+    Optional<Entry> outdated = metadata.local().get(KEY);
     metadata.update(outdated, present -> append("b", present));
     OptionalLong last = metadata.update(outdated, present -> append("c", present));
-    assertEquals("abc", owner(log.state().get(KEY)));
-    assertEquals(OptionalLong.of(log.state().get(KEY).get().getVersion()), last);
+    assertEquals("abc", owner(metadata.local().get(KEY)));
+    assertEquals(OptionalLong.of(metadata.local().get(KEY).get().getVersion()), last);
   }
 
   @Test
   public void aChangeWithAnUnknownOutcomeIsNotRepeated() {
-    answered = false;
+    metadata.loseNextAnswer();
     assertThrows(
         MetadataUnavailableException.class,
         () -> metadata.update(Optional.empty(), present -> append("a", present)));
-    assertEquals("a", owner(log.state().get(KEY)));
-    assertEquals(1, log.state().index());
+    assertEquals("a", owner(metadata.local().get(KEY)));
+    assertEquals(start + 1, metadata.local().index());
   }
 
   @Test
   public void anEntryThatIsLeftAsItIsCausesNoCommit() {
-    assertEquals(OptionalLong.empty(), metadata.update(log.state().get(KEY), present -> List.of()));
-    assertEquals(0, log.state().index());
+    assertEquals(
+        OptionalLong.empty(), metadata.update(metadata.local().get(KEY), present -> List.of()));
+    assertEquals(start, metadata.local().index());
   }
 
   @Test
@@ -96,10 +77,10 @@ public class MetadataUpdateTest {
                 metadata.update(
                     Optional.empty(),
                     present -> {
-                      log.apply(List.of(put(KEY, "x")));
+                      metadata.apply(put(KEY, "x"));
                       return append("a", present);
                     }));
     assertTrue(refusal.getMessage(), refusal.getMessage().endsWith("Try again"));
-    assertEquals(2 * Metadata.UPDATE_ATTEMPTS, log.state().index());
+    assertEquals(start + 2 * Metadata.UPDATE_ATTEMPTS, metadata.local().index());
   }
 }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Predicate;
 import org.apache.zeppelin.clustering.fixtures.Timers;
 import org.junit.Test;
 
@@ -23,8 +24,10 @@ public class CommitBroadcasterTest {
   private final ScheduledExecutorService clock = Timers.into(timers);
   private final List<String> told = new ArrayList<>();
   private boolean leads = true;
+  private List<String> others = List.of("b", "c");
+  private Predicate<String> tell = told::add;
   private final CommitBroadcaster news =
-      new CommitBroadcaster(clock, () -> leads, () -> List.of("b", "c"), told::add, 1);
+      new CommitBroadcaster(clock, () -> leads, () -> others, server -> tell.test(server), 1);
 
   private void timer() {
     assertEquals(1, timers.size());
@@ -52,21 +55,16 @@ public class CommitBroadcasterTest {
 
   @Test
   public void aCommitDuringABroadcastCausesAnotherBroadcast() {
-    CommitBroadcaster[] itself = new CommitBroadcaster[1];
-    itself[0] =
-        new CommitBroadcaster(
-            clock,
-            () -> true,
-            () -> List.of("b"),
-            server -> {
-              told.add(server);
-              if (told.size() < 3) {
-                itself[0].committed();
-              }
-              return true;
-            },
-            1);
-    itself[0].committed();
+    others = List.of("b");
+    tell =
+        server -> {
+          told.add(server);
+          if (told.size() < 3) {
+            news.committed();
+          }
+          return true;
+        };
+    news.committed();
     for (int turn = 1; turn <= 3; turn++) {
       timer();
       assertEquals(turn, told.size());
@@ -79,14 +77,8 @@ public class CommitBroadcasterTest {
   @Test
   public void aServerWithoutTheEntryIsTriedAgain() {
     Set<String> behind = new HashSet<>(Set.of("c"));
-    CommitBroadcaster patient =
-        new CommitBroadcaster(
-            clock,
-            () -> true,
-            () -> List.of("b", "c"),
-            server -> !behind.contains(server) && told.add(server),
-            1);
-    patient.committed();
+    tell = server -> !behind.contains(server) && told.add(server);
+    news.committed();
     timer();
     timer();
     assertEquals(List.of("b"), told);
@@ -97,10 +89,10 @@ public class CommitBroadcasterTest {
     assertEquals(List.of(), timers);
 
     behind.add("b");
-    patient.committed();
+    news.committed();
     timer();
     assertEquals(List.of("b", "c", "c"), told);
-    patient.committed();
+    news.committed();
     timer();
     assertEquals("the other server gets the new commit", List.of("b", "c", "c", "c"), told);
     int turns = 0;
@@ -114,20 +106,15 @@ public class CommitBroadcasterTest {
 
   @Test
   public void anErrorForOneServerDoesNotAffectTheOthers() {
-    CommitBroadcaster brave =
-        new CommitBroadcaster(
-            clock,
-            () -> true,
-            () -> List.of("b", "c"),
-            server -> {
-              if (server.equals("b")) {
-                throw new IllegalStateException("b");
-              }
-              return told.add(server);
-            },
-            1);
+    tell =
+        server -> {
+          if (server.equals("b")) {
+            throw new IllegalStateException("b");
+          }
+          return told.add(server);
+        };
     for (int commit = 1; commit <= 2; commit++) {
-      brave.committed();
+      news.committed();
       timer();
       assertEquals(commit, told.size());
       timer();

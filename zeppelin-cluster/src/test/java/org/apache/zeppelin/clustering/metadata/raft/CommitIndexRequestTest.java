@@ -6,7 +6,7 @@ import static org.junit.Assert.assertSame;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyLong;
 import static org.mockito.ArgumentMatchers.eq;
-import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
 import java.util.ArrayList;
@@ -15,14 +15,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import org.junit.Before;
+import org.apache.zeppelin.clustering.fixtures.Timers;
 import org.junit.Test;
 
 public class CommitIndexRequestTest {
 
   private long stored = 10;
-  private final ScheduledExecutorService clock = mock(ScheduledExecutorService.class);
   private final List<Runnable> due = new ArrayList<>();
+  private final ScheduledExecutorService clock = Timers.into(due);
   private final List<CompletableFuture<Void>> statusClient = new ArrayList<>();
   private final CommitIndexRequest nudge =
       new CommitIndexRequest(
@@ -34,22 +34,13 @@ public class CommitIndexRequestTest {
           },
           5);
 
-  @Before
-  public void collectWhatIsDue() {
-    when(clock.schedule(any(Runnable.class), anyLong(), eq(TimeUnit.MILLISECONDS)))
-        .thenAnswer(
-            call -> {
-              due.add(call.getArgument(0));
-              return null;
-            });
-  }
-
   @Test
   public void aCompletedReadCausesNoRequest() {
     CompletableFuture<String> there = CompletableFuture.completedFuture("x");
     assertSame(there, nudge.hurry(there, 10));
     assertEquals(List.of(), due);
     CompletableFuture<String> soon = nudge.hurry(new CompletableFuture<>(), 10);
+    verify(clock).schedule(any(Runnable.class), anyLong(), eq(TimeUnit.MILLISECONDS));
     soon.complete("x");
     due.get(0).run();
     assertEquals(0, statusClient.size());

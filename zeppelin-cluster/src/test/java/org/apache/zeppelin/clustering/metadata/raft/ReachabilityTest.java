@@ -20,16 +20,12 @@ import org.junit.Test;
 
 public class ReachabilityTest {
 
-  private static Throwable caused(String message, Throwable cause) {
-    return new IOException(message, cause);
-  }
-
   @Test
   public void theReasonContainsTheRootCause() {
     assertEquals(
         "io exception: java.net.ConnectException: Connection refused",
         Reachability.reason(
-            caused(
+            new IOException(
                 "io exception\nChannel Pipeline: []", new ConnectException("Connection refused"))));
     assertEquals("it is closed", Reachability.reason(new IOException("it is closed")));
     assertEquals("null", Reachability.reason(new IOException()));
@@ -39,7 +35,8 @@ public class ReachabilityTest {
   public void aFailedTlsHandshakeNamesTheSettingsToCheck() {
     Throwable handshake = new SSLHandshakeException("General problem");
     handshake.initCause(new SignatureException("Signature does not match."));
-    String reason = Reachability.reason(caused("io exception\nChannel Pipeline: []", handshake));
+    String reason =
+        Reachability.reason(new IOException("io exception\nChannel Pipeline: []", handshake));
     for (String part :
         new String[] {
           "zeppelin.cluster.secret.file", "zeppelin.cluster.tls.authority", "does not match"

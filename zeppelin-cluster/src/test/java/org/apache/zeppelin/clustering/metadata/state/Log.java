@@ -4,7 +4,6 @@ package org.apache.zeppelin.clustering.metadata.state;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
-import org.apache.zeppelin.clustering.metadata.MetadataListener;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.LogRecord;
 import org.apache.zeppelin.clustering.metadata.wire.Request;
@@ -33,16 +32,12 @@ final class Log {
     return apply(record, change -> {});
   }
 
-  Result apply(LogRecord record, MetadataListener listener) {
-    return apply(record, change -> change.tell(listener));
-  }
-
   /** Returns the results of all requests in the record. */
   List<Result> applyAll(LogRecord record) {
     return applyAll(record, change -> {});
   }
 
-  private Result apply(LogRecord record, Consumer<StateChange> changes) {
+  Result apply(LogRecord record, Consumer<StateChange> changes) {
     return applyAll(record, changes).get(0);
   }
 

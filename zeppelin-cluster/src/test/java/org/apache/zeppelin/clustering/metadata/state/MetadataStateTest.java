@@ -151,7 +151,7 @@ public class MetadataStateTest {
     Result result = log.apply(first);
     assertCode(ResultCode.OK, result);
     log.commit(put("note/b", "meanwhile"));
-    assertEquals(result, log.apply(first, heard));
+    assertEquals(result, log.apply(first, change -> change.tell(heard)));
     assertTrue(heard.heard().isEmpty());
     assertEquals(1, entry("note/a").getVersion());
   }
