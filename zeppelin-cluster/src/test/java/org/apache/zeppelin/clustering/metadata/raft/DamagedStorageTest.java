@@ -41,9 +41,7 @@ public class DamagedStorageTest extends StorageServers {
   private TestCluster stoppedWithSnapshots() throws Exception {
     TestCluster cluster = cluster(1, THRESHOLD);
     RaftMetadata server = cluster.start(cluster.ids().get(0));
-    for (int i = 0; i < 5 * THRESHOLD; i++) {
-      commit(server, put("note/" + i, FAT));
-    }
+    fill(server, 5 * THRESHOLD);
     cluster.stop(server.serverId());
     return cluster;
   }

@@ -2,10 +2,8 @@
 package org.apache.zeppelin.clustering.metadata.raft;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
-import static org.apache.zeppelin.clustering.metadata.Commands.put;
 import static org.apache.zeppelin.clustering.metadata.raft.StorageFiles.logs;
 import static org.apache.zeppelin.clustering.metadata.raft.StorageFiles.snapshots;
-import static org.apache.zeppelin.clustering.metadata.raft.TestCluster.commit;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
@@ -25,9 +23,7 @@ public class ExportFromSnapshotTest extends StorageServers {
     List<Entry> committed;
     try (TestCluster cluster = cluster(1, THRESHOLD)) {
       RaftMetadata server = cluster.start(cluster.ids().get(0));
-      for (int i = 0; i < 5 * THRESHOLD + 7; i++) {
-        commit(server, put("note/" + i, FAT));
-      }
+      fill(server, 5 * THRESHOLD + 7);
       committed = server.list("note/").get(60, SECONDS);
       home = cluster.home(server.serverId());
       cluster.stop(server.serverId());

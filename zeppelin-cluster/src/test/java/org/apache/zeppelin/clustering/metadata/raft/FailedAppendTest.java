@@ -19,13 +19,10 @@ import org.apache.ratis.proto.RaftProtos.TermIndexProto;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.GroupInfoReply;
-import org.apache.ratis.protocol.GroupInfoRequest;
-import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
-import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.Await;
 import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
 import org.apache.zeppelin.clustering.metadata.Membership;
@@ -37,8 +34,6 @@ import org.junit.Test;
  * succeeds until the follower restarts.
  */
 public class FailedAppendTest extends RaftServers {
-
-  private final RaftGroupId group = RaftOptions.groupId(TestCluster.CALLER.get(Settings.NAME));
 
   @Test
   public void aFailedAppendDoesNotAffectLaterOnes() throws Exception {
@@ -66,7 +61,7 @@ public class FailedAppendTest extends RaftServers {
                     .setRequestorId(id(leader))
                     .setReplyId(id(follower))
                     .setRaftGroupId(
-                        RaftGroupIdProto.newBuilder().setId(group.toByteString()).build()))
+                        RaftGroupIdProto.newBuilder().setId(TestCluster.GROUP.toByteString())))
             .setLeaderTerm(last.getTerm())
             .setPreviousLog(last)
             .addEntries(
@@ -105,9 +100,7 @@ public class FailedAppendTest extends RaftServers {
         new RaftChannels(TestCluster.CALLER, Optional.empty())
             .client(Membership.of(List.of(server), List.of()))) {
       GroupInfoReply info =
-          (GroupInfoReply)
-              rpc.sendRequest(
-                  new GroupInfoRequest(ClientId.randomId(), RaftOptions.peerId(server), group, 1));
+          (GroupInfoReply) rpc.sendRequest(TestCluster.infoRequest(ClientId.randomId(), server));
       return info.getLogInfoProto().getLastEntry();
     }
   }

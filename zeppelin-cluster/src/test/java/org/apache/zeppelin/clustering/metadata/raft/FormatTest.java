@@ -115,13 +115,7 @@ public class FormatTest extends StorageServers {
     cluster.stop(away.serverId());
     RaftMetadata leader = cluster.leader();
     commit(leader, raise(NEW, "0.3.0"));
-    Await.until(
-        "the leader purges the start of its log",
-        () -> {
-          commit(leader, put("note/busy", FAT));
-          return StorageFiles.logs(cluster.home(leader.serverId())).stream()
-              .noneMatch(file -> file.getFileName().toString().matches("log_(inprogress_)?0.*"));
-        });
+    awaitPurge(cluster, leader);
     RaftMetadata older = start(cluster, away.serverId(), OLD);
     MetadataServer stopping = cluster.server(older.serverId());
     Await.until("the older server has stopped", () -> stopping.problem().isPresent());

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.metadata.raft;
 
-import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.apache.zeppelin.clustering.metadata.Commands.open;
 import static org.apache.zeppelin.clustering.metadata.Commands.put;
 import static org.junit.Assert.assertEquals;
@@ -31,11 +30,9 @@ public class LogFuzzTest extends RaftServers {
   private Path segment() throws Exception {
     TestCluster cluster = cluster(1).startAll();
     RaftMetadata server = cluster.leader();
-    server
-        .commit(List.of(open("s1", server.serverId()), put("note/a", "x", "s1")))
-        .get(60, SECONDS);
+    TestCluster.commit(server, open("s1", server.serverId()), put("note/a", "x", "s1"));
     for (int i = 0; i < 5; i++) {
-      server.commit(List.of(put("note/" + i, "y"))).get(60, SECONDS);
+      TestCluster.commit(server, put("note/" + i, "y"));
     }
     cluster.stop(server.serverId());
     return StorageFiles.logs(cluster.home(server.serverId())).get(0);

@@ -28,10 +28,7 @@ public class PrivateFilesTest extends StorageServers {
     TestCluster cluster = cluster(1, THRESHOLD);
     String id = cluster.ids().get(0);
     Path home = cluster.home(id);
-    RaftMetadata server = cluster.start(id);
-    for (int i = 0; i < 2 * THRESHOLD; i++) {
-      commit(server, put("note/" + i, FAT));
-    }
+    fill(cluster.start(id), 2 * THRESHOLD);
     Await.until("a snapshot", () -> !files(home, name -> name.startsWith("snapshot.")).isEmpty());
     Await.until("other users can access no file", () -> openToOthers(home).isEmpty());
   }
@@ -56,10 +53,7 @@ public class PrivateFilesTest extends StorageServers {
     Path program = Files.createFile(bin.resolve("program"));
     Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwxr-xr-x"));
     Files.setPosixFilePermissions(bin, PosixFilePermissions.fromString("rwxr-xr-x"));
-    RaftMetadata server = cluster.start(id);
-    for (int i = 0; i < 2 * THRESHOLD; i++) {
-      commit(server, put("note/" + i, FAT));
-    }
+    fill(cluster.start(id), 2 * THRESHOLD);
     cluster.stop(id);
     assertEquals(
         PosixFilePermissions.fromString("rwxr-xr-x"), Files.getPosixFilePermissions(program));

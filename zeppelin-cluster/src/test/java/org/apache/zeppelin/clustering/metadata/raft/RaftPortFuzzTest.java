@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.metadata.raft;
 
-import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.apache.zeppelin.clustering.metadata.Commands.put;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertTrue;
@@ -12,14 +11,9 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.apache.ratis.client.RaftClientRpc;
 import org.apache.ratis.protocol.ClientId;
-import org.apache.ratis.protocol.GroupInfoRequest;
-import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientRequest;
-import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
-import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.zeppelin.clustering.Slow;
-import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.fuzz.Heap;
 import org.apache.zeppelin.clustering.fuzz.Inputs;
 import org.apache.zeppelin.clustering.fuzz.Wire;
@@ -78,20 +72,11 @@ public class RaftPortFuzzTest {
     try (TestCluster cluster = new TestCluster(folder.newFolder().toPath(), 1)) {
       cluster.startAll();
       String server = cluster.leader().serverId();
-      RaftPeerId peer = RaftOptions.peerId(server);
-      RaftGroupId group = RaftOptions.groupId(TestCluster.CALLER.get(Settings.NAME));
       ClientId id = IdentityGuard.mark(ClientId.randomId(), ClusterIdentity.NEW);
-      RaftClientRequest.Builder request =
-          RaftClientRequest.newBuilder()
-              .setClientId(id)
-              .setServerId(peer)
-              .setGroupId(group)
-              .setCallId(2)
-              .setMessage(Message.valueOf("nonsense"));
       return List.of(
-          said(server, new GroupInfoRequest(id, peer, group, 1)),
-          said(server, request.setType(RaftClientRequest.readRequestType()).build()),
-          said(server, request.setType(RaftClientRequest.writeRequestType()).build()));
+          said(server, TestCluster.infoRequest(id, server)),
+          said(server, TestCluster.nonsense(id, server, RaftClientRequest.readRequestType())),
+          said(server, TestCluster.nonsense(id, server, RaftClientRequest.writeRequestType())));
     }
   }
 
@@ -115,7 +100,7 @@ public class RaftPortFuzzTest {
   private static void survives(TestCluster cluster, List<byte[]> sound) throws Exception {
     cluster.startAll();
     RaftMetadata server = cluster.leader();
-    server.commit(List.of(put("note/a", "x"))).get(60, SECONDS);
+    TestCluster.commit(server, put("note/a", "x"));
     List<Entry> entries = server.local().list("");
     List<Session> sessions = server.local().sessions();
     int port = Membership.port(server.serverId());
@@ -127,7 +112,6 @@ public class RaftPortFuzzTest {
     assertEquals(entries, server.local().list(""));
     assertEquals(sessions, server.local().sessions());
     heap.assertGrewByAtMost(KEPT_MEGABYTES);
-    assertEquals(
-        ResultCode.OK, server.commit(List.of(put("note/b", "y"))).get(60, SECONDS).getCode());
+    assertEquals(ResultCode.OK, TestCluster.commit(server, put("note/b", "y")).getCode());
   }
 }

@@ -26,14 +26,10 @@ import javax.net.ssl.SSLSocket;
 import org.apache.ratis.client.RaftClientRpc;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.GroupInfoReply;
-import org.apache.ratis.protocol.GroupInfoRequest;
-import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
-import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 import org.apache.zeppelin.clustering.Slow;
-import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.Await;
 import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
 import org.apache.zeppelin.clustering.metadata.Commands;
@@ -85,11 +81,9 @@ public class RaftTlsTest {
   /** A Raft client with the given credentials, or without TLS. */
   private static final class Caller implements AutoCloseable {
     private final RaftClientRpc rpc;
-    private final RaftGroupId group;
     private final ClientId id = IdentityGuard.mark(ClientId.randomId(), ClusterIdentity.NEW);
 
     Caller(List<String> servers, Optional<ClusterTls> tls) {
-      this.group = RaftOptions.groupId(TestCluster.CALLER.get(Settings.NAME));
       this.rpc =
           new RaftChannels(TestCluster.CALLER, tls).client(Membership.of(servers, List.of()));
     }
@@ -97,8 +91,7 @@ public class RaftTlsTest {
     /** Requests the members of the cluster. */
     GroupInfoReply info(String server) throws IOException {
       try {
-        return (GroupInfoReply)
-            rpc.sendRequest(new GroupInfoRequest(id, RaftOptions.peerId(server), group, 1));
+        return (GroupInfoReply) rpc.sendRequest(TestCluster.infoRequest(id, server));
       } catch (StatusRuntimeException e) {
         throw new IOException(e);
       }
@@ -107,14 +100,7 @@ public class RaftTlsTest {
     /** Sends an invalid write request to the leader. */
     RaftClientReply write(String leader) throws IOException {
       return rpc.sendRequest(
-          RaftClientRequest.newBuilder()
-              .setClientId(id)
-              .setServerId(RaftOptions.peerId(leader))
-              .setGroupId(group)
-              .setCallId(2)
-              .setMessage(Message.valueOf("nonsense"))
-              .setType(RaftClientRequest.writeRequestType())
-              .build());
+          TestCluster.nonsense(id, leader, RaftClientRequest.writeRequestType()));
     }
 
     @Override
@@ -335,9 +321,7 @@ public class RaftTlsTest {
         ClusterTls plain = secret(SECRET);
         TestCluster cluster = cluster(tls).startAll()) {
       works(cluster);
-      try (Caller caller = new Caller(cluster.ids(), Optional.of(plain))) {
-        assertTrue(caller.info(cluster.ids().get(0)).isSuccess());
-      }
+      assertTrue(isHeard(cluster, plain));
     }
   }
 

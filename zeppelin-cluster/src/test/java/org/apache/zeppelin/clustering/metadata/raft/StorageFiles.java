@@ -9,11 +9,11 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.eclipse.jgit.util.FileUtils;
 
 /** Finds and deletes the files of metadata servers. */
 final class StorageFiles {
@@ -66,10 +66,6 @@ final class StorageFiles {
   }
 
   static void deleteAll(Path directory) throws IOException {
-    try (Stream<Path> walk = Files.walk(directory)) {
-      for (Path path : walk.sorted(Comparator.reverseOrder()).collect(Collectors.toList())) {
-        Files.delete(path);
-      }
-    }
+    FileUtils.delete(directory.toFile(), FileUtils.RECURSIVE);
   }
 }

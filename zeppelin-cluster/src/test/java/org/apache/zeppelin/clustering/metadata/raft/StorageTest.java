@@ -6,7 +6,6 @@ import static org.apache.zeppelin.clustering.metadata.Commands.delete;
 import static org.apache.zeppelin.clustering.metadata.Commands.open;
 import static org.apache.zeppelin.clustering.metadata.Commands.publish;
 import static org.apache.zeppelin.clustering.metadata.Commands.put;
-import static org.apache.zeppelin.clustering.metadata.raft.StorageFiles.logs;
 import static org.apache.zeppelin.clustering.metadata.raft.StorageFiles.snapshots;
 import static org.apache.zeppelin.clustering.metadata.raft.TestCluster.commit;
 import static org.junit.Assert.assertEquals;
@@ -81,13 +80,7 @@ public class StorageTest extends StorageServers {
     for (int i = 0; i < 10 * THRESHOLD; i++) {
       commit(leader, put("note/busy", FAT + i));
     }
-    Await.until(
-        "the leader purges the start of its log",
-        () -> {
-          commit(leader, put("note/busy", FAT));
-          return logs(cluster.home(leader.serverId())).stream()
-              .noneMatch(file -> file.getFileName().toString().matches("log_(inprogress_)?0.*"));
-        });
+    awaitPurge(cluster, leader);
     MetadataServer server = cluster.create(away.serverId());
     RaftMetadata back = server.metadata();
     try {
@@ -95,7 +88,7 @@ public class StorageTest extends StorageServers {
       back.watch(listener);
       server.start(cluster.duties(away.serverId()));
       assertEquals(leader.list("").get(60, SECONDS), back.list("").get(60, SECONDS));
-      Await.until("the listener skips to the snapshot", () -> count(listener, "skipped") >= 1);
+      Await.until("the listener skips to the snapshot", () -> listener.heard().contains("skipped"));
       commit(leader, put("note/end", "x"));
       Await.until("the last write", () -> listener.heard().contains("note/end - -> x"));
       List<String> heard = listener.heard();
@@ -107,10 +100,6 @@ public class StorageTest extends StorageServers {
     } finally {
       server.close();
     }
-  }
-
-  private static long count(RecordingListener listener, String line) {
-    return listener.heard().stream().filter(line::equals).count();
   }
 
   @Test

@@ -14,6 +14,11 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.GroupInfoRequest;
+import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Fixed;
 import org.apache.zeppelin.clustering.config.Settings;
@@ -36,6 +41,8 @@ final class TestCluster implements AutoCloseable {
   /** The settings of a caller that is no server of the cluster. */
   static final Config CALLER =
       TestConfig.server("127.0.0.1:1").with(Fixed.ATTEMPT_TIMEOUT_MS, 5_000);
+
+  static final RaftGroupId GROUP = RaftOptions.groupId(CALLER.get(Settings.NAME));
 
   private final Path directory;
   private final UnaryOperator<Config> settings;
@@ -80,6 +87,22 @@ final class TestCluster implements AutoCloseable {
   static PeerStatus peer(String id, Membership members, long term, long committed, boolean hasLog) {
     return new PeerStatus(
         id, members, term, committed, hasLog, ClusterIdentity.NONE, DiskState.WORKING);
+  }
+
+  static GroupInfoRequest infoRequest(ClientId client, String server) {
+    return new GroupInfoRequest(client, RaftOptions.peerId(server), GROUP, 1);
+  }
+
+  /** A request whose content is invalid. */
+  static RaftClientRequest nonsense(ClientId client, String server, RaftClientRequest.Type type) {
+    return RaftClientRequest.newBuilder()
+        .setClientId(client)
+        .setServerId(RaftOptions.peerId(server))
+        .setGroupId(GROUP)
+        .setCallId(2)
+        .setMessage(Message.valueOf("nonsense"))
+        .setType(type)
+        .build();
   }
 
   List<String> ids() {

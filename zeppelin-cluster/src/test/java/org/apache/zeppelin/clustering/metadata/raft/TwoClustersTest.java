@@ -24,7 +24,6 @@ import org.apache.log4j.SimpleLayout;
 import org.apache.log4j.WriterAppender;
 import org.apache.ratis.client.RaftClientRpc;
 import org.apache.ratis.protocol.ClientId;
-import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.config.Config;
@@ -188,18 +187,11 @@ public class TwoClustersTest extends RaftServers {
   }
 
   private static boolean isAnswered(Config server, ClientId client) {
+    String id = server.get(Settings.SERVER);
     try (RaftClientRpc rpc =
         new RaftChannels(server, Optional.empty())
-            .client(Membership.of(List.of(server.get(Settings.SERVER)), List.of()), 60_000)) {
-      rpc.sendRequest(
-          RaftClientRequest.newBuilder()
-              .setClientId(client)
-              .setServerId(RaftOptions.peerId(server.get(Settings.SERVER)))
-              .setGroupId(RaftOptions.groupId(server.get(Settings.NAME)))
-              .setCallId(1)
-              .setMessage(Message.valueOf("nonsense"))
-              .setType(RaftClientRequest.writeRequestType())
-              .build());
+            .client(Membership.of(List.of(id), List.of()), 60_000)) {
+      rpc.sendRequest(TestCluster.nonsense(client, id, RaftClientRequest.writeRequestType()));
       return true;
     } catch (IOException e) {
       assertTrue(e.toString(), e.toString().contains("another cluster"));
