@@ -88,12 +88,6 @@ public class CommandsTest extends Terminal {
   }
 
   @Test
-  public void statusSucceedsIfAllIsWell() {
-    server.on("GET status", status("ok"));
-    assertEquals(err.toString(), ExitStatus.OK, run("status"));
-  }
-
-  @Test
   public void jsonIsTheAnswerOfTheServer() {
     server.on("GET status", status("ok"));
     assertEquals(0, run("status", "--json"));

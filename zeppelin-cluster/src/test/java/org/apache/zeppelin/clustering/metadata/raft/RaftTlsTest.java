@@ -153,24 +153,6 @@ public class RaftTlsTest {
   }
 
   @Test
-  public void aNewAuthorityIsUsedWithoutARestart() throws Exception {
-    TestAuthority next = new TestAuthority(folder.newFolder("next").toPath());
-    next.certify("member", HOST);
-    try (ClusterTls tls = authority.open("member");
-        ClusterTls former = authority.open("member");
-        ClusterTls later = next.open("member");
-        TestCluster cluster = cluster(tls).startAll()) {
-      tls.start();
-      works(cluster);
-      refused(cluster, Optional.of(later));
-      replaceAuthority(next);
-      Await.until("the new authority is used", () -> isHeard(cluster, later));
-      refused(cluster, Optional.of(former));
-      works(cluster);
-    }
-  }
-
-  @Test
   public void anEarlierSessionOfTls13DoesNotReplaceATrustedCertificate() throws Exception {
     earlierSessionsNeedATrustedCertificate("TLSv1.3");
   }
@@ -189,6 +171,7 @@ public class RaftTlsTest {
         TestCluster cluster = cluster(tls).startAll()) {
       tls.start();
       works(cluster);
+      refused(cluster, Optional.of(later));
       // The JDK resumes the sessions of a context.
       SSLContext reloading = tls.newContext();
       SSLContext outdated = former.newContext();
@@ -198,6 +181,8 @@ public class RaftTlsTest {
       Await.until("the new authority is used", () -> isHeard(cluster, later));
       assertTrue(isServed(cluster, reloading, version));
       assertFalse(isServed(cluster, outdated, version));
+      refused(cluster, Optional.of(former));
+      works(cluster);
     }
   }
 

@@ -236,19 +236,13 @@ public class WebhookTest {
     open(LONG_MILLIS);
     Run.Builder run = runs.next("A");
     webhook.report(run.outcome(Run.Outcome.OVERDUE).build());
-    assertEquals("r1-overdue", received().get("id").getAsString());
+    JsonObject late = received();
+    assertEquals("r1-overdue", late.get("id").getAsString());
+    assertTrue("a late run has an end like all others", late.has("end"));
     runs.end(run.outcome(Run.Outcome.FAILED));
-    assertEquals("r1", received().get("id").getAsString());
-  }
-
-  @Test
-  public void thePostOfALateRunHasAnEndLikeAllOthers() throws Exception {
-    open(LONG_MILLIS);
-    Run.Builder run = runs.next("A");
-    webhook.report(run.outcome(Run.Outcome.OVERDUE).build());
-    assertTrue(received().has("end"));
-    runs.end(run.outcome(Run.Outcome.FAILED));
-    assertEquals("1970-01-01T00:00:01.500Z", received().get("end").getAsString());
+    JsonObject ended = received();
+    assertEquals("r1", ended.get("id").getAsString());
+    assertEquals("1970-01-01T00:00:01.500Z", ended.get("end").getAsString());
   }
 
   private static String line(LoggingEvent event) {
