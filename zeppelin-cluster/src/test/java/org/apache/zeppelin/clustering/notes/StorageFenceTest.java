@@ -11,33 +11,26 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
-import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.fixtures.TestFiles;
 import org.apache.zeppelin.clustering.fixtures.TestThreads;
+import org.apache.zeppelin.clustering.metadata.AppliedLog;
+import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
-import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.wire.Session;
 import org.junit.Before;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
-import org.mockito.Mockito;
 
 public class StorageFenceTest {
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
   @Rule public final TestThreads threads = new TestThreads();
 
-  private final Set<String> committed = ConcurrentHashMap.newKeySet();
+  private final AppliedLog log = new AppliedLog();
 
-  /** Sessions that are open according to the replicas. */
-  private volatile Set<String> applied = Set.of();
+  /** The replica of all servers. It applies the log only at a read. */
+  private final Metadata metadata = log.server(true);
 
   private Path storage;
   private Path note;
@@ -48,34 +41,10 @@ public class StorageFenceTest {
     note = storage.resolve("a/b_1.zpln");
   }
 
-  /** Creates the fence of one server. All servers see the same sessions. */
-  private StorageFence fence() {
-    Metadata metadata = Mockito.mock(Metadata.class);
-    Mockito.when(metadata.local())
-        .thenAnswer(
-            call -> {
-              MetadataView view = Mockito.mock(MetadataView.class);
-              List<Session> open =
-                  applied.stream()
-                      .map(id -> new Session(id, "server", 1_000, 1))
-                      .collect(Collectors.toList());
-              Mockito.when(view.sessions()).thenReturn(open);
-              return view;
-            });
-    Mockito.when(metadata.get(Mockito.anyString()))
-        .thenAnswer(
-            call -> {
-              applied = Set.copyOf(committed);
-              return CompletableFuture.completedFuture(Optional.empty());
-            });
+  private StorageFence open(String session) throws IOException {
+    log.commit(Commands.open(session, "server of " + session));
     StorageFence fence = new StorageFence(metadata);
     fence.add(storage);
-    return fence;
-  }
-
-  private StorageFence open(String session) throws IOException {
-    committed.add(session);
-    StorageFence fence = fence();
     fence.admit(session);
     return fence;
   }
@@ -102,7 +71,7 @@ public class StorageFenceTest {
     StorageFence former = open("former");
     StorageFence next = open("next");
     assertTrue(write(former, "former", "old"));
-    committed.remove("former");
+    log.commit(Commands.expire("former"));
     assertTrue("no server has revoked the session yet", write(former, "former", "older"));
     next.revokeEnded();
     assertFalse(write(former, "former", "late"));
@@ -116,7 +85,7 @@ public class StorageFenceTest {
   @Test
   public void acceptsFilesFromASessionThatIsMissingInTheReplica() throws Exception {
     StorageFence one = open("one");
-    applied = Set.of("one");
+    metadata.latest();
     StorageFence two = open("two");
     one.revokeEnded();
     assertTrue(write(two, "two", "text"));
@@ -149,7 +118,7 @@ public class StorageFenceTest {
                 }
                 return written;
               });
-      committed.remove(session);
+      log.commit(Commands.expire(session));
       next.revokeEnded();
       String read = Files.readString(note);
       assertEquals(read, String.valueOf(last.get()));

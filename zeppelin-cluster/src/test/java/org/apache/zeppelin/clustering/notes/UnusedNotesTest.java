@@ -25,7 +25,7 @@ import org.apache.zeppelin.clustering.servers.Servers;
 import org.junit.Before;
 import org.junit.Test;
 
-/** Tests claims on several notes that no server has open. */
+/** Tests claims on one note, and on several notes that no server has open. */
 public class UnusedNotesTest {
 
   private static final String SESSION = InMemoryMetadata.SESSION;
@@ -144,5 +144,28 @@ public class UnusedNotesTest {
     verify(notes, never()).reload(any());
     assertEquals(List.of(), claims.notes());
     assertEquals(Set.of(), claimed());
+  }
+
+  /** The note may run paragraphs, and reading it again would end them. */
+  @Test
+  public void anOpenNoteIsNotReadAgainWhenTheLeaseIsRenewed() throws IOException {
+    claimer.claim("1", Optional.empty());
+    long index = metadata.local().index();
+    when(servers.session()).thenReturn(Optional.empty());
+
+    assertEquals(Optional.empty(), claimer.claim("1", metadata.local().get(Keys.note("1"))));
+    assertEquals(index, metadata.local().index());
+    verify(notes).reload(any());
+  }
+
+  @Test(timeout = 60_000)
+  public void aClaimUnderAnEndedSessionIsRetriedUnderTheNextOne() throws IOException {
+    when(servers.requireSession()).thenReturn("former", SESSION);
+    long index = metadata.local().index();
+
+    assertEquals(Optional.empty(), claimer.claim("1", Optional.empty()));
+    assertEquals("two attempts", index + 2, metadata.local().index());
+    assertEquals(SESSION, metadata.local().get(Keys.note("1")).orElseThrow().getSession());
+    assertEquals(List.of("1"), claims.notes());
   }
 }
