@@ -4,8 +4,6 @@ package org.apache.zeppelin.clustering.cli;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertTrue;
 
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,12 +22,10 @@ import org.junit.rules.TemporaryFolder;
 
 /** Runs the command on a directory with the Zeppelin of the class path. */
 @Category(Slow.class)
-public class DoctorCommandTest {
+public class DoctorCommandTest extends Terminal {
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
 
-  private final StringWriter out = new StringWriter();
-  private final StringWriter err = new StringWriter();
   private Path home;
 
   @Before
@@ -50,10 +46,7 @@ public class DoctorCommandTest {
 
   private int run(String... arguments) {
     out.getBuffer().setLength(0);
-    return Main.commandLine()
-        .setOut(new PrintWriter(out))
-        .setErr(new PrintWriter(err))
-        .execute(arguments);
+    return execute(Main.commandLine(), arguments);
   }
 
   @Test

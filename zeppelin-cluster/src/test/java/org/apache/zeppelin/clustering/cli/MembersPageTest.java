@@ -6,8 +6,6 @@ import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 
 import java.io.File;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -31,7 +29,7 @@ import org.junit.rules.TemporaryFolder;
  * built source tree. They contain links to the jars of the class path.
  */
 @Category(Slow.class)
-public class MembersPageTest {
+public class MembersPageTest extends Terminal {
 
   private static final String VERSION = "0.10.0";
   private static final String ALL =
@@ -41,14 +39,8 @@ public class MembersPageTest {
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
 
-  private final StringWriter out = new StringWriter();
-  private final StringWriter err = new StringWriter();
-
   private int run(String... arguments) {
-    return Main.commandLine()
-        .setOut(new PrintWriter(out))
-        .setErr(new PrintWriter(err))
-        .execute(arguments);
+    return execute(Main.commandLine(), arguments);
   }
 
   private Path home() throws Exception {

@@ -5,14 +5,13 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.zeppelin.clustering.cli.client.ExitStatus;
 import org.apache.zeppelin.clustering.cli.client.FakeServer;
 import org.apache.zeppelin.clustering.cli.client.Json;
+import org.apache.zeppelin.clustering.fixtures.TestFiles;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
@@ -153,8 +152,7 @@ public class RunsCommandTest extends Terminal {
   /** A server that has just started, or has no majority, cannot check a login. */
   @Test
   public void waitOutlastsALoginThatCannotBeChecked() throws Exception {
-    Path login = Files.writeString(folder.newFile().toPath(), "ann:spring");
-    Files.setPosixFilePermissions(login, PosixFilePermissions.fromString("rw-------"));
+    Path login = TestFiles.writePrivate(folder.newFile().toPath(), "ann:spring");
     server
         .on("POST runs/A", run("running", ""))
         .raw(RUN, 302, "")

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.fuzz;
 
-import java.io.ByteArrayOutputStream;
+import com.google.common.primitives.Bytes;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -80,14 +80,15 @@ public final class Inputs {
       case 3:
         return Arrays.copyOf(bytes, at);
       case 4:
-        return joined(Arrays.copyOf(bytes, at), random(1 + random.nextInt(16)), from(bytes, at));
+        return Bytes.concat(
+            Arrays.copyOf(bytes, at), random(1 + random.nextInt(16)), from(bytes, at));
       case 5:
-        return joined(Arrays.copyOf(bytes, at), from(bytes, at), from(bytes, at));
+        return Bytes.concat(Arrays.copyOf(bytes, at), from(bytes, at), from(bytes, at));
       case 6:
-        return joined(Arrays.copyOf(bytes, at), from(bytes, random.nextInt(bytes.length)));
+        return Bytes.concat(Arrays.copyOf(bytes, at), from(bytes, random.nextInt(bytes.length)));
       default:
         byte[] other = any();
-        return joined(Arrays.copyOf(bytes, at), from(other, random.nextInt(other.length)));
+        return Bytes.concat(Arrays.copyOf(bytes, at), from(other, random.nextInt(other.length)));
     }
   }
 
@@ -101,13 +102,5 @@ public final class Inputs {
 
   private static byte[] from(byte[] bytes, int at) {
     return Arrays.copyOfRange(bytes, at, bytes.length);
-  }
-
-  private static byte[] joined(byte[]... parts) {
-    ByteArrayOutputStream all = new ByteArrayOutputStream();
-    for (byte[] part : parts) {
-      all.writeBytes(part);
-    }
-    return all.toByteArray();
   }
 }

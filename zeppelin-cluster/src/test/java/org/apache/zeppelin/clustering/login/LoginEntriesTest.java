@@ -16,6 +16,7 @@ import org.apache.zeppelin.clustering.metadata.Await;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataUnavailableException;
 import org.apache.zeppelin.clustering.metadata.retry.RetryingWriter;
+import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.junit.Test;
 
 public class LoginEntriesTest {
@@ -32,10 +33,8 @@ public class LoginEntriesTest {
     when(metadata.get(any())).thenReturn(new CompletableFuture<>());
     List<Thread> patient = new ArrayList<>();
     for (int i = 0; i < LoginEntries.PATIENT; i++) {
-      Thread thread = new Thread(new FutureTask<>(() -> entries.read("login/a", WAIT_MILLIS)));
-      thread.setDaemon(true);
-      thread.start();
-      patient.add(thread);
+      Runnable read = new FutureTask<>(() -> entries.read("login/a", WAIT_MILLIS));
+      patient.add(DaemonThreads.start("patient", read));
     }
     Await.until(
         "all of them wait",

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.notes;
 
-import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
+import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.junit.Test;
 
 public class NoteUsesTest {
@@ -25,20 +25,12 @@ public class NoteUsesTest {
   public void closingWaitsForTheEndOfAllUses() throws Exception {
     uses.enter("n");
     uses.enter("n");
-    CountDownLatch closed = new CountDownLatch(1);
-    boolean[] inTime = {false};
-    Thread closer =
-        new Thread(
-            () -> {
-              inTime[0] = uses.close("n", 60_000);
-              closed.countDown();
-            });
-    closer.start();
+    FutureTask<Boolean> closed = new FutureTask<>(() -> uses.close("n", 60_000));
+    DaemonThreads.start("closer", closed);
     uses.exit("n");
-    assertEquals(1, closed.getCount());
+    assertFalse(closed.isDone());
     uses.exit("n");
-    closed.await();
-    assertTrue(inTime[0]);
+    assertTrue(closed.get());
   }
 
   @Test

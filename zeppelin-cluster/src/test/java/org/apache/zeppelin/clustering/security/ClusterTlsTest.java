@@ -6,7 +6,6 @@ import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -20,7 +19,6 @@ import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.List;
@@ -50,11 +48,12 @@ public class ClusterTlsTest {
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
 
   private TestAuthority authority;
+  private X509Certificate certificateOfOne;
 
   @Before
   public void make() throws Exception {
     authority = new TestAuthority(folder.newFolder("ours").toPath());
-    authority.certify("one", "localhost");
+    certificateOfOne = authority.certify("one", "localhost");
   }
 
   private static X509Certificate shown(ClusterTls tls) {
@@ -196,7 +195,7 @@ public class ClusterTlsTest {
         KeyFactory.getInstance("EC")
             .generatePrivate(new PKCS8EncodedKeySpec(content(authority.file("one-key")))),
         secret,
-        new Certificate[] {certificate(authority.file("one"))});
+        new Certificate[] {certificateOfOne});
     store(own, keys, secret);
     KeyStore others = empty();
     others.setCertificateEntry("authority", authority.certificate());
@@ -230,12 +229,6 @@ public class ClusterTlsTest {
     try (PemReader reader = new PemReader(Files.newBufferedReader(file))) {
       return reader.readPemObject().getContent();
     }
-  }
-
-  private static X509Certificate certificate(Path file) throws Exception {
-    return (X509Certificate)
-        CertificateFactory.getInstance("X.509")
-            .generateCertificate(new ByteArrayInputStream(content(file)));
   }
 
   @Category(Slow.class)

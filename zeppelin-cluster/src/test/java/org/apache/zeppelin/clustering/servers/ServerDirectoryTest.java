@@ -8,6 +8,7 @@ import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyString;
 import static org.mockito.ArgumentMatchers.eq;
+import static org.mockito.Mockito.doReturn;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.times;
 import static org.mockito.Mockito.verify;
@@ -79,14 +80,9 @@ public class ServerDirectoryTest {
     CompletableFuture<?> late = new CompletableFuture<>();
     CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS)
         .execute(() -> late.completeExceptionally(why));
-    when(metadata.askLeaderAndRead(anyString(), any())).thenReturn(typed(late));
-    when(metadata.askLeader(anyString(), any())).thenReturn(typed(late));
+    doReturn(late).when(metadata).askLeaderAndRead(anyString(), any());
+    doReturn(late).when(metadata).askLeader(anyString(), any());
     assertEquals(why, assertThrows(MetadataUnavailableException.class, directory::view));
     assertEquals(why, assertThrows(MetadataUnavailableException.class, directory::loads));
-  }
-
-  @SuppressWarnings("unchecked")
-  private static <T> CompletableFuture<T> typed(CompletableFuture<?> future) {
-    return (CompletableFuture<T>) future;
   }
 }

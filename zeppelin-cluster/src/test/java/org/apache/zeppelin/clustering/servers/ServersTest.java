@@ -422,10 +422,7 @@ public class ServersTest {
   public void aRestartedServerReplacesItsFormerSession() throws Exception {
     Servers a = join(A);
     cluster.elect(A);
-    metadata
-        .get(A)
-        .commit(List.of(Command.openSession(new OpenSessionCommand("former", A, 400))))
-        .get();
+    cluster.apply(List.of(Command.openSession(new OpenSessionCommand("former", A, 400))));
     open(a);
     assertFalse(cluster.view().session("former").isPresent());
     assertEquals(a.requireSession(), cluster.view().get("server/" + A).get().getSession());

@@ -71,10 +71,6 @@ public class SharedSettingsTest {
       return json.startsWith("default");
     }
 
-    void conflicts(Map<String, String> subjects) {
-      conflicts.putAll(subjects);
-    }
-
     @Override
     public boolean has(String key, Optional<String> json) {
       return Optional.ofNullable(present.get(key)).equals(json);
@@ -119,7 +115,7 @@ public class SharedSettingsTest {
 
   private static SharedSettings part(TestNode node, Server local) {
     return new SharedSettings(
-        node.metadata, node.servers, local, local::conflicts, WAIT_MILLIS, System::nanoTime);
+        node.metadata, node.servers, local, local.conflicts::putAll, WAIT_MILLIS, System::nanoTime);
   }
 
   @After

@@ -7,6 +7,8 @@ import static org.junit.Assert.assertTrue;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.junit.Test;
 
 public class BoundedWaitTest {
@@ -27,15 +29,8 @@ public class BoundedWaitTest {
   public void callsAboveTheLimitDoNotWait() throws Exception {
     BoundedWait wait = new BoundedWait(1, 10 * MINUTE_MILLIS);
     CompletableFuture<Void> work = new CompletableFuture<>();
-    CompletableFuture<Boolean> first =
-        CompletableFuture.supplyAsync(
-            () -> {
-              try {
-                return wait.ended(work);
-              } catch (ExecutionException | InterruptedException e) {
-                throw new IllegalStateException(e);
-              }
-            });
+    FutureTask<Boolean> first = new FutureTask<>(() -> wait.ended(work));
+    DaemonThreads.start("first", first);
     while (work.getNumberOfDependents() == 0) {
       Thread.onSpinWait();
     }

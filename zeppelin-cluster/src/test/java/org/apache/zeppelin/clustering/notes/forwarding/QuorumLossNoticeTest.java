@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import org.apache.zeppelin.clustering.fixtures.Timers;
 import org.junit.Test;
 
 public class QuorumLossNoticeTest {
@@ -22,18 +23,12 @@ public class QuorumLossNoticeTest {
           () -> Optional.of("c:6000 does not answer"),
           laters::add);
 
-  private void aMomentLater() {
-    while (!laters.isEmpty()) {
-      laters.poll().run();
-    }
-  }
-
   @Test
   public void aLossAndItsEndAreEachReportedOnce() {
     notice.onLapsed("s");
-    aMomentLater();
+    Timers.runAll(laters);
     notice.onSessionLost("s");
-    aMomentLater();
+    Timers.runAll(laters);
     assertEquals(heard.toString(), 1, heard.size());
     assertTrue(heard.get(0), heard.get(0).startsWith("warning "));
     assertTrue(heard.get(0), heard.get(0).contains("c:6000 does not answer"));
@@ -47,7 +42,7 @@ public class QuorumLossNoticeTest {
   public void aShortInterruptionIsNotReported() {
     notice.onLapsed("s");
     notice.onRecovered("s");
-    aMomentLater();
+    Timers.runAll(laters);
     assertEquals(List.of(), heard);
   }
 
@@ -61,7 +56,7 @@ public class QuorumLossNoticeTest {
   public void eachLossIsReported() {
     for (int i = 0; i < 3; i++) {
       notice.onLapsed("s");
-      aMomentLater();
+      Timers.runAll(laters);
       notice.onRecovered("s");
     }
     assertEquals(6, heard.size());

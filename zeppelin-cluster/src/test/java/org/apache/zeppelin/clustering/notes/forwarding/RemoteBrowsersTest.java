@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Fixed;
 import org.apache.zeppelin.clustering.config.Settings;
@@ -61,14 +60,10 @@ public class RemoteBrowsersTest {
     browsers.receive(new BrowserMessage().setBrowser(browser), CALL, ended::incrementAndGet);
   }
 
-  private static Consumer<String> anyConsumer() {
-    return Mockito.any();
-  }
-
   /** Otherwise this server could never release the note. */
   @Test
   public void theUseOfTheNoteEndsWhenZeppelinIsStillStarting() {
-    Mockito.when(factory.open(Mockito.any(), anyConsumer()))
+    Mockito.when(factory.open(Mockito.any(), Mockito.any()))
         .thenThrow(new IllegalStateException("Zeppelin is still starting"));
     assertThrows(IllegalStateException.class, this::receive);
     assertEquals(1, ended.get());
@@ -78,7 +73,7 @@ public class RemoteBrowsersTest {
   public void aBrowserThatComesBackGetsAnotherRemoteBrowser() throws Exception {
     RemoteBrowser first = Mockito.mock(RemoteBrowser.class);
     RemoteBrowser second = Mockito.mock(RemoteBrowser.class);
-    Mockito.when(factory.open(Mockito.any(), anyConsumer())).thenReturn(first, second);
+    Mockito.when(factory.open(Mockito.any(), Mockito.any())).thenReturn(first, second);
     receive();
     browsers.left(browser);
     receive();
