@@ -38,6 +38,7 @@ import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
 import org.apache.zeppelin.clustering.metadata.wire.LoginEntry;
 import org.apache.zeppelin.clustering.metadata.wire.LoginPrincipal;
+import org.junit.Before;
 import org.junit.Test;
 
 /** Two servers that apply the log only when they must. A user can have 2 tokens, for 40 days. */
@@ -86,8 +87,9 @@ public class ApiTokensTest {
     return now;
   }
 
-  private void raise(int format) {
-    log.apply(List.of(Commands.raise(format, "test")));
+  @Before
+  public void raiseFormat() {
+    log.commit(Commands.raise(Format.RECORDS, "test"));
   }
 
   private void logIn(String role) {
@@ -129,7 +131,6 @@ public class ApiTokensTest {
 
   @Test
   public void anotherServerAcceptsATokenByItsDigestWithoutACommit() {
-    raise(Format.RECORDS);
     Created created = create("Ann");
     long index = log.state().index();
     TokenUser user = second.tokens().userOf(created.secret).orElseThrow();
@@ -145,7 +146,6 @@ public class ApiTokensTest {
 
   @Test
   public void anExpiredTokenIsListedUntilItsUserCreatesAnother() {
-    raise(Format.RECORDS);
     Created created = create("ann");
     create("ann");
     assertRefused(null, "zeppelin.cluster.token.max.per.user");
@@ -160,7 +160,6 @@ public class ApiTokensTest {
 
   @Test
   public void concurrentCreationsKeepTheLimit() {
-    raise(Format.RECORDS);
     meanwhile =
         () -> {
           create("ann");
@@ -173,7 +172,6 @@ public class ApiTokensTest {
 
   @Test
   public void revocationsAndLockOutsEndOnlyTheirTokens() {
-    raise(Format.RECORDS);
     Created one = create("ann");
     Created two = create("Ann");
     Created other = create("bob");
@@ -189,7 +187,6 @@ public class ApiTokensTest {
 
   @Test
   public void aLockOutDuringTheCreationLeavesNoToken() throws RefusedException {
-    raise(Format.RECORDS);
     logIn("admin");
     meanwhile = () -> second.end("ann");
     assertRefused(LOGIN, "your login has ended");
@@ -200,7 +197,6 @@ public class ApiTokensTest {
 
   @Test
   public void aNewAccountWithTheNameOfARemovedOneInheritsNoToken() {
-    raise(Format.RECORDS);
     Created ann = create("ann");
     Created bob = create("bob");
     accounts.put("ann", Account.ABSENT_AT_START);
@@ -215,7 +211,6 @@ public class ApiTokensTest {
 
   @Test
   public void restoredTokensOfRemovedAccountsEndOnARunningServer() {
-    raise(Format.RECORDS);
     Created cat = create("cat");
     assertTrue(works(cat));
     Created ann = create("ann");
@@ -232,7 +227,6 @@ public class ApiTokensTest {
 
   @Test
   public void rolesFromAProviderAreThoseOfThePresentLogins() {
-    raise(Format.RECORDS);
     logIn("admin");
     Principal ann = () -> "ann";
     String secret = create(ann).secret;
@@ -245,7 +239,6 @@ public class ApiTokensTest {
   /** PAM's realm gives an object. That of pac4j gives a text and an object. */
   @Test
   public void thePrincipalIsATextOnlyIfThatOfTheLoginWas() {
-    raise(Format.RECORDS);
     Principal admin = () -> "admin";
     TokenUser pam = second.tokens().userOf(create(admin).secret).orElseThrow();
     assertEquals("admin", ((Principal) pam.principals().getPrimaryPrincipal()).getName());
@@ -255,7 +248,6 @@ public class ApiTokensTest {
 
   @Test
   public void aRecoveryEndsEarlierTokens() {
-    raise(Format.RECORDS);
     Created earlier = create("ann");
     log.apply(List.of(RecoveryMark.set(log.state(), ClusterIdentity.NEW.completed(7))));
     Created later = create("bob");
@@ -266,7 +258,6 @@ public class ApiTokensTest {
 
   @Test
   public void invalidNamesAndLifetimesAreRefused() {
-    raise(Format.RECORDS);
     for (String name : List.of("", " ", "a\nb", "x".repeat(101))) {
       assertThrows(
           IllegalArgumentException.class, () -> create("ann", null, name, OptionalInt.empty()));
@@ -285,7 +276,6 @@ public class ApiTokensTest {
 
   @Test
   public void oneOutdatedServerRefusesATokenUntilItHasTheAccount() {
-    raise(Format.RECORDS);
     Created created = create("ann");
     SharedLogins outdated = server("a:1", Map.of("ann", Account.ABSENT_AT_START));
     assertEquals(Optional.empty(), outdated.tokens().userOf(created.secret));
@@ -304,7 +294,6 @@ public class ApiTokensTest {
 
   @Test
   public void aTokenFromTheMiddleOfARollingRemovalEndsWithTheLastRestart() {
-    raise(Format.RECORDS);
     Map<String, Account> without = Map.of("ann", Account.ABSENT_AT_START);
     SharedLogins early = server("b:1", without);
     sweep(early);

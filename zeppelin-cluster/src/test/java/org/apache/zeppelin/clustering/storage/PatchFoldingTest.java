@@ -62,6 +62,9 @@ public class PatchFoldingTest {
     log.useOwnStorage();
     log.claim(NOTE);
     save("first");
+    log.commit(Commands.raise(Format.PATCHES, "present"));
+    save("patched");
+    assertTrue(pointer().isSetPatch());
   }
 
   @After
@@ -77,12 +80,6 @@ public class PatchFoldingTest {
     long claim = metadata.local().version(Keys.note(NOTE));
     texts.save(NOTE, claim, List.of(), text.getBytes(UTF_8), folding.admits(NOTE, claim));
     assertEquals(text, new String(texts.read(NOTE), UTF_8));
-  }
-
-  private void upgradeAndPatch() throws IOException {
-    log.commit(Commands.raise(Format.PATCHES, "present"));
-    save("patched");
-    assertTrue(pointer().isSetPatch());
   }
 
   /** Gives the note's pointer to open notes of another server. */
@@ -103,7 +100,6 @@ public class PatchFoldingTest {
   @Category(Slow.class)
   @Test
   public void aLargeNoteGetsNoPatch() throws IOException {
-    upgradeAndPatch();
     String text = "x".repeat(NoteTexts.MAX_PATCHED_BYTES - 1);
     save(text);
     save(text + "a");
@@ -116,7 +112,6 @@ public class PatchFoldingTest {
 
   @Test
   public void atTheLimitOnlyNotesWithAPatchGetAnother() throws IOException {
-    upgradeAndPatch();
     others(PatchFolding.MAX_NOTES - 1);
     folding.run();
     assertTrue(folding.admits(NOTE, 1));
@@ -128,7 +123,6 @@ public class PatchFoldingTest {
 
   @Test
   public void theLeaderWaitsForAReplicaThatStops() throws IOException {
-    upgradeAndPatch();
     log.remove(Keys.note(NOTE));
     folding.run();
     assertTrue(pointer().isSetPatch());
@@ -138,7 +132,6 @@ public class PatchFoldingTest {
 
   @Test
   public void theLeaderWaitsForAListenerThatStops() throws IOException {
-    upgradeAndPatch();
     when(status.servers()).thenReturn(List.of("a", "listener"));
     log.commit(Commands.open("session", "a"));
     log.remove(Keys.note(NOTE));
@@ -150,7 +143,6 @@ public class PatchFoldingTest {
 
   @Test
   public void aFollowerIsNotFinishedWhileAFoldIsDue() throws IOException {
-    upgradeAndPatch();
     log.commit(Commands.open("session", "a"));
     when(status.leading()).thenReturn(false);
     assertTrue(folding.run());
@@ -164,7 +156,6 @@ public class PatchFoldingTest {
 
   @Test
   public void aLastingFailureIsRetriedWithOneWarning() throws IOException {
-    upgradeAndPatch();
     log.commit(Commands.open("session", "a"));
     log.put(Keys.content(".invalid"), EntryValue.content(pointer()));
     StringWriter lines = new StringWriter();
@@ -182,7 +173,6 @@ public class PatchFoldingTest {
 
   @Test
   public void withManyPatchesTheLeaderWaitsForNoReplica() throws IOException {
-    upgradeAndPatch();
     log.remove(Keys.note(NOTE));
     others(PatchFolding.MAX_NOTES / 2);
     assertFolds();
@@ -190,7 +180,6 @@ public class PatchFoldingTest {
 
   @Test
   public void aNoteThatIsOpenedDuringTheRunIsLeftToItsOwner() throws IOException {
-    upgradeAndPatch();
     log.remove(Keys.note(NOTE));
     log.commit(Commands.open("session", "a"));
     when(status.leading())
@@ -205,7 +194,6 @@ public class PatchFoldingTest {
 
   @Test
   public void anInvalidNoteDelaysTheOthersByOneRun() throws IOException {
-    upgradeAndPatch();
     log.commit(Commands.open("session", "a"));
     log.put(Keys.content(".invalid"), EntryValue.content(pointer()));
     log.remove(Keys.note(NOTE));
@@ -215,7 +203,6 @@ public class PatchFoldingTest {
 
   @Test
   public void aNoteThatFillsTheHeapDelaysTheOthersByOneRun() throws IOException {
-    upgradeAndPatch();
     log.commit(Commands.open("session", "a"));
     log.put(Keys.content("large"), EntryValue.content(pointer()));
     log.remove(Keys.note(NOTE));
@@ -228,7 +215,6 @@ public class PatchFoldingTest {
 
   @Test
   public void anOwnerWhoseDiskIsNotOpenSavesOnTheOthers() throws Exception {
-    upgradeAndPatch();
     log.put(Keys.NOTE_STORE, EntryValue.store(new StoreEntry("id", List.of("a", "b", "c"))));
     servers.joins("b");
     servers.joins("c");

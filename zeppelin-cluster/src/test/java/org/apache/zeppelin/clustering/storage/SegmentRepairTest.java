@@ -18,7 +18,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.content.Pointers;
-import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
@@ -83,10 +82,6 @@ public class SegmentRepairTest {
   }
 
   /** Commits pointers of many notes, which only server b has. */
-  private void manyNotes() throws Exception {
-    manyNotes(MANY_NOTES);
-  }
-
   private void manyNotes(int count) throws Exception {
     servers.joins("b");
     for (int i = 0; i < count; i++) {
@@ -98,8 +93,7 @@ public class SegmentRepairTest {
     NewSegment note =
         NewSegment.of(noteId, new SegmentId(1, number), StoredText.NONE, new byte[number])
             .orElseThrow();
-    EntryValue pointer = EntryValue.content(new ContentEntry(Pointers.to(note.ref())));
-    servers.commit(Commands.put(Keys.content(noteId), pointer));
+    servers.points(noteId, note);
     servers.has("b", note.ref(), note.content());
     return note;
   }
@@ -158,7 +152,7 @@ public class SegmentRepairTest {
 
   @Test
   public void aDamagedFileAmongManyComesFromAnotherServer() throws Exception {
-    manyNotes();
+    manyNotes(MANY_NOTES);
     NewSegment note = save("n1", 2);
     servers.has("b", note.ref(), new byte[note.content().length]);
     servers.joins("c");
@@ -170,7 +164,7 @@ public class SegmentRepairTest {
 
   @Test(timeout = 60_000)
   public void anEmptyDiskReadsSeveralNotesAtTheSameTime() throws Exception {
-    manyNotes();
+    manyNotes(MANY_NOTES);
     CountDownLatch reading = new CountDownLatch(2);
     servers.beforeRead(
         () -> {
@@ -185,7 +179,7 @@ public class SegmentRepairTest {
 
   @Test(timeout = 60_000)
   public void aServerThatStopsEndsItsReadsAndIsNotComplete() throws Exception {
-    manyNotes();
+    manyNotes(MANY_NOTES);
     Thread caller = Thread.currentThread();
     AtomicInteger reads = new AtomicInteger();
     servers.beforeRead(
@@ -211,8 +205,7 @@ public class SegmentRepairTest {
     next[0]++;
     NewSegment newest = NewSegment.of("n", new SegmentId(1, 3), lost.text(), next).orElseThrow();
     NewSegment garbage = segment(2, "replaced");
-    ContentEntry pointer = new ContentEntry(Pointers.to(newest.ref()));
-    servers.commit(EntryCommands.set(Keys.content("n"), 0, EntryValue.content(pointer)));
+    servers.points("n", newest);
     servers.store().write("n", newest);
     servers.store().write("n", garbage);
     servers.joins("b");
@@ -226,9 +219,7 @@ public class SegmentRepairTest {
   @Test
   public void aServerReportsWhichNotesItLacks() throws Exception {
     NewSegment note = segment(1, "text");
-    servers.commit(
-        EntryCommands.set(
-            Keys.content("n"), 0, EntryValue.content(new ContentEntry(Pointers.to(note.ref())))));
+    servers.points("n", note);
     assertEquals("not compared yet", new NoteCopies(false, 0, 0, 0), repair.state());
     servers.joins("b");
     servers.joins("c");

@@ -26,6 +26,7 @@ import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.StoreEntry;
 import org.apache.zeppelin.clustering.segments.NewSegment;
 import org.apache.zeppelin.clustering.segments.SegmentId;
+import org.apache.zeppelin.clustering.segments.SegmentRef;
 import org.apache.zeppelin.clustering.segments.SegmentStore;
 import org.apache.zeppelin.clustering.segments.StoredText;
 import org.junit.After;
@@ -83,23 +84,15 @@ public class SegmentReplicationTest {
     servers.stores(
         server,
         call -> {
-          ByteBuffer part = part(call.getSegment(), file.size());
+          SegmentRef segment = Pointers.target(call.getSegment());
+          ByteBuffer part = servers.transfer().part(NOTE, segment, file.size());
           while (part.hasRemaining()) {
             byte[] bytes = new byte[part.remaining()];
             part.get(bytes);
             file.writeBytes(bytes);
-            part = part(call.getSegment(), file.size());
+            part = servers.transfer().part(NOTE, segment, file.size());
           }
         });
-  }
-
-  private ByteBuffer part(
-      org.apache.zeppelin.clustering.metadata.wire.SegmentPointer segment, long offset) {
-    try {
-      return servers.transfer().part(NOTE, Pointers.target(segment), offset);
-    } catch (IOException e) {
-      throw new IllegalStateException(e);
-    }
   }
 
   @Test
@@ -189,13 +182,9 @@ public class SegmentReplicationTest {
     awaitSegments(2);
   }
 
-  private void awaitSegments(int count) {
-    try {
-      TestNodes.await(
-          "segments on the disk of the owner: " + count,
-          () -> servers.store().segments(NOTE).size() == count);
-    } catch (Exception e) {
-      throw new IllegalStateException(e);
-    }
+  private void awaitSegments(int count) throws Exception {
+    TestNodes.await(
+        "segments on the disk of the owner: " + count,
+        () -> servers.store().segments(NOTE).size() == count);
   }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.storage;
 
+import static org.junit.Assert.assertArrayEquals;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
@@ -14,11 +15,8 @@ import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
-import org.apache.zeppelin.clustering.content.Pointers;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.segments.NewSegment;
 import org.apache.zeppelin.clustering.segments.SegmentId;
 import org.apache.zeppelin.clustering.segments.StoredText;
@@ -52,18 +50,15 @@ public class SegmentScrubTest {
   }
 
   private Path add(String noteId, byte[] text) throws IOException {
-    save(noteId, 0, NewSegment.of(noteId, new SegmentId(1, 1), StoredText.NONE, text).get());
+    save(noteId, NewSegment.of(noteId, new SegmentId(1, 1), StoredText.NONE, text).get());
     return folder.getRoot().toPath().resolve(noteId).resolve("1-1");
   }
 
-  /** Returns the log index of the commit. */
-  private long save(String noteId, long before, NewSegment segment) throws IOException {
-    ContentEntry pointer = new ContentEntry(Pointers.to(segment.ref()));
-    servers.commit(EntryCommands.set(Keys.content(noteId), before, EntryValue.content(pointer)));
+  private void save(String noteId, NewSegment segment) throws IOException {
+    servers.points(noteId, segment);
     servers.store().write(noteId, segment);
     servers.has("b", segment.ref(), segment.content());
     repair.run(servers.metadata());
-    return servers.metadata().index();
   }
 
   private static byte[] text(String text) {
@@ -98,7 +93,7 @@ public class SegmentScrubTest {
     scrub.run();
     assertFalse("damage not found", Files.exists(file));
     repair.run(servers.metadata());
-    assertEquals(text(content), text(Files.readAllBytes(file)));
+    assertArrayEquals(content, Files.readAllBytes(file));
     assertEquals(List.of("1-1"), List.of(file.getParent().toFile().list()));
   }
 
@@ -120,13 +115,8 @@ public class SegmentScrubTest {
     add("n", text("text"));
     assertTrue(repair.wasComplete(servers.metadata(), "n"));
     NewSegment next = NewSegment.of("n", new SegmentId(1, 2), StoredText.NONE, text("new")).get();
-    EntryValue pointer = EntryValue.content(new ContentEntry(Pointers.to(next.ref())));
-    servers.commit(EntryCommands.set(Keys.content("n"), servers.metadata().index(), pointer));
+    servers.points("n", next);
     assertFalse(repair.wasComplete(servers.metadata(), "n"));
-  }
-
-  private static String text(byte[] bytes) {
-    return new String(bytes, StandardCharsets.ISO_8859_1);
   }
 
   /** Only the newest segment names the others. */
@@ -138,7 +128,8 @@ public class SegmentScrubTest {
     byte[] edited = text.clone();
     edited[0]++;
     NewSegment second = NewSegment.of("a", new SegmentId(1, 2), first.text(), edited).get();
-    save("a", save("a", 0, first), second);
+    save("a", first);
+    save("a", second);
     for (int i = 0; i < 100; i++) {
       add("b" + i, text("text"));
     }
@@ -151,7 +142,7 @@ public class SegmentScrubTest {
       repair.run(servers.metadata());
     }
     assertEquals(2, servers.store().damaged());
-    assertEquals(text(first.content()), text(Files.readAllBytes(files.resolve("1-1"))));
+    assertArrayEquals(first.content(), Files.readAllBytes(files.resolve("1-1")));
   }
 
   @Test

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.storage;
 
+import static org.mockito.AdditionalAnswers.answerVoid;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyLong;
 import static org.mockito.ArgumentMatchers.eq;
@@ -18,23 +19,25 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.content.Pointers;
 import org.apache.zeppelin.clustering.metadata.AppliedLog;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.state.MetadataState;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.StoreEntry;
 import org.apache.zeppelin.clustering.rpc.RpcCall;
 import org.apache.zeppelin.clustering.rpc.wire.ClusterService;
 import org.apache.zeppelin.clustering.rpc.wire.SegmentCall;
 import org.apache.zeppelin.clustering.rpc.wire.UnavailableException;
+import org.apache.zeppelin.clustering.segments.NewSegment;
 import org.apache.zeppelin.clustering.segments.SegmentRef;
 import org.apache.zeppelin.clustering.segments.SegmentStore;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.shaded.thrift.TException;
+import org.mockito.stubbing.VoidAnswer1;
 
 /** The metadata and the disk of server a, and other servers that answer as a test says. */
 final class SegmentServers {
@@ -63,6 +66,11 @@ final class SegmentServers {
 
   void commit(Command command) {
     log.commit(command);
+  }
+
+  /** Commits the segment as the text of the note. */
+  void points(String noteId, NewSegment text) {
+    log.put(Keys.content(noteId), EntryValue.content(new ContentEntry(Pointers.to(text.ref()))));
   }
 
   void replicas(String... servers) {
@@ -106,15 +114,9 @@ final class SegmentServers {
   }
 
   /** Brings a server online that handles a request to store a segment as the test says. */
-  void stores(String server, Consumer<SegmentCall> handler) throws TException {
+  void stores(String server, VoidAnswer1<SegmentCall> handler) throws TException {
     ClusterService.Iface service = mock(ClusterService.Iface.class);
-    doAnswer(
-            call -> {
-              handler.accept(call.getArgument(0));
-              return null;
-            })
-        .when(service)
-        .storeSegment(any());
+    doAnswer(answerVoid(handler)).when(service).storeSegment(any());
     joins(server, service);
   }
 

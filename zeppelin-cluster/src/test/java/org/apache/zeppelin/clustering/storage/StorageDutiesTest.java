@@ -10,16 +10,13 @@ import static org.mockito.Mockito.when;
 
 import java.util.List;
 import java.util.Map;
-import org.apache.zeppelin.clustering.content.Pointers;
 import org.apache.zeppelin.clustering.fixtures.Statuses;
 import org.apache.zeppelin.clustering.metadata.AppliedLog;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataStatus;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.StoreEntry;
 import org.apache.zeppelin.clustering.segments.NewSegment;
@@ -98,9 +95,7 @@ public class StorageDutiesTest {
     NewSegment text =
         NewSegment.of("n", new SegmentId(1, 1), StoredText.NONE, new byte[1]).orElseThrow();
     servers.replicas("a", "b");
-    servers.commit(
-        EntryCommands.set(
-            Keys.content("n"), 0, EntryValue.content(new ContentEntry(Pointers.to(text.ref())))));
+    servers.points("n", text);
     servers.joins("b");
     when(servers.disk().isOpen()).thenReturn(true);
     Metadata metadata = mock(Metadata.class);
