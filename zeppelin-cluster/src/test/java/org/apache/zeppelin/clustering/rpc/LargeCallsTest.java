@@ -6,38 +6,35 @@ import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 
+import com.google.common.reflect.Reflection;
 import java.io.IOException;
 import java.io.InputStream;
-import java.lang.reflect.Proxy;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Fixed;
 import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.metadata.Await;
 import org.apache.zeppelin.clustering.rpc.wire.ClusterService;
 import org.apache.zeppelin.clustering.rpc.wire.EventCall;
 import org.apache.zeppelin.clustering.rpc.wire.RefusedException;
-import org.junit.After;
 import org.junit.Before;
 import org.junit.Test;
 import org.junit.experimental.categories.Category;
 
 /** Calls whose request and answer have many fragments. */
-public class LargeCallsTest {
+public class LargeCallsTest extends RpcPorts {
 
-  private static final String LOOPBACK = "127.0.0.1";
   private static final int MEBIBYTE = 1024 * 1024;
   private static final int READ_MILLIS = 2_000;
   private static final Config LIMITS =
@@ -46,45 +43,24 @@ public class LargeCallsTest {
           .with(Fixed.RPC_READ_MS, READ_MILLIS);
 
   private final AtomicInteger calls = new AtomicInteger();
-  private final List<AutoCloseable> toClose = new ArrayList<>();
-  private final RpcClients clients =
-      new RpcClients(TestLimits.CLIENT, RpcSockets.plain(), System::nanoTime);
+  private final RpcClients clients = clients(TestLimits.CLIENT);
   private RpcServer server;
 
   /** Returns the argument of each call. */
   private ClusterService.Iface echo() {
-    return (ClusterService.Iface)
-        Proxy.newProxyInstance(
-            LargeCallsTest.class.getClassLoader(),
-            new Class<?>[] {ClusterService.Iface.class},
-            (proxy, method, arguments) -> {
-              calls.incrementAndGet();
-              return method.getName().equals("deliverEvent")
-                  ? ByteBuffer.wrap(((EventCall) arguments[0]).getMessage())
-                  : arguments[0];
-            });
+    return Reflection.newProxy(
+        ClusterService.Iface.class,
+        (proxy, method, arguments) -> {
+          calls.incrementAndGet();
+          return method.getName().equals("deliverEvent")
+              ? ByteBuffer.wrap(((EventCall) arguments[0]).getMessage())
+              : arguments[0];
+        });
   }
 
   @Before
   public void start() throws IOException {
-    server =
-        new RpcServer(
-            new InetSocketAddress(LOOPBACK, 0),
-            echo(),
-            LIMITS,
-            RpcSockets.plain(),
-            System::nanoTime,
-            Optional.empty());
-    server.start();
-  }
-
-  @After
-  public void stop() throws Exception {
-    clients.close();
-    server.close();
-    for (AutoCloseable closeable : toClose) {
-      closeable.close();
-    }
+    server = serve(0, LIMITS, RpcSockets.plain(), echo(), Optional.empty());
   }
 
   private String echoed(RpcClients from, int port, String text) throws Exception {
@@ -119,14 +95,11 @@ public class LargeCallsTest {
   @Test
   public void theRefusalOfATooLargeAnswerNamesTheSetting() throws Exception {
     RpcClients small =
-        new RpcClients(
+        clients(
             TestLimits.CLIENT
                 .with(Fixed.RPC_CONNECT_MS, 1_000)
                 .with(Settings.RPC_THREADS_MAX, 16)
-                .with(Settings.RPC_CALL_MAX_BYTES, MEBIBYTE),
-            RpcSockets.plain(),
-            System::nanoTime);
-    toClose.add(small);
+                .with(Settings.RPC_CALL_MAX_BYTES, MEBIBYTE));
     String text = "x".repeat(4 * MEBIBYTE);
     RefusedException e =
         assertThrows(RefusedException.class, () -> echoed(small, server.port(), text));
@@ -139,8 +112,7 @@ public class LargeCallsTest {
    * request and waits for the latch. Then it closes the connection or forwards the rest.
    */
   private int stopsReading(CountDownLatch goOn, boolean close) throws IOException {
-    ServerSocket listening = new ServerSocket(0, 5, InetAddress.getByName(LOOPBACK));
-    toClose.add(listening);
+    ServerSocket listening = opened(new ServerSocket(0, 5, InetAddress.getByName(LOOPBACK)));
     int port = server.port();
     CompletableFuture.runAsync(
         () -> {
@@ -186,24 +158,13 @@ public class LargeCallsTest {
     CountDownLatch goOn = new CountDownLatch(1);
     int port = stopsReading(goOn, false);
     String text = "x".repeat(30 * MEBIBYTE);
-    CompletableFuture<String> large = new CompletableFuture<>();
-    Thread caller =
-        new Thread(
-            () -> {
-              try {
-                large.complete(echoed(clients, port, text));
-              } catch (Exception e) {
-                large.completeExceptionally(e);
-              }
-            });
-    caller.start();
+    Future<String> large = threads.submit(() -> echoed(clients, port, text));
     for (int i = 0; i < 100; i++) {
       assertEquals("small", echoed(clients, server.port(), "small"));
     }
     assertFalse(large.isDone());
     goOn.countDown();
     assertEquals(text, large.get(60, TimeUnit.SECONDS));
-    caller.join();
   }
 
   /** A caller that never reads its answer occupies a thread for a limited time only. */
@@ -217,11 +178,7 @@ public class LargeCallsTest {
           new FragmentProtocol(
               new FragmentTransport(connection, Integer.MAX_VALUE), 1, 1, CallIdentity.NONE);
       new ClusterService.Client(out).send_takeNote("x".repeat(30 * MEBIBYTE));
-      long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-      while (workers() > 0 && end - System.nanoTime() > 0) {
-        TimeUnit.MILLISECONDS.sleep(20);
-      }
-      assertEquals(0, workers());
+      Await.until("no thread serves a connection", () -> workers() == 0);
       assertEquals(1, calls.get());
     }
   }

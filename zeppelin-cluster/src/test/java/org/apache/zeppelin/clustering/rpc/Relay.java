@@ -9,7 +9,6 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Forwards one connection to a port, and records the bytes that the client sends. */
@@ -29,32 +28,26 @@ public final class Relay implements AutoCloseable {
   }
 
   public byte[] heard() {
-    synchronized (heard) {
-      return heard.toByteArray();
-    }
+    return heard.toByteArray();
   }
 
   private void run() {
     try {
       here = listening.accept();
-      CompletableFuture.runAsync(() -> pass(there, here, Optional.empty()));
-      pass(here, there, Optional.of(heard));
+      CompletableFuture.runAsync(() -> pass(there, here, OutputStream.nullOutputStream()));
+      pass(here, there, heard);
     } catch (IOException e) {
       // Closed.
     }
   }
 
-  private static void pass(Socket from, Socket to, Optional<ByteArrayOutputStream> copy) {
+  private static void pass(Socket from, Socket to, OutputStream copy) {
     byte[] buffer = new byte[8192];
     try {
       InputStream in = from.getInputStream();
       OutputStream out = to.getOutputStream();
       for (int n = in.read(buffer); n >= 0; n = in.read(buffer)) {
-        if (copy.isPresent()) {
-          synchronized (copy.get()) {
-            copy.get().write(buffer, 0, n);
-          }
-        }
+        copy.write(buffer, 0, n);
         out.write(buffer, 0, n);
       }
     } catch (IOException e) {
@@ -80,15 +73,20 @@ public final class Relay implements AutoCloseable {
     try (Socket replay = new Socket(InetAddress.getLoopbackAddress(), port)) {
       replay.setSoTimeout(patienceMillis);
       replay.getOutputStream().write(said);
-      try {
-        // The server answers the first message of the handshake, and closes the connection after
-        // the second one.
-        while (replay.getInputStream().read() >= 0) {}
-      } catch (SocketTimeoutException e) {
-        throw new AssertionError("the server did not close the connection", e);
-      } catch (IOException reset) {
-        // A reset also ends the connection.
-      }
+      // The server answers the first message of the handshake, and closes the connection after
+      // the second one.
+      assertClosedByPeer(replay);
+    }
+  }
+
+  /** Ignores what the server sends before, such as an error. */
+  static void assertClosedByPeer(Socket socket) {
+    try {
+      while (socket.getInputStream().read() >= 0) {}
+    } catch (SocketTimeoutException e) {
+      throw new AssertionError("the server did not close the connection", e);
+    } catch (IOException reset) {
+      // A reset also ends the connection.
     }
   }
 }

@@ -14,8 +14,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -28,49 +26,24 @@ import javax.net.ssl.SSLContext;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Fixed;
 import org.apache.zeppelin.clustering.config.Settings;
-import org.apache.zeppelin.clustering.fixtures.TestThreads;
 import org.apache.zeppelin.clustering.ports.FreePorts;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.rpc.wire.RefusedException;
 import org.apache.zeppelin.clustering.rpc.wire.StaleException;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
-import org.junit.After;
-import org.junit.Rule;
 import org.junit.Test;
 import org.junit.function.ThrowingRunnable;
 
-public class RpcClientsTest {
+public class RpcClientsTest extends RpcPorts {
 
-  private static final String LOOPBACK = "127.0.0.1";
   private static final Config ALWAYS_TRUSTING =
       TestLimits.CLIENT
           .with(Fixed.RPC_CONNECT_MS, 1_000)
           .with(Fixed.RPC_TRUST_IDLE_MS, 30_000)
           .with(Settings.RPC_CALL_MAX_BYTES, 1024 * 1024);
 
-  @Rule public final TestThreads threads = new TestThreads();
-
-  private final FakeService service = new FakeService();
-  private final List<AutoCloseable> toClose = new ArrayList<>();
-
-  @After
-  public void closeAll() throws Exception {
-    for (AutoCloseable closeable : toClose) {
-      closeable.close();
-    }
-  }
-
   private RpcServer serve(int port) throws IOException {
-    RpcServer server = service.server(port, TestLimits.SERVER, RpcSockets.plain());
-    toClose.add(server);
-    server.start();
-    return server;
-  }
-
-  private RpcClients clients(Config settings) {
-    RpcClients clients = new RpcClients(settings, RpcSockets.plain(), System::nanoTime);
-    toClose.add(clients);
-    return clients;
+    return serve(port, TestLimits.SERVER, RpcSockets.plain());
   }
 
   @Test
@@ -78,9 +51,7 @@ public class RpcClientsTest {
     int port = serve(0).port();
     SocketFactory sockets = mock(SocketFactory.class);
     when(sockets.createSocket()).thenAnswer(call -> new Socket());
-    RpcClients clients =
-        new RpcClients(TestLimits.CLIENT, RpcSockets.plain(sockets), System::nanoTime);
-    toClose.add(clients);
+    RpcClients clients = clients(RpcSockets.plain(sockets));
     service.check =
         process -> {
           throw new StaleException("stale", 7);
@@ -139,8 +110,7 @@ public class RpcClientsTest {
 
   /** Starts a server that reads each request and closes the connection without an answer. */
   private int closesAfterRequest(AtomicInteger requests) throws IOException {
-    ServerSocket listening = new ServerSocket(0, 5, InetAddress.getByName(LOOPBACK));
-    toClose.add(listening);
+    ServerSocket listening = opened(new ServerSocket(0, 5, InetAddress.getByName(LOOPBACK)));
     DaemonThreads.start(
         "closing-server",
         () -> {
@@ -177,13 +147,13 @@ public class RpcClientsTest {
     RpcClients clients = clients(ALWAYS_TRUSTING);
     clients.call(LOOPBACK, port, 1_000, CHECK);
     first.close();
-    serve(port);
+    RpcServer second = serve(port);
     // The client sends the request on the dead connection before the operating system reports its
     // end.
     RpcUnreachableException e = unreachable(() -> clients.call(LOOPBACK, port, 1_000, CHECK));
     assertTrue(e.mayHaveBeenReceived());
     clients.call(LOOPBACK, port, 1_000, CHECK);
-    toClose.get(2).close();
+    second.close();
     serve(port);
     assertTrue(clients.callIdempotent(LOOPBACK, port, 1_000, CHECK));
   }
@@ -228,11 +198,11 @@ public class RpcClientsTest {
             ALWAYS_TRUSTING.with(Fixed.RPC_CONNECT_MS, 600_000),
             RpcSockets.tls(() -> tls, any -> true),
             System::nanoTime);
-    toClose.add(clients);
+    opened(clients);
     try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getByName(LOOPBACK))) {
       int port = silent.getLocalPort();
       Future<Boolean> call = threads.submit(() -> clients.call(LOOPBACK, port, 1_000, CHECK));
-      toClose.add(silent.accept());
+      opened(silent.accept());
       clients.cut(LOOPBACK, port);
       ExecutionException e =
           assertThrows(ExecutionException.class, () -> call.get(60, TimeUnit.SECONDS));

@@ -21,43 +21,24 @@ import java.util.concurrent.TimeUnit;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Fixed;
 import org.apache.zeppelin.clustering.config.Settings;
-import org.apache.zeppelin.clustering.fixtures.TestThreads;
 import org.apache.zeppelin.clustering.shaded.thrift.TException;
-import org.junit.After;
 import org.junit.Before;
-import org.junit.Rule;
 import org.junit.Test;
 
-public class RpcServerTest {
+public class RpcServerTest extends RpcPorts {
 
-  private static final String LOOPBACK = "127.0.0.1";
   private static final Config SMALL =
       TestLimits.SMALL.with(Fixed.RPC_IDLE_MS, 600_000).with(Fixed.RPC_READ_MS, 300);
-
-  @Rule public final TestThreads threads = new TestThreads();
 
   /** Other tests in this JVM may have left them. */
   private final Set<Thread> earlier = Thread.getAllStackTraces().keySet();
 
-  private final FakeService service = new FakeService();
-  private final RpcClients clients =
-      new RpcClients(TestLimits.CLIENT, RpcSockets.plain(), System::nanoTime);
+  private final RpcClients clients = clients(TestLimits.CLIENT);
   private RpcServer server;
 
   @Before
   public void start() throws IOException {
-    server = create(0, SMALL);
-    server.start();
-  }
-
-  private RpcServer create(int port, Config limits) {
-    return service.server(port, limits, RpcSockets.plain());
-  }
-
-  @After
-  public void stop() {
-    clients.close();
-    server.close();
+    server = serve(0, SMALL, RpcSockets.plain());
   }
 
   private void callWorks() throws Exception {
@@ -76,27 +57,14 @@ public class RpcServerTest {
     return socket;
   }
 
-  private static void assertClosedByPeer(Socket socket) throws IOException {
-    try {
-      while (socket.getInputStream().read() >= 0) {
-        // The server may send an error before it closes the connection.
-      }
-    } catch (java.net.SocketTimeoutException e) {
-      throw new AssertionError("the server did not close the connection", e);
-    } catch (IOException reset) {
-      // A reset also ends the connection.
-    }
-  }
-
   @Test
   public void aFrameOverTheLimitClosesOnlyItsConnection() throws Exception {
     server.close();
     // No timeout can close the connection.
-    server = create(0, SMALL.with(Fixed.RPC_READ_MS, 600_000));
-    server.start();
+    server = serve(0, SMALL.with(Fixed.RPC_READ_MS, 600_000), RpcSockets.plain());
     try (Socket socket = connect()) {
       new DataOutputStream(socket.getOutputStream()).writeInt(4 * 1024 * 1024);
-      assertClosedByPeer(socket);
+      Relay.assertClosedByPeer(socket);
     }
     callWorks();
   }
@@ -108,7 +76,7 @@ public class RpcServerTest {
       out.writeInt(1000);
       out.write(new byte[10]);
       out.flush();
-      assertClosedByPeer(socket);
+      Relay.assertClosedByPeer(socket);
     }
     callWorks();
   }
@@ -156,28 +124,20 @@ public class RpcServerTest {
   /** Every other server keeps idle connections for its next calls. */
   @Test
   public void idleConnectionsAreClosedForNewCalls() throws Exception {
-    List<Socket> held = new ArrayList<>();
-    try {
-      for (int i = 0; i < 2 * SMALL.get(Settings.RPC_THREADS_MAX); i++) {
-        held.add(connect());
-      }
-      call(60_000);
-      assertEquals(1, service.calls.get());
-    } finally {
-      for (Socket socket : held) {
-        socket.close();
-      }
+    for (int i = 0; i < 2 * SMALL.get(Settings.RPC_THREADS_MAX); i++) {
+      opened(connect());
     }
+    call(60_000);
+    assertEquals(1, service.calls.get());
   }
 
   @Test
   public void theErrorForAPortInUseNamesThePortAndItsSetting() throws Exception {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName(LOOPBACK))) {
-      RpcServer second = create(taken.getLocalPort(), SMALL);
-      IOException e = assertThrows(IOException.class, second::start);
+      int port = taken.getLocalPort();
+      IOException e = assertThrows(IOException.class, () -> serve(port, SMALL, RpcSockets.plain()));
       assertTrue(e.getMessage(), e.getMessage().contains("zeppelin.cluster.service.port"));
-      assertTrue(e.getMessage(), e.getMessage().contains(LOOPBACK + ":" + taken.getLocalPort()));
-      second.close();
+      assertTrue(e.getMessage(), e.getMessage().contains(LOOPBACK + ":" + port));
     }
   }
 
@@ -195,7 +155,7 @@ public class RpcServerTest {
     try (Socket idle = connect()) {
       assertTrue(inCall.await(60, TimeUnit.SECONDS));
       server.close();
-      assertClosedByPeer(idle);
+      Relay.assertClosedByPeer(idle);
     }
     caller.join(60_000);
     assertTrue(!caller.isAlive());
@@ -206,9 +166,7 @@ public class RpcServerTest {
   public void closeRightAfterStartEndsAllThreads() throws Exception {
     server.close();
     for (int i = 0; i < 200; i++) {
-      RpcServer shortLived = create(0, SMALL);
-      shortLived.start();
-      shortLived.close();
+      serve(0, SMALL, RpcSockets.plain()).close();
     }
     awaitNoThread();
   }

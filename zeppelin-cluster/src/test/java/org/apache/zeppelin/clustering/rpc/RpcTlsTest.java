@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -27,14 +26,13 @@ import org.apache.zeppelin.clustering.security.PeerNames;
 import org.apache.zeppelin.clustering.security.SecuritySettings;
 import org.apache.zeppelin.clustering.security.TestAuthority;
 import org.bouncycastle.util.encoders.Hex;
-import org.junit.After;
 import org.junit.Before;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.experimental.categories.Category;
 import org.junit.rules.TemporaryFolder;
 
-public class RpcTlsTest {
+public class RpcTlsTest extends RpcPorts {
 
   private static final Config LIMITS = TestLimits.SMALL.with(Fixed.RPC_READ_MS, 5_000);
 
@@ -48,8 +46,6 @@ public class RpcTlsTest {
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
 
-  private final FakeService service = new FakeService();
-  private final List<AutoCloseable> open = new ArrayList<>();
   private final List<String> members = new CopyOnWriteArrayList<>(List.of(HOST));
   private TestAuthority authority;
   private RpcServer server;
@@ -66,33 +62,11 @@ public class RpcTlsTest {
   }
 
   private RpcServer serve(ClusterTls tls, Config limits) throws IOException {
-    open.add(tls);
-    return serve(RpcSockets.tls(tls, peer -> PeerNames.oneOf(peer, members)), limits);
-  }
-
-  private RpcServer serve(RpcSockets sockets, Config limits) throws IOException {
-    RpcServer serving = service.server(0, limits, sockets);
-    serving.start();
-    open.add(serving);
-    return serving;
-  }
-
-  @After
-  public void stop() throws Exception {
-    for (int i = open.size() - 1; i >= 0; i--) {
-      open.get(i).close();
-    }
+    return serve(0, limits, RpcSockets.tls(opened(tls), peer -> PeerNames.oneOf(peer, members)));
   }
 
   private RpcClients clients(ClusterTls tls) {
-    open.add(tls);
-    return clients(RpcSockets.tls(tls, peer -> true));
-  }
-
-  private RpcClients clients(RpcSockets sockets) {
-    RpcClients clients = new RpcClients(TestLimits.CLIENT, sockets, System::nanoTime);
-    open.add(clients);
-    return clients;
+    return clients(RpcSockets.tls(opened(tls), peer -> true));
   }
 
   private void call(RpcClients clients, int port) throws Exception {
@@ -246,7 +220,7 @@ public class RpcTlsTest {
   @Test
   public void aServerWithAReplacedSecretIsRefusedAlsoInAnEarlierSession() throws Exception {
     ClusterTls former = bySecret("former", SECRET);
-    RpcServer outdated = serve(resuming(former), LIMITS);
+    RpcServer outdated = serve(0, LIMITS, resuming(former));
     ClusterTls reloading = bySecret("reloading", SECRET);
     call(clients(reloading), outdated.port());
     reloading.start();
@@ -260,8 +234,7 @@ public class RpcTlsTest {
 
   /** One TLS context for all connections, with which the JDK resumes earlier sessions. */
   private RpcSockets resuming(ClusterTls tls) {
-    open.add(tls);
-    SSLContext context = tls.newContext();
+    SSLContext context = opened(tls).newContext();
     return RpcSockets.tls(() -> context, peer -> true);
   }
 

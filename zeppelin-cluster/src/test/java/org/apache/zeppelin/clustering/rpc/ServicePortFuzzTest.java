@@ -4,9 +4,9 @@ package org.apache.zeppelin.clustering.rpc;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertTrue;
 
+import com.google.common.reflect.Reflection;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.lang.reflect.Proxy;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -41,9 +41,8 @@ import org.junit.rules.TemporaryFolder;
 
 /** Invalid input at the service port must close its connection, and have no other effect. */
 @Category(Slow.class)
-public class ServicePortFuzzTest {
+public class ServicePortFuzzTest extends RpcPorts {
 
-  private static final String HOST = "127.0.0.1";
   private static final int KEPT_MEGABYTES = 32;
   private static final int CONNECTIONS = 64;
   private static final int PATIENCE_MILLIS = 200;
@@ -59,14 +58,12 @@ public class ServicePortFuzzTest {
 
   /** Counts every call, and returns null or false. */
   private ClusterService.Iface handler() {
-    return (ClusterService.Iface)
-        Proxy.newProxyInstance(
-            ServicePortFuzzTest.class.getClassLoader(),
-            new Class<?>[] {ClusterService.Iface.class},
-            (proxy, method, arguments) -> {
-              heard.incrementAndGet();
-              return method.getReturnType() == boolean.class ? Boolean.FALSE : null;
-            });
+    return Reflection.newProxy(
+        ClusterService.Iface.class,
+        (proxy, method, arguments) -> {
+          heard.incrementAndGet();
+          return method.getReturnType() == boolean.class ? Boolean.FALSE : null;
+        });
   }
 
   private interface Call {
@@ -145,16 +142,8 @@ public class ServicePortFuzzTest {
   }
 
   private RpcServer start(RpcSockets sockets) throws IOException {
-    RpcServer server =
-        new RpcServer(
-            new InetSocketAddress(HOST, 0),
-            handler(),
-            LIMITS,
-            sockets,
-            System::nanoTime,
-            Optional.of(new TunnelServer(ServicePortFuzzTest::refuse, CONNECTIONS, 1_000)));
-    server.start();
-    return server;
+    TunnelServer tunnels = new TunnelServer(ServicePortFuzzTest::refuse, CONNECTIONS, 1_000);
+    return serve(0, LIMITS, sockets, handler(), Optional.of(tunnels));
   }
 
   @Test
@@ -179,7 +168,7 @@ public class ServicePortFuzzTest {
   @Test
   public void inputFromAStrangerReachesNoHandler() throws Exception {
     TestAuthority authority = new TestAuthority(folder.getRoot().toPath());
-    authority.certify("server", HOST);
+    authority.certify("server", LOOPBACK);
     try (ClusterTls tls = authority.open("server");
         RpcServer server = start(RpcSockets.tls(tls, certificate -> true))) {
       List<byte[]> sound = new ArrayList<>(frames());

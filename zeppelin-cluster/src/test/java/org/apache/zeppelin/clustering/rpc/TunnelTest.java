@@ -7,18 +7,15 @@ import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Fixed;
 import org.apache.zeppelin.clustering.config.Settings;
@@ -32,7 +29,7 @@ import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
 
-public class TunnelTest {
+public class TunnelTest extends RpcPorts {
 
   private static final String HOST = "localhost";
   private static final int CONNECTIONS = 4;
@@ -46,8 +43,6 @@ public class TunnelTest {
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
 
-  private final FakeService service = new FakeService();
-  private final List<AutoCloseable> open = new ArrayList<>();
   private ServerSocket process;
   private TunnelServer tunnels;
   private RpcServer server;
@@ -62,29 +57,13 @@ public class TunnelTest {
     ClusterTls tls = opened(authority.open("server"));
     sockets = RpcSockets.tls(tls, peer -> true);
     tunnels = new TunnelServer(this::address, TUNNELS, 1_000);
-    server =
-        opened(
-            new RpcServer(
-                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                service.handler(),
-                LIMITS,
-                sockets,
-                System::nanoTime,
-                Optional.of(tunnels)));
-    server.start();
+    server = serve(0, LIMITS, sockets, service.handler(), Optional.of(tunnels));
     clients = opened(new TunnelClients(sockets, 2_000, 2_000));
-  }
-
-  private <T extends AutoCloseable> T opened(T closeable) {
-    open.add(closeable);
-    return closeable;
   }
 
   @After
   public void stop() throws Exception {
-    for (int i = open.size() - 1; i >= 0; i--) {
-      open.get(i).close();
-    }
+    closeAll();
     assertEquals(0, tunnels.size());
   }
 
@@ -105,12 +84,6 @@ public class TunnelTest {
     return opened(process.accept());
   }
 
-  private void call() throws Exception {
-    try (RpcClients calls = new RpcClients(TestLimits.CLIENT, sockets, System::nanoTime)) {
-      calls.call(HOST, server.port(), 2_000, FakeService.CHECK);
-    }
-  }
-
   private static void end(Socket socket) {
     try {
       assertEquals(-1, socket.getInputStream().read());
@@ -128,31 +101,17 @@ public class TunnelTest {
     try (Relay network = new Relay(server.port())) {
       Socket asker = tunnel(network.port()).socket();
       Socket interpreter = accepted();
-      CompletableFuture<Void> sent = CompletableFuture.runAsync(() -> write(asker, code));
-      assertArrayEquals(code, read(interpreter, code.length));
-      sent.join();
-      sent = CompletableFuture.runAsync(() -> write(interpreter, code));
-      assertArrayEquals(code, read(asker, code.length));
-      sent.join();
+      Future<Void> sent = threads.start(() -> asker.getOutputStream().write(code));
+      assertArrayEquals(code, interpreter.getInputStream().readNBytes(code.length));
+      sent.get();
+      sent = threads.start(() -> interpreter.getOutputStream().write(code));
+      assertArrayEquals(code, asker.getInputStream().readNBytes(code.length));
+      sent.get();
       String heard = new String(network.heard(), StandardCharsets.ISO_8859_1);
       assertTrue(heard.length() > code.length);
       assertFalse(heard.contains("tiger"));
       assertFalse(heard.contains(REQUEST.interpreterGroupId()));
     }
-  }
-
-  private static void write(Socket socket, byte[] bytes) {
-    try {
-      socket.getOutputStream().write(bytes);
-    } catch (IOException e) {
-      throw new IllegalStateException(e);
-    }
-  }
-
-  private static byte[] read(Socket socket, int length) throws IOException {
-    byte[] bytes = new byte[length];
-    new DataInputStream(socket.getInputStream()).readFully(bytes);
-    return bytes;
   }
 
   @Test
@@ -178,8 +137,8 @@ public class TunnelTest {
     Await.until(
         "three times the idle timeout have passed",
         () -> System.nanoTime() - silent > 3_000_000L * LIMITS.get(Fixed.RPC_IDLE_MS));
-    write(asker, new byte[] {1});
-    assertArrayEquals(new byte[] {1}, read(interpreter, 1));
+    asker.getOutputStream().write(new byte[] {1});
+    assertArrayEquals(new byte[] {1}, interpreter.getInputStream().readNBytes(1));
   }
 
   @Test
@@ -187,7 +146,7 @@ public class TunnelTest {
     for (int i = 0; i < TUNNELS; i++) {
       tunnel(server.port());
     }
-    call();
+    clients(sockets).call(HOST, server.port(), 2_000, FakeService.CHECK);
     TunnelRefusedException full =
         assertThrows(TunnelRefusedException.class, () -> tunnel(server.port()));
     assertEquals(Reason.FULL, full.reason());
@@ -230,8 +189,8 @@ public class TunnelTest {
     Tunnel first = tunnel(server.port());
     Socket interpreter = accepted();
     tunnels.cut("another:1");
-    write(first.socket(), new byte[] {1});
-    assertArrayEquals(new byte[] {1}, read(interpreter, 1));
+    first.socket().getOutputStream().write(new byte[] {1});
+    assertArrayEquals(new byte[] {1}, interpreter.getInputStream().readNBytes(1));
     tunnels.cut(REQUEST.server());
     end(interpreter);
     end(first.socket());
@@ -254,8 +213,7 @@ public class TunnelTest {
 
   @Test
   public void tunnelsRequireCertificates() throws Exception {
-    RpcServer plain = opened(service.server(0, LIMITS, RpcSockets.plain()));
-    plain.start();
+    RpcServer plain = serve(0, LIMITS, RpcSockets.plain());
     TunnelClients inClear = opened(new TunnelClients(RpcSockets.plain(), 2_000, 2_000));
     assertThrows(IOException.class, () -> inClear.open("carrier:1", HOST, plain.port(), REQUEST));
   }
