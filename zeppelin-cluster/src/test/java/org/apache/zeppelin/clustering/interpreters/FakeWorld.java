@@ -116,7 +116,13 @@ public final class FakeWorld {
         throw new IOException(failures.get(server));
       }
       beforeStart.run();
-      FakeProcess process = new FakeProcess(server, request.interpreterGroupId());
+      FakeProcess process =
+          new FakeProcess(
+              server,
+              request.interpreterGroupId(),
+              ports.getAndIncrement(),
+              elsewhere,
+              () -> whileStopping.run());
       process.properties = PropertyDiffs.between(Map.of(), request.properties());
       processes.add(process);
       return process;
@@ -225,7 +231,7 @@ public final class FakeWorld {
   }
 
   /** A process that records the calls to it. */
-  final class FakeProcess implements LocalProcess {
+  static final class FakeProcess implements LocalProcess {
     final String server;
     final String group;
     volatile PropertyDiff properties = PropertyDiffs.none();
@@ -234,13 +240,17 @@ public final class FakeWorld {
     volatile Runnable whileClosing = () -> {};
     final List<String> reportsTo = new CopyOnWriteArrayList<>();
     final AtomicInteger disconnections = new AtomicInteger();
-    private final int port = ports.getAndIncrement();
-    private final boolean elsewhere = FakeWorld.this.elsewhere;
+    private final int port;
+    private final boolean elsewhere;
+    private final Runnable stopping;
     private final CompletableFuture<Void> exit = new CompletableFuture<>();
 
-    FakeProcess(String server, String group) {
+    FakeProcess(String server, String group, int port, boolean elsewhere, Runnable stopping) {
+      this.stopping = stopping;
       this.group = group;
+      this.elsewhere = elsewhere;
       this.server = server;
+      this.port = port;
     }
 
     /** Ends the process without a request. */
@@ -306,7 +316,7 @@ public final class FakeWorld {
 
     @Override
     public void stop() {
-      whileStopping.run();
+      stopping.run();
       exit.complete(null);
     }
 
