@@ -21,7 +21,6 @@ import java.io.UncheckedIOException;
 import java.net.Socket;
 import java.net.URL;
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -34,10 +33,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import org.apache.zeppelin.clustering.client.Caller;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.chaos.Shell;
+import org.apache.zeppelin.clustering.client.Caller;
 
 /**
  * Installs the chart into a {@link ControlPlane}, and takes one cluster with logins through its
