@@ -15,7 +15,8 @@ final class MachineServers extends SharedServers {
   /** With the README's ranges of ports. By load alone, each process would start on machine 2. */
   static final MachineServers THREE =
       new MachineServers(
-          Launcher.USUAL,
+          // While all disks hang, no server can store a vote, so the leader must stay.
+          Launcher.with(Unusual.LONG_ELECTIONS),
           "zeppelin.server.rpc.portRange=7001:7001",
           "zeppelin.interpreter.rpc.portRange=7002:7199",
           "zeppelin.cluster.notes.storage=own",
