@@ -305,16 +305,18 @@
             <configuration>
               <target>
                 <mkdir dir="${project.build.directory}/java8"/>
-                <!-- Deletes the classes after any change: javac would check only its own five files. -->
+                <!-- Deletes the classes after a change or a failure: javac checks only its five files. -->
                 <dependset>
                   <srcfileset dir="${project.build.sourceDirectory}"/>
                   <srcfilelist dir="${project.basedir}" files="pom.xml ../pom.xml"/>
-                  <targetfileset dir="${project.build.directory}/java8"/>
+                  <targetfileset dir="${project.build.directory}" includes="java8/** java8-*.done"/>
+                  <targetfilelist dir="${project.build.directory}" files="java8-${zeppelin.version}.done"/>
                 </dependset>
                 <javac srcdir="${project.build.sourceDirectory}" destdir="${project.build.directory}/java8" release="8" debug="true" encoding="UTF-8" classpathref="maven.compile.classpath" includeantruntime="false">
                   <filename regex="(BackgroundWork|DeadPython|ReceivedParagraphs|ReconnectedProcess|ResentOutput)\.java"/>
                   <compilerarg line="-proc:none -Xprefer:source -Xlint:-options"/>
                 </javac>
+                <touch file="${project.build.directory}/java8-${zeppelin.version}.done"/>
                 <copy todir="${project.build.outputDirectory}" overwrite="true">
                   <fileset dir="${project.build.directory}/java8">
                     <different targetdir="${project.build.outputDirectory}"/>
