@@ -258,7 +258,8 @@ public class CronCases {
     try (Browser browser = Browser.open(bob, 3, note.id)) {
       Map<String, Object> commit = Map.of("noteId", note.id, "commitMessage", "scheduled");
       String revision =
-          browser.ask("CHECKPOINT_NOTE", commit, "LIST_REVISION_HISTORY")
+          browser
+              .ask("CHECKPOINT_NOTE", commit, "LIST_REVISION_HISTORY")
               .getAsJsonArray("revisionList")
               .get(0)
               .getAsJsonObject()

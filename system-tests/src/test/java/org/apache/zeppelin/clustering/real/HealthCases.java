@@ -164,8 +164,7 @@ public class HealthCases {
     Files.createFile(folder);
     bob.await("the setting", () -> bob.setting(1, "misused"), Objects::nonNull);
     String own = bob.note(1, "own");
-    bob.runIn(1, own, "%misused.conf\nZEPPELIN_INTP_JAVA_OPTS -XX:Nonsense")
-        .success();
+    bob.runIn(1, own, "%misused.conf\nZEPPELIN_INTP_JAVA_OPTS -XX:Nonsense").success();
     String misuse = bob.paragraph(1, own, "%misused pid");
     String closed = bob.paragraph(1, own, "%closed pid");
     ann.await("the settings", () -> ann.setting(3, "closed"), Objects::nonNull);

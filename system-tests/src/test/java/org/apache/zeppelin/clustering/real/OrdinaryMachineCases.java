@@ -48,13 +48,15 @@ public class OrdinaryMachineCases {
           on(server, "grep -a 'Event server announced' logs/zeppelin.log"), cluster.host(server));
     }
     assertHas(
-        cluster.process(1, "sample").get("host").getAsString(), cluster.host(3).replaceFirst("3$", ""));
+        cluster.process(1, "sample").get("host").getAsString(),
+        cluster.host(3).replaceFirst("3$", ""));
   }
 
   @Test
   public void theLineIsReportedOnlyWithoutASecret() throws Exception {
     assertHas(
-        on(1, "ZEPPELIN_CONF_DIR=$PWD/conf " + TOOLS + "zeppelin-cluster doctor /opt/zeppelin"), "No problem found");
+        on(1, "ZEPPELIN_CONF_DIR=$PWD/conf " + TOOLS + "zeppelin-cluster doctor /opt/zeppelin"),
+        "No problem found");
     on(
         1,
         "mkdir -p other/{lib,conf} && cp -r /opt/zeppelin/bin other"

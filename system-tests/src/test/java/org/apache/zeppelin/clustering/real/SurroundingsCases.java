@@ -326,8 +326,7 @@ public class SurroundingsCases {
     end.at(manager);
     assertFalse("close has timed out", cluster.log(manager).contains("Interpreters not closed"));
     assertTrue(Files.exists(files.resolve("closed")));
-    return cluster.awaitStatus(other, note, paragraph, "ERROR|ABORT")
-        .toString();
+    return cluster.awaitStatus(other, note, paragraph, "ERROR|ABORT").toString();
   }
 
   @Test

@@ -41,8 +41,7 @@ public class UpgradeIT {
             "zeppelin.cluster.warm.memory.fraction=1",
             "zeppelin.cluster.idle.check.ms=200");
     try (RealCluster cluster =
-        Launcher.with(Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
-            .up(dir(), SERVERS, options)) {
+        Launcher.with(Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS).up(dir(), SERVERS, options)) {
       ann = cluster.as(SERVERS, "ann", "spring");
       RealCluster bob = cluster.as(SERVERS, "bob", "autumn");
       ann.sampleSetting("used", Map.of());

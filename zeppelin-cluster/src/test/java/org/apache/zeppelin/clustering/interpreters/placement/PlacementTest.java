@@ -118,9 +118,7 @@ public class PlacementTest {
   @Test
   public void togetherDistributesScopesByWeight() {
     TestServer[] servers = {
-      new TestServer("a:1"),
-      new TestServer("b:1"),
-      new TestServer("c:1").weight(2)
+      new TestServer("a:1"), new TestServer("b:1"), new TestServer("c:1").weight(2)
     };
     Map<String, Long> first =
         IntStream.range(0, 4_000)

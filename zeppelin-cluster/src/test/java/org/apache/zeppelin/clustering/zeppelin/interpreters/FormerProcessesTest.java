@@ -138,8 +138,8 @@ public class FormerProcessesTest {
   }
 
   /**
-   * Starts an interpreter process on a new {@link #port}, and waits until it has registered.
-   * Before that, it opens the port only for a moment, to check that the port is free.
+   * Starts an interpreter process on a new {@link #port}, and waits until it has registered. Before
+   * that, it opens the port only for a moment, to check that the port is free.
    */
   private Process interpreter() throws Exception {
     port = FreePorts.one();
