@@ -183,7 +183,7 @@ final class AbandonedRuns implements MetadataListener, SessionListener {
         LOGGER.info("Recovering runs after loss of the owner note={}", noteId);
         owners.otherOwner(noteId, true);
       }
-    } catch (IOException | RuntimeException e) {
+    } catch (IOException | RuntimeException | OutOfMemoryError e) {
       LOGGER.warn("Runs not recovered after loss of the owner note={}", noteId, e);
     }
     return false;

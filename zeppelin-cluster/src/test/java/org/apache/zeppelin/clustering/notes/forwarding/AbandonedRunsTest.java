@@ -47,7 +47,8 @@ public class AbandonedRunsTest extends NoteServers {
   public void aNewSessionListsTheNotesThatWereClaimedSinceTheLastListing() throws Exception {
     running.add(NOTE);
     TestNode node = nodes.get(0);
-    node.commit(List.of(OpenedNotes.record(NOTE)));
+    storage.put(HUGE, List.of());
+    node.commit(List.of(OpenedNotes.record(HUGE), OpenedNotes.record(NOTE)));
     node.servers.giveUp(node.servers.requireSession(), "test");
 
     await("the note is recovered", () -> recovered() == 1);

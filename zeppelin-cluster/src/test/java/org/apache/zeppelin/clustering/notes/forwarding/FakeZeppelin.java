@@ -181,6 +181,9 @@ final class FakeZeppelin extends AnyNotes implements RemoteBrowser.Factory {
 
   @Override
   public boolean leftRunning(String noteId) {
+    if (noteId.equals(NoteServers.HUGE)) {
+      throw new OutOfMemoryError("Java heap space");
+    }
     return running.contains(noteId);
   }
 

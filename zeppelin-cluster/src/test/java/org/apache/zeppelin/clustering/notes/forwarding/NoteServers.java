@@ -20,6 +20,9 @@ abstract class NoteServers {
 
   static final String NOTE = "n";
 
+  /** A note that is listed before {@link #NOTE}, and too large to be searched for jobs. */
+  static final String HUGE = "huge";
+
   @Rule public final NodesOfCase folder = new NodesOfCase();
   @Rule public final TestThreads threads = new TestThreads();
 
