@@ -11,9 +11,15 @@ import java.util.Random;
 import org.junit.After;
 import org.junit.Before;
 import org.junit.ClassRule;
+import org.junit.FixMethodOrder;
 import org.junit.Test;
+import org.junit.runners.MethodSorters;
 
-/** Tests addresses despite a loopback name, and large data despite a small heap. */
+/**
+ * Tests addresses despite a loopback name, and large data despite a small heap. The flood comes
+ * first: after its kill, another server would load the large note, which can exceed its heap.
+ */
+@FixMethodOrder(MethodSorters.NAME_ASCENDING)
 public class OrdinaryMachineCases {
 
   @ClassRule public static final UserServers SHARED = OrdinaryMachinesIT.SHARED;
