@@ -19,8 +19,8 @@ public enum Unusual {
   FIXED_OWNERS("zeppelin.cluster.note.move.ms=0"),
 
   /**
-   * For a test whose leader must stay, or that starts browsers, Spark or further servers beside its
-   * own. On two cores, these can delay a heartbeat beyond the default of 600 ms.
+   * For a test that an election would disturb. On two cores, the starts of another class can delay
+   * a heartbeat beyond the default of 600 ms.
    */
   LONG_ELECTIONS(
       "zeppelin.cluster.election.timeout.min.ms=2000",
