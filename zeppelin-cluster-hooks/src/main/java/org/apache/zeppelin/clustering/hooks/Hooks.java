@@ -434,6 +434,11 @@ public final class Hooks {
             .in("notebook.Note")
             .method("setInfo", "java.util.Map")
             .advice("NotebookHooks$CloneInfo"));
+    hooks.add(
+        Hook.forPurpose("load a note whatever its paragraphs contain")
+            .in("notebook.Paragraph")
+            .method("parseText", new String[0])
+            .advice("NotebookHooks$Header"));
     for (String parser : List.of("notebook.Note", "notebook.GsonNoteParser")) {
       hooks.add(
           Hook.forPurpose("keep the personalised paragraphs of a note for its next owner")

@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.hooks;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -110,6 +111,26 @@ final class NotebookHooks {
             ClusterHooks.cluster().runs().isSilent(copy)
                 ? new ArrayList<>()
                 : copy.completion(buffer, cursor);
+      }
+    }
+  }
+
+  /** See {@link BrokenHeader}. */
+  static final class Header {
+    @Advice.OnMethodExit(onThrowable = Throwable.class)
+    static void exit(
+        @Advice.This Paragraph paragraph,
+        @Advice.FieldValue(value = "intpText", readOnly = false) String interpreter,
+        @Advice.FieldValue(value = "scriptText", readOnly = false) String code,
+        @Advice.FieldValue(value = "localProperties", readOnly = false)
+            Map<String, String> properties,
+        @Advice.Thrown(readOnly = false) Throwable failure) {
+      if ((failure instanceof RuntimeException || failure instanceof StackOverflowError)
+          && ClusterHooks.cluster() != null) {
+        interpreter = BrokenHeader.interpreterOf(paragraph.getText());
+        code = BrokenHeader.NO_CODE;
+        properties = new HashMap<>();
+        failure = null;
       }
     }
   }

@@ -18,7 +18,7 @@ public final class TestHooks extends ExternalResource {
 
   private final List<Class<?>> woven = new ArrayList<>();
 
-  void weave(Class<?> type) {
+  public void weave(Class<?> type) {
     ByteBuddyAgent.install();
     ClassFileLocator files = ClassFileLocator.ForClassLoader.of(type.getClassLoader());
     new Weaving(files)
@@ -29,7 +29,7 @@ public final class TestHooks extends ExternalResource {
   }
 
   /** Sets the cluster that the hooks call. */
-  void call(Cluster cluster) {
+  public void call(Cluster cluster) {
     ClusterHooks.set(cluster);
   }
 

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import org.apache.zeppelin.clustering.hooks.BrokenHeader;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.jobs.JobLife;
 import org.apache.zeppelin.clustering.jobs.JobLife.Answer;
@@ -104,6 +105,7 @@ public final class ParagraphJob extends JobRunner {
     this.shown = shown;
     this.note = shown.getNote();
     this.user = user;
+    BrokenHeader.objection(record().code().text()).ifPresent(life::forbid);
   }
 
   public Paragraph shown() {

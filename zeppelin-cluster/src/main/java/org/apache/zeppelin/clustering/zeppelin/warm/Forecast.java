@@ -164,7 +164,7 @@ public final class Forecast {
           && (paragraph.getConfig() == null || paragraph.isEnabled())) {
         try {
           names.add(ParagraphTextParser.parse(text).getIntpText());
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | StackOverflowError e) {
           LOGGER.debug("Paragraph names no interpreter paragraph={}", paragraph.getId(), e);
         }
       }

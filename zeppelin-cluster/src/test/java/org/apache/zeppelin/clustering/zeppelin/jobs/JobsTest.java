@@ -37,6 +37,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.zeppelin.clustering.health.Operations;
+import org.apache.zeppelin.clustering.hooks.Cluster;
+import org.apache.zeppelin.clustering.hooks.TestHooks;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.jobs.Code;
 import org.apache.zeppelin.clustering.jobs.JobLife.Answer;
@@ -74,10 +76,12 @@ import org.apache.zeppelin.scheduler.Job;
 import org.apache.zeppelin.user.AuthenticationInfo;
 import org.apache.zeppelin.user.Credentials;
 import org.junit.Before;
+import org.junit.Rule;
 import org.junit.Test;
 
 /** Zeppelin's own paragraphs. The test takes the part of the hooks. */
 public class JobsTest {
+  @Rule public final TestHooks hooks = new TestHooks();
 
   private final JobServer server = mock(JobServer.class);
   private final RemoteInterpreter interpreter = mock(RemoteInterpreter.class, RETURNS_DEEP_STUBS);
@@ -259,6 +263,25 @@ public class JobsTest {
 
     verify(send).failed(failure.toString());
     verifyNoMoreInteractions(send);
+  }
+
+  @Test
+  public void aBrokenHeaderFailsOnlyItsOwnJobOnAnyOwner() throws Exception {
+    Cluster cluster = mock(Cluster.class, RETURNS_DEEP_STUBS);
+    when(cluster.runs().fillIn(any(), any(), any())).then(call -> call.getArgument(1));
+    hooks.weave(Paragraph.class);
+    hooks.call(cluster);
+    for (boolean moves : List.of(false, true)) {
+      executed.clear();
+      start("ann", "p", "%python(a=1\ncode", null);
+      start("ann", "q", "other", null);
+      if (moves) {
+        changeOwner(true);
+      }
+      assertTrue(runAll().contains("its header cannot be read"));
+      assertEquals(Job.Status.ERROR, note.getParagraph("p").getStatus());
+      assertEquals(List.of("ann other"), executed);
+    }
   }
 
   @Test
