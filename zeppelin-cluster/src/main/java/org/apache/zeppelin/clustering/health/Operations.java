@@ -105,7 +105,12 @@ public final class Operations {
         "Checking the ports for a takeover",
         "to",
         "Work goes on, but a drain may never end, and runs can hang after a crash of a server.",
-        PortRange.OPEN + ". If an address is wrong, set ZEPPELIN_LOCAL_IP on its server.");
+        PortRange.OPEN + ". If an address is wrong, set ZEPPELIN_LOCAL_IP on its server."),
+    BACKGROUND(
+        "Background work",
+        "task",
+        "The server keeps trying. Its other work goes on.",
+        "Remove the cause that the error names. No restart is needed.");
 
     public final String activity;
 
@@ -174,7 +179,7 @@ public final class Operations {
      * @param cause for administrators
      */
     public void failed(String cause) {
-      String text = Ascii.truncate(Words.printable(cause), MAX_CAUSE_LENGTH, "...");
+      String text = shortened(cause);
       synchronized (Operations.this) {
         long now = nanoTicker.getAsLong();
         for (String key : keys) {
@@ -212,6 +217,24 @@ public final class Operations {
    */
   public Attempt begin(Kind kind, String subject, String part) {
     return new Attempt(kind, subject, ANY, subject, subject + " " + part);
+  }
+
+  /** Counts a failure of background work for one key, which is tried until it is mended. */
+  public synchronized void keyFailed(String subject, Throwable failure) {
+    long now = nanoTicker.getAsLong();
+    spells
+        .get(Kind.BACKGROUND)
+        .computeIfAbsent(subject, any -> new Spell(now))
+        .failed(subject, shortened(describe(failure)), now);
+  }
+
+  /** Ends the report of {@link #keyFailed} at once. */
+  public synchronized void keyMended(String subject) {
+    spells.get(Kind.BACKGROUND).remove(subject);
+  }
+
+  private static String shortened(String cause) {
+    return Ascii.truncate(Words.printable(cause), MAX_CAUSE_LENGTH, "...");
   }
 
   /** Code whose outcome is counted. */

@@ -15,8 +15,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -37,6 +35,8 @@ import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ServerState;
+import org.apache.zeppelin.clustering.reconcile.Reconciler;
+import org.apache.zeppelin.clustering.reconcile.Task;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.servers.Drain;
 import org.apache.zeppelin.clustering.servers.RendezvousHash;
@@ -63,6 +63,7 @@ public final class RunCoordinator implements Runs, MetadataListener, AutoCloseab
   /** After this many checks without a change, the owner of the note cannot continue the run. */
   private static final int CHECKS_UNTIL_FAILED = 30;
 
+  private static final int TAKEOVERS_TOGETHER = 32;
   private static final long SWEEP_MILLIS = 60_000;
   private static final long END_CHECK_MILLIS = 100;
 
@@ -85,19 +86,26 @@ public final class RunCoordinator implements Runs, MetadataListener, AutoCloseab
   /** The notes whose run has a driver here, or is getting one. Completed when it has none. */
   private final Map<String, CompletableFuture<Void>> driven = new ConcurrentHashMap<>();
 
+  /** Those of {@link #driven} whose takeover has not begun. */
+  private final Set<String> resumed = ConcurrentHashMap.newKeySet();
+
   /** The notes whose driver is about to end. */
   private final Set<String> ending = ConcurrentHashMap.newKeySet();
 
   /** The drivers that wait for a thread, by note. */
   private final Map<String, Runnable> waiting = new ConcurrentHashMap<>();
 
-  private final ExecutorService executor = DaemonThreads.cached("cluster-runs");
+  private final ExecutorService executor = DaemonThreads.pool("cluster-runs");
   private final ExecutorService background =
       DaemonThreads.pool("cluster-runs-background", BACKGROUND_THREADS);
-  private final ScheduledExecutorService timer = DaemonThreads.scheduler("cluster-runs-timer");
+  private final Task checking;
+  private final Task sweeping;
+  private final Task takeovers;
 
-  // Accessed only by the timer.
-  private Map<String, Integer> unchanged = Map.of();
+  /** How many checks have found each {@link #situation}. */
+  private volatile Map<String, Integer> unchanged = Map.of();
+
+  // Each is accessed by only one task.
   private Set<String> unlisted = Set.of();
   private final Set<String> reported = new HashSet<>();
 
@@ -123,13 +131,21 @@ public final class RunCoordinator implements Runs, MetadataListener, AutoCloseab
     this.entries = new RunEntries(metadata, kept);
     this.limits = limits;
     this.ages = new RunWatch(metadata, entries, limits, nanoTicker);
+    Reconciler reconciler = servers.reconciler();
+    this.checking = reconciler.action("run-checks", this::checkAll);
+    this.sweeping = reconciler.action("run-sweep", this::sweep);
+    this.takeovers =
+        reconciler
+            .task("run-takeover", this::takeOver)
+            .parallel(TAKEOVERS_TOGETHER)
+            .backOff(CHECK_MILLIS, CHECK_MILLIS);
   }
 
   /** Starts to follow the log. Call this before this server's session is opened. */
   public void start() {
     watch = metadata.watch(this);
-    DaemonThreads.repeat(timer, this::checkAll, CHECK_MILLIS, CHECK_MILLIS, TimeUnit.MILLISECONDS);
-    DaemonThreads.repeat(timer, this::sweep, SWEEP_MILLIS, SWEEP_MILLIS, TimeUnit.MILLISECONDS);
+    checking.every(CHECK_MILLIS);
+    sweeping.every(SWEEP_MILLIS);
   }
 
   @Override
@@ -315,22 +331,24 @@ public final class RunCoordinator implements Runs, MetadataListener, AutoCloseab
 
   /** Counts for how many checks each run has had the same version, owner and session. */
   void checkAll() {
+    boolean online = servers.session().isPresent();
+    ages.check(noteId -> online && drives(noteId));
     Map<String, Integer> counts = new HashMap<>();
-    MetadataView view = metadata.local();
-    Optional<String> session = servers.session();
-    ages.check(noteId -> session.isPresent() && drives(noteId));
-    if (session.isPresent()) {
+    if (online) {
       reportLate();
-      view.versions(RunEntries.STATE)
-          .forEach(
-              (noteId, version) -> {
-                long claim = view.read(Keys.note(noteId), Entry::getVersion).orElse(0L);
-                String situation = noteId + " " + version + " " + claim + " " + session.get();
-                counts.put(situation, unchanged.getOrDefault(situation, 0) + 1);
-                check(noteId, counts.get(situation));
-              });
+      for (String noteId : metadata.local().versions(RunEntries.STATE).keySet()) {
+        String situation = situation(noteId);
+        counts.put(situation, unchanged.getOrDefault(situation, 0) + 1);
+        check(noteId, counts.get(situation));
+      }
     }
     unchanged = counts;
+  }
+
+  private String situation(String noteId) {
+    MetadataView view = metadata.local();
+    long run = view.version(RunEntries.STATE + noteId);
+    return noteId + " " + run + " " + view.version(Keys.note(noteId)) + " " + servers.session();
   }
 
   /**
@@ -350,7 +368,7 @@ public final class RunCoordinator implements Runs, MetadataListener, AutoCloseab
         && metadata.local().version(Keys.note(noteId)) > 0
         && local.owns(noteId)
         && (checks >= CHECKS_UNTIL_RESUMED || RunEntries.state(entry.get()).driver.isEmpty())) {
-      resume(noteId, checks);
+      resume(noteId);
     }
   }
 
@@ -398,45 +416,58 @@ public final class RunCoordinator implements Runs, MetadataListener, AutoCloseab
 
   /** Continues the run of a note that this server owns, if it has one. Does not block. */
   public void resume(String noteId) {
-    resume(noteId, 0);
-  }
-
-  private void resume(String noteId, int checks) {
-    if (entries.present(noteId).isPresent()
-        && driven.putIfAbsent(noteId, new CompletableFuture<>()) == null) {
-      DaemonThreads.offer(executor, () -> takeOver(noteId, checks));
+    if (reserve(noteId)) {
+      resumed.add(noteId);
+      takeovers.wake(noteId);
     }
   }
 
-  private void takeOver(String noteId, int checks) {
-    Optional<Entry> entry = entries.present(noteId);
-    Runnable driving = null;
+  private boolean reserve(String noteId) {
+    return entries.present(noteId).isPresent()
+        && driven.putIfAbsent(noteId, new CompletableFuture<>()) == null;
+  }
+
+  private boolean takeOver(String noteId) throws IOException {
+    if (!resumed.remove(noteId) && !reserve(noteId)) {
+      return true;
+    }
+    boolean driving = false;
     try {
-      if (entry.isPresent() && local.owns(noteId)) {
-        driving = takeOver(entry.get());
-      }
-    } catch (MetadataException e) {
-      LOGGER.info("Run not continued, retrying note={} reason={}", noteId, e.getMessage());
-    } catch (IOException | RuntimeException e) {
-      LOGGER.warn("Run not continued note={}", noteId, e);
-      boolean first = RunEntries.state(entry.get()).driver.isEmpty();
-      // Only a driver recovers the sent paragraph, so the checks retry.
-      if (local.owns(noteId) && (checks >= CHECKS_UNTIL_FAILED || first)) {
-        String what = first ? "The run was not started: " : "The run was not continued: ";
-        fail(entry.get(), what + e.getMessage());
-      }
+      Optional<Entry> entry = entries.present(noteId);
+      driving = entry.isPresent() && local.owns(noteId) && startDriver(noteId, entry.get());
+      return true;
     } finally {
-      if (driving == null) {
+      if (!driving) {
         driven.remove(noteId).complete(null);
       }
     }
-    if (driving != null) {
-      driving.run();
+  }
+
+  /** Returns false if the entry has changed, or the run is given up. */
+  private boolean startDriver(String noteId, Entry entry) throws IOException {
+    try {
+      Runnable work = newDriver(entry);
+      if (work != null) {
+        DaemonThreads.offer(executor, work);
+      }
+      return work != null;
+    } catch (IOException | RuntimeException | Error e) {
+      boolean first = RunEntries.state(entry).driver.isEmpty();
+      // Only a driver recovers the sent paragraph, so a run that has begun is retried.
+      boolean hopeless =
+          first || unchanged.getOrDefault(situation(noteId), 0) >= CHECKS_UNTIL_FAILED;
+      if (e instanceof MetadataException || !hopeless || !local.owns(noteId)) {
+        throw e;
+      }
+      LOGGER.warn("Run not continued note={}", noteId, e);
+      String what = first ? "The run was not started: " : "The run was not continued: ";
+      fail(entry, what + (e instanceof Error ? e.toString() : e.getMessage()));
+      return false;
     }
   }
 
   /** Returns the work of the new driver; null if the entry has changed. */
-  private Runnable takeOver(Entry entry) throws IOException {
+  private Runnable newDriver(Entry entry) throws IOException {
     RunState state = RunEntries.state(entry);
     Run run = state.run;
     boolean continued = !state.driver.isEmpty();
@@ -716,7 +747,9 @@ public final class RunCoordinator implements Runs, MetadataListener, AutoCloseab
     if (watch != null) {
       watch.close();
     }
-    timer.shutdownNow();
+    checking.close();
+    sweeping.close();
+    takeovers.close();
     executor.shutdownNow();
     background.shutdownNow();
   }

@@ -24,6 +24,7 @@ import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.ServerState;
+import org.apache.zeppelin.clustering.reconcile.Reconciler;
 import org.apache.zeppelin.clustering.servers.wire.ClusterLoads;
 import org.apache.zeppelin.clustering.servers.wire.HeartbeatReply;
 import org.apache.zeppelin.clustering.servers.wire.Load;
@@ -50,6 +51,7 @@ public final class Servers implements AutoCloseable {
       new ScheduleClock(System::nanoTime, System::currentTimeMillis);
   private final ServerDirectory directory;
   private final OwnDrain drain;
+  private final Reconciler reconciler;
   private final LongSupplier nanoTicker;
   private volatile long startNanos;
   private Watch drainWatch;
@@ -76,6 +78,7 @@ public final class Servers implements AutoCloseable {
     this.identity = Objects.requireNonNull(identity, "identity");
     this.heartbeats = new HeartbeatSource(identity.id(), sampler, settings, nanoTicker);
     this.nanoTicker = nanoTicker;
+    this.reconciler = new Reconciler(metadata, heartbeats.operations());
     this.drain = new OwnDrain(identity);
     this.session =
         new ServerSession(metadata, identity, drain, settings, heartbeats, zone, clock, nanoTicker);
@@ -96,11 +99,13 @@ public final class Servers implements AutoCloseable {
           @Override
           public void onSessionOpened(String opened) {
             operations().forget();
+            reconciler.retryNow();
           }
 
           @Override
           public void onRecovered(String renewed) {
             operations().forget();
+            reconciler.retryNow();
           }
         });
     drainWatch = metadata.watch(drain);
@@ -280,6 +285,11 @@ public final class Servers implements AutoCloseable {
     return heartbeats.operations();
   }
 
+  /** Runs the background work of this server, also before {@link #start}, until {@link #close}. */
+  public Reconciler reconciler() {
+    return reconciler;
+  }
+
   /** Sends data that only people read to the leader. */
   public DetailsSource details() {
     return heartbeats.details();
@@ -385,6 +395,7 @@ public final class Servers implements AutoCloseable {
   public synchronized void close() {
     if (!closed) {
       closed = true;
+      reconciler.close();
       if (drainWatch != null) {
         drainWatch.close();
       }

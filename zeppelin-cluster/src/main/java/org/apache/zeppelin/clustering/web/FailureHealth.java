@@ -66,7 +66,9 @@ final class FailureHealth {
             .sorted()
             .collect(Collectors.toList());
     return Statement.of(
-        kind == Kind.TAKEOVER || kind == Kind.PLACEMENT ? Level.WARNING : Level.ERROR,
+        kind == Kind.TAKEOVER || kind == Kind.PLACEMENT || kind == Kind.BACKGROUND
+            ? Level.WARNING
+            : Level.ERROR,
         kind.activity
             + " fails on "
             + Words.names(List.copyOf(all.keySet()), "and")

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.notes;
 
+import com.google.common.collect.EvictingQueue;
+import com.google.common.collect.Queues;
 import com.google.gson.Gson;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
@@ -12,19 +14,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import org.apache.zeppelin.clustering.access.Right;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
+import org.apache.zeppelin.clustering.reconcile.Task;
 import org.apache.zeppelin.clustering.rpc.JobCalls;
 import org.apache.zeppelin.clustering.rpc.RpcCall;
 import org.apache.zeppelin.clustering.servers.Peers;
-import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.zeppelin.access.NoteRights;
 import org.apache.zeppelin.clustering.zeppelin.browsers.Subscriptions;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
@@ -64,19 +64,10 @@ public final class JobPages implements JobCalls, AutoCloseable {
   private final Subscriptions subscriptions;
   private final Peers peers;
 
-  /**
-   * One thread, so that updates keep their order. If too many are waiting, the oldest are dropped,
-   * because newer ones follow.
-   */
-  private final ThreadPoolExecutor teller =
-      new ThreadPoolExecutor(
-          1,
-          1,
-          1,
-          TimeUnit.MINUTES,
-          new LinkedBlockingQueue<>(MAX_WAITING),
-          DaemonThreads.numbered("cluster-jobs"),
-          new ThreadPoolExecutor.DiscardOldestPolicy());
+  /** The updates in their order. If too many wait, the oldest are dropped: newer ones follow. */
+  private final Queue<String> updates = Queues.synchronizedQueue(EvictingQueue.create(MAX_WAITING));
+
+  private final Task teller;
 
   public JobPages(
       ClusterServices services,
@@ -94,7 +85,7 @@ public final class JobPages implements JobCalls, AutoCloseable {
     this.rights = rights;
     this.subscriptions = subscriptions;
     this.peers = new Peers(services.metadata(), services.clients());
-    this.teller.allowCoreThreadTimeOut(true);
+    this.teller = services.servers().reconciler().action("job-pages", this::sendUpdates);
   }
 
   /**
@@ -140,7 +131,7 @@ public final class JobPages implements JobCalls, AutoCloseable {
       }
       try {
         jobs.add(zeppelin.withNote(notes, noteId, false, note -> json(new NoteJobInfo(note))));
-      } catch (IOException | RuntimeException e) {
+      } catch (IOException | RuntimeException | Error e) {
         LOGGER.debug("Job of a note not listed note={}", noteId, e);
       }
     }
@@ -181,7 +172,7 @@ public final class JobPages implements JobCalls, AutoCloseable {
       try {
         Note note = storage.get(noteId, paths.get(noteId), AuthenticationInfo.ANONYMOUS);
         jobs.add(json(new NoteJobInfo(note)));
-      } catch (IOException | RuntimeException e) {
+      } catch (IOException | RuntimeException | Error e) {
         LOGGER.debug("Job of a note not listed note={}", noteId, e);
       }
     }
@@ -197,17 +188,21 @@ public final class JobPages implements JobCalls, AutoCloseable {
     if (!PAGE.equals(noteId)) {
       return false;
     }
-    String text = message.toJson();
-    teller.execute(
-        () -> {
-          jobsChanged(text);
-          peers.callOthers(
-              services.servers().id(),
-              callMillis(),
-              RpcCall.of(client -> client.jobsChanged(text)),
-              (other, e) -> LOGGER.debug("Changed jobs not sent server={}", other, e));
-        });
+    updates.add(message.toJson());
+    teller.wake();
     return true;
+  }
+
+  private void sendUpdates() {
+    while (!updates.isEmpty()) {
+      String text = updates.remove();
+      jobsChanged(text);
+      peers.callOthers(
+          services.servers().id(),
+          callMillis(),
+          RpcCall.of(client -> client.jobsChanged(text)),
+          (other, e) -> LOGGER.debug("Changed jobs not sent server={}", other, e));
+    }
   }
 
   @Override
@@ -255,6 +250,7 @@ public final class JobPages implements JobCalls, AutoCloseable {
 
   @Override
   public void close() {
-    teller.shutdownNow();
+    teller.close();
+    updates.clear();
   }
 }

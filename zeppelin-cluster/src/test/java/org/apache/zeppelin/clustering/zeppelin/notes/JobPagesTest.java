@@ -118,6 +118,8 @@ public class JobPagesTest {
     NoteManager notes = mock(NoteManager.class);
     when(notes.getNotesInfo()).thenReturn(Map.of("hers", "/a", "his", "/b"));
     NotebookRepo storage = mock(NotebookRepo.class);
+    when(storage.get(any(), any(), any()))
+        .thenThrow(new StackOverflowError("must not end the list"));
     Set<String> ann = Set.of("ann");
     when(rights.allowed(Right.OWN, Set.of("hers", "his"), ann)).thenReturn(List.of("hers"));
     try (JobPages pages =
@@ -144,7 +146,14 @@ public class JobPagesTest {
         .when(subscriptions)
         .tell(anyString(), any());
     try (JobPages pages =
-        new JobPages(mock(ClusterServices.class), null, null, null, null, rights, subscriptions)) {
+        new JobPages(
+            mock(ClusterServices.class, RETURNS_DEEP_STUBS),
+            null,
+            null,
+            null,
+            null,
+            rights,
+            subscriptions)) {
       pages.jobsChanged(message);
     }
     return shown[0].map(String.class::cast);
