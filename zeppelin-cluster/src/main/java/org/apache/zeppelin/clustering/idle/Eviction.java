@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.zeppelin.clustering.interpreters.ProcessCommands;
 import org.apache.zeppelin.clustering.interpreters.placement.Shortage;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
@@ -47,7 +48,7 @@ final class Eviction {
     }
   }
 
-  private final long epoch;
+  private final Optional<Entry> claim;
   private final String user;
   private final List<Holder> others;
   private final long allowedBytes;
@@ -63,14 +64,13 @@ final class Eviction {
             .collect(
                 Collectors.partitioningBy(
                     h -> h.process.getInterpreterGroupId().equals(interpreterGroupId)));
-    this.epoch =
-        parts.get(true).stream().mapToLong(h -> h.entry.getEpoch()).min().orElse(Long.MAX_VALUE);
+    this.claim = parts.get(true).stream().map(h -> h.entry).findFirst();
     this.user = user;
     this.others = parts.get(false);
   }
 
   private Eviction(Eviction former, List<Holder> others) {
-    this.epoch = former.epoch;
+    this.claim = former.claim;
     this.user = former.user;
     this.allowedBytes = former.allowedBytes;
     this.others = others;
@@ -87,7 +87,11 @@ final class Eviction {
   private long bytesOfUser(Predicate<Holder> counts) {
     return others.stream()
         .filter(h -> h.process.getUserName().equals(user) && !h.process.isExisting())
-        .filter(h -> !h.is(ProcessState.STARTING) || h.entry.getEpoch() < epoch)
+        .filter(
+            h ->
+                !h.is(ProcessState.STARTING)
+                    || claim.isEmpty()
+                    || ProcessCommands.precedes(h.entry, claim.get()))
         .filter(counts)
         .mapToLong(h -> Math.max(h.details.getMemoryUsed(), h.expectedBytes))
         .sum();

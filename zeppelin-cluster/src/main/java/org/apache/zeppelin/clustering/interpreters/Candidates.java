@@ -80,12 +80,9 @@ final class Candidates {
   }
 
   private static List<ProcessEntry> laterClaims(MetadataView view, GroupRequest request) {
-    long own =
-        view.get(ProcessCommands.key(request.interpreterGroupId()))
-            .map(Entry::getEpoch)
-            .orElse(Long.MAX_VALUE);
+    Optional<Entry> own = view.get(ProcessCommands.key(request.interpreterGroupId()));
     return view.list(Keys.PROCESS_PREFIX).stream()
-        .filter(entry -> entry.getEpoch() > own)
+        .filter(entry -> own.isPresent() && ProcessCommands.precedes(own.get(), entry))
         .map(entry -> entry.getValue().getProcess())
         .filter(process -> process.getState() == ProcessState.STARTING)
         .collect(Collectors.toList());

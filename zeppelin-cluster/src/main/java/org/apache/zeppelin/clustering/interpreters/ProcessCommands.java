@@ -49,6 +49,16 @@ public final class ProcessCommands {
         start(request, server, session));
   }
 
+  /**
+   * True if the first process was claimed before the second. Claims of one log entry have the same
+   * epoch, and count in the order of their groups.
+   */
+  public static boolean precedes(Entry first, Entry second) {
+    return first.getEpoch() == second.getEpoch()
+        ? ref(first).getInterpreterGroupId().compareTo(ref(second).getInterpreterGroupId()) < 0
+        : first.getEpoch() < second.getEpoch();
+  }
+
   static ProcessRef ref(Entry entry) {
     return new ProcessRef(entry.getValue().getProcess().getInterpreterGroupId(), entry.getEpoch());
   }

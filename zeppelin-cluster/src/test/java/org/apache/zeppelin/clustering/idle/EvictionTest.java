@@ -138,4 +138,13 @@ public class EvictionTest {
     assertEquals(1L << 30, ExpectedMemory.bytes(Map.of(driver, "1g"), Map.of(driver, "1m")));
     assertEquals(1L << 20, ExpectedMemory.bytes(Map.of(given, "1"), Map.of(given, "0")));
   }
+
+  @Test
+  public void claimsOfOneLogEntryDoNotPassTheBudgetTogether() {
+    for (String group : List.of("first", "own", "third")) {
+      add(group, "ann", "a", ProcessState.STARTING, false);
+    }
+    all.forEach(holder -> holder.entry.setEpoch(1));
+    assertEquals(100, eviction().bytesOfUser());
+  }
 }

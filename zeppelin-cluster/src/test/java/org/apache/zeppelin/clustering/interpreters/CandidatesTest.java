@@ -113,6 +113,7 @@ public class CandidatesTest {
       ProcessState state = each.endsWith("+") ? ProcessState.STARTING : ProcessState.RUNNING;
       ProcessEntry process = new ProcessEntry(group, "s", "s", "ann", "note", state, "a", "x");
       Entry entry = new Entry().setValue(EntryValue.process(process)).setEpoch(all.size() + 1);
+
       when(metadata.get(ProcessCommands.key(group))).thenReturn(Optional.of(entry));
       all.add(entry);
     }
@@ -126,6 +127,30 @@ public class CandidatesTest {
     when(servers.id()).thenReturn("a");
     entries("first+", GROUP + "+", "third+", "fourth+", "faster");
     assertEquals(List.of("a 2 2", "b 1 0"), counts());
+  }
+
+  private void inOneLogEntry(String... groups) {
+    entries(groups);
+    metadata.list(Keys.PROCESS_PREFIX).forEach(entry -> entry.setEpoch(1));
+  }
+
+  @Test
+  public void claimsOfOneLogEntryHaveAnOrderToo() {
+    when(servers.id()).thenReturn("a");
+    inOneLogEntry("x+", "y+", "z+");
+    List<String> counted = new ArrayList<>();
+    for (String group : List.of("x", "y", "z")) {
+      counted.add(
+          counts(candidates.present(Sample.request(group, "ann", "note"), List.of()).get(0)));
+    }
+    assertEquals(List.of("a 0 0", "a 1 1", "a 2 2"), counted);
+  }
+
+  @Test
+  public void scheduledRunsOfOneLogEntryDoNotBothWait() {
+    inOneLogEntry("sh-isolated-A-1+", "sh-isolated-B-1+");
+    assertFalse(awaits("sh-isolated-A-1"));
+    assertTrue(awaits("sh-isolated-B-1"));
   }
 
   private boolean awaits(String group) {

@@ -50,14 +50,14 @@ public final class Placement {
     if (most == 0 || ofUser < most) {
       return Optional.empty();
     }
+    // A higher count can include earlier starts that are being refused too.
+    String count = (ofUser == most ? most + " of " : "at most ") + most;
     return Optional.of(
         PlacementDecision.refused(
                 "User "
                     + user
                     + " has reached the limit of processes: "
-                    + ofUser
-                    + " of "
-                    + most
+                    + count
                     + ". Stop one of your interpreters first.")
             .lacking(
                 servers.stream()
