@@ -106,7 +106,8 @@ public class HealthCases {
     List<String> notes = new ArrayList<>();
     List<FutureTask<RealCluster.Outcome>> runs = new ArrayList<>();
     for (int i = 0; i < 6; i++) {
-      int server = 1 + i % 3;
+      // The claims of one server can share a log entry.
+      int server = Math.max(1, i - 2);
       String note = bob.note(server, "limit-" + i);
       String paragraph = bob.paragraph(server, note, "%sample pid");
       notes.add(note);
@@ -167,6 +168,12 @@ public class HealthCases {
     bob.runIn(1, own, "%misused.conf\nZEPPELIN_INTP_JAVA_OPTS -XX:Nonsense").success();
     String misuse = bob.paragraph(1, own, "%misused pid");
     String closed = bob.paragraph(1, own, "%closed pid");
+    String prints = ann.note(2, "prints");
+    String trace =
+        ann.paragraph(
+            2,
+            prints,
+            "%sample throw private at org.apache.zeppelin.interpreter.LazyOpenInterpreter.open(");
     ann.await("the settings", () -> ann.setting(3, "closed"), Objects::nonNull);
     Path settings = dir.resolve("n3/conf/interpreter.json");
     Files.delete(settings);
@@ -187,6 +194,7 @@ public class HealthCases {
         ann.await(
             titles.toString(),
             () -> {
+              assertTrue(ann.run(2, prints, trace).text.contains("private"));
               assertEquals("ERROR", bob.run(1, own, misuse).code);
               assertEquals(403, cluster.curl(1, "/login", "userName=bob&password=no").statusCode());
               assertNotEquals(200, bob.callText(1, "POST", "/notebook", "{no JSON").statusCode());
@@ -201,6 +209,7 @@ public class HealthCases {
     assertTrue(health, health.contains("note " + note) && health.contains("sales"));
     assertTrue(health, health.contains("interpreter broken") && health.contains("Nonsense"));
     assertFalse(health, health.contains(WELL) || health.contains("misused"));
+    assertFalse(health, health.contains("private"));
     assertEquals(health, titles.size(), health.split("\"level\"", -1).length - 1);
     assertEquals(1, metric(2, "operation_failing.*\"save\""), 0);
     String ofUser = bob.findings(3);

@@ -40,6 +40,8 @@ public final class CurrentParagraph {
     /** The cause of an error that is not one of the code. */
     private Answer failure = Answer.ERROR;
 
+    private Optional<String> openFailure = Optional.empty();
+
     boolean preparationBroke;
 
     private Attempt(JobRunner job, Paragraph paragraph) {
@@ -49,6 +51,11 @@ public final class CurrentParagraph {
 
     public Answer failure() {
       return failure;
+    }
+
+    /** Why the interpreter has not opened, according to its process. No code has run then. */
+    public Optional<String> openFailure() {
+      return openFailure;
     }
   }
 
@@ -92,6 +99,11 @@ public final class CurrentParagraph {
   /** Declares what the error means that the attempt is about to return. */
   public void fails(Answer failure) {
     attempt().ifPresent(attempt -> attempt.failure = failure);
+  }
+
+  /** See {@link Attempt#openFailure}. */
+  public void failsToOpen(String cause) {
+    attempt().ifPresent(attempt -> attempt.openFailure = Optional.of(cause));
   }
 
   /** True if the job must not wait for a process any longer. */

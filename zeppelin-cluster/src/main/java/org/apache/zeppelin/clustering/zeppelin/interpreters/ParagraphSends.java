@@ -20,6 +20,7 @@ import org.apache.zeppelin.clustering.zeppelin.release.ReceivedParagraphs;
 import org.apache.zeppelin.clustering.zeppelin.release.ReceivedParagraphs.Reply;
 import org.apache.zeppelin.interpreter.InterpreterResult;
 import org.apache.zeppelin.interpreter.InterpreterResult.Code;
+import org.apache.zeppelin.interpreter.LazyOpenInterpreter;
 import org.apache.zeppelin.interpreter.thrift.InterpreterRPCException;
 import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterContext;
 import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterResult;
@@ -95,6 +96,13 @@ public final class ParagraphSends {
     RemoteInterpreterResult answer = attempt(request, job.get());
     if (says(answer, Code.KEEP_PREVIOUS_RESULT, Reply.DROPPED)) {
       return request.fail(Answer.NOT_RUN, DROPPED);
+    }
+    if (mayNotHaveOpened(answer)) {
+      job.get()
+          .record()
+          .idInProcess()
+          .flatMap(request::openFailure)
+          .ifPresent(current::failsToOpen);
     }
     // Zeppelin would call it a success. A cancel by the paragraph's id can also come from a clone.
     return hasNoResult(answer)
@@ -240,6 +248,14 @@ public final class ParagraphSends {
     return Code.SUCCESS.name().equals(reply.getCode()) ? Cancel.DELIVERED : Cancel.WANTED;
   }
 
+  /** Only spares other errors a question to the process: code can print the same text. */
+  private static boolean mayNotHaveOpened(RemoteInterpreterResult answer) {
+    String frame = LazyOpenInterpreter.class.getName() + ".open(";
+    return Code.ERROR.name().equals(answer.getCode())
+        && answer.getMsgSize() == 1
+        && String.valueOf(answer.getMsg().get(0).getData()).contains(frame);
+  }
+
   private static boolean hasNoResult(RemoteInterpreterResult answer) {
     return Code.KEEP_PREVIOUS_RESULT.name().equals(answer.getCode()) && answer.getMsgSize() == 0;
   }
@@ -300,6 +316,23 @@ public final class ParagraphSends {
           return fail(Answer.NOT_RUN, reason);
         }
         throw e;
+      }
+    }
+
+    /**
+     * Empty if the interpreter has opened, or the process has the jar of a release before 0.4.0.
+     */
+    Optional<String> openFailure(String id) {
+      try {
+        RemoteInterpreterResult reply =
+            ask(Optional.of(ReceivedParagraphs.Question.OPENING.about(id)));
+        return Code.SUCCESS.name().equals(reply.getCode()) && reply.getMsgSize() == 1
+            ? reply.getMsg().get(0).getData().lines().findFirst()
+            : Optional.empty();
+      } catch (TException e) {
+        // The job has its result, and the next one shows the failure again.
+        LOGGER.debug("Opening of an interpreter unknown paragraph={}", context.getParagraphId(), e);
+        return Optional.empty();
       }
     }
 

@@ -29,7 +29,6 @@ import org.apache.zeppelin.interpreter.Interpreter;
 import org.apache.zeppelin.interpreter.InterpreterException;
 import org.apache.zeppelin.interpreter.InterpreterNotFoundException;
 import org.apache.zeppelin.interpreter.InterpreterResult;
-import org.apache.zeppelin.interpreter.LazyOpenInterpreter;
 import org.apache.zeppelin.interpreter.ManagedInterpreterGroup;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreter;
 import org.apache.zeppelin.notebook.Note;
@@ -60,6 +59,13 @@ public final class ParagraphJob extends JobRunner {
 
   /** Limited, because a process can forget the status of a job if a clone has the same id. */
   private static final int ARRIVAL_CHECKS = 20;
+
+  /** Zeppelin puts forms, variables and credentials into the code after it has the process. */
+  private static final List<String> FILLING_IN =
+      List.of(
+          "at " + Input.class.getName() + ".",
+          ".extractVariablesFromAngularRegistry(",
+          ".replaceCredentials(");
 
   private final JobServer server;
   private final CurrentParagraph current;
@@ -245,7 +251,7 @@ public final class ParagraphJob extends JobRunner {
       if (result.code() == InterpreterResult.Code.ERROR) {
         answer = hasLostProcess() ? Answer.NO_PROCESS : attempt.failure();
       }
-      countSend(answer);
+      countSend(answer, attempt.openFailure());
       return answer;
     } catch (Throwable e) {
       LOGGER.error("Job failed {}", this, e);
@@ -257,7 +263,7 @@ public final class ParagraphJob extends JobRunner {
   }
 
   /** Leaves out cancels, refusals, wrong forms, and the start or the end of a process. */
-  private void countSend(Answer answer) {
+  private void countSend(Answer answer, Optional<String> openFailure) {
     if (current.process().isEmpty() || (answer != Answer.SUCCESS && answer != Answer.ERROR)) {
       return;
     }
@@ -266,27 +272,25 @@ public final class ParagraphJob extends JobRunner {
             .getInterpreterSetting()
             .getName();
     String where = started.getInterpreter().getClassName() + " " + current.process().get().host();
-    // The process opens an interpreter for its first job, and returns a stack trace if that fails.
-    boolean unopened =
-        answer == Answer.ERROR
-            && result.toString().contains("at " + LazyOpenInterpreter.class.getName() + ".open(");
-    if (life().wasSent() && !unopened) {
+    if (life().wasSent() && openFailure.isEmpty()) {
       server.countSend(setting, where).succeeded();
     } else if (answer == Answer.ERROR
         && !server.hasConf(record().group())
         && !life().isCancelled()
         && life().obstacle().isEmpty()
-        // Zeppelin reads the forms of the code after it has the process, and returns a stack trace.
-        && !result.toString().contains("at " + Input.class.getName() + ".")
         && server.owns(noteId())) {
-      server
-          .countSend(setting, where)
-          .failed(
-              result.message().stream()
-                  .flatMap(part -> part.getData().lines())
-                  .findFirst()
-                  .orElse(""));
+      openFailure
+          .or(this::failureToSend)
+          .ifPresent(cause -> server.countSend(setting, where).failed(cause));
     }
+  }
+
+  /** The result of an unsent job is a stack trace of this server. Empty for a user's mistake. */
+  private Optional<String> failureToSend() {
+    String trace = result.toString();
+    return FILLING_IN.stream().anyMatch(trace::contains)
+        ? Optional.empty()
+        : result.message().stream().flatMap(part -> part.getData().lines()).findFirst();
   }
 
   /** Zeppelin starts a thread each time, and ends only the last one. */

@@ -55,6 +55,8 @@ public final class ReceivedParagraphs extends Application {
     LAST_CALL("last call for "),
     /** Cancel the job, also if it has yet to arrive. */
     CANCEL("cancel of "),
+    /** A success with a text says why the interpreter has not opened for the job. */
+    OPENING("opening for "),
     RESULT("");
 
     private final String prefix;
@@ -169,6 +171,9 @@ public final class ReceivedParagraphs extends Application {
     /** A second cancel beside the first could end the savepoint that Flink writes for it. */
     private Thread cancelling;
 
+    /** Null unless the interpreter has failed to open. */
+    private volatile String openFailure;
+
     Gate(String id, LazyOpenInterpreter interpreter) {
       super(interpreter);
       this.id = id;
@@ -188,7 +193,12 @@ public final class ReceivedParagraphs extends Application {
     @Override
     @SuppressWarnings("UnsynchronizedOverridesSynchronized") // A cancel must not wait for it.
     public void open() throws InterpreterException {
-      interpreter.open();
+      try {
+        interpreter.open();
+      } catch (InterpreterException | RuntimeException | Error e) {
+        openFailure = e.toString();
+        throw e;
+      }
     }
 
     @Override
@@ -339,6 +349,9 @@ public final class ReceivedParagraphs extends Application {
       if (question == Question.CANCEL) {
         return cancel(run);
       }
+      if (question == Question.OPENING) {
+        return opening(run);
+      }
       if (question == Question.LAST_CALL && accept(run)) {
         throw new IllegalStateException(Reply.TOO_LATE.text);
       }
@@ -349,7 +362,16 @@ public final class ReceivedParagraphs extends Application {
       return byRun.containsKey(run) ? (Job<?>) byRun.get(run).get() : null;
     }
 
-    /** Returns a finished job that has the reply as its result. */
+    private Object opening(String run) {
+      Job<?> job = find(run);
+      String failure = job == null ? null : ((Gate) job.getListener()).openFailure;
+      InterpreterResult reply = new InterpreterResult(InterpreterResult.Code.SUCCESS);
+      if (failure != null) {
+        reply.add(InterpreterResult.Type.TEXT, failure);
+      }
+      return finished(run, Question.OPENING, reply);
+    }
+
     private Object cancel(String run) {
       Job<?> job = find(run);
       InterpreterResult reply = new InterpreterResult(InterpreterResult.Code.SUCCESS);
@@ -358,7 +380,12 @@ public final class ReceivedParagraphs extends Application {
       } else if (job == null || !((Gate) job.getListener()).cancelJob(job)) {
         reply.add(InterpreterResult.Type.TEXT, Reply.ENDED.text);
       }
-      InterpretJob done = new InterpretJob(run, Question.CANCEL.about(run), null, null, "", null);
+      return finished(run, Question.CANCEL, reply);
+    }
+
+    /** Returns a finished job that has the reply as its result. */
+    private static Object finished(String run, Question question, InterpreterResult reply) {
+      InterpretJob done = new InterpretJob(run, question.about(run), null, null, "", null);
       done.setResult(reply);
       done.setStatus(Job.Status.FINISHED);
       return done;

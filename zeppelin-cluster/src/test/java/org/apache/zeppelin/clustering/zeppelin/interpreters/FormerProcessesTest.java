@@ -648,6 +648,57 @@ public class FormerProcessesTest {
     assertEquals(List.of("SUCCESS", "SUCCESS", "ERROR", "ERROR"), codes);
   }
 
+  /** Opens at the second attempt, and then fails with its code as the output. */
+  public static final class Reluctant extends Counting {
+    private int openings;
+
+    public Reluctant(Properties properties) {
+      super(properties);
+    }
+
+    @Override
+    public void open() {
+      if (++openings == 1) {
+        throw new IllegalStateException("No licence\nDetails");
+      }
+    }
+
+    @Override
+    public InterpreterResult interpret(String text, InterpreterContext context) {
+      return new InterpreterResult(InterpreterResult.Code.ERROR, text);
+    }
+  }
+
+  @Test
+  public void onlyTheProcessTellsThatAnInterpreterHasNotOpened() throws Exception {
+    interpreter();
+    ParagraphSends sends = new ParagraphSends(current, former::prepare);
+    String type = Reluctant.class.getName();
+    Unreliable client = connect();
+    client.createInterpreter(
+        GROUP,
+        "session",
+        type,
+        Map.of("zeppelin.interpreter.localRepo", "r", "zeppelin.interpreter.result.cache", "3600"),
+        "user");
+    former.prepare(client);
+    List<Optional<String>> failures = new ArrayList<>();
+    // The second job prints the error of the first.
+    String printed = "";
+    for (int number : List.of(1, 2)) {
+      TestJob job = TestJob.started(new JobQueues(false), record(number));
+      CurrentParagraph.Attempt attempt = current.begin(job, mock(Paragraph.class));
+      job.reaches(1, true);
+      printed =
+          sends.interpret(client, "session", type, printed, context("p")).getMsg().get(0).getData();
+      job.answer(Answer.ERROR);
+      assertTrue(printed, printed.contains("LazyOpenInterpreter.open("));
+      failures.add(attempt.openFailure());
+    }
+    assertTrue(failures.toString(), failures.get(0).orElseThrow().endsWith(": No licence"));
+    assertEquals(Optional.empty(), failures.get(1));
+  }
+
   private static Cancel cancel(Unreliable user, int number) throws TException {
     JobRecord job = bound(number);
     return ParagraphSends.cancel(user, job.idInProcess(), "session", Counting.class.getName());

@@ -238,6 +238,37 @@ public class JobsTest {
   }
 
   @Test
+  public void whatCodePrintsDoesNotCountAgainstTheHealth() throws Exception {
+    Operations.Attempt send = mock(Operations.Attempt.class);
+    when(server.countSend(any(), any())).thenReturn(send);
+    doReturn(Optional.of(mock(RunningProcess.class))).when(current).process();
+    doAnswer(
+            call -> {
+              jobs.current().orElseThrow().send();
+              return new InterpreterResult(
+                  InterpreterResult.Code.ERROR,
+                  "private\n\tat " + LazyOpenInterpreter.class.getName() + ".open(");
+            })
+        .when(interpreter)
+        .interpret(any(), any());
+    start("ann", "p", "code", null);
+    runAll();
+    verify(send).succeeded();
+    verifyNoMoreInteractions(send);
+  }
+
+  @Test
+  public void aVariableThatZeppelinCannotFillInDoesNotCountAgainstTheHealth() throws Exception {
+    Operations.Attempt send = mock(Operations.Attempt.class);
+    when(server.countSend(any(), any())).thenReturn(send);
+    doReturn(Optional.of(mock(RunningProcess.class))).when(current).process();
+    variables.add("price", "${private}", note.getId(), null);
+    start("ann", "p", "${price}", null);
+    assertTrue(runAll().contains("No group with name {private}"));
+    verifyNoMoreInteractions(send);
+  }
+
+  @Test
   public void anInterpreterThatDoesNotOpenCountsUnlessItsUserHasConfiguredIt() throws Exception {
     Operations.Attempt send = mock(Operations.Attempt.class);
     when(server.countSend(any(), any())).thenReturn(send);
@@ -249,6 +280,7 @@ public class JobsTest {
     doAnswer(
             call -> {
               jobs.current().orElseThrow().send();
+              current.failsToOpen(failure.toString());
               return new InterpreterResult(
                   InterpreterResult.Code.ERROR, Throwables.getStackTraceAsString(failure));
             })
