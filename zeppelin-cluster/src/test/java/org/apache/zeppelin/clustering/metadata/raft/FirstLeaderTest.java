@@ -2,16 +2,21 @@
 package org.apache.zeppelin.clustering.metadata.raft;
 
 import static org.apache.zeppelin.clustering.metadata.Commands.put;
+import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.metadata.Await;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.junit.Test;
 import org.junit.experimental.categories.Category;
@@ -37,8 +42,10 @@ public class FirstLeaderTest extends RaftServers {
   /**
    * Starts and stops two servers, and changes their files: one has a log, the other has none and
    * has voted for the first.
+   *
+   * @return the server with the log
    */
-  private void interrupt(TestCluster cluster, String one, String two) throws Exception {
+  private String interrupt(TestCluster cluster, String one, String two) throws Exception {
     // The other servers answer that they have no metadata, and do not start Raft.
     List<ClusterFormation> others = new ArrayList<>();
     for (String other : cluster.ids().subList(2, cluster.ids().size())) {
@@ -61,6 +68,7 @@ public class FirstLeaderTest extends RaftServers {
     assertTrue(Files.readString(vote(cluster, voter)).contains(vote(leader)));
     delete(cluster.home(voter), true);
     delete(cluster.home(leader), false);
+    return leader;
   }
 
   private static String vote(String server) {
@@ -71,19 +79,26 @@ public class FirstLeaderTest extends RaftServers {
     return StorageFiles.files(cluster.home(server), "raft-meta"::equals).get(0);
   }
 
-  @Test
-  public void theFirstLeaderLeadsAgain() throws Exception {
-    TestCluster cluster = cluster(2);
-    interrupt(cluster, cluster.ids().get(0), cluster.ids().get(1));
+  private void assertLeadsAgain(TestCluster cluster) throws Exception {
+    String first = interrupt(cluster, cluster.ids().get(0), cluster.ids().get(1));
     cluster.startAll();
     TestCluster.commit(cluster.leader(), put("note/a", "x"));
+
+    // On a busy machine, the lead can move on as soon as another server has the log.
+    Function<String, Long> term = server -> cluster.duties(server).firstTerm();
+    Await.until(
+        "a server has led",
+        () -> cluster.ids().stream().anyMatch(server -> term.apply(server) < Long.MAX_VALUE));
+    assertEquals(first, Collections.min(cluster.ids(), Comparator.comparing(term)));
+  }
+
+  @Test
+  public void theFirstLeaderLeadsAgain() throws Exception {
+    assertLeadsAgain(cluster(2));
   }
 
   @Test
   public void theFirstLeaderLeadsAgainWhenAThirdServerStartsLater() throws Exception {
-    TestCluster cluster = cluster(3);
-    interrupt(cluster, cluster.ids().get(0), cluster.ids().get(1));
-    cluster.startAll();
-    TestCluster.commit(cluster.leader(), put("note/a", "x"));
+    assertLeadsAgain(cluster(3));
   }
 }

@@ -275,6 +275,7 @@ final class TestCluster implements AutoCloseable {
 
     private final String id;
     private final List<String> calls = new ArrayList<>();
+    private long firstTerm = Long.MAX_VALUE;
 
     RecordingDuties(String id) {
       this.id = id;
@@ -284,8 +285,14 @@ final class TestCluster implements AutoCloseable {
       return new ArrayList<>(calls);
     }
 
+    /** The first term in which this server has led since its start; the largest number if none. */
+    synchronized long firstTerm() {
+      return firstTerm;
+    }
+
     @Override
     public synchronized void started(long term) {
+      firstTerm = Math.min(firstTerm, term);
       calls.add("started");
     }
 
