@@ -29,6 +29,9 @@ final class BrowserOutbox {
   /** The other server keeps this many large messages in memory until its browsers receive them. */
   private static final int MAX_LARGE = 2;
 
+  /** Twice what {@link OutputBacklog} admits, so that live output alone causes no gap. */
+  private static final long MAX_WAITING_BYTES = Runtime.getRuntime().maxMemory() / 4;
+
   private final String target;
   private final String self;
   private final String life;
@@ -64,7 +67,11 @@ final class BrowserOutbox {
     this.callMillis = settings.get(Fixed.NOTE_CALL_MS);
     this.queue =
         new TextQueue(
-            settings.get(Fixed.WAITING_TEXTS_MAX), MAX_BATCH_CHARS, MAX_LARGE, new OutputBacklog());
+            settings.get(Fixed.WAITING_TEXTS_MAX),
+            MAX_WAITING_BYTES,
+            MAX_BATCH_CHARS,
+            MAX_LARGE,
+            new OutputBacklog());
     this.errors = errors;
   }
 

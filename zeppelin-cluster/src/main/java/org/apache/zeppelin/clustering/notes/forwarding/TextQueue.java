@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.notes.forwarding;
 
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Interner;
+import com.google.common.collect.Interners;
+import com.google.common.collect.Multiset;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -18,11 +22,18 @@ import org.apache.zeppelin.clustering.rpc.wire.BrowserText;
 final class TextQueue {
 
   private final int maxWaiting;
+  private final long maxBytes;
   private final int maxBatchChars;
   private final int maxLarge;
   private final List<BrowserText> waiting = new LinkedList<>();
   private final Set<Long> busy = new HashSet<>();
   private final OutputBacklog output;
+
+  /** The pages of a note get equal messages, which wait as one string and count once. */
+  private final Interner<String> copies = Interners.newWeakInterner();
+
+  private final Multiset<String> contents = HashMultiset.create();
+  private long bytes;
   private boolean gap;
   private boolean smallSent;
   private int largeWaiting;
@@ -30,14 +41,17 @@ final class TextQueue {
 
   /**
    * @param maxWaiting how many messages can wait
+   * @param maxBytes how much heap they can take; one message counts as at most half of it, so that
+   *     a note of any size can pass
    * @param maxBatchChars most characters of small messages in one batch; a longer message is large,
    *     and is sent in a batch of its own
    * @param maxLarge how many large messages can be sent at the same time
    * @param output limits the size of the waiting output of paragraphs
    */
-  TextQueue(int maxWaiting, int maxBatchChars, int maxLarge, OutputBacklog output) {
+  TextQueue(int maxWaiting, long maxBytes, int maxBatchChars, int maxLarge, OutputBacklog output) {
     this.output = output;
     this.maxWaiting = maxWaiting;
+    this.maxBytes = maxBytes;
     this.maxBatchChars = maxBatchChars;
     this.maxLarge = maxLarge;
   }
@@ -47,17 +61,29 @@ final class TextQueue {
    * reports that.
    */
   void add(BrowserText text) {
-    if (waiting.size() >= maxWaiting) {
-      waiting.forEach(dropped -> output.left(dropped.getText()));
+    if (waiting.size() >= maxWaiting || bytes > maxBytes) {
+      waiting.forEach(this::left);
       waiting.clear();
       largeWaiting = 0;
       gap = true;
     }
     Optional<String> admitted = output.admit(text.getText());
     if (admitted.isPresent()) {
-      waiting.add(text.setText(admitted.get()));
+      String content = copies.intern(admitted.get());
+      waiting.add(text.setText(content));
+      bytes += contents.add(content, 1) == 0 ? weight(content) : 0;
       largeWaiting += isLarge(text) ? 1 : 0;
     }
+  }
+
+  private void left(BrowserText text) {
+    output.left(text.getText());
+    bytes -= contents.remove(text.getText(), 1) == 1 ? weight(text.getText()) : 0;
+  }
+
+  /** One character beyond Latin-1 gives all characters of a string two bytes. */
+  private long weight(String content) {
+    return Math.min((long) Character.BYTES * content.length(), maxBytes / 2);
   }
 
   private boolean isLarge(BrowserText text) {
@@ -109,7 +135,7 @@ final class TextQueue {
         break;
       }
       texts.remove();
-      output.left(text.getText());
+      left(text);
       batch.add(text);
       if (large) {
         largeWaiting--;

@@ -6,10 +6,13 @@ import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.rpc.wire.BrowserText;
 import org.junit.Test;
@@ -26,7 +29,7 @@ public class TextQueueTest {
 
   @Test
   public void batchesKeepTheOrderAndTheLimit() {
-    TextQueue queue = new TextQueue(100, 10, 1, new OutputBacklog());
+    TextQueue queue = new TextQueue(100, Long.MAX_VALUE, 10, 1, new OutputBacklog());
     for (int i = 0; i < 6; i++) {
       queue.add(text(i, 4));
     }
@@ -42,7 +45,7 @@ public class TextQueueTest {
 
   @Test
   public void smallMessagesOvertakeTheLargeOnesOfOtherBrowsers() {
-    TextQueue queue = new TextQueue(100, 10, 1, new OutputBacklog());
+    TextQueue queue = new TextQueue(100, Long.MAX_VALUE, 10, 1, new OutputBacklog());
     queue.add(text(1, 50));
     List<BrowserText> large = queue.takeBatch();
     queue.add(text(1, 1));
@@ -61,7 +64,7 @@ public class TextQueueTest {
 
   @Test
   public void aFullQueueDropsAllMessagesAndReportsTheGapOnce() {
-    TextQueue queue = new TextQueue(3, 1_000, 1, new OutputBacklog());
+    TextQueue queue = new TextQueue(3, Long.MAX_VALUE, 1_000, 1, new OutputBacklog());
     for (int i = 0; i < 4; i++) {
       queue.add(text(i, 1));
     }
@@ -80,7 +83,8 @@ public class TextQueueTest {
       Random random = new Random(seed);
       int maxLarge = 1 + random.nextInt(3);
       int maxWaiting = random.nextBoolean() ? 6 : 10_000;
-      TextQueue queue = new TextQueue(maxWaiting, 12, maxLarge, new OutputBacklog());
+      TextQueue queue =
+          new TextQueue(maxWaiting, Long.MAX_VALUE, 12, maxLarge, new OutputBacklog());
       List<List<BrowserText>> sent = new ArrayList<>();
       Map<Long, Integer> added = new HashMap<>();
       Map<Long, Integer> arrived = new HashMap<>();
@@ -127,7 +131,7 @@ public class TextQueueTest {
 
   @Test
   public void noticesReplaceAFloodOfOutputButNoOtherMessage() {
-    TextQueue queue = new TextQueue(100, 1_000_000, 1, new OutputBacklog(10_000));
+    TextQueue queue = new TextQueue(100, Long.MAX_VALUE, 1_000_000, 1, new OutputBacklog(10_000));
     String flood = message("PARAGRAPH_APPEND_OUTPUT", 30_000);
     String line = message("PARAGRAPH_APPEND_OUTPUT", 80);
     String result = message("PARAGRAPH", 30_000);
@@ -146,7 +150,7 @@ public class TextQueueTest {
 
   @Test
   public void aMessageIsDeliveredWhenItsBatchIsDone() {
-    TextQueue queue = new TextQueue(100, 10, 1, new OutputBacklog());
+    TextQueue queue = new TextQueue(100, Long.MAX_VALUE, 10, 1, new OutputBacklog());
     queue.add(text(1, 4));
     assertFalse(queue.isDelivered(1));
     assertTrue(queue.isDelivered(2));
@@ -156,5 +160,38 @@ public class TextQueueTest {
     assertTrue(queue.isDelivered(1));
     queue.lost();
     assertFalse(queue.isDelivered(1));
+  }
+
+  @Test
+  public void aFewLargeMessagesFillTheQueue() {
+    TextQueue queue = new TextQueue(100, 5_000, 10, 1, new OutputBacklog());
+    for (int round = 0; round < 2; round++) {
+      for (int i = 0; i < 4; i++) {
+        assertFalse(queue.takeGap());
+        queue.add(text(i, 1_000 + i));
+      }
+      assertTrue(queue.takeGap());
+      List<BrowserText> batch = queue.takeBatch();
+      assertEquals(List.of(3L), numbers(batch));
+      queue.done(batch);
+    }
+  }
+
+  @Test
+  public void aNoteOfAnySizeReachesAllItsPagesAndWaitsOnlyOnce() {
+    TextQueue queue = new TextQueue(100, 5_000, 10, 1, new OutputBacklog());
+    for (int page = 0; page < 20; page++) {
+      queue.add(text(page, 50_000));
+    }
+    queue.add(text(0, 1));
+    Set<String> copies = Collections.newSetFromMap(new IdentityHashMap<>());
+    for (long page = 0; page < 20; page++) {
+      List<BrowserText> batch = queue.takeBatch();
+      assertEquals(List.of(page), numbers(batch));
+      copies.add(batch.get(0).getText());
+      queue.done(batch);
+    }
+    assertEquals(1, copies.size());
+    assertFalse(queue.takeGap());
   }
 }
