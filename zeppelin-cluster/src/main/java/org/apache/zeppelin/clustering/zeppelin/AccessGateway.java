@@ -153,7 +153,7 @@ final class AccessGateway implements ClusterAccess {
         filter instanceof Predicate
             ? (Predicate<String>) filter
             : ((Function<String, Boolean>) filter)::apply;
-    return member().list(allowed).orElse(null);
+    return member().lists().list(allowed).orElse(null);
   }
 
   @Override

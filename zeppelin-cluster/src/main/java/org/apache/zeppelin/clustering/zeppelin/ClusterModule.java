@@ -26,6 +26,7 @@ import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.install.PublishedLines;
 import org.apache.zeppelin.clustering.logs.LogLimit;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
+import org.apache.zeppelin.clustering.threads.Parts;
 import org.apache.zeppelin.clustering.web.Timeline;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
@@ -69,6 +70,7 @@ public final class ClusterModule implements Cluster {
           "interpreter/setting",
           "security/ticket");
 
+  private final Parts parts = new Parts();
   private final ClusterServices services;
   private final ZeppelinRelease zeppelin;
   private final JoinedMember joined = new JoinedMember();
@@ -76,9 +78,11 @@ public final class ClusterModule implements Cluster {
   private final ScheduledExecutorService reporter = DaemonThreads.scheduler("cluster-report");
 
   private ClusterModule(ClusterSettings settings, ZeppelinRelease zeppelin, String release) {
-    this.services = new ClusterServices(settings, release);
+    this.services = parts.add(new ClusterServices(settings, release), ClusterServices::close);
     this.zeppelin = zeppelin;
-    this.gateways = new Gateways(services, zeppelin, joined);
+    parts.onClose(() -> joined.present().ifPresent(ClusterMember::close));
+    this.gateways = parts.add(new Gateways(services, zeppelin, joined), Gateways::close);
+    parts.onClose(reporter::shutdownNow);
   }
 
   /** Creates the module without starting it. */
@@ -111,7 +115,7 @@ public final class ClusterModule implements Cluster {
     }
     gateways.audit.use(known);
     ClusterMember member =
-        new ClusterMember(services, zeppelin, gateways, notebook, known, storage);
+        new MemberFactory(services, zeppelin, gateways, notebook, known, storage).build();
     if (gateways.storages.fenced()) {
       services.storageFenced();
     } else {
@@ -362,9 +366,6 @@ public final class ClusterModule implements Cluster {
   /** Leaves the cluster: stops the processes that this server manages and ends its session. */
   public synchronized void shutdown() {
     LOGGER.info("Server leaves the cluster server={}", services.servers().id());
-    reporter.shutdownNow();
-    gateways.close();
-    joined.present().ifPresent(ClusterMember::close);
-    services.close();
+    parts.close();
   }
 }

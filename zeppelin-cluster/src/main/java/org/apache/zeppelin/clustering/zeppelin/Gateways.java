@@ -20,6 +20,7 @@ import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.servers.ServerChangeException;
 import org.apache.zeppelin.clustering.storage.transfer.CredentialsFile;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
+import org.apache.zeppelin.clustering.threads.Parts;
 import org.apache.zeppelin.clustering.threads.ThreadFlag;
 import org.apache.zeppelin.clustering.web.ClientSessions;
 import org.apache.zeppelin.clustering.web.ClusterActions;
@@ -70,6 +71,7 @@ final class Gateways implements AutoCloseable {
   /** Shorter than the usual timeout of a proxy, 60 s. */
   private static final long RESTART_WAIT_MILLIS = 20_000;
 
+  private final Parts parts = new Parts();
   private final ClusterServices services;
   private final JoinedMember joined;
   private final ClientSessions clientSessions;
@@ -139,7 +141,7 @@ final class Gateways implements AutoCloseable {
             connections,
             joined);
 
-    this.own = new OwnNotes(services, zeppelin, kept, joined::await);
+    this.own = parts.add(new OwnNotes(services, zeppelin, kept, joined::await), OwnNotes::close);
     this.notes = new NoteGateway(zeppelin, kept, joined);
     this.access = new AccessGateway(zeppelin, joined::await, runs::needsNoCredentialsNow);
     this.rights =
@@ -156,7 +158,7 @@ final class Gateways implements AutoCloseable {
             services.servers().operations(),
             own,
             new ConfigurationCopy(services));
-    this.clientSessions = clientSessions();
+    this.clientSessions = parts.add(clientSessions(), ClientSessions::close);
     this.notices =
         new Notices(
             serverId, peers, services.service().calls(), callMillis, System::currentTimeMillis);
@@ -227,7 +229,9 @@ final class Gateways implements AutoCloseable {
             () -> joined.present().map(ClusterMember::contexts),
             user -> logins().roles(user),
             () -> services.unready().isEmpty());
-    this.logins = new LoginGateway(services, rest::configuredRoles, this::detached);
+    this.logins =
+        parts.add(
+            new LoginGateway(services, rest::configuredRoles, this::detached), LoginGateway::close);
   }
 
   /** For the objects that are created before {@link #logins}. */
@@ -324,8 +328,6 @@ final class Gateways implements AutoCloseable {
 
   @Override
   public void close() {
-    own.close();
-    clientSessions.close();
-    logins.close();
+    parts.close();
   }
 }

@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.zeppelin;
 
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.idle.Evictions;
@@ -19,10 +20,13 @@ import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.ServerState;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.probe.ConnectProbe;
+import org.apache.zeppelin.clustering.runs.Run;
+import org.apache.zeppelin.clustering.runs.RunCoordinator;
 import org.apache.zeppelin.clustering.servers.Drain;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.servers.wire.TakeoverPorts;
+import org.apache.zeppelin.clustering.threads.Parts;
 import org.apache.zeppelin.clustering.zeppelin.access.ZeppelinPermissions;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
 import org.apache.zeppelin.clustering.zeppelin.events.EventGateway;
@@ -56,6 +60,7 @@ import org.apache.zeppelin.clustering.zeppelin.warm.Replacement;
 import org.apache.zeppelin.conf.ZeppelinConfiguration.ConfVars;
 import org.apache.zeppelin.interpreter.InterpreterSettingManager;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreterProcessListener;
+import org.apache.zeppelin.socket.NotebookServer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -65,6 +70,7 @@ final class MemberInterpreters implements AutoCloseable {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(MemberInterpreters.class);
 
+  private final Parts parts = new Parts();
   private final ClusterServices services;
   private final InterpreterSettingManager manager;
   private final InterpreterCluster cluster;
@@ -85,7 +91,6 @@ final class MemberInterpreters implements AutoCloseable {
   private final ProcessEnds ends;
   private final PlainProcesses plain;
   private final IdleProcesses idle;
-  private final TakeoverCheck takeover;
 
   /**
    * @param owners not called before this server starts to handle calls
@@ -118,27 +123,36 @@ final class MemberInterpreters implements AutoCloseable {
             links,
             configured.config().get(Settings.INTERPRETER_CONF_ENVIRONMENT));
     this.cluster =
-        new InterpreterCluster(
-            services.metadata(),
-            services.servers(),
-            services.clients(),
-            processes,
-            call -> events().receive(call),
-            services.retries()::submit,
-            new Placement(configured.config()),
-            configured.config(),
-            services.release(),
-            System::nanoTime);
+        parts.add(
+            new InterpreterCluster(
+                services.metadata(),
+                services.servers(),
+                services.clients(),
+                processes,
+                call -> events().receive(call),
+                services.retries()::submit,
+                new Placement(configured.config()),
+                configured.config(),
+                services.release(),
+                System::nanoTime),
+            InterpreterCluster::start,
+            InterpreterCluster::close);
     this.settings =
-        new SettingsOfMember(services, manager, groups, cluster.older(), zeppelin, gateways.helium);
+        parts.add(
+            new SettingsOfMember(
+                services, manager, groups, cluster.older(), zeppelin, gateways.helium),
+            SettingsOfMember::start,
+            SettingsOfMember::close);
     this.variables =
         new AngularVariables(
             cluster.processes(), manager, noteId -> owners.get().owns(noteId), gateways.queues);
     this.values =
-        new SharedValues(
-            cluster.processes(),
-            services.connector(),
-            configured.config().get(Settings.VALUES_TIMEOUT_MS));
+        parts.add(
+            new SharedValues(
+                cluster.processes(),
+                services.connector(),
+                configured.config().get(Settings.VALUES_TIMEOUT_MS)),
+            SharedValues::close);
     this.live =
         new LiveOutput(
             cluster.runs(),
@@ -148,7 +162,7 @@ final class MemberInterpreters implements AutoCloseable {
             configured
                 .zeppelin()
                 .getBoolean(ConfVars.ZEPPELIN_WEBSOCKET_PARAGRAPH_STATUS_PROGRESS));
-    services.metadata().watch(live);
+    parts.onStart(() -> services.metadata().watch(live));
     this.events =
         new EventGateway(
             cluster,
@@ -200,20 +214,26 @@ final class MemberInterpreters implements AutoCloseable {
         new Replacement(services.metadata(), cluster, configured.config().get(Settings.WARM));
     this.closer =
         new InterpreterCloser(cluster, services.metadata(), groups, inPlace, this::processesStay);
-    this.plain = new PlainProcesses(services, manager, versions, cluster.imports());
+    this.plain =
+        parts.add(
+            new PlainProcesses(services, manager, versions, cluster.imports()),
+            PlainProcesses::start,
+            PlainProcesses::close);
     this.ends = new ProcessEnds(services.metadata());
     this.logs = new ProcessLogs(cluster.processes()::running, new Machine(configured.ownHost()));
     Peers peers = new Peers(services.metadata(), services.clients());
     LocalIdle local = new ZeppelinIdle(manager, groups, processes);
     this.idle =
-        new IdleProcesses(
-            services.metadata(),
-            services.servers(),
-            peers,
-            cluster,
-            local,
-            configured.config(),
-            System::nanoTime);
+        parts.add(
+            new IdleProcesses(
+                services.metadata(),
+                services.servers(),
+                peers,
+                cluster,
+                local,
+                configured.config(),
+                System::nanoTime),
+            IdleProcesses::close);
     cluster
         .machine()
         .measureWith(
@@ -233,15 +253,28 @@ final class MemberInterpreters implements AutoCloseable {
             configured.config().get(Settings.CALL_TIMEOUT_MS)));
     services.servers().heartbeats().reportAttached(inPlace::attached);
     services.servers().heartbeats().reportNotReady(new SettingReadiness(manager)::notReady);
-    this.takeover =
+    parts.add(
         new TakeoverCheck(
             services.metadata(),
             services.servers(),
             new Machine(configured.ownHost())::has,
-            new ConnectProbe(TakeoverCheck.PROBE_MILLIS));
+            new ConnectProbe(TakeoverCheck.PROBE_MILLIS)),
+        this::checkPorts,
+        TakeoverCheck::close);
   }
 
-  void checkPorts() {
+  void start() {
+    parts.start();
+  }
+
+  /** Begins to stop idle processes, except those that runs of whole notes need. */
+  void stopIdle(RunCoordinator runs) {
+    idle.start(
+        runs::usedProcesses,
+        () -> runs.running().stream().map(Run::noteId).collect(Collectors.toSet()));
+  }
+
+  private void checkPorts(TakeoverCheck takeover) {
     takeover.start(
         new TakeoverPorts(
             manager.getInterpreterEventServer().getHost(),
@@ -341,17 +374,22 @@ final class MemberInterpreters implements AutoCloseable {
     return manager.getRemoteInterpreterProcessListener();
   }
 
+  /**
+   * The interpreter settings have a reference to Zeppelin's websocket server, because it also
+   * listens to processes.
+   */
+  Optional<NotebookServer> notebookServer() {
+    return Optional.ofNullable(output())
+        .filter(NotebookServer.class::isInstance)
+        .map(NotebookServer.class::cast);
+  }
+
   @Override
   public void close() {
     if (services.config().get(Settings.INTERPRETER_KEEP_ON_STOP)
         && services.servers().drain().isEmpty()) {
       LOGGER.warn("Server stopped without a drain processesKeepRunning={}", processesStay());
     }
-    takeover.close();
-    plain.close();
-    idle.close();
-    settings.close();
-    values.close();
-    cluster.close();
+    parts.close();
   }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.metadata.Blocking;
@@ -52,7 +53,7 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
 
   private final ClusterServices services;
   private final Metadata metadata;
-  private final ClusterMember member;
+  private final Supplier<ClusterMember> member;
   private final ZeppelinTree local;
   private final TreeFollower follower;
   private final Optional<StorageListing> listing;
@@ -67,14 +68,14 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
   private String reported;
 
   /**
-   * @param member not called before {@link #connect}
+   * @param member not called before {@link #start}
    */
   MemberTree(
       ClusterServices services,
       ZeppelinRelease zeppelin,
       Gateways gateways,
       NoteManager known,
-      ClusterMember member) {
+      Supplier<ClusterMember> member) {
     this.services = services;
     this.metadata = services.metadata();
     this.member = member;
@@ -90,7 +91,7 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
                     follower,
                     gateways.fence,
                     gateways.storages.files(),
-                    (listed, paths) -> member.access().adoptAll(listed, paths)))
+                    (listed, paths) -> member.get().access().adoptAll(listed, paths)))
             : Optional.empty();
   }
 
@@ -175,7 +176,7 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
   private void compare() throws IOException {
     if (listing.isEmpty()) {
       MetadataView listed = metadata.latest();
-      member.access().adoptAll(listed, listed.notes().in("/"));
+      member.get().access().adoptAll(listed, listed.notes().in("/"));
       return;
     }
     // Zeppelin has read the schedules of the notes that it listed at its start.
@@ -188,7 +189,7 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
 
   private void schedule(String noteId) {
     try {
-      member.cron().importedLater(noteId);
+      member.get().cron().importedLater(noteId);
     } catch (IOException | RuntimeException e) {
       LOGGER.warn("Schedule of a new file not read note={}", noteId, e);
     }
@@ -211,39 +212,39 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
   @Override
   public void changed(long index, String key, Optional<Entry> before, Optional<Entry> after) {
     if (key.startsWith(Keys.PATH_PREFIX) || key.equals(Keys.STORAGE_LISTED)) {
-      member.access().noteList().changed();
+      member.get().access().noteList().changed();
     }
   }
 
   @Override
   public void published(long index, String topic, byte[] payload) {
     if (topic.equals(RELOADED)) {
-      member.access().noteList().changed();
+      member.get().access().noteList().changed();
     }
   }
 
   private void listChanged(List<String> moved, List<String> removed) {
-    member.openNotes().moved(moved);
-    moved.forEach(member.cron()::moved);
-    member.openNotes().listChanged();
-    removed.forEach(member.cron()::unschedule);
+    member.get().openNotes().moved(moved);
+    moved.forEach(member.get().cron()::moved);
+    member.get().openNotes().listChanged();
+    removed.forEach(member.get().cron()::unschedule);
   }
 
   @Override
   public void save(Note note, AuthenticationInfo user) throws IOException {
-    member.localNotes().save(note, user);
+    member.get().localNotes().save(note, user);
   }
 
   @Override
   public Optional<Note> owned(String noteId) throws IOException {
-    return member.openNotes().owners().keeps(noteId)
-        ? member.localNotes().inMemory(noteId)
+    return member.get().openNotes().owners().keeps(noteId)
+        ? member.get().localNotes().inMemory(noteId)
         : Optional.empty();
   }
 
   @Override
   public List<Command> firstPermissions(String session, String noteId, AuthenticationInfo user) {
-    return member.access().gateway().ofNew(session, noteId, user);
+    return member.get().access().gateway().ofNew(session, noteId, user);
   }
 
   @Override
@@ -260,7 +261,7 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
 
   @Override
   public void removed(String noteId) {
-    member.noteRuns().coordinator().removed(noteId);
+    member.get().noteRuns().coordinator().removed(noteId);
   }
 
   /** The list of notes in this server's Zeppelin. */

@@ -61,6 +61,7 @@ import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.servers.wire.ServerDetails;
 import org.apache.zeppelin.clustering.storage.OwnStorage;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
+import org.apache.zeppelin.clustering.threads.Parts;
 import org.apache.zeppelin.clustering.web.Timeline;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
 import org.apache.zeppelin.clustering.zeppelin.config.StorageChoice;
@@ -79,6 +80,7 @@ public final class ClusterServices {
   private static final int PROBE_TIMEOUT_MILLIS = 1_000;
   private static final int PROCESS_CONNECT_TIMEOUT_MILLIS = 5_000;
 
+  private final Parts parts = new Parts();
   private final ClusterSettings settings;
   private final Config config;
   private final String release;
@@ -121,10 +123,10 @@ public final class ClusterServices {
     this.report = new InstallReport(originals());
 
     this.tls = ClusterTls.open(settings.security());
-    this.metadataServer = new MetadataServer(config, tls);
+    tls.ifPresent(own -> parts.onClose(own::close));
+    this.metadataServer = parts.add(new MetadataServer(config, tls), MetadataServer::close);
     this.metadata = metadataServer.metadata();
     this.timeline = new Timeline(() -> metadata.status().servers());
-    this.leader = new LeaderSessions(config, this::probe);
     this.servers =
         new Servers(
             metadata,
@@ -148,15 +150,12 @@ public final class ClusterServices {
         .add(
             details ->
                 details.setDiskCapacity(disk.getTotalSpace()).setDiskFree(disk.getUsableSpace()));
-    this.retries = new RetryQueue(config, metadata::commit);
     RpcSockets sockets =
         tls.map(t -> RpcSockets.tls(t, metadataServer::admits))
             .orElseGet(RpcSockets::plain)
             .of(metadataServer::identity, metadataServer::accepts);
-    this.clients = new RpcClients(config, sockets, System::nanoTime);
-    this.directory =
-        new SharedDirectoryCheck(metadata, settings.sharedDirectory(), metadataServer::stepDown);
-    this.connector = tls.map(t -> connector(sockets));
+    this.clients = parts.add(new RpcClients(config, sockets, System::nanoTime), RpcClients::close);
+    this.connector = tls.map(t -> parts.add(connector(sockets), ProcessConnector::close));
     this.tunnels =
         connector.map(
             targets ->
@@ -165,14 +164,6 @@ public final class ClusterServices {
                     config.get(Settings.INTERPRETER_TUNNELS_MAX),
                     PROCESS_CONNECT_TIMEOUT_MILLIS));
     this.service = new DeferredService(settings.self());
-    this.rpc =
-        new RpcServer(
-            new InetSocketAddress(settings.bind(), settings.servicePort()),
-            service.calls(),
-            config,
-            sockets,
-            System::nanoTime,
-            tunnels);
     this.storage =
         settings.ownStorage()
             ? Optional.of(
@@ -186,9 +177,30 @@ public final class ClusterServices {
             : Optional.empty();
     storage.ifPresent(
         own -> {
+          parts.onClose(own::close);
           service.serve(own.rpc());
           servers.heartbeats().reportNotes(own::state);
         });
+    this.retries = parts.add(new RetryQueue(config, metadata::commit), RetryQueue::close);
+    this.directory =
+        parts.add(
+            new SharedDirectoryCheck(
+                metadata, settings.sharedDirectory(), metadataServer::stepDown),
+            SharedDirectoryCheck::close);
+    this.leader = parts.add(new LeaderSessions(config, this::probe), LeaderSessions::close);
+    this.rpc =
+        parts.add(
+            new RpcServer(
+                new InetSocketAddress(settings.bind(), settings.servicePort()),
+                service.calls(),
+                config,
+                sockets,
+                System::nanoTime,
+                tunnels),
+            RpcServer::close);
+    parts.onClose(metadataServer::stepDown);
+    List.of(probeTimer, drainTimer, membersTimer)
+        .forEach(timer -> parts.onClose(timer::shutdownNow));
   }
 
   private static void addCertificate(ClusterTls tls, ServerDetails details) {
@@ -476,18 +488,6 @@ public final class ClusterServices {
   }
 
   public void close() {
-    membersTimer.shutdownNow();
-    drainTimer.shutdownNow();
-    probeTimer.shutdownNow();
-    metadataServer.stepDown();
-    rpc.close();
-    leader.close();
-    directory.close();
-    retries.close();
-    storage.ifPresent(OwnStorage::close);
-    clients.close();
-    connector.ifPresent(ProcessConnector::close);
-    metadataServer.close();
-    tls.ifPresent(ClusterTls::close);
+    parts.close();
   }
 }

@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.zeppelin;
+
+import java.io.IOException;
+import java.util.Optional;
+import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.notes.saves.LoadedNote;
+import org.apache.zeppelin.clustering.notes.saves.NoteSaver;
+import org.apache.zeppelin.clustering.notes.saves.RequestContexts;
+import org.apache.zeppelin.clustering.zeppelin.browsers.Browsers;
+import org.apache.zeppelin.clustering.zeppelin.cron.ScheduledNotes;
+import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinNote;
+import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinNotes;
+import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
+
+/** Gives the requests of users their notes, and passes on what they have read or missed. */
+@TouchesZeppelin("put the module together from what Zeppelin has made")
+final class MemberRequests implements RequestContexts.Server {
+  private final ClusterServices services;
+  private final ZeppelinNotes localNotes;
+  private final Browsers browsers;
+  private final ScheduledNotes cron;
+  private final NoteSaver saver;
+
+  MemberRequests(
+      ClusterServices services,
+      ZeppelinNotes localNotes,
+      Browsers browsers,
+      ScheduledNotes cron,
+      NoteSaver saver) {
+    this.services = services;
+    this.localNotes = localNotes;
+    this.browsers = browsers;
+    this.cron = cron;
+    this.saver = saver;
+  }
+
+  @Override
+  public Optional<LoadedNote> loaded(String noteId) throws IOException {
+    return localNotes.inMemory(noteId).map(ZeppelinNote::new);
+  }
+
+  @Override
+  public boolean hasSession() {
+    return services.servers().session().isPresent();
+  }
+
+  @Override
+  public void pagesOutdated(String noteId) {
+    browsers.outdated(noteId);
+  }
+
+  /** A save publishes a schedule that has come from the storage. */
+  @Override
+  public void wasRead(String noteId) {
+    if (cron.needsSave(noteId)) {
+      saver.changed(noteId);
+    }
+  }
+}
