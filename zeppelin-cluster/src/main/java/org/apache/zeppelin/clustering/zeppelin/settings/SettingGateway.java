@@ -16,6 +16,8 @@ import org.apache.zeppelin.interpreter.InterpreterException;
 import org.apache.zeppelin.interpreter.InterpreterOption;
 import org.apache.zeppelin.interpreter.InterpreterProperty;
 import org.apache.zeppelin.interpreter.InterpreterSettingManager;
+import org.eclipse.jetty.http.BadMessageException;
+import org.eclipse.jetty.http.HttpStatus;
 
 /**
  * Commits a user's changes of interpreter settings and repositories to the cluster. A change that
@@ -40,6 +42,7 @@ final class SettingGateway {
    * Does for the whole cluster what a method of Zeppelin's setting manager does on one server.
    *
    * @return the result of that method
+   * @throws BadMessageException when the setting is incomplete, or has a refused property
    * @throws InterpreterException when the setting does not exist
    * @throws IOException when the change was not made, or not on all servers, with the reason for
    *     the user
@@ -110,10 +113,9 @@ final class SettingGateway {
       String group,
       InterpreterOption option,
       Map<String, InterpreterProperty> properties,
-      List<Dependency> dependencies)
-      throws IOException {
+      List<Dependency> dependencies) {
     if (option == null || properties == null || dependencies == null) {
-      throw new IOException(
+      throw invalid(
           "Interpreter " + name + " needs an option, properties and dependencies (empty or not)");
     }
     SettingJson json = SettingJson.of(name, group, option, properties, dependencies);
@@ -123,9 +125,14 @@ final class SettingGateway {
       faults.removeAll(PropertyCheck.faults(SettingJson.of(settings.get(name))));
     }
     if (!faults.isEmpty()) {
-      throw new IOException(String.join(" ", faults) + " Nothing was saved.");
+      throw invalid(String.join(" ", faults) + " Nothing was saved.");
     }
     return json;
+  }
+
+  /** Zeppelin would answer an {@link IOException} with status 404 or 500. */
+  private static BadMessageException invalid(String sentence) {
+    return new BadMessageException(HttpStatus.BAD_REQUEST_400, sentence);
   }
 
   private void remove(String id) throws IOException {
