@@ -543,6 +543,12 @@
       runs are not reported.</description>
   </property>
   <property>
+    <name>zeppelin.cluster.jobs.waiting.max</name>
+    <value>1000</value>
+    <description>Maximum number of started paragraphs that wait in one note. A further start is
+      refused, by REST with status 429.</description>
+  </property>
+  <property>
     <name>zeppelin.cluster.runs.timeout.ms</name>
     <value>0</value>
     <description>Time limit of a run of a whole note. The run then fails, and its paragraph is

@@ -608,6 +608,12 @@ public final class Settings {
               "Maximum number of undelivered runs in the memory of a server. Further runs"
                   + " are not reported.");
 
+  public static final Setting<Integer> JOBS_WAITING_MAX =
+      RUNS.same("zeppelin.cluster.jobs.waiting.max", Types.count(1), "1000")
+          .text(
+              "Maximum number of started paragraphs that wait in one note. A further start is"
+                  + " refused, by REST with status 429.");
+
   public static final Setting<Long> RUNS_TIMEOUT_MS =
       RUNS.same("zeppelin.cluster.runs.timeout.ms", Types.millis(0), "0")
           .text(

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -44,6 +45,10 @@ public final class JobList {
 
   private final String origin;
   private final List<JobLife> jobs = new ArrayList<>();
+
+  /** The first job of each paragraph, by its target, in the order of the list. */
+  private final Map<String, JobLife> shown = new LinkedHashMap<>();
+
   private final Set<JobLife> stored = new HashSet<>();
   private final Map<JobLife, RunCode> steps = new HashMap<>();
   private final Map<String, RunCode> runs = new LinkedHashMap<>();
@@ -65,6 +70,7 @@ public final class JobList {
       Preconditions.checkArgument(job.isComplete(), "Incomplete record of a job");
       jobs.add(JobLife.inherited(job));
     }
+    findShown();
     stored.addAll(jobs);
     inheritedRuns = Map.copyOf(saved.runs);
     runs.putAll(inheritedRuns);
@@ -104,12 +110,29 @@ public final class JobList {
   }
 
   private void insert(JobLife job) {
-    List<JobLife> later = new ArrayList<>(jobs);
+    if (!job.isContinued()) {
+      jobs.add(job);
+      shown.putIfAbsent(job.record().target(), job);
+      return;
+    }
     // A continued job was sent before those that still wait.
-    later.removeIf(other -> !job.isContinued() || !other.isIn(Phase.INHERITED, Phase.WAITING));
+    Set<JobLife> later = new LinkedHashSet<>(jobs);
+    later.removeIf(other -> !other.isIn(Phase.INHERITED, Phase.WAITING));
     jobs.removeAll(later);
     jobs.add(job);
     jobs.addAll(later);
+    findShown();
+  }
+
+  private void findShown() {
+    shown.clear();
+    jobs.forEach(job -> shown.putIfAbsent(job.record().target(), job));
+  }
+
+  /** True if more than this number of jobs have not had their turn. */
+  public synchronized boolean hasMoreWaiting(int number) {
+    return jobs.size() > number
+        && jobs.stream().filter(job -> job.isIn(Phase.INHERITED, Phase.QUEUED)).count() > number;
   }
 
   /** Takes a job that may enter its queue. */
@@ -119,27 +142,24 @@ public final class JobList {
     return job.isEmpty() || job.get().admit() ? job : take();
   }
 
+  /** A paragraph has one status and one result, so it has one job at a time. */
   synchronized Optional<JobLife> next() {
-    for (int i = 0; i < jobs.size(); i++) {
-      JobLife job = jobs.get(i);
+    for (JobLife job : shown.values()) {
       if (job.phase() == Phase.WAITING
-          && jobs.subList(0, i).stream().noneMatch(earlier -> holdsUp(earlier, job))) {
+          && jobs.stream()
+              .takeWhile(other -> !other.equals(job))
+              .noneMatch(earlier -> holdsUp(earlier, job))) {
         return Optional.of(job);
       }
     }
     return Optional.empty();
   }
 
-  /**
-   * A paragraph has one status and one result, so it has one job at a time. The jobs of a session
-   * keep their order, also if they do not share its queue.
-   */
+  /** The jobs of a session keep their order, also if they do not share its queue. */
   private static boolean holdsUp(JobLife earlier, JobLife job) {
     JobRecord first = earlier.record();
     JobRecord second = job.record();
-    if (first.target().equals(second.target())) {
-      return true;
-    }
+
     if (second.isOfCall(first) || (second.follows(first) && first.kind() == JobRecord.Kind.CONF)) {
       return earlier.phase() != Phase.ENDED;
     }
@@ -199,6 +219,9 @@ public final class JobList {
   public synchronized void remove(JobLife job) {
     end(job);
     jobs.remove(job);
+    if (isShown(job)) {
+      findShown();
+    }
   }
 
   public synchronized List<JobLife> all() {
@@ -207,10 +230,7 @@ public final class JobList {
 
   /** True unless an earlier job has the same paragraph. */
   public synchronized boolean isShown(JobLife job) {
-    return jobs.stream()
-        .filter(other -> other.record().target().equals(job.record().target()))
-        .findFirst()
-        .equals(Optional.of(job));
+    return job.equals(shown.get(job.record().target()));
   }
 
   /** Later jobs get the values that code, unlike a user, has given to the forms of the note. */

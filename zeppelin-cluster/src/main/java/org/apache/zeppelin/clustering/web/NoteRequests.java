@@ -112,6 +112,15 @@ public final class NoteRequests {
     return runs && sessionId(path).isEmpty();
   }
 
+  /** Returns whether the call starts one paragraph. */
+  public static boolean startsParagraph(String method, String path) {
+    String[] parts = parts(path);
+    return method.equals("POST")
+        && parts.length == 4
+        && parts[0].equals(NOTEBOOK)
+        && (parts[1].equals("run") || parts[1].equals("job"));
+  }
+
   /** Returns whether the call stops all paragraphs of a note. */
   public static boolean stopsRun(String method, String path) {
     return method.equals("DELETE") && isJob(path);

@@ -3,14 +3,18 @@ package org.apache.zeppelin.clustering.zeppelin;
 
 import java.io.IOException;
 import java.util.Optional;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.jobs.JobList;
 import org.apache.zeppelin.clustering.notes.saves.LoadedNote;
 import org.apache.zeppelin.clustering.notes.saves.NoteSaver;
+import org.apache.zeppelin.clustering.notes.saves.RefusalException;
 import org.apache.zeppelin.clustering.notes.saves.RequestContexts;
 import org.apache.zeppelin.clustering.zeppelin.browsers.Browsers;
 import org.apache.zeppelin.clustering.zeppelin.cron.ScheduledNotes;
 import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinNote;
 import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinNotes;
+import org.apache.zeppelin.clustering.zeppelin.release.StoredJobs;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
 
 /** Gives the requests of users their notes, and passes on what they have read or missed. */
@@ -38,6 +42,15 @@ final class MemberRequests implements RequestContexts.Server {
   @Override
   public Optional<LoadedNote> loaded(String noteId) throws IOException {
     return localNotes.inMemory(noteId).map(ZeppelinNote::new);
+  }
+
+  @Override
+  public void admitStarts(String noteId, int count) throws IOException {
+    int limit = services.settings().config().get(Settings.JOBS_WAITING_MAX);
+    Optional<JobList> jobs = localNotes.inMemory(noteId).flatMap(StoredJobs::of);
+    if (count > limit || (jobs.isPresent() && jobs.get().hasMoreWaiting(limit - count))) {
+      throw RefusalException.tooManyStarts(limit);
+    }
   }
 
   @Override

@@ -165,6 +165,7 @@ final class ParagraphRuns implements ClusterRuns {
     }
     called.removeIf(each -> each.getId().equals(caller));
     if (!called.isEmpty()) {
+      member.get().contexts().admitStarts(noteId, called.size());
       jobs.call(called);
     }
     return true;

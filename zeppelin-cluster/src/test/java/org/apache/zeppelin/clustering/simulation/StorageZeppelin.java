@@ -224,6 +224,11 @@ final class StorageZeppelin extends FollowingNotes implements RequestContexts.Se
   }
 
   @Override
+  public void admitStarts(String noteId, int count) {
+    // Simulated users start only a few jobs.
+  }
+
+  @Override
   public boolean hasSession() {
     return server.servers.session().isPresent();
   }

@@ -108,7 +108,7 @@ public class NoteGatewayTest {
 
     present.getParagraph(0).setText("present");
     notes.reloads("note");
-    verify(request).refuse(argThat(RefusalException::isConflict));
+    verify(request).refuse(argThat(it -> it.reason() == RefusalException.Reason.CONFLICT));
   }
 
   @Test

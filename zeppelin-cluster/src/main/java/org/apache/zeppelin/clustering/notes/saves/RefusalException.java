@@ -2,37 +2,56 @@
 package org.apache.zeppelin.clustering.notes.saves;
 
 import java.io.IOException;
+import org.apache.zeppelin.clustering.config.Settings;
 
-/** The owner has kept a note that a request would have replaced. A page must not repeat it. */
+/** The owner has refused a request, and has kept its note as it was. A page must not repeat it. */
 public final class RefusalException extends IOException {
 
   private static final long serialVersionUID = 1L;
 
-  private final boolean conflict;
+  /** Decides the status of a REST call. */
+  public enum Reason {
+    /** Other work on the note is in the way. */
+    CONFLICT,
+    TOO_MANY_STARTS,
+    FAILURE
+  }
 
-  private RefusalException(String sentence, boolean conflict) {
+  private final Reason reason;
+
+  private RefusalException(String sentence, Reason reason) {
     super(sentence);
-    this.conflict = conflict;
+    this.reason = reason;
   }
 
   public static RefusalException restoreDuringRun() {
     return new RefusalException(
-        "The revision was not restored: the note is running. Wait, or cancel the run", true);
+        "The revision was not restored: the note is running. Wait, or cancel the run",
+        Reason.CONFLICT);
   }
 
   public static RefusalException reloadDuringUse() {
     return new RefusalException(
         "The note was not reloaded: it is in use, and its next save overwrites the changed file",
-        true);
+        Reason.CONFLICT);
   }
 
   public static RefusalException unreadable() {
     return new RefusalException(
-        "The note was not reloaded: its file is damaged or cannot be read", false);
+        "The note was not reloaded: its file is damaged or cannot be read", Reason.FAILURE);
   }
 
-  /** True if the reason is other work on the note, and no failure. */
-  public boolean isConflict() {
-    return conflict;
+  public static RefusalException tooManyStarts(int limit) {
+    return new RefusalException(
+        "Nothing was started: at most "
+            + limit
+            + " starts can wait in a note ("
+            + Settings.JOBS_WAITING_MAX.key()
+            + "). Try again later, or cancel waiting paragraphs",
+        Reason.TOO_MANY_STARTS);
+  }
+
+  public Reason reason() {
+    return reason;
   }
 }

@@ -30,6 +30,9 @@ public final class RequestContexts {
 
     boolean hasSession();
 
+    /** See {@link RequestContexts#admitStarts}. */
+    void admitStarts(String noteId, int count) throws IOException;
+
     /** Called at the end of a request that has read or reloaded the note. */
     void wasRead(String noteId);
 
@@ -42,6 +45,16 @@ public final class RequestContexts {
     this.notes = notes;
     this.saver = saver;
     this.server = server;
+  }
+
+  /**
+   * Call this before a request that starts paragraphs changes anything. Reserves nothing, so
+   * requests at the same moment can pass the limit together.
+   *
+   * @throws RefusalException if too many jobs would wait in the note
+   */
+  public void admitStarts(String noteId, int count) throws IOException {
+    server.admitStarts(noteId, count);
   }
 
   /** Begins the request of the calling thread. {@link #end} must follow. */

@@ -233,6 +233,9 @@ public final class MessageRouter {
         return Optional.empty();
       }
       RequestContext request = contexts.current();
+      if (operation.name().equals("RUN_PARAGRAPH") && noteId != null) {
+        contexts.admitStarts(noteId, 1);
+      }
       request.admit(
           new Requester(
               noteId, operation.change(), message.sender.getPrincipal(), message.sender::getRoles));

@@ -221,6 +221,9 @@ public final class RestGateway implements ClusterRest {
       if (NoteRequests.awaitsParagraph(call.method(), call.path())) {
         request.afterSave(RequestContext.AfterSave.RUNS);
       }
+      if (NoteRequests.startsParagraph(call.method(), call.path())) {
+        present.get().admitStarts(noteId.get(), 1);
+      }
       if (NoteRequests.stopsRun(call.method(), call.path())) {
         // Zeppelin aborts only paragraphs, and would miss a run between two of them.
         runs.get().cancelIf(noteId.get(), any -> true);
@@ -347,9 +350,14 @@ public final class RestGateway implements ClusterRest {
   }
 
   private static Answer refused(RefusalException e) {
-    return e.isConflict()
-        ? answer(409, "CONFLICT", e.getMessage())
-        : answer(500, "INTERNAL_SERVER_ERROR", e.getMessage());
+    switch (e.reason()) {
+      case CONFLICT:
+        return answer(409, "CONFLICT", e.getMessage());
+      case TOO_MANY_STARTS:
+        return answer(429, "TOO_MANY_REQUESTS", e.getMessage());
+      default:
+        return answer(500, "INTERNAL_SERVER_ERROR", e.getMessage());
+    }
   }
 
   private static Answer unavailable(Exception e) {
