@@ -44,6 +44,8 @@ import org.junit.rules.TemporaryFolder;
  * <p>Four copies of the note run at the same time, one for each way to start a run. Each fault
  * happens during another paragraph. Each copy is open in a page on each server. The test lists all
  * differences.
+ *
+ * <p>A second test lets {@link Pipelines} meet the same faults, and needs no engines.
  */
 public class DisturbedRunsIT {
   private static final int SERVERS = 3;
@@ -85,8 +87,7 @@ public class DisturbedRunsIT {
 
   private RealCluster ann;
 
-  @BeforeClass
-  public static void needsEngines() {
+  private static void needsEngines() {
     Path interpreters = Path.of(System.getProperty("cluster.zeppelin", ""), "interpreter");
     assumeTrue(
         "needs -Dcluster.zeppelin=DIR with the interpreters spark and python, and SPARK_HOME",
@@ -110,7 +111,8 @@ public class DisturbedRunsIT {
 
   @Test
   public void eachWayGivesTheResultsAndLinesOfAPlainServer() throws Exception {
-    plain = runOnPlainServer();
+    needsEngines();
+plain = runOnPlainServer();
     try {
       startRuns();
       int number = 2;
@@ -133,7 +135,48 @@ public class DisturbedRunsIT {
     assertTrue(String.join("\n", differences), differences.isEmpty());
   }
 
-  /** One run suffices: the way changes neither the texts nor the forms of the note. */
+  @Test
+public void zeppelinsClientGetsTheResultOfItsOwnCall() throws Exception {
+ String program = CompanyLogin.program("nginx");
+ assumeTrue("machines need root", RealCluster.hasMachines());
+ Path shiro = folder.newFile().toPath();
+ Logins.writeShared(shiro);
+ ann = Launcher.USUAL.onMachines(folder.newFolder().toPath(), SERVERS, "--shiro", shiro.toString());
+ ann = ann.as(SERVERS, "ann", "spring");
+ Pipelines pipelines = new Pipelines(ann);
+ try (Balancer nginx = Balancer.nginx(program, ann, SERVERS, folder.newFolder().toPath())) {
+  try {
+   pipelines.start(nginx.url(), SERVERS);
+   pipelines.awaitMore(SERVERS);
+   for (int server = 1; server <= SERVERS; server++) { disturb(pipelines, Fault.DRAIN, server); }
+   assertEquals("failures in drains", List.of(), pipelines.failed);
+   // For each of the three methods.
+   int share = Integer.getInteger("trial.calls", 30) / 3;
+   for (int turn = 0; turn < 2 || (pipelines.fewest() < share && pipelines.wrong.isEmpty()); turn++) {
+    String note = pipelines.notes.get(Math.floorMod(-1 - turn, pipelines.notes.size()));
+    String owner = ann.await("an owner", () -> ann.owner(1, note), id -> !id.isEmpty());
+    disturb(pipelines, turn % 2 == 0 ? Fault.KILL : Fault.PAUSE, ann.numberOf(1, owner));
+   }
+  } finally { pipelines.stop(); report(pipelines.toString()); }
+ }
+ assertEquals(List.of(), pipelines.wrong);
+}
+
+/** The fault lasts until the victim has lost its notes. */
+private void disturb(Pipelines pipelines, Fault fault, int victim) throws Exception {
+ String id = text(ann.server(victim, victim), "id");
+ String drain = "/cluster/servers/" + id + "/drain";
+ report(fault + " of " + ann.server(victim, victim));
+ if (fault == Fault.DRAIN) { ann.post(victim, drain, Map.of("processes", "stay")); }
+ else { ann.script(fault == Fault.KILL ? "kill" : "pause", String.valueOf(victim)); }
+ ann.await("no notes on " + id, () -> ann.get(next(victim), "/cluster/notes").toString(), notes -> !notes.contains(id));
+ if (fault == Fault.DRAIN) { ann.delete(victim, drain); }
+ else { ann.script(fault == Fault.KILL ? "start" : "resume", String.valueOf(victim)); }
+ ann.awaitOnline(SERVERS);
+ pipelines.awaitMore(SERVERS);
+}
+
+/** One run suffices: the way changes neither the texts nor the forms of the note. */
   private JsonArray runOnPlainServer() throws Exception {
     Path shiro = folder.newFile().toPath();
     Logins.write(shiro);

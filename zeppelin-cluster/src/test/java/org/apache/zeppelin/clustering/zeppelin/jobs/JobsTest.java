@@ -332,6 +332,25 @@ public class JobsTest {
   }
 
   @Test
+public void aConflictOfTheStartHoldsOnTheNextOwner() throws Exception {
+ note.getParagraph("p").setConfig(Map.of("clusterConflict", "7.1mjtapj.6no64c"));
+ start("ann", "p", "x=1\nx=2", null);
+ note.getParagraph("p").setConfig(Map.of());
+ changeOwner(true);
+ assertTrue(runAll().contains("two versions"));
+ assertEquals(List.of(), executed);
+}
+
+@Test
+public void anErrorOnTheWayToTheQueueEndsOnlyThatJob() throws Exception {
+ when(server.enter(any(), any())).thenThrow(new OutOfMemoryError("planted")).thenReturn(() -> {});
+ start("ann", "p", "first", null);
+ start("ann", "q", "second", null);
+ assertTrue(runAll().contains("planted"));
+ assertEquals(List.of("ann second"), executed);
+}
+
+@Test
   public void jobsHaveTheCodeUserAndValuesOfTheirStartOnAnyOwner() throws Throwable {
     for (boolean moves : List.of(false, true)) {
       executed.clear();
