@@ -32,7 +32,6 @@ import org.apache.zeppelin.clustering.real.GatedNote.Gate;
 import org.apache.zeppelin.clustering.real.ZeppelinClient.Question;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.junit.After;
-import org.junit.BeforeClass;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
@@ -112,7 +111,7 @@ public class DisturbedRunsIT {
   @Test
   public void eachWayGivesTheResultsAndLinesOfAPlainServer() throws Exception {
     needsEngines();
-plain = runOnPlainServer();
+    plain = runOnPlainServer();
     try {
       startRuns();
       int number = 2;
@@ -136,47 +135,65 @@ plain = runOnPlainServer();
   }
 
   @Test
-public void zeppelinsClientGetsTheResultOfItsOwnCall() throws Exception {
- String program = CompanyLogin.program("nginx");
- assumeTrue("machines need root", RealCluster.hasMachines());
- Path shiro = folder.newFile().toPath();
- Logins.writeShared(shiro);
- ann = Launcher.USUAL.onMachines(folder.newFolder().toPath(), SERVERS, "--shiro", shiro.toString());
- ann = ann.as(SERVERS, "ann", "spring");
- Pipelines pipelines = new Pipelines(ann);
- try (Balancer nginx = Balancer.nginx(program, ann, SERVERS, folder.newFolder().toPath())) {
-  try {
-   pipelines.start(nginx.url(), SERVERS);
-   pipelines.awaitMore(SERVERS);
-   for (int server = 1; server <= SERVERS; server++) { disturb(pipelines, Fault.DRAIN, server); }
-   assertEquals("failures in drains", List.of(), pipelines.failed);
-   // For each of the three methods.
-   int share = Integer.getInteger("trial.calls", 30) / 3;
-   for (int turn = 0; turn < 2 || (pipelines.fewest() < share && pipelines.wrong.isEmpty()); turn++) {
-    String note = pipelines.notes.get(Math.floorMod(-1 - turn, pipelines.notes.size()));
-    String owner = ann.await("an owner", () -> ann.owner(1, note), id -> !id.isEmpty());
-    disturb(pipelines, turn % 2 == 0 ? Fault.KILL : Fault.PAUSE, ann.numberOf(1, owner));
-   }
-  } finally { pipelines.stop(); report(pipelines.toString()); }
- }
- assertEquals(List.of(), pipelines.wrong);
-}
+  public void zeppelinsClientGetsTheResultOfItsOwnCall() throws Exception {
+    String program = CompanyLogin.program("nginx");
+    assumeTrue("machines need root", RealCluster.hasMachines());
+    Path shiro = folder.newFile().toPath();
+    Logins.writeShared(shiro);
+    ann =
+        Launcher.USUAL.onMachines(
+            folder.newFolder().toPath(), SERVERS, "--shiro", shiro.toString());
+    ann = ann.as(SERVERS, "ann", "spring");
+    Pipelines pipelines = new Pipelines(ann);
+    try (Balancer nginx = Balancer.nginx(program, ann, SERVERS, folder.newFolder().toPath())) {
+      try {
+        pipelines.start(nginx.url(), SERVERS);
+        pipelines.awaitMore(SERVERS);
+        for (int server = 1; server <= SERVERS; server++) {
+          disturb(pipelines, Fault.DRAIN, server);
+        }
+        assertEquals("failures in drains", List.of(), pipelines.failed);
+        // For each of the three methods.
+        int share = Integer.getInteger("trial.calls", 30) / 3;
+        for (int turn = 0;
+            turn < 2 || (pipelines.fewest() < share && pipelines.wrong.isEmpty());
+            turn++) {
+          String note = pipelines.notes.get(Math.floorMod(-1 - turn, pipelines.notes.size()));
+          String owner = ann.await("an owner", () -> ann.owner(1, note), id -> !id.isEmpty());
+          disturb(pipelines, turn % 2 == 0 ? Fault.KILL : Fault.PAUSE, ann.numberOf(1, owner));
+        }
+      } finally {
+        pipelines.stop();
+        report(pipelines.toString());
+      }
+    }
+    assertEquals(List.of(), pipelines.wrong);
+  }
 
-/** The fault lasts until the victim has lost its notes. */
-private void disturb(Pipelines pipelines, Fault fault, int victim) throws Exception {
- String id = text(ann.server(victim, victim), "id");
- String drain = "/cluster/servers/" + id + "/drain";
- report(fault + " of " + ann.server(victim, victim));
- if (fault == Fault.DRAIN) { ann.post(victim, drain, Map.of("processes", "stay")); }
- else { ann.script(fault == Fault.KILL ? "kill" : "pause", String.valueOf(victim)); }
- ann.await("no notes on " + id, () -> ann.get(next(victim), "/cluster/notes").toString(), notes -> !notes.contains(id));
- if (fault == Fault.DRAIN) { ann.delete(victim, drain); }
- else { ann.script(fault == Fault.KILL ? "start" : "resume", String.valueOf(victim)); }
- ann.awaitOnline(SERVERS);
- pipelines.awaitMore(SERVERS);
-}
+  /** The fault lasts until the victim has lost its notes. */
+  private void disturb(Pipelines pipelines, Fault fault, int victim) throws Exception {
+    String id = text(ann.server(victim, victim), "id");
+    String drain = "/cluster/servers/" + id + "/drain";
+    report(fault + " of " + ann.server(victim, victim));
+    if (fault == Fault.DRAIN) {
+      ann.post(victim, drain, Map.of("processes", "stay"));
+    } else {
+      ann.script(fault == Fault.KILL ? "kill" : "pause", String.valueOf(victim));
+    }
+    ann.await(
+        "no notes on " + id,
+        () -> ann.get(next(victim), "/cluster/notes").toString(),
+        notes -> !notes.contains(id));
+    if (fault == Fault.DRAIN) {
+      ann.delete(victim, drain);
+    } else {
+      ann.script(fault == Fault.KILL ? "start" : "resume", String.valueOf(victim));
+    }
+    ann.awaitOnline(SERVERS);
+    pipelines.awaitMore(SERVERS);
+  }
 
-/** One run suffices: the way changes neither the texts nor the forms of the note. */
+  /** One run suffices: the way changes neither the texts nor the forms of the note. */
   private JsonArray runOnPlainServer() throws Exception {
     Path shiro = folder.newFile().toPath();
     Logins.write(shiro);

@@ -13,7 +13,7 @@ import org.junit.runners.Suite.SuiteClasses;
   StatusCases.class,
   BadLuckCases.class,
   JobCases.class,
-PipelineCases.class,
+  PipelineCases.class,
   CancelledJobsCases.class,
   ReturningNoteCases.class,
   LiveOutputCases.class,
@@ -25,5 +25,7 @@ public class StoppedServersIT {
   /** The limit is not Zeppelin's default, so that a case can tell them apart. */
   @ClassRule
   public static final SharedServers SHARED =
-      new SharedServers("zeppelin.interpreter.output.limit=" + LiveOutputCases.LIMIT_BYTES, "zeppelin.jobmanager.enable=true");
+      new SharedServers(
+          "zeppelin.interpreter.output.limit=" + LiveOutputCases.LIMIT_BYTES,
+          "zeppelin.jobmanager.enable=true");
 }

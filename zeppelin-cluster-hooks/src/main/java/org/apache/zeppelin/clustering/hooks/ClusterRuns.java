@@ -82,6 +82,9 @@ public interface ClusterRuns {
       String session,
       AuthenticationInfo user);
 
+  /** Returns what the REST API must show in place of a note or a paragraph. */
+  Object answer(Object noteOrParagraph);
+
   /** Lets a request for the progress name the job, because clones share the paragraph's id. */
   void asksProgress(InterpreterContext context);
 

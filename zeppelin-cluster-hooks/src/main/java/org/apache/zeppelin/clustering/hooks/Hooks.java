@@ -472,6 +472,21 @@ public final class Hooks {
             .method("runAll", SUBJECT, "boolean", "boolean", "java.util.Map")
             .advice("NotebookHooks$RunAll"));
     hooks.add(
+        Hook.forPurpose("answer from the records of jobs (notes and paragraphs)")
+            .in("server.JsonResponse")
+            .method("toString", new String[0])
+            .advice("NotebookHooks$RestBody"));
+    hooks.add(
+        Hook.forPurpose("answer from the records of jobs (status)")
+            .in("rest.message.ParagraphJobStatus")
+            .method(Hook.CONSTRUCTOR, "org.apache.zeppelin.notebook.Paragraph")
+            .advice("NotebookHooks$JobStatus"));
+    hooks.add(
+        Hook.forPurpose("show the run of a personalised note")
+            .in("notebook.Note")
+            .method("getUserNote", STRING)
+            .advice("NotebookHooks$UserNote"));
+    hooks.add(
         Hook.forPurpose("run a whole note as state of the cluster (browser)")
             .in("service.NotebookService")
             .method("runAllParagraphs", STRING, "java.util.List", CONTEXT, CALLBACK)

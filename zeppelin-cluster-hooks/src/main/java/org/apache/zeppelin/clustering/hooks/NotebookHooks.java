@@ -248,6 +248,36 @@ final class NotebookHooks {
     }
   }
 
+  static final class RestBody {
+    @Advice.OnMethodEnter
+    static void enter(@Advice.FieldValue(value = "body", readOnly = false) Object body) {
+      Cluster cluster = ClusterHooks.cluster();
+      if (cluster != null && (body instanceof Note || body instanceof Paragraph)) {
+        body = cluster.runs().answer(body);
+      }
+    }
+  }
+
+  static final class JobStatus {
+    @Advice.OnMethodEnter
+    static void enter(@Advice.Argument(value = 0, readOnly = false) Paragraph paragraph) {
+      Cluster cluster = ClusterHooks.cluster();
+      if (cluster != null) {
+        paragraph = (Paragraph) cluster.runs().answer(paragraph);
+      }
+    }
+  }
+
+  /** Zeppelin's copy of a personalised note for one user is never running. */
+  static final class UserNote {
+    @Advice.OnMethodExit
+    static void exit(@Advice.This Note note, @Advice.Return Note own) {
+      if (ClusterHooks.cluster() != null && note.isRunning()) {
+        own.getInfo().put("isRunning", true);
+      }
+    }
+  }
+
   static final class RunAll {
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static boolean enter(

@@ -4,16 +4,31 @@ package org.apache.zeppelin.clustering.jobs;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 
 /** What a user has started. Immutable. The names of the fields are stored as JSON. */
 public final class Code {
+
+  /** The keys in the config of a paragraph that decide whether its code runs. */
+  public static final Set<String> SWITCHES = Set.of("enabled", "checkEmpty", "clusterConflict");
 
   private final String text;
   private final Map<String, Object> values;
   private final Map<String, Object> noteValues;
 
+  // Only a method that has just copied this object sets the following fields.
+
   /** The angular variables that the text names; null if there are none. */
-  private final Map<String, String> variables;
+  private Map<String, String> variables;
+
+  /** The interpreter group of these variables; null in records of 0.3.0. */
+  private String variablesGroup;
+
+  /** Both are null in records of 0.3.0, for which the present ones apply. */
+  private String defaultInterpreter;
+
+  private Map<String, Object> switches;
 
   /**
    * @param text null for a paragraph that never had one
@@ -21,18 +36,43 @@ public final class Code {
    * @param noteValues of the note's forms
    */
   public Code(String text, Map<String, Object> values, Map<String, Object> noteValues) {
-    this(text, values, noteValues, Map.of());
-  }
-
-  private Code(
-      String text,
-      Map<String, Object> values,
-      Map<String, Object> noteValues,
-      Map<String, String> variables) {
     this.text = text;
     this.values = copy(values);
     this.noteValues = copy(noteValues);
-    this.variables = variables.isEmpty() ? null : new LinkedHashMap<>(variables);
+  }
+
+  private Code(Code other, Map<String, Object> values) {
+    this(other.text, values, other.noteValues);
+    variables = other.variables;
+    variablesGroup = other.variablesGroup;
+    defaultInterpreter = other.defaultInterpreter;
+    switches = other.switches;
+  }
+
+  /**
+   * @param interpreter the default interpreter of the note
+   * @param config of the paragraph
+   */
+  public Code withSettings(String interpreter, Map<String, Object> config) {
+    Code changed = new Code(this, values);
+    changed.defaultInterpreter = interpreter;
+    changed.switches = copy(config);
+    changed.switches.keySet().retainAll(SWITCHES);
+    return changed;
+  }
+
+  public Optional<String> defaultInterpreter() {
+    return Optional.ofNullable(defaultInterpreter);
+  }
+
+  /** The present config of the paragraph, with the {@link #SWITCHES} of the start. */
+  public Map<String, Object> config(Map<String, Object> present) {
+    Map<String, Object> config = copy(present);
+    if (switches != null) {
+      config.keySet().removeAll(SWITCHES);
+      config.putAll(switches);
+    }
+    return config;
   }
 
   private static Map<String, Object> copy(Map<String, Object> map) {
@@ -57,7 +97,7 @@ public final class Code {
 
   /** As in Zeppelin, a request without values keeps those of the paragraph. */
   public Code withValues(Map<String, Object> given) {
-    return given == null || given.isEmpty() ? this : new Code(text, given, noteValues, variables());
+    return given == null || given.isEmpty() ? this : new Code(this, given);
   }
 
   /** The angular variables that replace forms of the same name. Returns a new map. */
@@ -65,19 +105,26 @@ public final class Code {
     return new LinkedHashMap<>(variables == null ? Map.of() : variables);
   }
 
-  public Code withVariables(Map<String, String> bound) {
-    return new Code(text, values, noteValues, bound);
+  public Code withVariables(String group, Map<String, String> bound) {
+    Code changed = new Code(this, values);
+    changed.variables = bound.isEmpty() ? null : new LinkedHashMap<>(bound);
+    changed.variablesGroup = bound.isEmpty() ? null : group;
+    return changed;
+  }
+
+  boolean hasVariablesOf(String group) {
+    return group.equals(variablesGroup);
   }
 
   /** Changes a variable that the code has. Null removes it. */
   Code withVariable(String name, String value) {
     Map<String, String> changed = variables();
     changed.computeIfPresent(name, (any, former) -> value);
-    return withVariables(changed);
+    return withVariables(variablesGroup, changed);
   }
 
   Code withNoteValues(Map<String, Object> set) {
-    Code changed = withVariables(variables());
+    Code changed = new Code(this, values);
     changed.noteValues.putAll(set);
     return changed;
   }

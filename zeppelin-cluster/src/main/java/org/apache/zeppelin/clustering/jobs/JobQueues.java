@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.jobs;
 
+import com.google.common.collect.MapMaker;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -28,6 +29,9 @@ public final class JobQueues {
   private final Executor threads = DaemonThreads.pool("cluster-job");
   private final Map<JobLife, JobRunner> runners = new LinkedHashMap<>();
 
+  /** The latest run of each note, while it is in memory. */
+  private final Map<String, RunCode> runs = new MapMaker().weakValues().makeMap();
+
   /** By group and session. None is empty. */
   private final Map<List<String>, Deque<JobRunner>> queues = new HashMap<>();
 
@@ -46,6 +50,11 @@ public final class JobQueues {
   /** Call this before the job is started. */
   public synchronized void add(JobRunner job) {
     runners.put(job.life(), job);
+  }
+
+  /** Lets {@link #variableSet} reach the steps of a run that have no job yet. */
+  public void addRun(String noteId, RunCode run) {
+    runs.put(noteId, run);
   }
 
   synchronized void remove(JobRunner job) {
@@ -178,6 +187,16 @@ public final class JobQueues {
    */
   public void variableSet(
       String group, String noteId, Predicate<String> paragraphs, String name, String value) {
+    RunCode run = noteId == null ? null : runs.get(noteId);
+    if (run != null) {
+      for (String paragraphId : run.paragraphIds()) {
+        if (paragraphs.test(paragraphId)) {
+          run.change(
+              paragraphId,
+              code -> code.hasVariablesOf(group) ? code.withVariable(name, value) : code);
+        }
+      }
+    }
     for (JobRunner job : all()) {
       JobRecord record = job.record();
       if (group.equals(record.group())

@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.jobs;
 
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * What a note stores for its run: the code that is still to be executed, and the cancels and
@@ -25,6 +28,37 @@ public final class RunCode {
 
   /** By paragraph, from the last job that was sent. The entry of the run covers earlier ones. */
   private final Map<String, Outcome> outcomes = new LinkedHashMap<>();
+
+  /** See {@link #lend}. */
+  private final transient Map<String, Supplier<Map<String, Object>>> lent = new HashMap<>();
+
+  /**
+   * Call this before a paragraph shows the form values of the run.
+   *
+   * @param own returns the values that a save must have instead
+   */
+  public synchronized void lend(String paragraphId, Supplier<Map<String, Object>> own) {
+    lent.put(paragraphId, own);
+  }
+
+  /** Call this when the paragraph has its own values again. */
+  public synchronized void giveBack(String paragraphId) {
+    lent.remove(paragraphId);
+  }
+
+  public synchronized Map<String, Supplier<Map<String, Object>>> lent() {
+    return Map.copyOf(lent);
+  }
+
+  /** The paragraphs that the run has not executed, as far as this owner knows. */
+  public synchronized List<String> paragraphIds() {
+    return List.copyOf(byParagraph.keySet());
+  }
+
+  /** The change must not block. */
+  public synchronized void change(String paragraphId, UnaryOperator<Code> change) {
+    byParagraph.computeIfPresent(paragraphId, (id, code) -> change.apply(code));
+  }
 
   /** Keeps the code that the paragraph has here already. */
   public synchronized void add(String paragraphId, Code code) {

@@ -56,6 +56,11 @@ public interface LocalNotes {
   /** True while nothing in the note runs or waits to run. */
   boolean idle(String noteId);
 
+  /** Like {@link #idle}, but also true for a run that this server has left to the next owner. */
+  default boolean canLeave(String noteId) {
+    return idle(noteId);
+  }
+
   /**
    * True while no browser shows the note on this server, nothing in it runs, and the storage has
    * all of its content.

@@ -168,13 +168,13 @@ public final class NoteMoves {
   }
 
   private boolean giveAway(String noteId, boolean all) {
-    if (!all && !notes.idle(noteId)) {
+    if (!all && !notes.canLeave(noteId)) {
       return false;
     }
     boolean still = uses.close(noteId, handlingMillis);
     try {
       // The last request may have started a run.
-      boolean idle = still && notes.idle(noteId);
+      boolean idle = still && notes.canLeave(noteId);
       if (!idle && !all) {
         return false;
       }

@@ -36,11 +36,14 @@ public interface LocalRun {
   /** Shows an error as the result of the paragraph. */
   void report(String paragraphId, String error);
 
+  /** Lets the saved note show the outcome of the run, before that is committed. */
+  void conclude(Run ended, RunDriver control);
+
   /** Stops the processes that belong only to this run. */
   void stopProcesses();
 
   /**
-   * Shows the note as not running.
+   * Shows the note as not running, if the run has ended.
    *
    * @param ended false if another server may continue the run
    */

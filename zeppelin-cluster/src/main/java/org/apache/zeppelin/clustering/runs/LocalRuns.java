@@ -14,6 +14,9 @@ public interface LocalRuns {
   /** True while this server, and no other, may change the note. */
   boolean owns(String noteId);
 
+  /** Lets a note of this server show a run that has ended without a driver here. Blocks. */
+  void show(String noteId) throws IOException;
+
   /** Returns the parameters of {@link Runs#start} as a text that may be written to the log. */
   String seal(Map<String, Object> parameters) throws IOException;
 

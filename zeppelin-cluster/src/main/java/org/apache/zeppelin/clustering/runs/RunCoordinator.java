@@ -67,6 +67,9 @@ public final class RunCoordinator implements Runs, MetadataListener, AutoCloseab
   private static final long SWEEP_MILLIS = 60_000;
   private static final long END_CHECK_MILLIS = 100;
 
+  /** While no server can open the note, no user can change it either. */
+  private static final int TAKEN_CHECKS = 100;
+
   /** As many as Zeppelin has for runs that no caller waits for. */
   private static final int BACKGROUND_THREADS = 50;
 
@@ -153,6 +156,8 @@ public final class RunCoordinator implements Runs, MetadataListener, AutoCloseab
     if (key.startsWith(RunEntries.STATE)
         && (before.isEmpty() || after.filter(RunEntries::cancelled).isPresent())) {
       check(key.substring(RunEntries.STATE.length()), 0);
+    } else if (key.startsWith(RunEntries.STATE) && after.isEmpty()) {
+      takeovers.wake(key.substring(RunEntries.STATE.length()));
     }
   }
 
@@ -278,6 +283,9 @@ public final class RunCoordinator implements Runs, MetadataListener, AutoCloseab
       check(noteId, 0);
     } else {
       LOGGER.info("Run left to the next owner run={} note={}", run.id(), noteId);
+      if (entries.present(noteId).isEmpty()) {
+        takeovers.wake(noteId);
+      }
     }
     return ended;
   }
@@ -427,20 +435,23 @@ public final class RunCoordinator implements Runs, MetadataListener, AutoCloseab
         && driven.putIfAbsent(noteId, new CompletableFuture<>()) == null;
   }
 
+  /** Gives the run of the note a driver here, or lets the note show that it has no run. */
   private boolean takeOver(String noteId) throws IOException {
-    if (!resumed.remove(noteId) && !reserve(noteId)) {
-      return true;
-    }
-    boolean driving = false;
-    try {
-      Optional<Entry> entry = entries.present(noteId);
-      driving = entry.isPresent() && local.owns(noteId) && startDriver(noteId, entry.get());
-      return true;
-    } finally {
-      if (!driving) {
-        driven.remove(noteId).complete(null);
+    if (resumed.remove(noteId) || reserve(noteId)) {
+      boolean driving = false;
+      try {
+        Optional<Entry> entry = entries.present(noteId);
+        driving = entry.isPresent() && local.owns(noteId) && startDriver(noteId, entry.get());
+      } finally {
+        if (!driving) {
+          driven.remove(noteId).complete(null);
+        }
       }
     }
+    if (!driven.containsKey(noteId)) {
+      local.show(noteId);
+    }
+    return true;
   }
 
   /** Returns false if the entry has changed, or the run is given up. */
@@ -499,7 +510,21 @@ public final class RunCoordinator implements Runs, MetadataListener, AutoCloseab
 
   /** The id of the note's run that has not ended. */
   public Optional<String> presentId(String noteId) {
-    return entries.present(noteId).map(entry -> RunEntries.state(entry).run.id());
+    return present(noteId).map(Run::id);
+  }
+
+  /** The note's run that has not ended. */
+  public Optional<Run> present(String noteId) {
+    return entries.present(noteId).map(entry -> RunEntries.state(entry).shown());
+  }
+
+  /** The paragraph that the run has sent last, unless only its dates tell whether it has ended. */
+  public Optional<String> openStep(String noteId) {
+    return entries
+        .present(noteId)
+        .map(RunEntries::state)
+        .filter(state -> state.started == null)
+        .map(state -> state.sent);
   }
 
   /** True if the run of the note may have sent this paragraph, and recovers it itself. */
@@ -677,6 +702,17 @@ public final class RunCoordinator implements Runs, MetadataListener, AutoCloseab
       return state.run.id();
     } catch (MetadataException e) {
       throw notStarted(e);
+    }
+  }
+
+  @Override
+  public void awaitTaken(String noteId, String runId) throws IOException {
+    Predicate<RunState> waits = state -> state.run.id().equals(runId) && state.driver.isEmpty();
+    for (int i = 0;
+        i < TAKEN_CHECKS
+            && entries.present(noteId).map(RunEntries::state).filter(waits).isPresent();
+        i++) {
+      Pause.of(END_CHECK_MILLIS, "This server is stopping. Another server executes the run");
     }
   }
 

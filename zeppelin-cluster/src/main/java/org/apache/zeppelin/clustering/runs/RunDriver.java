@@ -138,6 +138,9 @@ public final class RunDriver {
         end(new Step(Step.Kind.REFUSED, e.getMessage() == null ? e.toString() : e.getMessage()));
       }
     }
+    if (!left()) {
+      local.conclude(state.run, this);
+    }
     return !left() && finish() ? Optional.of(state.run) : Optional.empty();
   }
 

@@ -51,6 +51,9 @@ public interface Runs {
   String start(String noteId, String user, Set<String> roles, Map<String, Object> parameters)
       throws IOException;
 
+  /** Waits, for at most 10 s, until the owner of the note has taken the code for a started run. */
+  void awaitTaken(String noteId, String runId) throws IOException;
+
   /**
    * Cancels the running paragraph of a run, and sends no further one. Blocks until the request is
    * committed, not until the run ends.

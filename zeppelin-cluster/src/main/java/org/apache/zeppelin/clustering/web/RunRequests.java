@@ -271,7 +271,9 @@ public final class RunRequests {
 
     Outcome start(String noteId, Map<String, Object> parameters) throws IOException {
       try {
-        return run(noteId, all.start(noteId, user, names, parameters));
+        String runId = all.start(noteId, user, names, parameters);
+        all.awaitTaken(noteId, runId);
+        return run(noteId, runId);
       } catch (AlreadyRunningException e) {
         return Outcome.conflict(e.getMessage());
       }

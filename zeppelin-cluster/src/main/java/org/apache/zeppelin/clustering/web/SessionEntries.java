@@ -32,6 +32,13 @@ public final class SessionEntries {
         .findFirst();
   }
 
+  /** Returns whether there is such a session, and its process has ended. */
+  public static boolean hasStopped(String id, MetadataView view) {
+    return view.get(Keys.clientSession(id))
+        .filter(entry -> SessionJson.of(id, value(entry), view).stopped())
+        .isPresent();
+  }
+
   static String id(Entry entry) {
     return entry.getKey().substring(Keys.CLIENT_SESSION_PREFIX.length());
   }

@@ -94,7 +94,7 @@ final class ClusterMember {
     webhook.ifPresent(hook -> noteRuns.coordinator().addListener(hook::report));
     webhook.ifPresent(hook -> noteRuns.coordinator().addLateListener(hook::report));
     cron = parts.add(make.cron(openNotes, noteRuns), ScheduledNotes::start, ScheduledNotes::close);
-    jobs = parts.add(make.jobs(openNotes, pages.subscriptions), JobPages::close);
+    jobs = parts.add(make.jobs(localNotes, openNotes, pages.subscriptions), JobPages::close);
     search = parts.add(make.search(openNotes, tree), SearchPages::start, SearchPages::close);
 
     saver = parts.add(make.saver(openNotes, localNotes), NoteSaver::start, NoteSaver::close);

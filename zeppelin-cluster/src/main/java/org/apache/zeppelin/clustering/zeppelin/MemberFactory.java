@@ -187,9 +187,9 @@ final class MemberFactory {
         services, zeppelin, known, storage, openNotes, gateways.jobs, noteRuns);
   }
 
-  JobPages jobs(OpenNotes openNotes, Subscriptions subscriptions) {
+  JobPages jobs(ZeppelinNotes localNotes, OpenNotes openNotes, Subscriptions subscriptions) {
     return new JobPages(
-        services, zeppelin, known, storage, openNotes.owners(), gateways.rights, subscriptions);
+        services, zeppelin, known, localNotes, openNotes.owners(), gateways.rights, subscriptions);
   }
 
   SearchPages search(OpenNotes openNotes, MemberTree tree) {

@@ -17,6 +17,7 @@ import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
+import org.apache.zeppelin.clustering.web.SessionEntries;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ParagraphSends;
 import org.apache.zeppelin.clustering.zeppelin.jobs.JobServer;
 import org.apache.zeppelin.interpreter.Interpreter;
@@ -134,6 +135,11 @@ final class MemberJobs implements JobServer {
     // A client session ends with its process. Nothing would stop the next one.
     return !isClientSession(job.group())
         && member.get().interpreters().provider().hasLostProcess(used);
+  }
+
+  @Override
+  public boolean hasEndedSession(String group) {
+    return group != null && SessionEntries.hasStopped(group, member.get().metadata().local());
   }
 
   private boolean isClientSession(String group) {

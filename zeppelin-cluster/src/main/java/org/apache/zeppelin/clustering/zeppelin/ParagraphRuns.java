@@ -36,6 +36,7 @@ import org.apache.zeppelin.clustering.zeppelin.interpreters.CurrentParagraph;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.DisplayOnly;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ParagraphSends;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinIdle;
+import org.apache.zeppelin.clustering.zeppelin.jobs.JobAnswers;
 import org.apache.zeppelin.clustering.zeppelin.jobs.JobServer;
 import org.apache.zeppelin.clustering.zeppelin.jobs.Jobs;
 import org.apache.zeppelin.clustering.zeppelin.jobs.ParagraphJob;
@@ -339,6 +340,20 @@ final class ParagraphRuns implements ClusterRuns {
   private OptionalLong commitStep(RunningProcess process) throws InterpreterException {
     Optional<Execution> step = step();
     return step.isPresent() ? step.get().sends(process) : OptionalLong.empty();
+  }
+
+  @Override
+  public Object answer(Object shown) {
+    return member
+        .get()
+        .contexts()
+        .current()
+        .requester()
+        .map(login -> new JobAnswers(jobs, login.user()))
+        .<Object>map(
+            answers ->
+                shown instanceof Note ? answers.of((Note) shown) : answers.of((Paragraph) shown))
+        .orElse(shown);
   }
 
   @Override

@@ -83,7 +83,7 @@ public class NoteMovesTest {
   @Test
   public void aNoteThatCannotBeReleasedDoesNotKeepTheOthers() throws Exception {
     when(owners.owned()).thenReturn(List.of("damaged", "good"));
-    when(notes.idle(any())).thenReturn(true);
+    when(notes.canLeave(any())).thenReturn(true);
     doThrow(new IllegalStateException("on purpose")).when(releaser).giveAway("damaged", false);
     assertEquals(List.of("damaged"), moves.giveAway(false));
     verify(releaser).giveAway("good", false);

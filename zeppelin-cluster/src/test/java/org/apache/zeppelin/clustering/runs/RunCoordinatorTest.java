@@ -186,6 +186,9 @@ public class RunCoordinatorTest {
     public void begin() {}
 
     @Override
+    public void conclude(Run run, RunDriver control) {}
+
+    @Override
     public void report(String paragraphId, String error) {}
 
     @Override

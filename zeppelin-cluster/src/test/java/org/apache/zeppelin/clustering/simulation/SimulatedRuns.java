@@ -158,9 +158,15 @@ final class SimulatedRuns implements LocalRuns {
     public void report(String paragraph, String error) {}
 
     @Override
+    public void conclude(Run ended, RunDriver control) {}
+
+    @Override
     public void stopProcesses() {}
 
     @Override
     public void end(boolean ended) {}
   }
+
+  @Override
+  public void show(String noteId) {}
 }

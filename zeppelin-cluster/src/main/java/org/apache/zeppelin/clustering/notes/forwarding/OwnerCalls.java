@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Fixed;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.metrics.OperationMetrics;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
@@ -122,7 +123,7 @@ final class OwnerCalls {
       Call<R> call,
       Deque<Operations.Attempt> attempts)
       throws IOException {
-    long end = begin + TimeUnit.MILLISECONDS.toNanos(settings.get(Fixed.USER_WAIT_MS));
+    long end = begin + TimeUnit.MILLISECONDS.toNanos(waitMillis(repeatable));
     boolean certain = false;
     String called = "";
     while (true) {
@@ -168,6 +169,15 @@ final class OwnerCalls {
       }
       certain = true;
     }
+  }
+
+  /**
+   * A read outlasts the session of a silent owner, also after an election, and one more call to it.
+   * Without a majority, the search for the owner fails earlier.
+   */
+  private long waitMillis(boolean repeatable) {
+    long succession = settings.get(Settings.SESSION_TIMEOUT_MS) + settings.get(Fixed.NOTE_CALL_MS);
+    return settings.get(Fixed.USER_WAIT_MS) + (repeatable ? succession : 0);
   }
 
   /**

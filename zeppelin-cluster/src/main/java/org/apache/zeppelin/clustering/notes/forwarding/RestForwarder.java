@@ -37,19 +37,17 @@ final class RestForwarder {
   }
 
   /**
-   * Returns the owner's answer, and waits for it until the owner is lost. Empty if this server's
-   * Zeppelin must handle the call.
+   * Returns the owner's answer, and waits for it until the owner is lost. A read then goes to the
+   * next owner. Empty if this server's Zeppelin must handle the call.
    *
    * @param call the call; this method sets its release
    * @throws IOException if the call was not handled, with a message for the user
    */
   Optional<RestAnswer> forward(RestCall call) throws IOException {
     call.setRelease(release);
+    boolean reads = "GET".equals(call.getMethod()) || "notebook/getByPath".equals(call.getPath());
     Optional<OwnerCalls.Answer<RestAnswer>> first =
-        owners.call(
-            call.getNoteId(),
-            "GET".equals(call.getMethod()),
-            (server, client) -> client.rest(call));
+        owners.call(call.getNoteId(), reads, (server, client) -> client.rest(call));
     if (first.isEmpty()) {
       return Optional.empty();
     }
@@ -62,7 +60,14 @@ final class RestForwarder {
       }
       pause(pauseMillis);
       pauseMillis = Math.min(MAX_PAUSE_MILLIS, 2 * pauseMillis);
-      answer = ask(owner, answer.getPending());
+      try {
+        answer = ask(owner, answer.getPending());
+      } catch (IOException e) {
+        if (!reads || peers.isListed(owner)) {
+          throw e;
+        }
+        return forward(call);
+      }
     }
     return Optional.of(answer);
   }

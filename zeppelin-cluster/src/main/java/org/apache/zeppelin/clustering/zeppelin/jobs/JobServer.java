@@ -64,6 +64,9 @@ public interface JobServer {
 
   boolean isSilent(String group);
 
+  /** True if the group is that of a client session whose process has ended. Does not block. */
+  boolean hasEndedSession(String group);
+
   /** Counts for the health of this server whether a job has reached its process. */
   Operations.Attempt countSend(String settingName, String part);
 

@@ -17,6 +17,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -33,13 +35,13 @@ import org.apache.zeppelin.clustering.notes.saves.LoadedNote;
 import org.apache.zeppelin.clustering.notes.saves.RequestContext;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.CurrentParagraph;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.DisplayOnly;
-import org.apache.zeppelin.clustering.zeppelin.pages.Conflicts;
 import org.apache.zeppelin.clustering.zeppelin.release.ReceivedParagraphs;
 import org.apache.zeppelin.clustering.zeppelin.release.StoredJobs;
 import org.apache.zeppelin.display.AngularObject;
 import org.apache.zeppelin.display.AngularObjectRegistry;
 import org.apache.zeppelin.interpreter.ConfInterpreter;
 import org.apache.zeppelin.interpreter.Interpreter;
+import org.apache.zeppelin.interpreter.InterpreterGroup;
 import org.apache.zeppelin.interpreter.InterpreterNotFoundException;
 import org.apache.zeppelin.interpreter.ManagedInterpreterGroup;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreter;
@@ -161,9 +163,18 @@ public final class Jobs {
     return codeOf(paragraph, paragraph.getText());
   }
 
-  /** The text, with the present form values of the paragraph. */
+  /** The text, with the present form values and settings of the paragraph. */
   public static Code codeOf(Paragraph paragraph, String text) {
-    return new Code(text, paragraph.settings.getParams(), paragraph.getNote().getNoteParams());
+    Note note = paragraph.getNote();
+    return new Code(text, paragraph.settings.getParams(), note.getNoteParams())
+        .withSettings(note.getDefaultInterpreterGroup(), paragraph.getConfig());
+  }
+
+  /** Returns the code that the run has from now on: the given one, unless it had some. */
+  public RunCode addRun(Note note, String runId, RunCode code) {
+    RunCode kept = listOf(note).addRun(runId, code);
+    queues.addRun(note.getId(), kept);
+    return kept;
   }
 
   /**
@@ -303,9 +314,7 @@ public final class Jobs {
               ? ((RemoteInterpreter) interpreter).getSessionId()
               : "",
           permitted);
-      if (started.isEnabled()) {
-        Conflicts.objection(started.getText(), shown.getConfig()).ifPresent(job::forbid);
-      }
+
     } catch (InterpreterNotFoundException | RuntimeException e) {
       // The job fails in the same way when it is queued, unless the interpreter is added meanwhile.
       job.forbid("The paragraph was not run: " + e.getMessage());
@@ -346,30 +355,43 @@ public final class Jobs {
         .filter(any -> life.obstacle().isEmpty())
         .flatMap(server::processWithIds)
         .ifPresent(epoch -> life.record().bind(epoch, true));
-    Map<String, String> variables = variablesOf(job);
-    life.record().changeCode(code -> code.withVariables(variables));
+    life.record().changeCode(withVariables(job.shown(), life.record().code(), job::interpreter));
     job.readCredentials();
     queues.add(job);
     job.list().add(life);
     return job;
   }
 
-  /** The present values of the angular variables that take the place of forms. */
-  private static Map<String, String> variablesOf(ParagraphJob job) {
+  /** Gives a step of a run that starts the present values of its angular variables. */
+  public void takeVariables(RunCode run, Paragraph shown, AuthenticationInfo user) {
+    run.of(shown.getId())
+        .map(
+            code ->
+                withVariables(
+                    shown, code, () -> StartedParagraph.interpreter(shown, code, user, null)))
+        .ifPresent(change -> run.change(shown.getId(), change));
+  }
+
+  /** Returns what adds the present values of the angular variables that take the place of forms. */
+  private static UnaryOperator<Code> withVariables(
+      Paragraph shown, Code code, Supplier<Optional<Interpreter>> interpreter) {
+    Matcher form = FORM.matcher(Strings.nullToEmpty(code.text()));
+    InterpreterGroup group =
+        form.find() ? interpreter.get().map(Interpreter::getInterpreterGroup).orElse(null) : null;
+    AngularObjectRegistry registry = group == null ? null : group.getAngularObjectRegistry();
+    if (registry == null) {
+      return UnaryOperator.identity();
+    }
     Map<String, String> values = new HashMap<>();
-    Matcher form = FORM.matcher(Strings.nullToEmpty(job.record().code().text()));
-    Optional<AngularObjectRegistry> registry =
-        (form.find() ? job.interpreter() : Optional.<Interpreter>empty())
-            .map(interpreter -> interpreter.getInterpreterGroup().getAngularObjectRegistry());
-    for (form.reset(); registry.isPresent() && form.find(); ) {
-      for (String scope : Arrays.asList(null, job.shown().getId())) {
-        AngularObject<?> variable = registry.get().get(form.group(1), job.noteId(), scope);
+    do {
+      for (String scope : Arrays.asList(null, shown.getId())) {
+        AngularObject<?> variable = registry.get(form.group(1), shown.getNote().getId(), scope);
         if (variable != null && variable.get() != null) {
           values.put(form.group(1), variable.get().toString());
         }
       }
-    }
-    return values;
+    } while (form.find());
+    return started -> started.withVariables(group.getId(), values);
   }
 
   /**
@@ -451,6 +473,7 @@ public final class Jobs {
   @SuppressWarnings("ReferenceEquality") // A user's copy is equal to the shared paragraph.
   public static List<JobLife> of(Paragraph paragraph) {
     return StoredJobs.of(paragraph.getNote()).map(JobList::all).orElse(List.of()).stream()
+        .filter(job -> job.record().paragraphId().equals(paragraph.getId()))
         .filter(job -> paragraphOf(paragraph.getNote(), job.record()) == paragraph)
         .collect(Collectors.toList());
   }

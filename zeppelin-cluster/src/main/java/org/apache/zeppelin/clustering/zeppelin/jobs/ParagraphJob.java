@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.zeppelin.jobs;
 
 import com.google.common.base.Throwables;
 import java.io.IOException;
+import java.util.Date;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -13,6 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.zeppelin.clustering.hooks.BrokenHeader;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.jobs.Code;
 import org.apache.zeppelin.clustering.jobs.JobLife;
 import org.apache.zeppelin.clustering.jobs.JobLife.Answer;
 import org.apache.zeppelin.clustering.jobs.JobLife.Cancel;
@@ -24,6 +26,7 @@ import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.CurrentParagraph;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ParagraphSends;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinGroups;
+import org.apache.zeppelin.clustering.zeppelin.pages.Conflicts;
 import org.apache.zeppelin.display.Input;
 import org.apache.zeppelin.interpreter.Interpreter;
 import org.apache.zeppelin.interpreter.InterpreterException;
@@ -72,6 +75,7 @@ public final class ParagraphJob extends JobRunner {
   private final Paragraph shown;
   private final Note note;
   private final AuthenticationInfo user;
+  private final boolean ranBefore;
   private final AtomicInteger arrivalChecks = new AtomicInteger();
   private final Object progress = new Object();
 
@@ -93,7 +97,7 @@ public final class ParagraphJob extends JobRunner {
   private volatile InterpreterResult result;
 
   /** Why the job got into no queue. */
-  private volatile Exception failure;
+  private volatile Throwable failure;
 
   /** The status that the end of the job has replaced. */
   private volatile Job.Status formerStatus;
@@ -111,7 +115,20 @@ public final class ParagraphJob extends JobRunner {
     this.shown = shown;
     this.note = shown.getNote();
     this.user = user;
+    this.ranBefore = life.isContinued() && shown.isRunning() && isFirst();
+    Code code = life.record().code();
+    Conflicts.objection(code.text(), code.config(shown.getConfig())).ifPresent(life::forbid);
     BrokenHeader.objection(record().code().text()).ifPresent(life::forbid);
+  }
+
+  /** A step that a former owner has sent is not in the list yet, and will be first. */
+  private boolean isFirst() {
+    return list().isShown(life()) || !list().all().contains(life());
+  }
+
+  /** True if a former owner has saved the job as running. */
+  boolean ranBefore() {
+    return ranBefore;
   }
 
   public Paragraph shown() {
@@ -129,11 +146,7 @@ public final class ParagraphJob extends JobRunner {
 
   /** Empty if there is none, which the job reports as its result. */
   public Optional<Interpreter> interpreter() {
-    try {
-      return Optional.ofNullable(copy().getBindedInterpreter());
-    } catch (InterpreterNotFoundException | RuntimeException e) {
-      return Optional.empty();
-    }
+    return StartedParagraph.interpreter(shown, record().code(), user, record().group());
   }
 
   /** Begins the read that the code needs, so that it takes no time beside the save. */
@@ -157,9 +170,10 @@ public final class ParagraphJob extends JobRunner {
   @Override
   public void start() {
     Optional.ofNullable(server.listener()).ifPresent(shown::setListener);
-    Optional<Interpreter> interpreter = interpreter();
-    className = interpreter.map(Interpreter::getClassName).orElse(null);
+    Optional<Interpreter> interpreter;
     try {
+      interpreter = interpreter();
+      className = interpreter.map(Interpreter::getClassName).orElse(null);
       if (list().isShown(life())) {
         interpreter.ifPresent(this::showPending);
       }
@@ -202,12 +216,12 @@ public final class ParagraphJob extends JobRunner {
       }
     } catch (InterpreterNotFoundException e) {
       fail("Interpreter " + copy().getIntpText() + " not found", e);
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | Error e) {
       fail("Unexpected exception: " + Throwables.getStackTraceAsString(e), e);
     }
   }
 
-  private void fail(String text, Exception cause) {
+  private void fail(String text, Throwable cause) {
     result = error(text);
     failure = cause;
     finish(Answer.ERROR);
@@ -298,7 +312,11 @@ public final class ParagraphJob extends JobRunner {
     synchronized (progress) {
       if (!hasBegun && life().outcome().isEmpty()) {
         hasBegun = true;
+        Date saved = shown.getDateStarted();
         shown.onJobStarted();
+        if (ranBefore && saved != null) {
+          shown.setDateStarted(saved);
+        }
       }
     }
   }
@@ -391,6 +409,13 @@ public final class ParagraphJob extends JobRunner {
               "The paragraph was not run: user "
                   + record().user()
                   + " may no longer run this note.");
+    }
+    if (server.hasEndedSession(record().group())) {
+      life()
+          .forbid(
+              "The statement was not run: the process of session "
+                  + record().group()
+                  + " has ended, and its variables are lost. Start a new session.");
     }
     return life().obstacle();
   }

@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.zeppelin.jobs;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.jobs.Code;
@@ -39,12 +40,24 @@ public final class StartedParagraph extends Paragraph {
     this.shown = shown;
     this.code = code;
     this.group = group;
-    this.configAtStart = new HashMap<>(getConfig());
+    this.configAtStart = code.config(getConfig());
+    setConfig(new HashMap<>(configAtStart));
     this.view = new NoteView(shown.getNote(), code);
     setNote(view);
     setText(code.text());
     setAuthenticationInfo(user);
     settings.setParams(code.values());
+  }
+
+  /** Empty if there is none, which a job reports as its result. */
+  static Optional<Interpreter> interpreter(
+      Paragraph shown, Code code, AuthenticationInfo user, String group) {
+    try {
+      return Optional.ofNullable(
+          new StartedParagraph(shown, code, user, group).getBindedInterpreter());
+    } catch (InterpreterNotFoundException | RuntimeException e) {
+      return Optional.empty();
+    }
   }
 
   /** All that {@code jobRun} uses of a note, with the form values of the start. */
@@ -110,6 +123,7 @@ public final class StartedParagraph extends Paragraph {
   public Interpreter getBindedInterpreter() throws InterpreterNotFoundException {
     ExecutionContext context = getNote().getExecutionContext();
     context.setUser(getUser());
+    code.defaultInterpreter().ifPresent(context::setDefaultInterpreterGroup);
     if (group != null) {
       // An isolated run may have begun or ended since the start.
       context.setInIsolatedMode(false);
@@ -151,7 +165,11 @@ public final class StartedParagraph extends Paragraph {
     showForms();
     shown.settings.setParams(
         Code.join(code.values(), settings.getParams(), shown.settings.getParams()));
-    shown.setConfig(Code.join(configAtStart, getConfig(), shown.getConfig()));
+    Map<String, Object> config = Code.join(configAtStart, getConfig(), shown.getConfig());
+    config
+        .keySet()
+        .removeIf(key -> Code.SWITCHES.contains(key) && !shown.getConfig().containsKey(key));
+    shown.setConfig(config);
     if (getUserParagraphMap().containsKey(getUser())) {
       Paragraph own = shown.getUserParagraph(getUser());
       own.setResult(result);

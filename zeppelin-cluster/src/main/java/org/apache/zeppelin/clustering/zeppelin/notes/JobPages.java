@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
+import java.util.TreeSet;
 import org.apache.zeppelin.clustering.access.Right;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
@@ -31,20 +32,17 @@ import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
 import org.apache.zeppelin.common.Message;
 import org.apache.zeppelin.notebook.AuthorizationService;
-import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.NoteManager;
-import org.apache.zeppelin.notebook.repo.NotebookRepo;
 import org.apache.zeppelin.service.JobManagerService.NoteJobInfo;
 import org.apache.zeppelin.service.ServiceCallback;
 import org.apache.zeppelin.service.ServiceContext;
-import org.apache.zeppelin.user.AuthenticationInfo;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Collects the jobs of all servers for the job manager page. The jobs of a note come from its
- * owner. A note without an owner is read from the storage and not kept in memory. Any thread may
- * call.
+ * owner. A note whose owner is missing or silent is read from the storage and not kept in memory.
+ * Any thread may call.
  */
 @TouchesZeppelin("show the jobs of all servers on the job manager page")
 public final class JobPages implements JobCalls, AutoCloseable {
@@ -58,7 +56,7 @@ public final class JobPages implements JobCalls, AutoCloseable {
   private final ClusterServices services;
   private final ZeppelinRelease zeppelin;
   private final NoteManager notes;
-  private final NotebookRepo storage;
+  private final ZeppelinNotes storage;
   private final NoteOwners owners;
   private final NoteRights rights;
   private final Subscriptions subscriptions;
@@ -73,7 +71,7 @@ public final class JobPages implements JobCalls, AutoCloseable {
       ClusterServices services,
       ZeppelinRelease zeppelin,
       NoteManager notes,
-      NotebookRepo storage,
+      ZeppelinNotes storage,
       NoteOwners owners,
       NoteRights rights,
       Subscriptions subscriptions) {
@@ -107,7 +105,7 @@ public final class JobPages implements JobCalls, AutoCloseable {
     // server.
     if (sinceMillis == 0 || callback.getClass().getName().startsWith(REST)) {
       found.addAll(ofOthers());
-      found.addAll(ofNobody(context.getUserAndRoles()));
+      found.addAll(stored(context.getUserAndRoles(), found));
     }
     List<NoteJobInfo> jobs = new ArrayList<>();
     for (JsonObject job : found) {
@@ -164,14 +162,13 @@ public final class JobPages implements JobCalls, AutoCloseable {
   }
 
   /** Reads only the notes that the user may see on the page. */
-  private List<JsonObject> ofNobody(Set<String> names) throws IOException {
-    Map<String, String> paths = new LinkedHashMap<>(Map.copyOf(notes.getNotesInfo()));
-    paths.keySet().removeIf(noteId -> owners.known(noteId).isPresent());
+  private List<JsonObject> stored(Set<String> names, List<JsonObject> found) throws IOException {
+    Set<String> missing = new TreeSet<>(notes.getNotesInfo().keySet());
+    found.forEach(job -> missing.remove(job.get("noteId").getAsString()));
     List<JsonObject> jobs = new ArrayList<>();
-    for (String noteId : rights.allowed(Right.OWN, paths.keySet(), names)) {
+    for (String noteId : rights.allowed(Right.OWN, missing, names)) {
       try {
-        Note note = storage.get(noteId, paths.get(noteId), AuthenticationInfo.ANONYMOUS);
-        jobs.add(json(new NoteJobInfo(note)));
+        storage.storedWithJobs(noteId).ifPresent(note -> jobs.add(json(new NoteJobInfo(note))));
       } catch (IOException | RuntimeException | Error e) {
         LOGGER.debug("Job of a note not listed note={}", noteId, e);
       }

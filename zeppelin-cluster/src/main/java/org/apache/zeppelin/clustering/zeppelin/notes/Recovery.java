@@ -15,6 +15,7 @@ import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.jobs.JobList;
 import org.apache.zeppelin.clustering.jobs.JobRecord;
 import org.apache.zeppelin.clustering.jobs.RunCode;
+import org.apache.zeppelin.clustering.runs.Run;
 import org.apache.zeppelin.clustering.runs.RunCoordinator;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.AngularVariables;
 import org.apache.zeppelin.clustering.zeppelin.jobs.Jobs;
@@ -77,12 +78,12 @@ public final class Recovery {
 
   /** The result of a paragraph that was stored as PENDING, until its note is recovered. */
   private static final class Waited extends InterpreterResult {
-    /** Not null if the paragraph was showing why it waits, or is of an older Zeppelin. */
-    private final transient InterpreterResult stored;
-
+    /**
+     * @param stored not null if the paragraph was showing why it waits, or is of an older Zeppelin
+     */
     Waited(InterpreterResult stored) {
       super(stored == null ? Code.ERROR : stored.code());
-      this.stored = stored;
+
       if (stored != null && stored.message() != null) {
         stored.message().forEach(this::add);
       }
@@ -119,14 +120,9 @@ public final class Recovery {
 
   /** Completes a note that was just read, before any request can change it, and returns it. */
   Note read(String noteId, Note note) {
-    // Anybody can put an older file back into a shared storage. Only a process can then tell
-    // whether a job has run.
-    jobs.read(
-        noteId,
-        note,
-        job -> ownStorage || job.isContinued() || job.record().kind() == JobRecord.Kind.DISPLAY);
+    showRecords(noteId, note);
     runs.presentId(noteId)
-        .map(runId -> jobs.listOf(note).addRun(runId, new RunCode()))
+        .map(runId -> jobs.addRun(note, runId, new RunCode()))
         .ifPresent(RunCode::committed);
     for (RunCode code : StoredJobs.of(note).map(JobList::runs).orElse(Map.of()).values()) {
       for (int i = 0; i < note.getParagraphCount(); i++) {
@@ -134,6 +130,87 @@ public final class Recovery {
       }
     }
     return note;
+  }
+
+  /** Gives a note that was just read the status that the records of its jobs and its run have. */
+  Note showRecords(String noteId, Note note) {
+    // Anybody can put an older file back into a shared storage. Only a process can then tell
+    // whether a job has run.
+    jobs.read(
+        noteId,
+        note,
+        job -> ownStorage || job.isContinued() || job.record().kind() == JobRecord.Kind.DISPLAY);
+    Optional<Run> run = runs.present(noteId);
+    if (run.isEmpty()) {
+      return note;
+    }
+    if (isShown(run.get())) {
+      // Without a message to pages: this server may only read the note.
+      note.getInfo().put("isRunning", true);
+    }
+    RunCode code = jobs.listOf(note).runs().getOrDefault(run.get().id(), new RunCode());
+    Optional<String> sent = runs.openStep(noteId).filter(id -> code.outcomeOf(id).isEmpty());
+    boolean personal = note.isPersonalizedMode() && run.get().trigger() == Run.Trigger.BROWSER;
+    for (int i = 0; i < note.getParagraphCount(); i++) {
+      Paragraph paragraph = note.getParagraph(i);
+      if (sent.equals(Optional.of(paragraph.getId())) && !personal && !paragraph.isRunning()) {
+        paragraph.setResult(null);
+        paragraph.setStatusWithoutNotification(Job.Status.PENDING);
+      } else if (paragraph.getReturn() instanceof Waited
+          && runs.hasAhead(noteId, paragraph.getId())) {
+        paragraph.setResult(null);
+        paragraph.setStatusWithoutNotification(Job.Status.READY);
+      }
+    }
+    return note;
+  }
+
+  /** As in Zeppelin, a {@code z.runNote} does not show its note as running. */
+  private static boolean isShown(Run run) {
+    return run.trigger() != Run.Trigger.PARAGRAPH;
+  }
+
+  /** Lets a note of this server follow the entry of a run that has no driver here. */
+  public void showRun(Note note) {
+    String noteId = note.getId();
+    if (note.isRunning() && !runs.isRunning(noteId)) {
+      runs.history(noteId).stream()
+          .filter(run -> run.startMillis() > 0)
+          .findFirst()
+          .filter(run -> run.outcome() == Run.Outcome.FAILED && note.getParagraphCount() > 0)
+          .ifPresent(run -> showFailure(lastReached(note, run), run));
+    }
+    // A driver that begins has the same lock.
+    synchronized (note.getInfo()) {
+      if (runs.present(noteId).filter(Recovery::isShown).isPresent()) {
+        note.setRunning(true);
+      } else if (note.isRunning() && !runs.drives(noteId)) {
+        note.setIsolatedMode(false);
+        note.clearStartTime();
+        note.setRunning(false);
+      }
+    }
+  }
+
+  private static Paragraph lastReached(Note note, Run run) {
+    return Optional.ofNullable(note.getParagraph(run.failedParagraph()))
+        .orElseGet(() -> note.getParagraph(Math.min(run.position(), note.getParagraphCount() - 1)));
+  }
+
+  /**
+   * Shows why a run has ended without this paragraph's result, unless that has a job or an error.
+   */
+  public void showFailure(Paragraph paragraph, Run run) {
+    if (Jobs.of(paragraph).isEmpty() && paragraph.getStatus() != Job.Status.ERROR) {
+      boolean cancelled = run.outcome() == Run.Outcome.CANCELLED;
+      String text =
+          "The run has ended without a result of this paragraph. "
+              + (cancelled ? "It was cancelled." : run.error());
+      end(
+          paragraph,
+          new InterpreterResult(InterpreterResult.Code.ERROR, text),
+          cancelled ? Job.Status.ABORT : Job.Status.ERROR);
+    }
   }
 
   /**
@@ -146,6 +223,8 @@ public final class Recovery {
         notebook,
         noteId,
         note -> {
+          // The run may have ended since the note was read.
+          showRun(note);
           boolean running = runs.isRunning(noteId);
           for (int i = 0; i < note.getParagraphCount(); i++) {
             Paragraph paragraph = note.getParagraph(i);
@@ -191,6 +270,11 @@ public final class Recovery {
     return runs.isRunning(note.getId()) || note.isRunning() || note.isIsolatedMode();
   }
 
+  /** True if the cluster records a run of the whole note. */
+  boolean hasRun(String noteId) {
+    return runs.isRunning(noteId);
+  }
+
   /** True while this server executes a run of the whole note, also between its paragraphs. */
   boolean drives(String noteId) {
     return runs.drives(noteId);
@@ -198,15 +282,11 @@ public final class Recovery {
 
   private void waited(String noteId, Paragraph paragraph) {
     Waited waited = (Waited) paragraph.getReturn();
-    if (runs.hasAhead(noteId, paragraph.getId())) {
-      paragraph.setResult(waited.stored);
-    } else {
-      LOGGER.warn("Waiting paragraph not run paragraph={} note={}", paragraph.getId(), noteId);
-      InterpreterResult result =
-          new InterpreterResult(InterpreterResult.Code.ERROR, waited.message());
-      result.add(InterpreterResult.Type.TEXT, Jobs.WAITED);
-      end(paragraph, result, Job.Status.ABORT);
-    }
+    LOGGER.warn("Waiting paragraph not run paragraph={} note={}", paragraph.getId(), noteId);
+    InterpreterResult result =
+        new InterpreterResult(InterpreterResult.Code.ERROR, waited.message());
+    result.add(InterpreterResult.Type.TEXT, Jobs.WAITED);
+    end(paragraph, result, Job.Status.ABORT);
   }
 
   private void recover(String noteId, Paragraph paragraph) {

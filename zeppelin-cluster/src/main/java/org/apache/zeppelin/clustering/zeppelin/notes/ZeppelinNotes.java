@@ -207,6 +207,11 @@ public final class ZeppelinNotes implements LocalNotes {
     return kept.call(() -> stored(noteId)).filter(Recovery::isUnfinished).isPresent();
   }
 
+  /** Like {@link #stored}, with the status that the next owner would show. */
+  public Optional<Note> storedWithJobs(String noteId) throws IOException {
+    return kept.call(() -> stored(noteId)).map(note -> recovery.showRecords(noteId, note));
+  }
+
   /** Reads a note from the storage, but not into the list. Empty if it was removed. */
   public Optional<Note> stored(String noteId) throws IOException {
     String path = notes.getNotesInfo().get(noteId);
@@ -257,6 +262,11 @@ public final class ZeppelinNotes implements LocalNotes {
 
   @Override
   public boolean idle(String noteId) {
+    return !recovery.hasRun(noteId) && canLeave(noteId);
+  }
+
+  @Override
+  public boolean canLeave(String noteId) {
     if (recovery.drives(noteId)) {
       return false;
     }
@@ -264,10 +274,7 @@ public final class ZeppelinNotes implements LocalNotes {
       return unlessDamaged(
           noteId,
           true,
-          note ->
-              !note.isRunning()
-                  && !note.haveRunningOrPendingParagraphs()
-                  && !StoredJobs.areOpen(note));
+          note -> !note.haveRunningOrPendingParagraphs() && !StoredJobs.areOpen(note));
     } catch (IOException e) {
       logUnread(noteId, e);
       return false;

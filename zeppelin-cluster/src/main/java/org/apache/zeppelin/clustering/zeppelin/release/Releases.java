@@ -45,6 +45,8 @@ public final class Releases {
     members.addAll(
         List.of(
             NoteConnections.TABLE,
+            ShallowCopies.PARAGRAPHS,
+            ShallowCopies.INFO,
             Websockets.ALL,
             ProcessServer.SCHEDULED,
             ProcessServer.ABORTED,

@@ -10,10 +10,12 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.jobs.Code;
 import org.apache.zeppelin.clustering.jobs.JobList;
 import org.apache.zeppelin.clustering.jobs.JobRecord;
+import org.apache.zeppelin.clustering.jobs.RunCode;
 import org.apache.zeppelin.notebook.Note;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -84,18 +86,34 @@ public final class StoredJobs {
   /** As {@link #storedText}. The tree includes the personal copies. */
   static Optional<JsonElement> stored(Note note, Gson gson) {
     Optional<JobList.Saved> jobs = of(note).map(JobList::toSave).filter(all -> !all.isEmpty());
+    Map<String, Supplier<Map<String, Object>>> lent = lent(note);
     Optional<JsonElement> personal = PersonalCopies.stored(note, gson);
-    return jobs.isEmpty()
-        ? personal
-        : Optional.of(
-            add(jobs.get(), personal.orElseGet(() -> gson.toJsonTree(note)).getAsJsonObject()));
+    if (jobs.isEmpty()) {
+      return personal;
+    }
+    JsonObject tree = personal.orElseGet(() -> gson.toJsonTree(note)).getAsJsonObject();
+    // A step can begin or end during the conversion.
+    lent.putAll(lent(note));
+    return Optional.of(add(jobs.get(), lent, tree));
   }
 
-  private static JsonElement add(JobList.Saved jobs, JsonObject note) {
+  /** See {@link RunCode#lend}. */
+  private static Map<String, Supplier<Map<String, Object>>> lent(Note note) {
+    Map<String, Supplier<Map<String, Object>>> lent = new HashMap<>();
+    of(note).ifPresent(list -> list.runs().values().forEach(run -> lent.putAll(run.lent())));
+    return lent;
+  }
+
+  private static JsonElement add(
+      JobList.Saved jobs, Map<String, Supplier<Map<String, Object>>> lent, JsonObject note) {
     Map<String, JsonObject> paragraphs = new HashMap<>();
     for (JsonElement each : note.getAsJsonArray("paragraphs")) {
       paragraphs.put(text(each.getAsJsonObject(), "id"), each.getAsJsonObject());
     }
+    lent.keySet().retainAll(paragraphs.keySet());
+    lent.forEach(
+        (id, own) ->
+            object(paragraphs.get(id), "settings").add("params", GSON.toJsonTree(own.get())));
     for (JobRecord job : jobs.jobs()) {
       JsonObject paragraph = job.isPersonal() ? null : paragraphs.get(job.paragraphId());
       if (paragraph != null && !"RUNNING".equals(text(paragraph, "status"))) {
@@ -112,7 +130,14 @@ public final class StoredJobs {
   }
 
   private static boolean has(JsonObject note, JsonObject paragraph, Code code) {
+    JsonObject switches = GSON.toJsonTree(code.config(Map.of())).getAsJsonObject();
+    JsonObject config = object(paragraph, "config");
     return Objects.equals(code.text(), text(paragraph, "text"))
+        && code.variables().isEmpty()
+        && Objects.equals(
+            code.defaultInterpreter().orElse(null), text(note, "defaultInterpreterGroup"))
+        && Code.SWITCHES.stream()
+            .allMatch(key -> Objects.equals(switches.get(key), config.get(key)))
         && GSON.toJsonTree(code.values()).equals(object(object(paragraph, "settings"), "params"))
         && GSON.toJsonTree(code.noteValues(Map.of())).equals(object(note, "noteParams"));
   }

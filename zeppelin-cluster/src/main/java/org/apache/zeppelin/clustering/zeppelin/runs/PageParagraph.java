@@ -30,7 +30,13 @@ final class PageParagraph {
   }
 
   Code codeFor(Paragraph paragraph) {
-    return Jobs.codeOf(paragraph, text).withValues(params);
+    Map<String, Object> merged = new HashMap<>(paragraph.getConfig());
+    if (config != null) {
+      merged.putAll(config);
+    }
+    return Jobs.codeOf(paragraph, text)
+        .withValues(params)
+        .withSettings(paragraph.getNote().getDefaultInterpreterGroup(), merged);
   }
 
   void applyTo(Paragraph paragraph) {

@@ -39,6 +39,9 @@ final class RunSetup {
   boolean encrypted;
   boolean tooLarge;
 
+  /** False in runs of 0.3.0, whose owner saves the parameters in the paragraph that runs. */
+  boolean savesOwnValues = true;
+
   RunSetup(Mode mode) {
     this.mode = mode;
   }
@@ -47,7 +50,7 @@ final class RunSetup {
   static final class Parameters {
     final Map<String, Object> given;
 
-    /** By paragraph; none for a paragraph without values. */
+    /** By paragraph; none for one without values. Only for takeovers from or by 0.3.0. */
     final Map<String, Map<String, Object>> former = new HashMap<>();
 
     Parameters(Map<String, Object> given) {

@@ -74,6 +74,7 @@ public final class ZeppelinRun implements LocalRun {
   private static final Pattern JOB = Pattern.compile("job:(\\d+):([^/]+)/(.+)", Pattern.DOTALL);
 
   private static final long CHECK_MILLIS = 100;
+  private static final long SAVE_RETRY_MILLIS = 1_000;
 
   private final ZeppelinRuns runs;
   private final Note note;
@@ -142,12 +143,20 @@ public final class ZeppelinRun implements LocalRun {
   void continues(String reason) {
     continued = true;
     obstacle = reason;
-    for (Paragraph paragraph : ZeppelinRuns.paragraphs(note)) {
-      // The note was saved while a paragraph had the parameters of the run.
-      if (!parameters.given.isEmpty()
-          && paragraph.settings.getParams().entrySet().containsAll(parameters.given.entrySet())) {
-        setValues(paragraph, parameters.former.getOrDefault(paragraph.getId(), new HashMap<>()));
-      }
+  }
+
+  /** Prepares a run that a former owner has promised to a page. */
+  void promised(RunCode saved) {
+    code = saved;
+    saved.requested().forEach(this::add);
+  }
+
+  /** See {@link RunSetup#savesOwnValues}. */
+  private void takeBackSavedParameters(Paragraph sent) {
+    if (!setup.savesOwnValues
+        && !parameters.given.isEmpty()
+        && sent.settings.getParams().entrySet().containsAll(parameters.given.entrySet())) {
+      setValues(sent, parameters.former.getOrDefault(sent.getId(), new HashMap<>()));
     }
   }
 
@@ -175,7 +184,7 @@ public final class ZeppelinRun implements LocalRun {
   /** Returns null if the note sets no time limit. */
   Long timeoutMillis() throws IOException {
     for (Paragraph paragraph : ZeppelinRuns.paragraphs(note)) {
-      String value = paragraph.getLocalProperties().get(RunLimits.NOTE_TIMEOUT);
+      String value = propertiesOf(paragraph).get(RunLimits.NOTE_TIMEOUT);
       if (value != null && value.matches("[0-9]{1,9}")) {
         return TimeUnit.SECONDS.toMillis(Long.parseLong(value));
       } else if (value != null) {
@@ -189,12 +198,19 @@ public final class ZeppelinRun implements LocalRun {
     return null;
   }
 
+  /** The local properties in the text of the start. */
+  private Map<String, String> propertiesOf(Paragraph paragraph) {
+    Paragraph copy = new Paragraph(paragraph);
+    copy.setText(codeOf(paragraph).text());
+    return copy.getLocalProperties();
+  }
+
   private int restarts() {
     if (run.trigger() != Run.Trigger.SCHEDULE) {
       return 0;
     }
     for (Paragraph paragraph : ZeppelinRuns.paragraphs(note)) {
-      String value = paragraph.getLocalProperties().get(RESTARTS);
+      String value = propertiesOf(paragraph).get(RESTARTS);
       if (value != null && value.matches("[0-9]{1,2}")) {
         return Integer.parseInt(value);
       } else if (value != null) {
@@ -214,20 +230,34 @@ public final class ZeppelinRun implements LocalRun {
   }
 
   @Override
-  public void begin() throws IOException {
+  public synchronized void begin() {
     if (begun) {
       return;
     }
-    code = runs.jobs().listOf(note).addRun(run.id(), code);
+    code = runs.jobs().addRun(note, run.id(), code);
     code.committed();
-    if (setup.mode == RunSetup.Mode.NOTE) {
-      note.setIsolatedMode(isolated);
-      note.setStartTime(setup.startTime);
-    }
-    if (setup.mode != RunSetup.Mode.CALL) {
-      note.setRunning(true);
+    synchronized (note.getInfo()) {
+      if (setup.mode == RunSetup.Mode.NOTE) {
+        note.setIsolatedMode(isolated);
+        note.setStartTime(setup.startTime);
+      }
+      if (setup.mode != RunSetup.Mode.CALL) {
+        note.setRunning(true);
+      }
     }
     begun = true;
+  }
+
+  /** Takes the rest of what the run needs, and saves it. Call this before the run is committed. */
+  ZeppelinRun takeStart() {
+    // The processes of an isolated run have no variables yet.
+    if (!isolated) {
+      ZeppelinRuns.paragraphs(note)
+          .forEach(each -> runs.jobs().takeVariables(code, each, userOf(each)));
+    }
+    // The next owner reads unchanged code from the note, which can lack the last typed keys.
+    runs.flush(note);
+    return this;
   }
 
   /** Saves the browser's request with its texts. Call this before the run is committed. */
@@ -244,7 +274,7 @@ public final class ZeppelinRun implements LocalRun {
           }
         });
     code.request(user.getUser(), List.copyOf(paragraphIds));
-    runs.jobs().listOf(note).addRun(run.id(), code);
+    runs.jobs().addRun(note, run.id(), code);
     runs.save(note, user);
   }
 
@@ -278,7 +308,7 @@ public final class ZeppelinRun implements LocalRun {
     if (saved.isPresent()) {
       return step(saved.get(), shown(paragraph));
     }
-    if (setup.mode == RunSetup.Mode.NOTE && !paragraph.isEnabled()) {
+    if (setup.mode == RunSetup.Mode.NOTE && isDisabled(paragraph)) {
       return Step.DONE;
     }
     Optional<String> refusal = awaitRefusal(paragraphId, control);
@@ -296,6 +326,10 @@ public final class ZeppelinRun implements LocalRun {
     return new Execution(
             runs.jobs().step(code, executed, codeOf(executed), actor, permitted), control)
         .await();
+  }
+
+  private boolean isDisabled(Paragraph paragraph) {
+    return Objects.equals(false, codeOf(paragraph).config(paragraph.getConfig()).get("enabled"));
   }
 
   private Code codeOf(Paragraph paragraph) {
@@ -377,6 +411,7 @@ public final class ZeppelinRun implements LocalRun {
   @Override
   public Step recover(String paragraphId, String mark, RunDriver control) {
     Paragraph paragraph = note.getParagraph(paragraphId);
+    Optional.ofNullable(paragraph).ifPresent(this::takeBackSavedParameters);
     if (paragraph == null || NO_PROCESS.equals(mark) || hasEnd(paragraph)) {
       return execute(paragraphId, control);
     }
@@ -490,6 +525,29 @@ public final class ZeppelinRun implements LocalRun {
     }
   }
 
+  /** Zeppelin's client sees only paragraphs. Those that were not reached have former results. */
+  @Override
+  public void conclude(Run ended, RunDriver control) {
+    if (setup.mode == RunSetup.Mode.NOTE && ended.outcome() != Run.Outcome.SUCCEEDED) {
+      paragraphIds.stream()
+          .skip(ended.position())
+          .map(note::getParagraph)
+          .filter(each -> each != null && !isDisabled(each))
+          .filter(each -> !code.outcomeOf(each.getId()).equals(Optional.of(Outcome.FINISHED)))
+          .findFirst()
+          .filter(next -> next.getStatus() == Job.Status.FINISHED)
+          .ifPresent(next -> runs.recovery().showFailure(next, ended));
+    }
+    awaitSaved(control);
+  }
+
+  /** Without its results, the next owner would show those of an earlier run as this one's. */
+  private void awaitSaved(RunDriver control) {
+    while (awaitLease(control) && !runs.flush(note) && !control.cancelled() && !control.left()) {
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(SAVE_RETRY_MILLIS));
+    }
+  }
+
   @Override
   public void stopProcesses() {
     if (gaveUp) {
@@ -521,8 +579,6 @@ public final class ZeppelinRun implements LocalRun {
   @Override
   public void end(boolean ended) {
     if (!ended) {
-      // Without a message to the browsers, for which the run goes on.
-      note.getInfo().remove("isRunning");
       return;
     }
     takeBackPage();
@@ -531,7 +587,12 @@ public final class ZeppelinRun implements LocalRun {
       note.clearStartTime();
     }
     if (setup.mode != RunSetup.Mode.CALL) {
-      note.setRunning(false);
+      // A schedule can have its next attempt.
+      note.setRunning(
+          runs.coordinator()
+              .presentId(note.getId())
+              .filter(id -> !id.equals(run.id()))
+              .isPresent());
     }
   }
 
@@ -606,6 +667,7 @@ public final class ZeppelinRun implements LocalRun {
       if (whole) {
         // As in Zeppelin, such a run does not wait for the paragraphs of other notes.
         job.life().skipQueue();
+        code.lend(paragraph.getId(), () -> ownValues(former));
       }
       if (!parameters.given.isEmpty()) {
         paragraph.settings.setParams(parameters.given);
@@ -624,17 +686,18 @@ public final class ZeppelinRun implements LocalRun {
         job.life().forbid("The paragraph was not run: its run has ended or left this server.");
         runs.executions().remove(note.getId(), this);
         if (whole) {
-          restore(former);
+          setValues(paragraph, ownValues(former));
+          code.giveBack(paragraph.getId());
         }
         job.release();
       }
     }
 
-    /** Takes back the form values of the run, but none that a user has chosen meanwhile. */
-    private void restore(Map<String, Object> former) {
+    /** The form values without those of the run, but with any that a user has chosen meanwhile. */
+    private Map<String, Object> ownValues(Map<String, Object> former) {
       Map<String, Object> ofRun =
           job.started() == null ? parameters.given : job.started().settings.getParams();
-      setValues(paragraph, Code.join(ofRun, former, paragraph.settings.getParams()));
+      return Code.join(ofRun, former, paragraph.settings.getParams());
     }
 
     /** Returns before the end of the job if the run leaves or gives up. */
@@ -651,10 +714,7 @@ public final class ZeppelinRun implements LocalRun {
           return new Step(Step.Kind.ABORTED, "");
         }
       }
-      if (awaitLease(control)) {
-        // The save of the result can have failed for want of the lease.
-        runs.flush(note);
-      }
+      awaitSaved(control);
       Outcome outcome = job.life().outcome().orElseThrow();
       if (job.life().isCancelledByUser()
           && outcome != Outcome.LOST

@@ -214,7 +214,7 @@ public final class ZeppelinRuns implements LocalRuns {
         sent.stream()
             .filter(each -> each.get("id") != null)
             .forEach(each -> execution.add((String) each.get("id"), new PageParagraph(each)));
-        execution.savePage();
+        execution.takeStart().savePage();
       }
       started = commitPage(run, execution, context, sent == null);
     } finally {
@@ -228,6 +228,8 @@ public final class ZeppelinRuns implements LocalRuns {
       Run run, ZeppelinRun execution, ServiceContext context, boolean whole) {
     try {
       Supplier<Optional<Run>> drive = coordinator.commit(run, execution);
+      // The run can wait for a thread.
+      execution.begin();
       ofPages.put(
           context,
           () -> {
@@ -302,7 +304,7 @@ public final class ZeppelinRuns implements LocalRuns {
       // A shared storage can have an older file, whose run has left the history.
       if (services.storage().isPresent()) {
         ZeppelinRun execution = ofPage(note, run.build(), withPresentRoles(code.user()));
-        paragraphIds.forEach(execution::add);
+        execution.promised(code);
         coordinator.runInBackground(run.build(), execution);
         return true;
       }
@@ -350,7 +352,7 @@ public final class ZeppelinRuns implements LocalRuns {
     setup.runners.addAll(setup.users.values());
     setup.runners.removeIf(other -> !mayRun(noteId, withPresentRoles(other)));
     try {
-      coordinator.runInBackground(run, execution);
+      coordinator.runInBackground(run, execution.takeStart());
       return true;
     } catch (AlreadyRunningException e) {
       return false;
@@ -437,7 +439,7 @@ public final class ZeppelinRuns implements LocalRuns {
       execution.use(parameters);
       store(parameters, setup);
     }
-    return execution;
+    return execution.takeStart();
   }
 
   private void store(RunSetup.Parameters parameters, RunSetup setup) throws IOException {
@@ -480,6 +482,9 @@ public final class ZeppelinRuns implements LocalRuns {
   @Override
   public LocalRun open(Run run, Set<String> requested, String sealed) throws IOException {
     Note note = note(run.noteId());
+    // The run starts now, not when the note was read.
+    jobs().listOf(note).removeRun(run.id());
+    recovery().showRun(note);
     if (run.trigger() == Run.Trigger.SCHEDULE) {
       // The run starts again from its top.
       onScheduled.accept(run.noteId());
@@ -603,12 +608,21 @@ public final class ZeppelinRuns implements LocalRuns {
     notebook.saveNote(note, user);
   }
 
-  /** Saves what the note has unsaved. As in Zeppelin, a run goes on if that fails. */
-  void flush(Note note) {
+  /** Saves what the note has unsaved. Returns false if that fails. */
+  boolean flush(Note note) {
     try {
       member.saver().flush(note.getId());
+      return true;
     } catch (IOException | RuntimeException e) {
-      LOGGER.warn("Result of a paragraph not saved yet note={}", note.getId(), e);
+      LOGGER.warn("Note of a run not saved yet note={} reason={}", note.getId(), e.toString());
+      return false;
+    }
+  }
+
+  @Override
+  public void show(String noteId) throws IOException {
+    if (member.openNotes().owners().keeps(noteId) && listed(noteId)) {
+      member.localNotes().inMemory(noteId).ifPresent(recovery()::showRun);
     }
   }
 

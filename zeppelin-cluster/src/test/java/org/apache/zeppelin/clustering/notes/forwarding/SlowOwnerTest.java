@@ -57,4 +57,16 @@ public class SlowOwnerTest {
     IOException error = assertThrows(IOException.class, () -> forwarder.forward(new RestCall()));
     assertTrue(error.getMessage(), error.getMessage().contains(OWNER));
   }
+
+  @Test
+  public void aReadGoesOnToTheNextOwner() throws Exception {
+    RestAnswer pending = new RestAnswer(0, ByteBuffer.allocate(0)).setPending("id");
+    RestAnswer answer = new RestAnswer(200, ByteBuffer.allocate(0));
+    doReturn(Optional.of(new OwnerCalls.Answer<>(OWNER, pending)))
+        .doReturn(Optional.of(new OwnerCalls.Answer<>("c:6000", answer)))
+        .when(owners)
+        .call(any(), anyBoolean(), any());
+    when(peers.callIdempotent(eq(OWNER), anyLong(), any())).thenThrow(timeout);
+    assertEquals(Optional.of(answer), forwarder.forward(new RestCall().setMethod("GET")));
+  }
 }

@@ -123,4 +123,7 @@ public final class FakeRuns implements Runs {
   public void addListener(Consumer<Run> ended) {
     listeners.add(ended);
   }
+
+  @Override
+  public void awaitTaken(String noteId, String runId) {}
 }

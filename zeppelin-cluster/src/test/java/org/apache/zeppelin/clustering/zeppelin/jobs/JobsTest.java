@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.zeppelin.jobs;
 
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertNull;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
@@ -332,25 +333,27 @@ public class JobsTest {
   }
 
   @Test
-public void aConflictOfTheStartHoldsOnTheNextOwner() throws Exception {
- note.getParagraph("p").setConfig(Map.of("clusterConflict", "7.1mjtapj.6no64c"));
- start("ann", "p", "x=1\nx=2", null);
- note.getParagraph("p").setConfig(Map.of());
- changeOwner(true);
- assertTrue(runAll().contains("two versions"));
- assertEquals(List.of(), executed);
-}
+  public void aConflictOfTheStartHoldsOnTheNextOwner() throws Exception {
+    note.getParagraph("p").setConfig(Map.of("clusterConflict", "7.1mjtapj.6no64c"));
+    start("ann", "p", "x=1\nx=2", null);
+    note.getParagraph("p").setConfig(Map.of());
+    changeOwner(true);
+    assertTrue(runAll().contains("two versions"));
+    assertEquals(List.of(), executed);
+  }
 
-@Test
-public void anErrorOnTheWayToTheQueueEndsOnlyThatJob() throws Exception {
- when(server.enter(any(), any())).thenThrow(new OutOfMemoryError("planted")).thenReturn(() -> {});
- start("ann", "p", "first", null);
- start("ann", "q", "second", null);
- assertTrue(runAll().contains("planted"));
- assertEquals(List.of("ann second"), executed);
-}
+  @Test
+  public void anErrorOnTheWayToTheQueueEndsOnlyThatJob() throws Exception {
+    when(server.enter(any(), any()))
+        .thenThrow(new OutOfMemoryError("planted"))
+        .thenReturn(() -> {});
+    start("ann", "p", "first", null);
+    start("ann", "q", "second", null);
+    assertTrue(runAll().contains("planted"));
+    assertEquals(List.of("ann second"), executed);
+  }
 
-@Test
+  @Test
   public void jobsHaveTheCodeUserAndValuesOfTheirStartOnAnyOwner() throws Throwable {
     for (boolean moves : List.of(false, true)) {
       executed.clear();
@@ -384,6 +387,10 @@ public void anErrorOnTheWayToTheQueueEndsOnlyThatJob() throws Exception {
               assertEquals(Job.Status.FINISHED, note.getParagraph("p").getStatus());
               assertEquals(Phase.WAITING, Jobs.of(note.getParagraph("p")).get(1).phase());
               assertEquals(List.of("ann first"), executed);
+              // Bob's client polls the paragraph meanwhile.
+              Paragraph polled = new JobAnswers(jobs, "bob").of(note).getParagraph("p");
+              assertEquals(Job.Status.PENDING, polled.getStatus());
+              assertNull(polled.getReturn());
               return null;
             });
     start("bob", "p", "second", null);
@@ -392,6 +399,14 @@ public void anErrorOnTheWayToTheQueueEndsOnlyThatJob() throws Exception {
     first.get();
     runAll();
     assertEquals(List.of("ann first", "bob second"), executed);
+  }
+
+  @Test
+  public void anAnswerHasAllFieldsOfItsNote() throws Exception {
+    start("ann", "p", "first ${day=1}", null);
+    runAll();
+    start("ann", "p", "second", null);
+    assertEquals(note.toJson(), new JobAnswers(jobs, "ann").of(note).toJson());
   }
 
   @Test

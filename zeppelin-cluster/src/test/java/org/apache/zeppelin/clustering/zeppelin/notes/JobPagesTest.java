@@ -34,7 +34,6 @@ import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
 import org.apache.zeppelin.notebook.AuthorizationService;
 import org.apache.zeppelin.notebook.NoteManager;
-import org.apache.zeppelin.notebook.repo.NotebookRepo;
 import org.apache.zeppelin.service.ServiceContext;
 import org.apache.zeppelin.service.SimpleServiceCallback;
 import org.apache.zeppelin.user.AuthenticationInfo;
@@ -117,9 +116,8 @@ public class JobPagesTest {
     when(services.metadata().local()).thenReturn(mock(MetadataView.class));
     NoteManager notes = mock(NoteManager.class);
     when(notes.getNotesInfo()).thenReturn(Map.of("hers", "/a", "his", "/b"));
-    NotebookRepo storage = mock(NotebookRepo.class);
-    when(storage.get(any(), any(), any()))
-        .thenThrow(new StackOverflowError("must not end the list"));
+    ZeppelinNotes storage = mock(ZeppelinNotes.class);
+    when(storage.storedWithJobs(any())).thenThrow(new StackOverflowError("must not end the list"));
     Set<String> ann = Set.of("ann");
     when(rights.allowed(Right.OWN, Set.of("hers", "his"), ann)).thenReturn(List.of("hers"));
     try (JobPages pages =
@@ -130,7 +128,7 @@ public class JobPagesTest {
           new ServiceContext(new AuthenticationInfo("ann"), ann),
           new SimpleServiceCallback<>());
     }
-    verify(storage).get(eq("hers"), eq("/a"), any());
+    verify(storage).storedWithJobs("hers");
     verifyNoMoreInteractions(storage);
   }
 

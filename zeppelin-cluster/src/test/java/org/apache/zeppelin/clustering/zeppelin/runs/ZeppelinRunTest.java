@@ -13,6 +13,7 @@ import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
 import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.doReturn;
 import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.times;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.verifyNoInteractions;
 import static org.mockito.Mockito.when;
@@ -30,7 +31,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
-import org.apache.zeppelin.clustering.jobs.JobList;
 import org.apache.zeppelin.clustering.jobs.Outcome;
 import org.apache.zeppelin.clustering.jobs.RunCode;
 import org.apache.zeppelin.clustering.runs.Run;
@@ -67,6 +67,7 @@ public class ZeppelinRunTest {
   @Before
   public void prepare() {
     when(note.getId()).thenReturn("n");
+    when(runs.flush(any())).thenReturn(true);
     when(note.getParagraph("p")).thenReturn(paragraph);
     when(job.shown()).thenReturn(paragraph);
     when(runs.jobs()).thenReturn(jobs);
@@ -101,10 +102,9 @@ public class ZeppelinRunTest {
     real.getParagraph("p").setDateFinished(started);
     List<String> done = new ArrayList<>();
     when(job.shown()).thenReturn(real.getParagraph("p"));
-    JobList list = new JobList("");
-    list.addRun("r", new Gson().fromJson(run, RunCode.class));
+
     Jobs recording = mock(Jobs.class, call -> done.add(call.getMethod().getName()) ? job : null);
-    doReturn(list).when(recording).listOf(real);
+    doReturn(new Gson().fromJson(run, RunCode.class)).when(recording).addRun(any(), any(), any());
     doAnswer(call -> done.add("unknown")).when(recovery).fail(any(), contains("not known"));
     when(runs.jobs()).thenReturn(recording);
     when(runs.owns(any())).thenReturn(true);
@@ -146,7 +146,8 @@ public class ZeppelinRunTest {
   }
 
   @Test
-  public void pagesGetTheFormerValuesOfANoteThatWasSavedWithParameters() {
+  public void pagesGetTheFormerValuesOfANoteThatRelease030HasSavedWithParameters() {
+    setup.savesOwnValues = new Gson().fromJson("{mode:NOTE}", RunSetup.class).savesOwnValues;
     Note real = new Note();
     ZeppelinRun run = personalRun(real);
     real.setPersonalizedMode(false);
@@ -154,7 +155,7 @@ public class ZeppelinRunTest {
     shared.settings.setParams(Map.of("day", "tue"));
     run.use(new RunSetup.Parameters(Map.of("day", "tue")));
 
-    run.continues(null);
+    run.recover("p", null, control);
 
     assertEquals(Map.of(), shared.settings.getParams());
     verify(runs).showToScripts(shared);
@@ -238,6 +239,17 @@ public class ZeppelinRunTest {
     run(note, Run.Trigger.BROWSER).recover("p", MARK, control);
 
     assertEquals(List.of(true), savedWithLease);
+  }
+
+  @Test
+  public void aRunMovesOnOnlyWhenItsResultIsSavedOrItIsCancelled() throws Exception {
+    when(runs.flush(note)).thenReturn(false, true, false);
+    executeWithRights();
+    verify(runs, times(2)).flush(note);
+
+    when(control.cancelled()).thenReturn(true);
+    executeWithRights();
+    verify(runs, times(3)).flush(note);
   }
 
   private ZeppelinRun personalRun(Note real) {
