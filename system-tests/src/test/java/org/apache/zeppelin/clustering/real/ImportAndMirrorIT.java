@@ -8,7 +8,12 @@ import org.junit.runners.Suite.SuiteClasses;
 
 /** Runs the test classes with private notes. The first one needs a mirror that has not moved. */
 @RunWith(Suite.class)
-@SuiteClasses({ImportAndMirrorCases.class, PrivateFoldersCases.class, WarmCases.class})
+@SuiteClasses({
+  ImportAndMirrorCases.class,
+  PrivateFoldersCases.class,
+  WarmCases.class,
+  FailingTasksCases.class
+})
 public class ImportAndMirrorIT {
 
   @ClassRule public static final SharedServers SHARED = MirrorServers.TWO;

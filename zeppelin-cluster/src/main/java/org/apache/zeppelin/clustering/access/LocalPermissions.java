@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.access;
 
+import java.io.IOException;
 import java.util.Optional;
 
 /**
  * The store for permissions of this server's Zeppelin, in memory and in a file. The cluster does
  * not use it for decisions. It is kept up to date so that Zeppelin can run without the cluster
- * module later. Called from one thread.
+ * module later. Calls of {@link #follow} and {@link #save} do not overlap.
  */
 public interface LocalPermissions {
 
@@ -15,7 +16,7 @@ public interface LocalPermissions {
    *
    * @param permission empty if the note was removed
    */
-  void follow(String noteId, Optional<Permission> permission);
+  void follow(String noteId, Optional<Permission> permission) throws IOException;
 
   /** Refreshes the list of notes. Called soon after one or more calls of {@link #follow}. */
   void show();
@@ -24,5 +25,5 @@ public interface LocalPermissions {
    * Writes the permissions of all notes to the file. Called some time after one or more calls of
    * {@link #follow}, and when this server stops.
    */
-  void save();
+  void save() throws IOException;
 }

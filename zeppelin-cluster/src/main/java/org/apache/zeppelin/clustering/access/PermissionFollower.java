@@ -1,16 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.access;
 
-import java.util.concurrent.ScheduledExecutorService;
+import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.Watch;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.threads.DaemonThreads;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.apache.zeppelin.clustering.reconcile.Reconciler;
+import org.apache.zeppelin.clustering.reconcile.Task;
 
 /**
  * Copies committed permissions to the store of this server's Zeppelin, which may be behind.
@@ -19,7 +17,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class PermissionFollower implements AutoCloseable {
 
-  private static final Logger LOGGER = LoggerFactory.getLogger(PermissionFollower.class);
   private static final long SHOW_MILLIS = 200;
 
   private static final long SAVE_MILLIS = 5_000;
@@ -34,52 +31,39 @@ public final class PermissionFollower implements AutoCloseable {
 
   private final Metadata metadata;
   private final LocalPermissions local;
-  private final ScheduledExecutorService executor;
+  private final Task copies;
+  private final Task lists;
+  private final Task file;
 
-  // Accessed only by the executor.
-  private boolean shows;
-  private boolean saves;
+  // Guarded by this, like Zeppelin's store.
   private int unsaved;
   private int savedNotes;
 
-  private Watch watch;
-
-  public PermissionFollower(Metadata metadata, LocalPermissions local) {
-    this(metadata, local, DaemonThreads.scheduler("cluster-permissions"));
-  }
-
-  PermissionFollower(Metadata metadata, LocalPermissions local, ScheduledExecutorService executor) {
+  public PermissionFollower(Metadata metadata, Reconciler reconciler, LocalPermissions local) {
     this.metadata = metadata;
     this.local = local;
-    this.executor = executor;
+    this.copies = reconciler.task("permissions", this::copy);
+    this.lists = reconciler.action("permitted-notes", local::show);
+    this.file = reconciler.action("permissions-file", this::save).uninterrupted();
   }
 
   public void start() {
-    watch = EntryFollower.start(metadata, Keys.PERMISSION_PREFIX, executor, this::copy);
-    DaemonThreads.repeat(
-        executor, this::save, LATEST_SAVE_MINUTES, LATEST_SAVE_MINUTES, TimeUnit.MINUTES);
+    copies.onEntries(Keys.PERMISSION_PREFIX);
   }
 
-  private void copy(String noteId) {
-    try {
-      local.follow(
-          noteId,
-          metadata
-              .local()
-              .get(Keys.permission(noteId))
-              .map(e -> Permission.of(e.getValue().getPermission())));
-      unsaved++;
-      if (!shows && !isShownWithPath(noteId)) {
-        shows = true;
-        executor.schedule(this::show, SHOW_MILLIS, TimeUnit.MILLISECONDS);
-      }
-      if (!saves && unsaved >= savedNotes / NOTES_PER_CHANGE) {
-        saves = true;
-        executor.schedule(this::save, SAVE_MILLIS, TimeUnit.MILLISECONDS);
-      }
-    } catch (RuntimeException e) {
-      LOGGER.warn("Permissions not copied to Zeppelin's own store note={}", noteId, e);
+  private synchronized boolean copy(String noteId) throws IOException {
+    local.follow(
+        noteId,
+        metadata
+            .local()
+            .get(Keys.permission(noteId))
+            .map(e -> Permission.of(e.getValue().getPermission())));
+    if (!isShownWithPath(noteId)) {
+      lists.wakeAfter(SHOW_MILLIS);
     }
+    boolean enough = ++unsaved >= savedNotes / NOTES_PER_CHANGE;
+    file.wakeAfter(enough ? SAVE_MILLIS : TimeUnit.MINUTES.toMillis(LATEST_SAVE_MINUTES));
+    return true;
   }
 
   /** A new note gets its path after its permissions, and each change of a path sends the lists. */
@@ -90,39 +74,21 @@ public final class PermissionFollower implements AutoCloseable {
         || (permitted > 0 && EntryCommands.version(view.get(Keys.path(noteId))) > permitted);
   }
 
-  private void show() {
-    shows = false;
-    try {
-      local.show();
-    } catch (RuntimeException e) {
-      LOGGER.warn("List of notes not refreshed after a change of permissions", e);
-    }
-  }
-
-  private void save() {
-    saves = false;
-    if (unsaved == 0) {
-      return;
-    }
-    unsaved = 0;
-    savedNotes = metadata.local().versions(Keys.PERMISSION_PREFIX).size();
-    try {
+  private synchronized void save() throws IOException {
+    if (unsaved > 0) {
       local.save();
-    } catch (RuntimeException e) {
-      LOGGER.warn("Zeppelin's own store of permissions not saved", e);
+      unsaved = 0;
+      savedNotes = metadata.local().versions(Keys.PERMISSION_PREFIX).size();
     }
   }
 
   /** Writes the last changes to Zeppelin's file first. */
   @Override
   public void close() {
-    if (watch != null) {
-      watch.close();
-    }
-    if (!executor.isShutdown()) {
-      executor.execute(this::save);
-      executor.shutdown();
-    }
-    DaemonThreads.await(executor);
+
+    lists.close();
+    copies.finish();
+    file.wake();
+    file.finish();
   }
 }

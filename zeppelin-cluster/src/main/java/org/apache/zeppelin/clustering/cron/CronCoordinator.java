@@ -6,8 +6,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
 import org.apache.zeppelin.clustering.metadata.Watch;
@@ -17,6 +15,7 @@ import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.FiringEntry;
 import org.apache.zeppelin.clustering.metadata.wire.Session;
 import org.apache.zeppelin.clustering.notes.wire.ScheduleChange;
+import org.apache.zeppelin.clustering.reconcile.Task;
 import org.apache.zeppelin.clustering.rpc.RpcCall;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.servers.ScheduleClock;
@@ -64,7 +63,7 @@ public final class CronCoordinator implements AutoCloseable {
   private final FiringQueue.Callbacks callbacks = new QueueCallbacks();
   private final ExecutorService executor;
   private final ExecutorService runners;
-  private final ScheduledExecutorService timer;
+  private final Task rechecks;
   private Watch watch;
 
   /**
@@ -88,7 +87,12 @@ public final class CronCoordinator implements AutoCloseable {
     this.waitMillis = waitMillis;
     this.executor = DaemonThreads.pool("cluster-cron", DECIDING_THREADS);
     this.runners = DaemonThreads.pool("cluster-cron-run", mostRuns);
-    this.timer = DaemonThreads.scheduler("cluster-cron-timer");
+    this.rechecks = servers.reconciler().task("firing", this::recheck);
+  }
+
+  private boolean recheck(String noteId) {
+    Optional.ofNullable(notes.get(noteId)).ifPresent(FiringQueue::recheck);
+    return true;
   }
 
   /** Starts to follow the log. Call this before this server's session is opened. */
@@ -176,7 +180,7 @@ public final class CronCoordinator implements AutoCloseable {
     if (watch != null) {
       watch.close();
     }
-    timer.shutdownNow();
+    rechecks.close();
     executor.shutdownNow();
     runners.shutdownNow();
   }
@@ -189,7 +193,7 @@ public final class CronCoordinator implements AutoCloseable {
 
     @Override
     public void recheckLater(FiringQueue firings) {
-      DaemonThreads.offer(timer, firings::recheck, waitMillis, TimeUnit.MILLISECONDS);
+      rechecks.wakeAfter(firings.noteId(), waitMillis);
     }
 
     @Override

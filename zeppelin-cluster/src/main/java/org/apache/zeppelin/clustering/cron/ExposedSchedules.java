@@ -17,6 +17,8 @@ import org.apache.zeppelin.clustering.files.DurableFiles;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
+import org.apache.zeppelin.clustering.reconcile.Reconciler;
+import org.apache.zeppelin.clustering.reconcile.Task;
 import org.apache.zeppelin.clustering.words.Words;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * Lists the scheduled notes that run as one user, although other users can change their text. The
  * list is a file, because the command {@code doctor} has no login and needs no running server.
  */
-public final class ExposedSchedules {
+public final class ExposedSchedules implements AutoCloseable {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(ExposedSchedules.class);
   private static final String FILE = "exposed-schedules.txt";
@@ -36,6 +38,10 @@ public final class ExposedSchedules {
   /** The user of each schedule, by note id. */
   private final Map<String, String> users = new HashMap<>();
 
+  /** The paths of the notes that are left to the retries, by id. */
+  private final Map<String, String> unread = new HashMap<>();
+
+  private final Task retries;
   private volatile Map<String, String> known = Map.of();
 
   /** Null before the first update. */
@@ -47,7 +53,8 @@ public final class ExposedSchedules {
     String read(String noteId, String path) throws IOException;
   }
 
-  public ExposedSchedules(Users stored) {
+  public ExposedSchedules(Reconciler reconciler, Users stored) {
+    this.retries = reconciler.task("schedule-user", this::retry);
     this.stored = stored;
   }
 
@@ -76,9 +83,11 @@ public final class ExposedSchedules {
    */
   public synchronized Map<String, String> users(Map<String, String> paths) {
     users.keySet().retainAll(paths.keySet());
+    unread.keySet().retainAll(paths.keySet());
     for (String noteId : List.copyOf(changed)) {
       changed.remove(noteId);
       users.remove(noteId);
+      unread.remove(noteId);
     }
     paths.forEach((noteId, path) -> users.computeIfAbsent(noteId, id -> user(id, path)));
     known = Map.copyOf(users);
@@ -122,14 +131,30 @@ public final class ExposedSchedules {
     written = lines;
   }
 
-  /** Returns null if the note cannot be read. The next update tries again. */
+  /** Returns null if the note cannot be read. */
   private String user(String noteId, String path) {
     try {
-      return stored.read(noteId, path);
-    } catch (IOException | RuntimeException e) {
+      return unread.replace(noteId, path) == null ? stored.read(noteId, path) : null;
+    } catch (IOException | RuntimeException | Error e) {
+      unread.put(noteId, path);
+      retries.wake(noteId);
       LOGGER.debug("User of a schedule not read note={}", noteId, e);
       return null;
     }
+  }
+
+  private synchronized boolean retry(String noteId) throws IOException {
+    if (unread.containsKey(noteId)) {
+      String user = stored.read(noteId, unread.get(noteId));
+      users.compute(noteId, (id, none) -> user);
+      unread.remove(noteId);
+    }
+    return true;
+  }
+
+  @Override
+  public void close() {
+    retries.close();
   }
 
   private static String others(PermissionEntry permission, String user) {

@@ -50,6 +50,10 @@ final class FiringQueue {
     this.callbacks = callbacks;
   }
 
+  String noteId() {
+    return noteId;
+  }
+
   /** Services for the firings of a note. {@link #run} and {@link #ask} block. */
   interface Callbacks {
     /** Calls {@link FiringQueue#processDue} on another thread. */

@@ -5,7 +5,6 @@ import com.google.common.collect.Lists;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +24,8 @@ import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
 import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
+import org.apache.zeppelin.clustering.reconcile.Reconciler;
+import org.apache.zeppelin.clustering.reconcile.Task;
 import org.apache.zeppelin.clustering.search.OpenedNotes;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,7 +40,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Thread-safe.
  */
-public final class StoredSchedules {
+public final class StoredSchedules implements AutoCloseable {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(StoredSchedules.class);
 
@@ -53,23 +54,23 @@ public final class StoredSchedules {
   private static final long MAX_LAG = 2_000;
 
   private static final int COMMANDS_PER_REQUEST = 1_000;
-  private static final int RUNS_UNTIL_RETRY = 40;
+  private static final long READY_MILLIS = 250;
+  private static final long LAG_CHECK_MILLIS = 2_000;
 
   private final Metadata metadata;
   private final boolean own;
   private final Notes notes;
   private final AtomicBoolean missed;
+  private final Task listing;
+  private final Task reading;
 
   /** The versions of the texts whose schedules this object has set, by note id. */
   private final Map<String, Long> scheduled = new HashMap<>();
-
-  private final Set<String> unread = new HashSet<>();
 
   /** With a shared storage, the log index and the claimed notes when nothing was missing. */
   private long sharedIndex;
 
   private Set<String> sharedClaims;
-  private long runs;
 
   /** The notes and the scheduler of this server. */
   public interface Notes {
@@ -82,17 +83,27 @@ public final class StoredSchedules {
 
     /** Ids of the notes that the scheduler has. */
     Set<String> scheduled();
+
+    /** True while this server has a session and a scheduler. */
+    boolean isReady();
   }
 
   /**
    * @param own true for own storage
    */
-  public StoredSchedules(Metadata metadata, boolean own, Notes notes) {
+  public StoredSchedules(Metadata metadata, Reconciler reconciler, boolean own, Notes notes) {
     this.metadata = metadata;
     this.own = own;
     this.notes = notes;
     this.missed = new AtomicBoolean(own);
+    this.listing =
+        reconciler.single("schedule-list", this::run).backOff(READY_MILLIS, READY_MILLIS);
+    this.reading = reconciler.task("schedule", noteId -> notes.isReady() && set(noteId));
     remember(metadata.local());
+  }
+
+  public void start() {
+    listing.every(LAG_CHECK_MILLIS).wake();
   }
 
   private void remember(MetadataView view) {
@@ -100,28 +111,34 @@ public final class StoredSchedules {
     sharedClaims = view.versions(Keys.NOTE_PREFIX).keySet();
   }
 
-  /** Lets the next {@link #run} read schedules. Does not block. */
+  /** Reads the schedules that may have changed without a publication. Does not block. */
   public void missed() {
     missed.set(true);
+    listing.wake();
   }
 
-  /** Sets the stored schedule of a note. After a failure, {@link #run} tries again. */
-  public synchronized void readAgain(String noteId) {
-    schedule(noteId);
+  /** Sets the stored schedule of a note. Does not block. */
+  public void readAgain(String noteId) {
+    reading.wake(noteId);
   }
 
-  /** Call this several times a second, while this server has a session and a scheduler. */
-  public synchronized void run() {
+  private synchronized boolean run() {
+    if (!notes.isReady()) {
+      return false;
+    }
     MetadataView view = metadata.local();
     if (missed.getAndSet(false)) {
-      catchUp(view);
+      try {
+        catchUp(view);
+      } catch (RuntimeException | Error e) {
+        missed.set(true);
+        throw e;
+      }
     } else if (own && view.index() - complete(view) > MAX_LAG && metadata.status().leading()) {
       // Sets no schedule: the owners of the notes have published them.
       updateList(view, this::hasSchedule);
     }
-    if (++runs % RUNS_UNTIL_RETRY == 0) {
-      List.copyOf(unread).forEach(this::schedule);
-    }
+    return true;
   }
 
   private void catchUp(MetadataView view) {
@@ -141,42 +158,44 @@ public final class StoredSchedules {
 
   /** Sets the stored schedule of a note. Returns false if the note certainly has none. */
   private boolean schedule(String noteId) {
+    try {
+      if (set(noteId)) {
+        return scheduled.containsKey(noteId);
+      }
+    } catch (IOException | RuntimeException | Error e) {
+      LOGGER.debug("Schedule of a note cannot be read note={}", noteId, e);
+    }
+    readAgain(noteId);
+    return true;
+  }
+
+  /** Returns false if the note was saved meanwhile. */
+  private synchronized boolean set(String noteId) throws IOException {
     long version = version(noteId);
     if (own && Long.valueOf(version).equals(scheduled.get(noteId))) {
       return true;
     }
     scheduled.remove(noteId);
-    try {
-      String cron = notes.read(noteId);
-      // The owner saves a new schedule before it publishes it.
-      if (version(noteId) != version) {
-        unread.add(noteId);
-        return true;
-      }
-      notes.schedule(noteId, cron);
-      if (version(noteId) != version) {
-        // This may have replaced the published schedule.
-        unread.add(noteId);
-        return true;
-      }
-      unread.remove(noteId);
-      if (cron != null) {
-        scheduled.put(noteId, version);
-      }
-      return cron != null;
-    } catch (IOException | RuntimeException e) {
-      if (unread.add(noteId)) {
-        LOGGER.warn(
-            "Schedule of a note cannot be read, retrying note={} reason={}", noteId, e.toString());
-      }
-      return true;
+    String cron = notes.read(noteId);
+    // The owner saves a new schedule before it publishes it.
+    if (version(noteId) != version) {
+      return false;
     }
+    notes.schedule(noteId, cron);
+    if (version(noteId) != version) {
+      // This may have replaced the published schedule.
+      return false;
+    }
+    if (cron != null) {
+      scheduled.put(noteId, version);
+    }
+    return true;
   }
 
   private boolean hasSchedule(String noteId) {
     try {
       return notes.read(noteId) != null;
-    } catch (IOException | RuntimeException e) {
+    } catch (IOException | RuntimeException | Error e) {
       LOGGER.debug("Schedule of a note cannot be read note={}", noteId, e);
       return true;
     }
@@ -240,5 +259,11 @@ public final class StoredSchedules {
 
   private long version(String noteId) {
     return metadata.local().version(Keys.content(noteId));
+  }
+
+  @Override
+  public void close() {
+    listing.close();
+    reading.close();
   }
 }

@@ -5,9 +5,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.apache.zeppelin.clustering.reconcile.Task;
 import org.apache.zeppelin.clustering.servers.Drain;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
@@ -51,17 +51,17 @@ public final class Draining implements AutoCloseable {
   private final Load processes;
   private final long waitMillis;
   private final LongSupplier nanoTicker;
-  private final ScheduledExecutorService thread = DaemonThreads.scheduler("cluster-drain");
+  private final Task checks;
   private final ExecutorService notesThread = DaemonThreads.pool("cluster-drain-notes", 1);
 
-  // Accessed only by the first of these threads.
+  // Accessed only by the checks.
   private Optional<Long> sinceNanos = Optional.empty();
 
   /** The result of the present attempt to move the notes; null if there is none. */
   private CompletableFuture<Integer> notesLeft;
 
   private long notesNanos;
-  private boolean repeating;
+
   private boolean gaveUp;
   private boolean empty;
 
@@ -72,6 +72,8 @@ public final class Draining implements AutoCloseable {
   public Draining(
       Servers servers, Load notes, Load processes, long waitMillis, LongSupplier nanoTicker) {
     this.servers = servers;
+    this.checks =
+        servers.reconciler().action("drain", this::follow).backOff(CHECK_MILLIS, CHECK_MILLIS);
     this.notes = notes;
     this.processes = processes;
     this.waitMillis = waitMillis;
@@ -80,25 +82,16 @@ public final class Draining implements AutoCloseable {
 
   /** Starts to check whether this server is being drained. */
   public void start() {
-    servers.addDrainListener(drain -> DaemonThreads.offer(thread, this::follow));
-    DaemonThreads.offer(thread, this::follow);
+    servers.addDrainListener(drain -> checks.wake());
+    checks.wake();
   }
 
   /** Checks at once, and repeatedly while there is a drain. */
   private void follow() {
-    if (repeating) {
-      check();
-      return;
+    check();
+    if (sinceNanos.isPresent()) {
+      checks.wakeAfter(CHECK_MILLIS);
     }
-    DaemonThreads.repeatUntil(
-        thread,
-        () -> {
-          check();
-          repeating = sinceNanos.isPresent();
-          return !repeating;
-        },
-        CHECK_MILLIS);
-    repeating = true;
   }
 
   private void check() {
@@ -128,7 +121,7 @@ public final class Draining implements AutoCloseable {
     if (notesLeft == null) {
       notesNanos = now;
       notesLeft = CompletableFuture.supplyAsync(() -> notes.giveAway(drain, all), notesThread);
-      notesLeft.whenComplete((left, failure) -> DaemonThreads.offer(thread, this::check));
+      notesLeft.whenComplete((left, failure) -> checks.wake());
       return;
     }
     // The runs in a process move with their notes, so the processes come second.
@@ -167,7 +160,7 @@ public final class Draining implements AutoCloseable {
 
   @Override
   public void close() {
-    thread.shutdownNow();
+    checks.close();
     notesThread.shutdownNow();
   }
 }

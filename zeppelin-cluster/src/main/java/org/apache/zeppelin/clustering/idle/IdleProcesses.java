@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -33,6 +32,7 @@ import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
+import org.apache.zeppelin.clustering.reconcile.Task;
 import org.apache.zeppelin.clustering.rpc.IdleCalls;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessUsage;
@@ -43,7 +43,6 @@ import org.apache.zeppelin.clustering.servers.wire.ProcessDetails;
 import org.apache.zeppelin.clustering.servers.wire.ServerDetails;
 import org.apache.zeppelin.clustering.servers.wire.ServerLoad;
 import org.apache.zeppelin.clustering.shaded.thrift.TException;
-import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.warm.WarmRules;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -74,7 +73,7 @@ public final class IdleProcesses implements IdleCalls, AutoCloseable {
   private final Quieting quieting;
   private final IdleMetrics metrics = new IdleMetrics();
   private final Map<ProcessRef, Watched> watched = new HashMap<>();
-  private final ScheduledExecutorService thread = DaemonThreads.scheduler("cluster-idle");
+  private final Task checks;
   private volatile Map<String, Shown> shown = Map.of();
   private volatile Supplier<Set<ProcessRef>> usedByNoteRuns = Set::of;
   private volatile Supplier<Set<String>> runningNotes = Set::of;
@@ -141,6 +140,7 @@ public final class IdleProcesses implements IdleCalls, AutoCloseable {
       LongSupplier nanoTicker) {
     this.metadata = metadata;
     this.servers = servers;
+    this.checks = servers.reconciler().action("idle-processes", this::check);
     this.peers = peers;
     this.cluster = cluster;
     this.own = cluster.own();
@@ -167,8 +167,7 @@ public final class IdleProcesses implements IdleCalls, AutoCloseable {
     cluster.checkUseWith(quieting);
     servers.details().add(this::addTo);
     servers.details().add(quieting::addTo);
-    long millis = settings.get(Settings.IDLE_CHECK_MS);
-    DaemonThreads.repeat(thread, this::check, millis, millis, TimeUnit.MILLISECONDS);
+    checks.every(settings.get(Settings.IDLE_CHECK_MS));
   }
 
   public RunGate gate() {
@@ -475,15 +474,15 @@ public final class IdleProcesses implements IdleCalls, AutoCloseable {
   @Override
   public boolean keepProcess(ProcessRef process) {
     boolean kept = own.touch(process);
-    if (kept && !thread.isShutdown()) {
+    if (kept) {
       // So that the page shows the effect at once.
-      thread.execute(this::check);
+      checks.wake();
     }
     return kept;
   }
 
   @Override
   public void close() {
-    thread.shutdownNow();
+    checks.close();
   }
 }

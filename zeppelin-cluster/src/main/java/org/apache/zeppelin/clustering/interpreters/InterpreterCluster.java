@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -21,6 +20,7 @@ import org.apache.zeppelin.clustering.metadata.KeyChanges;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.Watch;
 import org.apache.zeppelin.clustering.metadata.retry.RetryingWriter;
+import org.apache.zeppelin.clustering.reconcile.Task;
 import org.apache.zeppelin.clustering.rpc.RpcClients;
 import org.apache.zeppelin.clustering.rpc.wire.ClusterManagerService;
 import org.apache.zeppelin.clustering.rpc.wire.EventCall;
@@ -68,7 +68,7 @@ public final class InterpreterCluster implements AutoCloseable {
   private final InterpreterRpc rpc;
   private final RemovedNotes removedNotes;
   private final ProcessChanges listener;
-  private final ScheduledExecutorService timer = DaemonThreads.scheduler("cluster-checks");
+  private final Task checks;
   private final ExecutorService executor = DaemonThreads.cached("cluster-processes");
   private volatile UseCheck useCheck;
 
@@ -188,6 +188,7 @@ public final class InterpreterCluster implements AutoCloseable {
             inbox,
             local.groups(),
             surroundings);
+    this.checks = servers.reconciler().action("process-checks", this::tick);
     this.removedNotes = new RemovedNotes(metadata, id, use, executor);
     this.listener = new ProcessChanges(metadata, supervisor, local.groups(), changes, losses, conf);
   }
@@ -204,10 +205,10 @@ public final class InterpreterCluster implements AutoCloseable {
         new SessionListener() {
           @Override
           public void onSessionOpened(String session) {
-            DaemonThreads.offer(timer, InterpreterCluster.this::tick);
+            checks.wake();
           }
         });
-    DaemonThreads.repeat(timer, this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+    checks.every(TICK_MILLIS);
     machine.start();
   }
 
@@ -467,7 +468,7 @@ public final class InterpreterCluster implements AutoCloseable {
   @Override
   public void close() {
     events.close();
-    timer.shutdownNow();
+    checks.close();
     machine.close();
     if (registered != null) {
       registered.close();

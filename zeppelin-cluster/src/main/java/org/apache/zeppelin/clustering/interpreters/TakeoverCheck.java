@@ -7,8 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -24,6 +22,7 @@ import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
 import org.apache.zeppelin.clustering.probe.PortRange;
 import org.apache.zeppelin.clustering.probe.Probe;
+import org.apache.zeppelin.clustering.reconcile.Task;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.servers.wire.ServerLoad;
 import org.apache.zeppelin.clustering.servers.wire.TakeoverPorts;
@@ -50,7 +49,7 @@ public final class TakeoverCheck implements AutoCloseable {
   private final Servers servers;
   private final Predicate<String> isHere;
   private final Probe probe;
-  private final ScheduledExecutorService timer = DaemonThreads.scheduler("cluster-ports");
+  private final Task checks;
 
   /**
    * @param isHere true for a host that is this machine
@@ -58,6 +57,7 @@ public final class TakeoverCheck implements AutoCloseable {
   public TakeoverCheck(Metadata metadata, Servers servers, Predicate<String> isHere, Probe probe) {
     this.metadata = metadata;
     this.servers = servers;
+    this.checks = servers.reconciler().action("takeover-ports", this::repeat);
     this.isHere = isHere;
     this.probe = probe;
   }
@@ -66,7 +66,7 @@ public final class TakeoverCheck implements AutoCloseable {
   public void start(TakeoverPorts own) {
     servers.details().add(details -> details.setPorts(own));
     servers.details().changed();
-    DaemonThreads.offer(timer, this::repeat);
+    checks.wake();
   }
 
   private void repeat() {
@@ -79,11 +79,9 @@ public final class TakeoverCheck implements AutoCloseable {
               && online.size() >= members;
     } catch (MetadataException e) {
       LOGGER.debug("Ports of other servers not checked: no leader answers", e);
-    } catch (RuntimeException e) {
-      LOGGER.warn("Ports of other servers not checked", e);
     }
     long pause = members * (certain ? PAUSE_MILLIS : PAUSE_IN_DOUBT_MILLIS);
-    DaemonThreads.offer(timer, this::repeat, pause, TimeUnit.MILLISECONDS);
+    checks.wakeAfter(pause);
   }
 
   private <T> List<T> list(String prefix, Function<EntryValue, T> value) {
@@ -170,6 +168,6 @@ public final class TakeoverCheck implements AutoCloseable {
 
   @Override
   public void close() {
-    timer.shutdownNow();
+    checks.close();
   }
 }

@@ -65,7 +65,7 @@ public final class Reconciler implements AutoCloseable {
     this.nanoTicker = nanoTicker;
     this.originNanos = nanoTicker.getAsLong();
     DaemonThreads.repeat(
-        timer, () -> tasks.forEach(Task::ring), CHECK_SECONDS, CHECK_SECONDS, TimeUnit.SECONDS);
+        timer, () -> tasks.forEach(Task::check), CHECK_SECONDS, CHECK_SECONDS, TimeUnit.SECONDS);
   }
 
   /**

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * add its triggers when its owner starts.
  *
  * <p>A <em>round</em> wakes all {@link #keys} that are due. In a task without keys, it runs the
- * step. Thread-safe; only {@link #awaitEnd} blocks.
+ * step. Thread-safe; only {@link #finish} and {@link #awaitEnd} block.
  */
 public final class Task implements AutoCloseable {
 
@@ -104,20 +104,30 @@ public final class Task implements AutoCloseable {
 
   /** Trigger: wakes the rest of each metadata key with this prefix, now and after each change. */
   public Task onEntries(String prefix) {
+    watch(prefix, false).start().versions(prefix).keySet().forEach(this::wake);
+    return this;
+  }
+
+  /** Trigger: like {@link #onEntries}, only when an entry is created. */
+  public Task onNewEntries(String prefix) {
+    watch(prefix, true);
+    return this;
+  }
+
+  private Watch watch(String prefix, boolean onlyNew) {
     Watch watch =
         reconciler.metadata.watch(
             new MetadataListener() {
               @Override
               public void changed(
                   long index, String key, Optional<Entry> before, Optional<Entry> after) {
-                if (key.startsWith(prefix)) {
+                if (key.startsWith(prefix) && (!onlyNew || before.isEmpty())) {
                   wake(key.substring(prefix.length()));
                 }
               }
             });
     watches.add(watch);
-    watch.start().versions(prefix).keySet().forEach(this::wake);
-    return this;
+    return watch;
   }
 
   /**
@@ -158,7 +168,12 @@ public final class Task implements AutoCloseable {
     dispatch();
   }
 
-  synchronized void ring() {
+  synchronized void check() {
+    queue.repair();
+    ring();
+  }
+
+  private synchronized void ring() {
     alarmDue = WorkQueue.NEVER;
     dispatch();
   }
@@ -297,21 +312,29 @@ public final class Task implements AutoCloseable {
     reconciler.remove(this);
   }
 
-  /** Waits up to 5 s for the steps of a closed task. Returns false if one still runs. */
+  /** Closes the task after a last attempt for its due and failed keys, or after 5 s. */
+  public void finish() {
+    retryNow();
+    awaitEnd();
+    close();
+  }
+
+  /** Waits up to 5 s until no step runs or is about to begin. Returns false after that time. */
   public synchronized boolean awaitEnd() {
-    long end = reconciler.nowMillis() + END_MILLIS;
+    long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(END_MILLIS);
     try {
-      for (long left = END_MILLIS;
-          left > 0 && !working.isEmpty();
-          left = end - reconciler.nowMillis()) {
+      while (requested || !working.isEmpty()) {
+        long left = TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime());
+        if (left <= 0) {
+          LOGGER.warn("Background work did not end task=\"{}\"", name);
+          return false;
+        }
         wait(left);
       }
+      return true;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+      return false;
     }
-    if (!working.isEmpty()) {
-      LOGGER.warn("Background work did not end task=\"{}\"", name);
-    }
-    return working.isEmpty();
   }
 }

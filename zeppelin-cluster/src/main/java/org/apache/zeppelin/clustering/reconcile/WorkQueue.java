@@ -6,8 +6,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.PriorityQueue;
-import java.util.Queue;
+import java.util.TreeSet;
 
 /**
  * Decides which key of a task is next. A key waits at most once, and is never taken twice at the
@@ -19,9 +18,8 @@ final class WorkQueue {
 
   private final Map<String, Item> items = new HashMap<>();
 
-  /** An array, so that a taken key needs no memory to return after an OutOfMemoryError. */
-  private final Queue<Item> waiting =
-      new PriorityQueue<>(
+  private final TreeSet<Item> waiting =
+      new TreeSet<>(
           Comparator.<Item>comparingLong(item -> item.due).thenComparingLong(item -> item.turn));
 
   private long turns;
@@ -61,7 +59,7 @@ final class WorkQueue {
 
   /** When the next key is due, or {@link #NEVER}. */
   long nextDue() {
-    return waiting.isEmpty() ? NEVER : waiting.element().due;
+    return waiting.isEmpty() ? NEVER : waiting.first().due;
   }
 
   /** Returns the key that has been due for the longest time; null if none is due. */
@@ -69,7 +67,7 @@ final class WorkQueue {
     if (nextDue() > now) {
       return null;
     }
-    Item item = waiting.remove();
+    Item item = waiting.pollFirst();
     item.taken = true;
     item.due = NEVER;
     return item.key;
@@ -105,6 +103,13 @@ final class WorkQueue {
         item.due = Math.min(item.due, now);
       }
       waiting.add(item);
+    }
+  }
+
+  /** Puts back the keys that a full heap has kept from their place in the order. */
+  void repair() {
+    if (items.size() > waiting.size()) {
+      items.values().stream().filter(item -> !item.taken).forEach(waiting::add);
     }
   }
 }

@@ -166,7 +166,7 @@ public final class IndexFollower {
         return false;
       }
       return waiting.remove(noteId);
-    } catch (IOException | RuntimeException e) {
+    } catch (IOException | RuntimeException | Error e) {
       LOG.debug("Note not indexed, retrying later note={}", noteId, e);
       return false;
     }

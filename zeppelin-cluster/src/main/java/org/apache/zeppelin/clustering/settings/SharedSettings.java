@@ -10,7 +10,6 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -25,9 +24,9 @@ import org.apache.zeppelin.clustering.metadata.Watch;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.reconcile.Task;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.servers.SessionListener;
-import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,7 +51,7 @@ public final class SharedSettings implements AutoCloseable {
   private final Object following = new Object();
   private final Map<String, SettingState> followed = new ConcurrentHashMap<>();
   private final CompletableFuture<Void> compared = new CompletableFuture<>();
-  private final ScheduledExecutorService executor = DaemonThreads.scheduler("cluster-settings");
+  private final Task comparison;
   private final Map<String, Optional<String>> restored = new ConcurrentHashMap<>();
   private boolean live;
   private Watch watch;
@@ -86,6 +85,9 @@ public final class SharedSettings implements AutoCloseable {
     this.report = report;
     this.waitMillis = waitMillis;
     this.progress = new LogProgress(nanoTicker);
+    String name = local.prefixes().contains(Keys.HELIUM_PREFIX) ? "helium" : "settings";
+    this.comparison =
+        servers.reconciler().action(name, this::compare).backOff(RECHECK_MILLIS, RECHECK_MILLIS);
   }
 
   /**
@@ -119,35 +121,21 @@ public final class SharedSettings implements AutoCloseable {
    * has.
    */
   public void compareAgain() {
-    if (!executor.isShutdown()) {
-      executor.execute(this::compare);
-    }
+    comparison.wake();
   }
 
-  private void compareAfter(long millis) {
-    if (!executor.isShutdown()) {
-      executor.schedule(this::compare, millis, TimeUnit.MILLISECONDS);
+  private void compare() throws IOException {
+    if (!compared.isDone()) {
+      replaceDefaults();
     }
-  }
-
-  private void compare() {
-
-    try {
-      if (!compared.isDone()) {
-        replaceDefaults();
+    Map<String, String> mine = catchUp();
+    while (!mine.isEmpty()) {
+      for (Map.Entry<String, String> each : mine.entrySet()) {
+        contribute(each.getKey(), each.getValue());
       }
-      Map<String, String> mine = catchUp();
-      while (!mine.isEmpty()) {
-        for (Map.Entry<String, String> each : mine.entrySet()) {
-          contribute(each.getKey(), each.getValue());
-        }
-        mine = catchUp();
-      }
-      compared.complete(null);
-    } catch (IOException | RuntimeException e) {
-      LOGGER.info("Cannot compare the interpreter settings yet; retrying: {}", e.toString());
-      compareAfter(RECHECK_MILLIS);
+      mine = catchUp();
     }
+    compared.complete(null);
   }
 
   /**
@@ -340,7 +328,7 @@ public final class SharedSettings implements AutoCloseable {
       if (before != null || !local.has(key, json)) {
         local.apply(key, json, entry.getVersion());
       }
-    } catch (IOException | RuntimeException e) {
+    } catch (IOException | RuntimeException | Error e) {
       failure = e.getMessage() == null ? e.toString() : e.getMessage();
       LOGGER.warn("Cannot apply a change of the cluster: {}", subject(key), e);
     }
@@ -352,7 +340,7 @@ public final class SharedSettings implements AutoCloseable {
     if (watch != null) {
       watch.close();
     }
-    executor.shutdownNow();
+    comparison.close();
   }
 
   /** Applies the changes in log order. */

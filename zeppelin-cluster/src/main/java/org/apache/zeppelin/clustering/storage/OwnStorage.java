@@ -8,8 +8,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Settings;
@@ -18,7 +17,6 @@ import org.apache.zeppelin.clustering.content.Pointers;
 import org.apache.zeppelin.clustering.content.Replicas;
 import org.apache.zeppelin.clustering.files.DurableFiles;
 import org.apache.zeppelin.clustering.metadata.Blocking;
-import org.apache.zeppelin.clustering.metadata.ChangeFollower;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
@@ -29,6 +27,8 @@ import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.SegmentPointer;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
+import org.apache.zeppelin.clustering.reconcile.Reconciler;
+import org.apache.zeppelin.clustering.reconcile.Task;
 import org.apache.zeppelin.clustering.rpc.SegmentCalls;
 import org.apache.zeppelin.clustering.search.OpenedNotes;
 import org.apache.zeppelin.clustering.segments.SegmentRef;
@@ -48,7 +48,6 @@ import org.apache.zeppelin.clustering.storage.transfer.NoteFiles;
 import org.apache.zeppelin.clustering.storage.transfer.NotePaths;
 import org.apache.zeppelin.clustering.storage.transfer.NoteSalvage;
 import org.apache.zeppelin.clustering.storage.transfer.NoteSource;
-import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -94,11 +93,12 @@ public final class OwnStorage implements AutoCloseable {
   private final NoteSource source;
   private final NoteBackup backup;
   private final Optional<BackupSchedule> schedule;
-  private final ScheduledExecutorService backupTimer = DaemonThreads.scheduler("cluster-backup");
-  private final ScheduledExecutorService timer = DaemonThreads.scheduler("cluster-note-storage");
+  private final Reconciler reconciler;
+  private final Task repairing;
+  private final Task scrubbing;
 
-  /** Has its own thread, because a read from a failing disk can take minutes. */
-  private final ScheduledExecutorService scrubTimer = DaemonThreads.scheduler("cluster-note-scrub");
+  /** The backups and the mirror. A stop does not wait for them. */
+  private final List<Task> exports = new CopyOnWriteArrayList<>();
 
   /** True while the notes that this server has to import are out of date. */
   private volatile boolean importRefused;
@@ -106,7 +106,6 @@ public final class OwnStorage implements AutoCloseable {
   /** The real paths of the notes to import, by id, if they come from a backup. */
   private volatile Map<String, String> formerPaths = Map.of();
 
-  private final ScheduledExecutorService mirrorTimer = DaemonThreads.scheduler("cluster-mirror");
   private volatile Optional<GitMirror> mirror = Optional.empty();
 
   /** Supplies the text of a note in UTF-8. */
@@ -122,6 +121,7 @@ public final class OwnStorage implements AutoCloseable {
    */
   public OwnStorage(
       Metadata metadata,
+      Reconciler reconciler,
       Peers peers,
       Config settings,
       Path directory,
@@ -159,6 +159,9 @@ public final class OwnStorage implements AutoCloseable {
             metadata, disk, peers, transfer, repair, settings.get(Settings.CALL_TIMEOUT_MS));
     this.source = new Source();
     this.scrub = new SegmentScrub(metadata::local, disk, repair, System::currentTimeMillis);
+    this.reconciler = reconciler;
+    this.repairing = reconciler.single("note-repair", duties::run);
+    this.scrubbing = reconciler.single("note-scrub", this::foldAndScrub);
     this.copies =
         settings
             .get(Settings.NOTES_COPY_DIR)
@@ -194,12 +197,10 @@ public final class OwnStorage implements AutoCloseable {
     if (!sharing.isEmpty()) {
       throw new IllegalStateException(sharing);
     }
-    ChangeFollower follower = new ChangeFollower(metadata, timer, PERIOD_MILLIS, duties::run);
-    repair.onRecheck(follower::wake);
-    follower.start(0);
-    new ChangeFollower(metadata, scrubTimer, PERIOD_MILLIS, this::foldAndScrub)
-        .start(PERIOD_MILLIS);
-    copies.ifPresent(NoteExport::start);
+    repair.onRecheck(() -> repairing.wakeAfter(PERIOD_MILLIS));
+    repairing.onLog(PERIOD_MILLIS).wake();
+    scrubbing.onLog(PERIOD_MILLIS);
+    copies.ifPresent(each -> each.start(reconciler));
   }
 
   private boolean foldAndScrub() {
@@ -420,13 +421,17 @@ public final class OwnStorage implements AutoCloseable {
           publishBackups();
           return backUp(directory, credentials);
         };
-    new ChangeFollower(metadata, backupTimer, PERIOD_MILLIS, () -> backUpIfDue(writer)).start(0);
+    export(reconciler.single("backup", () -> backUpIfDue(writer)).onLog(PERIOD_MILLIS));
+  }
+
+  private void export(Task task) {
+    exports.add(task);
+    task.wake();
   }
 
   private boolean backUpIfDue(BackupSchedule.Writer writer) {
     schedule.ifPresent(own -> own.run(writer));
-    return publishBackups()
-        && schedule.map(own -> own.canWait(ChangeFollower.IDLE_MILLIS)).orElse(true);
+    return publishBackups() && schedule.map(own -> own.canWait(Task.IDLE_MILLIS)).orElse(true);
   }
 
   private boolean publishBackups() {
@@ -457,12 +462,10 @@ public final class OwnStorage implements AutoCloseable {
     MirrorBranch branch = new MirrorBranch(settings, clone, this::freeBytes);
     GitMirror started = new GitMirror(metadata, source, branch, System::currentTimeMillis);
     mirror = Optional.of(started);
-    DaemonThreads.repeat(
-        mirrorTimer,
-        () -> session.get().ifPresent(started::run),
-        0,
-        settings.get(Settings.MIRROR_INTERVAL_MS),
-        TimeUnit.MILLISECONDS);
+    export(
+        reconciler
+            .action("mirror", () -> session.get().ifPresent(started::run))
+            .every(settings.get(Settings.MIRROR_INTERVAL_MS)));
   }
 
   /** Empty if this server has no Git mirror in its settings. */
@@ -512,11 +515,12 @@ public final class OwnStorage implements AutoCloseable {
 
   @Override
   public void close() {
-    mirrorTimer.shutdownNow();
-    backupTimer.shutdownNow();
+    exports.forEach(Task::close);
     copies.ifPresent(NoteExport::close);
-    DaemonThreads.end(scrubTimer);
-    DaemonThreads.end(timer);
+    scrubbing.close();
+    repairing.close();
+    scrubbing.awaitEnd();
+    repairing.awaitEnd();
     replication.close();
   }
 }

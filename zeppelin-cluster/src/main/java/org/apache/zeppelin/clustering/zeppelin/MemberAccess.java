@@ -89,7 +89,9 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
         new Permissions(services.metadata(), services.servers(), owners, subscriptions::check);
     this.permissionImport = new PermissionImport(services.metadata(), services.servers());
     this.permissionGateway = new PermissionGateway(permissions, notes, configuration);
-    this.permissionFollower = new PermissionFollower(services.metadata(), ownPermissions);
+    this.permissionFollower =
+        new PermissionFollower(
+            services.metadata(), services.servers().reconciler(), ownPermissions);
     SharedCredentials shared =
         new SharedCredentials(
             services.metadata(),
@@ -104,8 +106,7 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
     this.credentials = shared;
     this.credentialGateway = new CredentialGateway(shared);
     this.credentialFollower =
-        new CredentialFollower(
-            services.metadata(), services.servers(), shared, own.credentials(), services.report());
+        new CredentialFollower(services.servers(), shared, own.credentials(), services.report());
     // Credentials that must not be in a file must not be in the log either.
     this.sharesCredentials = configuration.credentialsPersist();
     this.executor = DaemonThreads.scheduler("cluster-note-list");

@@ -6,17 +6,16 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.content.ImportOrder;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.install.FormerDirectory;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.reconcile.Task;
 import org.apache.zeppelin.clustering.storage.transfer.ImportMarker;
 import org.apache.zeppelin.clustering.storage.transfer.RestoredMetadata;
-import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.threads.ThreadFlag;
 import org.apache.zeppelin.clustering.zeppelin.notes.FormerNotes;
 import org.apache.zeppelin.clustering.zeppelin.notes.GitHistory;
@@ -38,7 +37,7 @@ final class OwnNotes {
   private final ZeppelinRelease zeppelin;
   private final ThreadFlag kept;
   private final Supplier<ClusterMember> member;
-  private final ScheduledExecutorService watcher = DaemonThreads.scheduler("cluster-former-notes");
+  private final List<Task> tasks = new CopyOnWriteArrayList<>();
   private volatile OwnNotebookRepo repo;
   private volatile GitHistory history = new GitHistory(Optional.empty(), StandardCharsets.UTF_8);
 
@@ -109,7 +108,7 @@ final class OwnNotes {
               new RestoredMetadata(services.metadata(), conf));
       directory.ifPresent(this::watch);
       boolean runsContinue = joined.interpreters().plain().found();
-      DaemonThreads.start("cluster-import", runsContinue ? () -> kept.run(imports::run) : imports);
+      tasks.add(imports.start(runsContinue ? kept : new ThreadFlag()));
     }
   }
 
@@ -123,21 +122,24 @@ final class OwnNotes {
     FormerDirectory former =
         new FormerDirectory(
             directory.resolve(ImportMarker.NAME), services.originals(), services.report());
-    DaemonThreads.repeat(
-        watcher,
-        () ->
-            services
-                .metadata()
-                .local()
-                .get(Keys.NOTE_STORE)
-                .filter(store -> new ImportOrder(store).isComplete())
-                .ifPresent(store -> former.check(store.getValue().getStore().getId())),
-        0,
-        services.config().get(Settings.NOTES_FORMER_CHECK_MS),
-        TimeUnit.MILLISECONDS);
+    Task watcher =
+        services
+            .servers()
+            .reconciler()
+            .action(
+                "former-notes",
+                () ->
+                    services
+                        .metadata()
+                        .local()
+                        .get(Keys.NOTE_STORE)
+                        .filter(store -> new ImportOrder(store).isComplete())
+                        .ifPresent(store -> former.check(store.getValue().getStore().getId())));
+    tasks.add(watcher);
+    watcher.every(services.config().get(Settings.NOTES_FORMER_CHECK_MS)).wake();
   }
 
   void close() {
-    watcher.shutdownNow();
+    tasks.forEach(Task::close);
   }
 }

@@ -115,6 +115,7 @@ public class PermissionCopiesTest extends PermissionServers {
     PermissionFollower follower =
         new PermissionFollower(
             nodes.get(1).metadata,
+            nodes.get(1).servers.reconciler(),
             new LocalPermissions() {
               @Override
               public void follow(String noteId, Optional<Permission> permission) {

@@ -3,23 +3,22 @@ package org.apache.zeppelin.clustering.access;
 
 import static org.junit.Assert.assertEquals;
 import static org.mockito.ArgumentMatchers.any;
-import static org.mockito.ArgumentMatchers.anyLong;
 import static org.mockito.Mockito.doAnswer;
+import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
-import java.util.ArrayDeque;
+import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
-import java.util.Queue;
-import java.util.concurrent.ScheduledExecutorService;
-import org.apache.zeppelin.clustering.fixtures.Timers;
 import org.apache.zeppelin.clustering.metadata.AppliedLog;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
 import org.apache.zeppelin.clustering.metadata.Watch;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.reconcile.ManualReconciler;
 import org.junit.Test;
 
 /** Counts how often Zeppelin's file with thousands of permissions is written. */
@@ -28,12 +27,12 @@ public class PermissionFollowerTest {
   private static final int NOTES = 5_000;
 
   private final AppliedLog log = new AppliedLog();
-  private final Queue<Runnable> tasks = new ArrayDeque<>();
+  private final ManualReconciler clock = new ManualReconciler(log.metadata());
   private final LocalPermissions local = mock(LocalPermissions.class);
   private MetadataListener listener;
   private int saves;
 
-  private PermissionFollower start() throws InterruptedException {
+  private PermissionFollower start() throws IOException {
     Watch watch = mock(Watch.class);
     when(watch.start()).thenAnswer(call -> log.metadata().local());
     when(log.metadata().watch(any()))
@@ -42,18 +41,16 @@ public class PermissionFollowerTest {
               listener = call.getArgument(0);
               return watch;
             });
-    ScheduledExecutorService executor = Timers.into(tasks);
-    doAnswer(call -> tasks.add(call.getArgument(0))).when(executor).execute(any());
-    when(executor.awaitTermination(anyLong(), any())).thenReturn(true);
+
     doAnswer(call -> saves++).when(local).save();
-    PermissionFollower follower = new PermissionFollower(log.metadata(), local, executor);
+    PermissionFollower follower = new PermissionFollower(log.metadata(), clock.reconciler, local);
     follower.start();
-    Timers.runAll(tasks);
+    clock.pass(5_000);
     return follower;
   }
 
   @Test
-  public void aLargeFileWaitsForSeveralChangesOrTheStop() throws InterruptedException {
+  public void aLargeFileWaitsForSeveralChangesOrTheStop() throws IOException {
     for (int i = 0; i < NOTES; i++) {
       log.permit("n" + i);
     }
@@ -62,21 +59,20 @@ public class PermissionFollowerTest {
 
     for (int i = 0; i < 12; i++) {
       listener.changed(0, Keys.permission("n" + i), Optional.empty(), Optional.empty());
-      Timers.runAll(tasks);
+      clock.pass(5_000);
     }
     assertEquals(3, saves);
-    follower.close();
-    Timers.runAll(tasks);
+    clock.runDuring(follower::close);
     assertEquals(4, saves);
   }
 
   private void follow(String noteId) {
     listener.changed(0, Keys.permission(noteId), Optional.empty(), Optional.empty());
-    Timers.runAll(tasks);
+    clock.pass(5_000);
   }
 
   @Test
-  public void theFirstPermissionsOfANoteSendNoSecondList() throws InterruptedException {
+  public void theFirstPermissionsOfANoteSendNoSecondList() throws IOException {
     start();
     log.permit("new");
     log.commit(EntryCommands.found("new", 0, "/new"));
@@ -85,5 +81,18 @@ public class PermissionFollowerTest {
     log.permit("new");
     follow("new");
     verify(local).show();
+  }
+
+  @Test
+  public void aFileThatCannotBeWrittenIsReportedAndWrittenLater() throws IOException {
+    start();
+    doThrow(new IOException("No space left on device")).when(local).save();
+    follow("note");
+    clock.pass(30_000);
+    assertEquals(List.of("permissions-file"), clock.reported());
+    doAnswer(call -> saves++).when(local).save();
+    clock.pass(15_000);
+    assertEquals(1, saves);
+    assertEquals(List.of(), clock.reported());
   }
 }

@@ -179,7 +179,6 @@ public class SharedCredentialsTest {
       TestNode node = nodes.get(i);
       followers.add(
           new CredentialFollower(
-              node.metadata,
               node.servers,
               shared.get(i),
               mirrors.get(i),

@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.AppliedLog;
 import org.apache.zeppelin.clustering.metadata.MetadataStatus;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.reconcile.ManualReconciler;
 import org.apache.zeppelin.clustering.search.OpenedNotes;
 import org.junit.Before;
 import org.junit.Test;
@@ -31,11 +32,20 @@ public class StoredSchedulesTest implements StoredSchedules.Notes {
   private final Map<String, String> scheduler = new HashMap<>();
   private final Set<String> unreadable = new HashSet<>();
   private final List<String> reads = new ArrayList<>();
+  private ManualReconciler clock;
   private StoredSchedules schedules;
+
+  @Override
+  public boolean isReady() {
+    return true;
+  }
 
   @Override
   public String read(String noteId) throws IOException {
     reads.add(noteId);
+    if ("too large".equals(stored.get(noteId))) {
+      throw new OutOfMemoryError("on purpose");
+    }
     if (unreadable.contains(noteId)) {
       throw new IOException("on purpose");
     }
@@ -69,8 +79,10 @@ public class StoredSchedulesTest implements StoredSchedules.Notes {
   private void start(boolean own) {
     scheduler.clear();
     reads.clear();
-    schedules = new StoredSchedules(log.metadata(), own, this);
-    schedules.run();
+    clock = new ManualReconciler();
+    schedules = new StoredSchedules(log.metadata(), clock.reconciler, own, this);
+    schedules.start();
+    clock.pass(2_000);
   }
 
   private void assertRead(String... noteIds) {
@@ -94,7 +106,7 @@ public class StoredSchedulesTest implements StoredSchedules.Notes {
     save("n6", "hourly");
     reads.clear();
     schedules.missed();
-    schedules.run();
+    clock.pass(2_000);
     assertEquals(Set.of("n5", "n6"), Set.copyOf(reads));
     assertEquals(Map.of("n6", "hourly"), scheduler);
     start(true);
@@ -109,7 +121,7 @@ public class StoredSchedulesTest implements StoredSchedules.Notes {
     for (int i = 10; i < NOTES; i++) {
       save("n" + i, null);
     }
-    schedules.run();
+    clock.pass(2_000);
     assertEquals(Set.of("n5"), scheduler.keySet());
     start(true);
     assertRead("copy", "n5");
@@ -122,9 +134,7 @@ public class StoredSchedulesTest implements StoredSchedules.Notes {
     start(true);
     assertEquals(Map.of(), scheduler);
     unreadable.clear();
-    for (int i = 0; i < 40; i++) {
-      schedules.run();
-    }
+    clock.pass(10_000);
     assertEquals(Map.of("n5", "daily"), scheduler);
   }
 
@@ -137,8 +147,21 @@ public class StoredSchedulesTest implements StoredSchedules.Notes {
     log.remove(Keys.note("n2"));
     log.commit(OpenedNotes.record("n5"));
     schedules.missed();
-    schedules.run();
+    clock.pass(2_000);
     assertRead("n2", "n5");
     assertEquals(Map.of("n5", "daily"), scheduler);
+  }
+
+  @Test
+  public void aNoteThatFillsTheHeapStopsNoOtherSchedule() {
+    save("n1", "too large");
+    start(true);
+    clock.pass(30_000);
+    assertEquals(Map.of("n5", "daily"), scheduler);
+    assertEquals(List.of("schedule n1"), clock.reported());
+    save("n1", "hourly");
+    clock.pass(15_000);
+    assertEquals(Map.of("n1", "hourly", "n5", "daily"), scheduler);
+    assertEquals(List.of(), clock.reported());
   }
 }

@@ -19,7 +19,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.metadata.Await;
+import org.apache.zeppelin.clustering.reconcile.Reconciler;
 import org.apache.zeppelin.clustering.servers.Drain;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.junit.After;
@@ -31,7 +33,9 @@ public class DrainingTest {
   private static final long WAIT_MILLIS = 600_000;
   private static final long HUNG_MILLIS = 60_000;
 
-  private final Servers servers = mock(Servers.class);
+  private final Reconciler reconciler = new Reconciler(null, new Operations(System::nanoTime));
+  private final Servers servers =
+      when(mock(Servers.class).reconciler()).thenReturn(reconciler).getMock();
   private final AtomicLong nanos = new AtomicLong();
   private final AtomicInteger notesLeft = new AtomicInteger();
   private final AtomicInteger attempts = new AtomicInteger();
@@ -84,6 +88,7 @@ public class DrainingTest {
   @After
   public void close() {
     draining.close();
+    reconciler.close();
   }
 
   @Test

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.reconcile;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RunnableScheduledFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
@@ -19,9 +20,10 @@ import org.apache.zeppelin.clustering.servers.wire.FailingOperation;
 /** A real reconciler whose clock and only thread are those of the test. */
 public final class ManualReconciler {
 
-  private final Queue<Runnable> ready = new ArrayDeque<>();
+  private final Queue<Runnable> ready = new ConcurrentLinkedQueue<>();
   private final TreeMap<Long, List<Runnable>> alarms = new TreeMap<>();
   private long millis;
+  boolean hasThreads = true;
   private final Operations health = new Operations(this::nanos);
   public final Reconciler reconciler;
 
@@ -36,6 +38,9 @@ public final class ManualReconciler {
         new ScheduledThreadPoolExecutor(0, work -> null) {
           @Override
           public void execute(Runnable work) {
+            if (!hasThreads) {
+              throw new OutOfMemoryError("unable to create native thread");
+            }
             ready.add(work);
           }
 
@@ -47,6 +52,18 @@ public final class ManualReconciler {
                 .computeIfAbsent(millis + unit.toMillis(delay), at -> new ArrayList<>())
                 .add(alarm);
             return alarm;
+          }
+
+          @Override
+          public ScheduledFuture<?> scheduleWithFixedDelay(
+              Runnable work, long first, long delay, TimeUnit unit) {
+            return schedule(
+                () -> {
+                  work.run();
+                  scheduleWithFixedDelay(work, delay, delay, unit);
+                },
+                first,
+                unit);
           }
         };
     reconciler = new Reconciler(metadata, health, executor, executor, this::nanos);
@@ -65,6 +82,15 @@ public final class ManualReconciler {
     while (!ready.isEmpty()) {
       ready.remove().run();
     }
+  }
+
+  /** Runs the steps for which the work waits on another thread. */
+  public void runDuring(Runnable work) {
+    CompletableFuture<Void> ended = CompletableFuture.runAsync(work);
+    while (!ended.isDone()) {
+      run();
+    }
+    ended.join();
   }
 
   /** Advances the clock, and runs each step at its time. */

@@ -121,6 +121,17 @@ public class ReconcilerTest {
     assertEquals(List.of(), listeners);
   }
 
+  @Test
+  public void aKeyForWhichNoThreadCouldBeCreatedIsDoneLater() {
+    clock.hasThreads = false;
+    reconciler.task("copy", done::add).wake("a");
+    clock.pass(30_000);
+    assertEquals(List.of(), done);
+    clock.hasThreads = true;
+    clock.pass(10_000);
+    assertEquals(List.of("a"), done);
+  }
+
   @Test(timeout = 60_000)
   public void tasksThatHangKeepTheirLimitAndDelayNoOther() throws Exception {
     try (Reconciler real = new Reconciler(metadata, new Operations(System::nanoTime))) {

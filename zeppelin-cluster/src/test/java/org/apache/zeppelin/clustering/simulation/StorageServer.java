@@ -48,6 +48,7 @@ final class StorageServer extends Member {
     storage =
         new OwnStorage(
             PlantedDefects.in(metadata, promises::newest),
+            servers.reconciler(),
             peers,
             Config.DEFAULTS
                 .with(Settings.NOTES_FREE_MIN_BYTES, 0)

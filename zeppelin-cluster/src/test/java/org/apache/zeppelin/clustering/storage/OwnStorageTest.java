@@ -100,6 +100,7 @@ public class OwnStorageTest {
     OwnStorage storage =
         new OwnStorage(
             node.metadata,
+            node.servers.reconciler(),
             new Peers(node.metadata, node.clients),
             Config.DEFAULTS
                 .with(Settings.NOTES_FREE_MIN_BYTES, freeMinBytes)

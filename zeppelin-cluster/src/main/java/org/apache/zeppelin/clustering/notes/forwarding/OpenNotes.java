@@ -5,9 +5,6 @@ import java.io.IOException;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.apache.zeppelin.clustering.config.Config;
@@ -29,6 +26,8 @@ import org.apache.zeppelin.clustering.notes.NoteWriter;
 import org.apache.zeppelin.clustering.notes.OwnerAction;
 import org.apache.zeppelin.clustering.notes.StorageFence;
 import org.apache.zeppelin.clustering.notes.UnownedNotes;
+import org.apache.zeppelin.clustering.reconcile.Reconciler;
+import org.apache.zeppelin.clustering.reconcile.Task;
 import org.apache.zeppelin.clustering.rpc.NoteCalls;
 import org.apache.zeppelin.clustering.rpc.wire.BrowserAnswer;
 import org.apache.zeppelin.clustering.rpc.wire.BrowserMessage;
@@ -79,8 +78,9 @@ public final class OpenNotes implements AutoCloseable {
   private final PeriodicCleanup cleanup;
   private final Config settings;
   private final ExecutorService executor;
-  private final ScheduledExecutorService timer;
-  private final AtomicBoolean checksGone = new AtomicBoolean();
+  private final Task cleaning;
+  private final Task releasing;
+
   private volatile boolean leaving;
   private Watch watch;
   private Watch abandonedWatch;
@@ -107,7 +107,7 @@ public final class OpenNotes implements AutoCloseable {
     this.notes = notes;
     this.settings = settings;
     this.executor = DaemonThreads.cached("cluster-open-notes");
-    this.timer = DaemonThreads.scheduler("cluster-open-notes-timer");
+    Reconciler reconciler = servers.reconciler();
     NoteClaims claims = new NoteClaims(servers::session);
     this.writer =
         new NoteWriter(claims, fence, servers::giveUp, settings.get(Fixed.HANDLING_MS), nanoTicker);
@@ -132,9 +132,8 @@ public final class OpenNotes implements AutoCloseable {
     Views views = new Views(visitEnds::ended);
     OwnerCalls calls =
         new OwnerCalls(owners, uses, peers, settings, servers.operations(), nanoTicker);
-    this.reopener =
-        new Reopener(servers.id(), servers::session, owners, notes, views, executor, timer);
-    this.abandoned = new AbandonedRuns(metadata, servers, owners, notes, peers, executor, timer);
+    this.reopener = new Reopener(servers.id(), servers::session, owners, notes, views, reconciler);
+    this.abandoned = new AbandonedRuns(metadata, servers, owners, notes, peers, nanoTicker);
     servers.addListener(abandoned);
     servers.addListener(reopener);
     servers.addListener(
@@ -147,7 +146,7 @@ public final class OpenNotes implements AutoCloseable {
                       reopener.doubtful();
                     }),
             servers::problem,
-            this::later));
+            reconciler));
     this.remoteBrowsers =
         new RemoteBrowsers(servers.id(), metadata, peers, browserFactory, executor, settings);
     this.pageMoves =
@@ -186,6 +185,8 @@ public final class OpenNotes implements AutoCloseable {
             new IdleNotes(
                 settings.get(Settings.NOTE_IDLE_MS), settings.get(Settings.NOTE_IDLE_MAX_BYTES)),
             nanoTicker);
+    this.cleaning = reconciler.action("idle-notes", cleanup::run);
+    this.releasing = reconciler.action("removed-notes", releaser::releaseGone);
   }
 
   private void requestEnded(String noteId) {
@@ -197,10 +198,6 @@ public final class OpenNotes implements AutoCloseable {
     DaemonThreads.offer(executor, work);
   }
 
-  private void later(Runnable work) {
-    DaemonThreads.offer(timer, work, LATER_MILLIS, TimeUnit.MILLISECONDS);
-  }
-
   /** Starts to follow the log. Call this before this server's session is opened. */
   public void start() {
     owners.addListener(reopener::moved);
@@ -208,7 +205,7 @@ public final class OpenNotes implements AutoCloseable {
     owners.start();
     watch = metadata.watch(remoteBrowsers);
     abandonedWatch = metadata.watch(abandoned);
-    cleanup.start(timer, executor, Math.max(1, settings.get(Settings.NOTE_IDLE_MS) / IDLE_CHECKS));
+    cleaning.every(Math.max(1, settings.get(Settings.NOTE_IDLE_MS) / IDLE_CHECKS));
   }
 
   /**
@@ -242,13 +239,7 @@ public final class OpenNotes implements AutoCloseable {
    * list of notes has changed. Does not block.
    */
   public void listChanged() {
-    if (!checksGone.getAndSet(true)) {
-      later(
-          () -> {
-            checksGone.set(false);
-            soon(releaser::releaseGone);
-          });
-    }
+    releasing.wakeAfter(LATER_MILLIS);
   }
 
   /**
@@ -373,7 +364,10 @@ public final class OpenNotes implements AutoCloseable {
       abandonedWatch.close();
     }
     owners.close();
-    timer.shutdownNow();
+    reopener.close();
+    abandoned.close();
+    cleaning.close();
+    releasing.close();
     executor.shutdownNow();
   }
 

@@ -4,20 +4,14 @@ package org.apache.zeppelin.clustering.notes.forwarding;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.apache.zeppelin.clustering.notes.LocalNotes;
 import org.apache.zeppelin.clustering.notes.NoteMoves;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
-import org.apache.zeppelin.clustering.threads.DaemonThreads;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Periodically releases notes, remote browsers and answers that are not in use any more. */
 final class PeriodicCleanup {
-
-  private static final Logger LOGGER = LoggerFactory.getLogger(PeriodicCleanup.class);
 
   private static final long RELEASE_WAIT_SECONDS = 2;
 
@@ -46,43 +40,15 @@ final class PeriodicCleanup {
     this.nanoTicker = nanoTicker;
   }
 
-  /**
-   * Starts to run the cleanup, with the given pause after each run.
-   *
-   * @param executor runs the cleanup, because writing notes can take long and the timer has other
-   *     tasks
-   */
-  void start(ScheduledExecutorService timer, Executor executor, long pauseMillis) {
-    Runnable round =
-        () -> {
-          run();
-          start(timer, executor, pauseMillis);
-        };
-    Runnable begin =
-        () -> {
-          try {
-            executor.execute(round);
-          } catch (Error e) {
-            LOGGER.warn("Cleanup not started, retrying later", e);
-            start(timer, executor, pauseMillis);
-          }
-        };
-    DaemonThreads.offer(timer, begin, pauseMillis, TimeUnit.MILLISECONDS);
-  }
-
   void run() {
-    try {
-      rest.forgetAbandoned();
-      remoteBrowsers.releaseGone();
-      long nowMillis = TimeUnit.NANOSECONDS.toMillis(nanoTicker.getAsLong());
-      for (String noteId : idle.toRelease(owners.owned(), this::measure, nowMillis)) {
-        moves.releaseIdle(noteId);
-      }
-      idle.counted().stream().filter(noteId -> !owners.keeps(noteId)).forEach(idle::remove);
-      idle.takeSurplus().forEach(this::releaseSurplus);
-    } catch (RuntimeException | Error e) {
-      LOGGER.warn("Cleanup failed, retrying later", e);
+    rest.forgetAbandoned();
+    remoteBrowsers.releaseGone();
+    long nowMillis = TimeUnit.NANOSECONDS.toMillis(nanoTicker.getAsLong());
+    for (String noteId : idle.toRelease(owners.owned(), this::measure, nowMillis)) {
+      moves.releaseIdle(noteId);
     }
+    idle.counted().stream().filter(noteId -> !owners.keeps(noteId)).forEach(idle::remove);
+    idle.takeSurplus().forEach(this::releaseSurplus);
   }
 
   /** Counts the memory of a note if it is unused, and returns whether it is. */

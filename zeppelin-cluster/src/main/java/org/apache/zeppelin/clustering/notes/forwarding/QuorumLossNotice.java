@@ -2,9 +2,10 @@
 package org.apache.zeppelin.clustering.notes.forwarding;
 
 import java.util.Optional;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.apache.zeppelin.clustering.reconcile.Reconciler;
+import org.apache.zeppelin.clustering.reconcile.Task;
 import org.apache.zeppelin.clustering.servers.SessionListener;
 
 /**
@@ -13,10 +14,12 @@ import org.apache.zeppelin.clustering.servers.SessionListener;
  */
 final class QuorumLossNotice implements SessionListener {
 
+  private static final long SHORT_MILLIS = 1_000;
+
   private final Consumer<String> warning;
   private final Consumer<String> news;
   private final Supplier<Optional<String>> reason;
-  private final Executor later;
+  private final Task telling;
   private boolean cut;
   private boolean told;
 
@@ -24,17 +27,16 @@ final class QuorumLossNotice implements SessionListener {
    * @param warning shows an error to all users of this server
    * @param news shows a notice to the same users
    * @param reason why this server cannot take part in the cluster, if the cause is known
-   * @param later runs a task after a short delay, on any thread
    */
   QuorumLossNotice(
       Consumer<String> warning,
       Consumer<String> news,
       Supplier<Optional<String>> reason,
-      Executor later) {
+      Reconciler reconciler) {
     this.warning = warning;
     this.news = news;
     this.reason = reason;
-    this.later = later;
+    this.telling = reconciler.action("connection-notice", this::tell);
   }
 
   @Override
@@ -60,17 +62,18 @@ final class QuorumLossNotice implements SessionListener {
   private synchronized void lost() {
     if (!cut) {
       cut = true;
-      later.execute(this::tell);
+      telling.wakeAfter(SHORT_MILLIS);
     }
   }
 
   private synchronized void tell() {
     if (cut && !told) {
-      told = true;
+
       warning.accept(
           "This server has lost its connection to the cluster. Your edits are not being saved. Wait"
               + " until the connection is back, or use another server."
               + reason.get().map(why -> " (Reason: " + why + ")").orElse(""));
+      told = true;
     }
   }
 

@@ -6,14 +6,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Executor;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
-import org.apache.zeppelin.clustering.metadata.MetadataException;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.notes.LocalBrowser;
 import org.apache.zeppelin.clustering.notes.LocalNotes;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
+import org.apache.zeppelin.clustering.reconcile.Reconciler;
+import org.apache.zeppelin.clustering.reconcile.Task;
 import org.apache.zeppelin.clustering.servers.SessionListener;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,19 +25,29 @@ import org.slf4j.LoggerFactory;
  * Opens notes again in this server's browsers when the owner of a note has changed, or when the
  * browsers may show old content.
  */
-final class Reopener implements SessionListener {
+final class Reopener implements SessionListener, AutoCloseable {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(Reopener.class);
   private static final long RETRY_MILLIS = 500;
   private static final long MAX_RETRY_MILLIS = 30_000;
+
+  /** Enough for claims to share commits. A lost server may have owned hundreds of notes. */
+  private static final int TOGETHER = 16;
 
   private final String self;
   private final Supplier<Optional<String>> session;
   private final NoteOwners owners;
   private final LocalNotes notes;
   private final Views views;
-  private final Executor executor;
-  private final ScheduledExecutorService timer;
+  private final Task moves;
+  private final Task renewals;
+  private final Task pages;
+
+  /** What opens a note in one browser, by its key in {@link #pages}. */
+  private final Map<String, Runnable> openings = new ConcurrentHashMap<>();
+
+  private final AtomicLong opened = new AtomicLong();
+  private volatile String lastSession = "";
 
   /**
    * Notes that are being opened again, each with the log index of the last change of its owner.
@@ -51,15 +64,24 @@ final class Reopener implements SessionListener {
       NoteOwners owners,
       LocalNotes notes,
       Views views,
-      Executor executor,
-      ScheduledExecutorService timer) {
+      Reconciler reconciler) {
     this.self = self;
     this.session = session;
     this.owners = owners;
     this.notes = notes;
     this.views = views;
-    this.executor = executor;
-    this.timer = timer;
+    this.moves =
+        reconciler
+            .task("reopen-note", this::reopen)
+            .parallel(TOGETHER)
+            .backOff(RETRY_MILLIS, MAX_RETRY_MILLIS);
+    this.renewals =
+        reconciler
+            .task("renew-pages", this::renew)
+            .keys(this::notesToRenew)
+            .parallel(TOGETHER)
+            .backOff(RETRY_MILLIS, RETRY_MILLIS);
+    this.pages = reconciler.task("reopen-page", this::open).parallel(TOGETHER);
   }
 
   /**
@@ -74,7 +96,7 @@ final class Reopener implements SessionListener {
       moving.merge(noteId, index, Math::max);
     }
     if (first) {
-      start(noteId, RETRY_MILLIS);
+      moves.wake(noteId);
     }
   }
 
@@ -92,7 +114,7 @@ final class Reopener implements SessionListener {
       work.run();
     } finally {
       if (!ended(noteId, 0)) {
-        start(noteId, RETRY_MILLIS);
+        moves.wake(noteId);
       }
     }
   }
@@ -103,24 +125,25 @@ final class Reopener implements SessionListener {
    */
   void missed(String noteId, LocalBrowser browser, View view) {
     soon(
+        noteId,
         () -> {
           if (view.staysAt(noteId) || notes.viewers(noteId).contains(browser)) {
             browser.reopen(noteId);
           }
-        },
-        RETRY_MILLIS);
+        });
   }
 
   private long index(String noteId) {
     synchronized (moving) {
-      return moving.get(noteId);
+      return moving.getOrDefault(noteId, 0L);
     }
   }
 
   /** Returns false if the owner has changed again since that index. */
   private boolean ended(String noteId, long index) {
     synchronized (moving) {
-      return moving.remove(noteId, index);
+      moving.remove(noteId, index);
+      return !moving.containsKey(noteId);
     }
   }
 
@@ -129,7 +152,7 @@ final class Reopener implements SessionListener {
    */
   void lost(String server) {
     for (View view : views.lookingOn(server)) {
-      view.noteId().ifPresent(id -> soon(() -> view.reopen(id), RETRY_MILLIS));
+      view.noteId().ifPresent(id -> soon(id, () -> view.reopen(id)));
     }
   }
 
@@ -139,88 +162,61 @@ final class Reopener implements SessionListener {
    */
   @Override
   public void onSessionOpened(String session) {
-    soon(() -> renew(session), RETRY_MILLIS);
+    lastSession = session;
+    renewals.wake();
   }
 
-  private void renew(String opened) {
-    if (session.get().filter(present -> !present.equals(opened)).isPresent()) {
-      return;
-    }
-    for (View view : views.before(opened)) {
-      view.noteId()
-          .filter(this::ready)
-          .filter(noteId -> !view.reopen(noteId))
-          // The user has logged out, and opens the note again after the next login.
-          .ifPresent(view::leaves);
-    }
-    boolean waiting = !views.before(opened).isEmpty();
-    if (waiting && session.get().filter(opened::equals).isPresent() && !timer.isShutdown()) {
-      timer.schedule(() -> onSessionOpened(opened), RETRY_MILLIS, TimeUnit.MILLISECONDS);
-    }
+  /** The views that a former session has opened. */
+  private Stream<View> outdated() {
+    String last = lastSession;
+    return session.get().orElse(last).equals(last) ? views.before(last).stream() : Stream.empty();
+  }
+
+  private Set<String> notesToRenew() {
+    return outdated().flatMap(view -> view.noteId().stream()).collect(Collectors.toSet());
+  }
+
+  private boolean renew(String noteId) {
+    outdated()
+        .filter(view -> view.noteId().filter(noteId::equals).isPresent())
+        .filter(view -> ready(noteId) && !view.reopen(noteId))
+        // The user has logged out, and opens the note again after the next login.
+        .forEach(view -> view.leaves(noteId));
+    return !notesToRenew().contains(noteId);
   }
 
   /** Opens all notes again, because browsers may show edits that were not saved. Does not block. */
   void doubtful() {
     for (View view : views.all()) {
-      view.noteId().ifPresent(id -> soon(() -> view.reopen(id), RETRY_MILLIS));
+      view.noteId().ifPresent(id -> soon(id, () -> view.reopen(id)));
     }
     for (String noteId : owners.owned()) {
       for (LocalBrowser browser : notes.viewers(noteId)) {
-        soon(() -> reopenHere(browser, noteId), RETRY_MILLIS);
+        soon(noteId, () -> reopenHere(browser, noteId));
       }
     }
   }
 
-  private void soon(Runnable work, long pauseMillis) {
-    executor.execute(() -> retry(work, pauseMillis));
+  private void soon(String noteId, Runnable opening) {
+    String key = noteId + " #" + opened.incrementAndGet();
+    openings.put(key, opening);
+    pages.wake(key);
   }
 
-  /** Runs the work now, and again later if it needs a majority, as the check of a login does. */
-  private void retry(Runnable work, long pauseMillis) {
-    try {
-      work.run();
-    } catch (MetadataException e) {
-      LOGGER.info("Note not opened again, retrying reason={}", e.getMessage());
-      if (!timer.isShutdown()) {
-        long next = Math.min(MAX_RETRY_MILLIS, 2 * pauseMillis);
-        timer.schedule(() -> soon(work, next), pauseMillis, TimeUnit.MILLISECONDS);
-      }
-    }
+  /** Fails without a majority, which the check of a login needs. */
+  private boolean open(String key) {
+    Optional.ofNullable(openings.get(key)).ifPresent(Runnable::run);
+    openings.remove(key);
+    return true;
   }
 
-  /**
-   * @param pauseMillis pause before the next attempt, if this one fails
-   */
-  private void reopen(String noteId, long pauseMillis) {
+  private boolean reopen(String noteId) {
     long index = index(noteId);
-    boolean shown = false;
-    try {
-      shown = attempt(noteId, index);
-    } catch (RuntimeException | Error e) {
-      LOGGER.error("Note not opened again after a change of its owner note={}", noteId, e);
+    boolean shown = attempt(noteId, index);
+    if (shown && !ended(noteId, index)) {
+      moves.wake(noteId);
     }
-    if (shown && ended(noteId, index) || timer.isShutdown()) {
-      return;
-    }
-    if (shown) {
-      start(noteId, RETRY_MILLIS);
-    } else {
-      startLater(noteId, pauseMillis);
-    }
-  }
-
-  private void start(String noteId, long pauseMillis) {
-    try {
-      executor.execute(() -> reopen(noteId, pauseMillis));
-    } catch (Error e) {
-      LOGGER.error("No thread to open a note again, retrying note={}", noteId, e);
-      startLater(noteId, pauseMillis);
-    }
-  }
-
-  private void startLater(String noteId, long pauseMillis) {
-    long next = Math.min(MAX_RETRY_MILLIS, 2 * pauseMillis);
-    timer.schedule(() -> start(noteId, next), pauseMillis, TimeUnit.MILLISECONDS);
+    return shown;
   }
 
   /** Returns false if another attempt is needed. */
@@ -236,7 +232,13 @@ final class Reopener implements SessionListener {
     if (!here.isEmpty() && !ready(noteId)) {
       return false;
     }
-    here.forEach(browser -> retry(() -> reopenHere(browser, noteId), RETRY_MILLIS));
+    for (LocalBrowser browser : here) {
+      try {
+        reopenHere(browser, noteId);
+      } catch (RuntimeException | Error e) {
+        soon(noteId, () -> reopenHere(browser, noteId));
+      }
+    }
     boolean waiting = false;
     for (View view : views.lookingAt(noteId)) {
       waiting |= !reopen(view, noteId);
@@ -278,5 +280,12 @@ final class Reopener implements SessionListener {
       LOGGER.debug("Note has no owner yet note={}", noteId, e);
       return false;
     }
+  }
+
+  @Override
+  public void close() {
+    moves.close();
+    renewals.close();
+    pages.close();
   }
 }

@@ -10,18 +10,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.apache.zeppelin.clustering.metadata.Blocking;
-import org.apache.zeppelin.clustering.metadata.ChangeFollower;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.threads.DaemonThreads;
+import org.apache.zeppelin.clustering.reconcile.Reconciler;
+import org.apache.zeppelin.clustering.reconcile.Task;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,7 +53,7 @@ public final class NoteExport implements AutoCloseable {
   private final Texts texts;
   private final LongSupplier nanoTicker;
   private final LongSupplier wallMillis;
-  private final ScheduledExecutorService timer = DaemonThreads.scheduler("cluster-note-copies");
+  private Optional<Task> task = Optional.empty();
 
   /** True if this server has applied everything that was committed before its start. */
   private boolean caughtUp;
@@ -114,8 +113,10 @@ public final class NoteExport implements AutoCloseable {
     this.wallMillis = wallMillis;
   }
 
-  public void start() {
-    new ChangeFollower(metadata, timer, PERIOD_MILLIS, this::run).start(PERIOD_MILLIS);
+  public void start(Reconciler reconciler) {
+    task =
+        Optional.of(
+            reconciler.single("plain-copy", this::run).uninterrupted().onLog(PERIOD_MILLIS));
   }
 
   /** Copies the notes that are due. Returns true if the copy is up to date. */
@@ -147,10 +148,8 @@ public final class NoteExport implements AutoCloseable {
   /** Copies all notes that have changed, but begins none after 10 s. */
   @Override
   public void close() {
-    // Not interrupted, because that would close the files that are being read.
-    timer.shutdown();
-    DaemonThreads.await(timer);
-    if (timer.isTerminated() && caughtUp) {
+    task.ifPresent(Task::close);
+    if (task.map(Task::awaitEnd).orElse(true) && caughtUp) {
       run(true, LAST_NANOS);
     }
   }
@@ -183,7 +182,7 @@ public final class NoteExport implements AutoCloseable {
         if (nanoTicker.getAsLong() - startNanos < maxNanos) {
           try {
             follow(view, noteId, all);
-          } catch (IOException | RuntimeException | OutOfMemoryError e) {
+          } catch (IOException | RuntimeException | Error e) {
             // A failure must not keep other notes from being copied.
             problems.add("note " + noteId + ": " + e.getMessage());
           }

@@ -4,6 +4,8 @@ package org.apache.zeppelin.clustering.zeppelin.access;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.zeppelin.clustering.access.LocalCredentials;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.threads.ThreadFlag;
@@ -18,6 +20,12 @@ import org.apache.zeppelin.user.UserCredentials;
 public final class ZeppelinCredentials implements LocalCredentials {
 
   private final ThreadFlag following = new ThreadFlag();
+
+  /**
+   * The users whose last copy has failed: Zeppelin changes its memory before it writes its file.
+   */
+  private final Set<String> unsaved = ConcurrentHashMap.newKeySet();
+
   private volatile Credentials credentials;
   private volatile Map<String, Map<String, String>> before = Map.of();
 
@@ -53,11 +61,14 @@ public final class ZeppelinCredentials implements LocalCredentials {
   }
 
   private void copy(String user, Map<String, String> stored) throws IOException {
-    boolean same = CredentialJson.stored(credentials.getUserCredentials(user)).equals(stored);
+    boolean same =
+        unsaved.add(user)
+            && CredentialJson.stored(credentials.getUserCredentials(user)).equals(stored);
     if (!same && stored.isEmpty()) {
       credentials.removeUserCredentials(user);
     } else if (!same) {
       credentials.putUserCredentials(user, CredentialJson.credentials(stored));
     }
+    unsaved.remove(user);
   }
 }

@@ -142,23 +142,19 @@ public final class ZeppelinPermissions implements LocalPermissions {
   }
 
   @Override
-  public void follow(String noteId, Optional<Permission> permission) {
+  public void follow(String noteId, Optional<Permission> permission) throws IOException {
     following.run(() -> copy(noteId, permission));
   }
 
-  private void copy(String noteId, Optional<Permission> permission) {
-    try {
-      if (permission.isPresent()) {
-        service.createNoteAuth(noteId, AuthenticationInfo.ANONYMOUS);
-        service.setOwners(noteId, permission.get().names(Kind.OWNERS), false);
-        service.setReaders(noteId, permission.get().names(Kind.READERS), false);
-        service.setWriters(noteId, permission.get().names(Kind.WRITERS), false);
-        service.setRunners(noteId, permission.get().names(Kind.RUNNERS), false);
-      } else {
-        service.removeNoteAuth(noteId);
-      }
-    } catch (IOException e) {
-      LOGGER.warn("Permissions not copied into Zeppelin note={}", noteId, e);
+  private void copy(String noteId, Optional<Permission> permission) throws IOException {
+    if (permission.isPresent()) {
+      service.createNoteAuth(noteId, AuthenticationInfo.ANONYMOUS);
+      service.setOwners(noteId, permission.get().names(Kind.OWNERS), false);
+      service.setReaders(noteId, permission.get().names(Kind.READERS), false);
+      service.setWriters(noteId, permission.get().names(Kind.WRITERS), false);
+      service.setRunners(noteId, permission.get().names(Kind.RUNNERS), false);
+    } else {
+      service.removeNoteAuth(noteId);
     }
   }
 
@@ -168,11 +164,7 @@ public final class ZeppelinPermissions implements LocalPermissions {
   }
 
   @Override
-  public void save() {
-    try {
-      following.run(() -> zeppelin.save(service));
-    } catch (IOException e) {
-      LOGGER.warn("Zeppelin's permissions file not written", e);
-    }
+  public void save() throws IOException {
+    following.run(() -> zeppelin.save(service));
   }
 }

@@ -19,6 +19,7 @@ import org.apache.zeppelin.clustering.notes.OwnerAction;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
 import org.apache.zeppelin.clustering.notes.saves.Change;
 import org.apache.zeppelin.clustering.notes.saves.Requester;
+import org.apache.zeppelin.clustering.reconcile.Task;
 import org.apache.zeppelin.clustering.rpc.CronCalls;
 import org.apache.zeppelin.clustering.runs.Schedule;
 import org.apache.zeppelin.clustering.servers.Peers;
@@ -47,10 +48,9 @@ public final class ScheduledNotes implements NoteImport.Schedules, AutoCloseable
 
   private static final Logger LOGGER = LoggerFactory.getLogger(ScheduledNotes.class);
 
-  private static final long STORED_MILLIS = 250;
   private static final long PERMISSIONS_MILLIS = 2_000;
 
-  private final ScheduledExecutorService timer = DaemonThreads.scheduler("cluster-cron-stored");
+  private final Task exposure;
   private final Servers servers;
   private final ZeppelinRelease zeppelin;
   private final NoteManager notes;
@@ -72,7 +72,7 @@ public final class ScheduledNotes implements NoteImport.Schedules, AutoCloseable
   /** Notes whose schedule is read when they move. */
   private final Set<String> ignored = ConcurrentHashMap.newKeySet();
 
-  /** Its own thread, because the timer waits for the storage. Only it uses the next two fields. */
+  /** Its own thread, because a firing must not wait for one. Only it uses the next two fields. */
   private final ScheduledExecutorService ticks = DaemonThreads.scheduler("cluster-cron-ticks");
 
   private final Timetable timetable = new Timetable();
@@ -98,6 +98,7 @@ public final class ScheduledNotes implements NoteImport.Schedules, AutoCloseable
     this.adminRole = services.config().get(Settings.ADMIN_ROLE);
     this.zone = services.servers().scheduleZone();
     this.local = new ZeppelinCron(zeppelin, services, notes, storage, open, jobs, runs);
+    this.exposure = servers.reconciler().action("schedule-permissions", this::followPermissions);
     this.firings =
         new CronCoordinator(
             services.metadata(),
@@ -116,27 +117,15 @@ public final class ScheduledNotes implements NoteImport.Schedules, AutoCloseable
       DaemonThreads.offer(ticks, this::tick);
     }
     ignored.addAll(local.ignoredAtStart());
-    DaemonThreads.repeat(
-        timer,
-        () -> {
-          local.hidePrivateNames();
-          if (logins && servers.session().isPresent()) {
-            local.listExposed();
-          }
-        },
-        PERMISSIONS_MILLIS,
-        PERMISSIONS_MILLIS,
-        TimeUnit.MILLISECONDS);
-    DaemonThreads.repeat(
-        timer,
-        () -> {
-          if (jobs.isStarted() && servers.session().isPresent()) {
-            local.stored().run();
-          }
-        },
-        0,
-        STORED_MILLIS,
-        TimeUnit.MILLISECONDS);
+    exposure.every(PERMISSIONS_MILLIS);
+    local.stored().start();
+  }
+
+  private void followPermissions() throws IOException {
+    local.hidePrivateNames();
+    if (logins && servers.session().isPresent()) {
+      local.listExposed();
+    }
   }
 
   /** Has this server schedule the notes that were imported. Does not block. */
@@ -305,7 +294,7 @@ public final class ScheduledNotes implements NoteImport.Schedules, AutoCloseable
   /** Called on each server when a note has a new path. Does not block. */
   public void moved(String noteId) {
     if (jobs.isStarted() && ignored.remove(noteId)) {
-      DaemonThreads.offer(timer, () -> local.stored().readAgain(noteId));
+      local.stored().readAgain(noteId);
     }
   }
 
@@ -318,7 +307,8 @@ public final class ScheduledNotes implements NoteImport.Schedules, AutoCloseable
   @Override
   public void close() {
     ticks.shutdownNow();
-    timer.shutdownNow();
+    exposure.close();
+    local.close();
     firings.close();
   }
 }

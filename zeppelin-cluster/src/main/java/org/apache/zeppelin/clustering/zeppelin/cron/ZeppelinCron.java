@@ -31,6 +31,7 @@ import org.apache.zeppelin.clustering.cron.StoredSchedules;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
+import org.apache.zeppelin.clustering.reconcile.Reconciler;
 import org.apache.zeppelin.clustering.runs.Run;
 import org.apache.zeppelin.clustering.runs.RunCoordinator;
 import org.apache.zeppelin.clustering.runs.Schedule;
@@ -88,9 +89,12 @@ final class ZeppelinCron implements LocalCron, StoredSchedules.Notes {
     this.jobs = jobs;
     this.zone = services.servers().scheduleZone();
     this.runs = runs;
-    this.stored = new StoredSchedules(services.metadata(), services.storage().isPresent(), this);
+    Reconciler reconciler = services.servers().reconciler();
+    this.stored =
+        new StoredSchedules(services.metadata(), reconciler, services.storage().isPresent(), this);
     this.exposed =
         new ExposedSchedules(
+            reconciler,
             (noteId, path) ->
                 ScheduleUser.of(
                     storage.get(noteId, path, AuthenticationInfo.ANONYMOUS).getConfig()));
@@ -285,12 +289,8 @@ final class ZeppelinCron implements LocalCron, StoredSchedules.Notes {
   }
 
   /** Updates the list for the command {@code doctor}. */
-  void listExposed() {
-    try {
-      exposed.update(services.config().get(Settings.DIR), paths(), services.metadata().local());
-    } catch (IOException e) {
-      LOGGER.warn("List of schedules for doctor not written reason={}", e.toString());
-    }
+  void listExposed() throws IOException {
+    exposed.update(services.config().get(Settings.DIR), paths(), services.metadata().local());
   }
 
   /** The notes of a shared storage whose schedules Zeppelin may ignore because of their paths. */
@@ -458,5 +458,15 @@ final class ZeppelinCron implements LocalCron, StoredSchedules.Notes {
               .orElseThrow(() -> new IOException("its import has not ended"));
     }
     return path == null ? null : cron(storage.get(noteId, path, AuthenticationInfo.ANONYMOUS));
+  }
+
+  @Override
+  public boolean isReady() {
+    return jobs.isStarted() && services.servers().session().isPresent();
+  }
+
+  void close() {
+    stored.close();
+    exposed.close();
   }
 }

@@ -23,6 +23,7 @@ import org.apache.zeppelin.clustering.imports.NotePlan;
 import org.apache.zeppelin.clustering.imports.NoteSchedule;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
 import org.apache.zeppelin.clustering.notes.saves.NoteSaver;
@@ -151,8 +152,11 @@ public final class FileImport implements ClusterActions.Import {
       for (ImportRequest each : requests) {
         try {
           results.add(run(each, part.text(each.id), dryRun, history));
-        } catch (IOException | IllegalArgumentException e) {
-          String reason = String.valueOf(e.getMessage());
+        } catch (MetadataException e) {
+          // Each further note would wait for the same timeout.
+          throw e;
+        } catch (IOException | RuntimeException | Error e) {
+          String reason = e.getMessage() == null ? e.toString() : e.getMessage();
           results.add(
               Map.of("id", each.id, "path", each.path, "result", "failed", "reason", reason));
         }

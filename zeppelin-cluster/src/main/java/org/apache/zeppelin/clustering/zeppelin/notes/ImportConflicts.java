@@ -116,7 +116,7 @@ final class ImportConflicts {
     FormerNotes.Content own;
     try {
       own = former.read(info);
-    } catch (IOException | RuntimeException e) {
+    } catch (IOException | RuntimeException | Error e) {
       // The message can contain the text of the note.
       return Optional.of(
           NotebookDirectory.finding(

@@ -3,9 +3,9 @@ package org.apache.zeppelin.clustering.zeppelin.notes;
 
 import com.google.common.collect.Lists;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -71,7 +71,7 @@ final class NoteCopier {
   private final InstallReport report;
 
   /** By note id, how often the file could not be read. */
-  private final Map<String, Integer> failedReads = new HashMap<>();
+  private final Map<String, Integer> failedReads = new ConcurrentHashMap<>();
 
   /** Notes whose failure is in the log. */
   private final Set<String> reported = ConcurrentHashMap.newKeySet();
@@ -138,6 +138,8 @@ final class NoteCopier {
       } catch (IOException | RuntimeException e) {
         report(info.getId(), info.getPath(), e);
         notRead(info.getId(), e);
+      } catch (Error e) {
+        exhausted(info.getId(), info.getPath(), e);
       }
     }
     try {
@@ -169,7 +171,7 @@ final class NoteCopier {
         notes -> {
           try {
             storage.importNotes(notes);
-          } catch (IOException | RuntimeException e) {
+          } catch (IOException | RuntimeException | Error e) {
             // One note can be the cause, or a disk that is too slow for so many files in one call.
             LOGGER.debug("Notes not imported together, trying each", e);
             single.addAll(notes);
@@ -211,6 +213,19 @@ final class NoteCopier {
       storage.importNote(note);
     } catch (IOException | RuntimeException e) {
       report(note.getId(), note.getPath(), e);
+    } catch (Error e) {
+      exhausted(note.getId(), note.getPath(), e);
+    }
+  }
+
+  /** A note that keeps exhausting the heap or the stack is left behind, so that the import ends. */
+  private void exhausted(String noteId, String path, Error error) {
+    IOException failure = new IOException(error);
+    report(noteId, path, failure);
+    try {
+      notRead(noteId, failure);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 
@@ -241,8 +256,9 @@ final class NoteCopier {
     try {
       name = history.revision(version);
       text = history.text(version);
-    } catch (IOException | RuntimeException e) {
-      report.add(List.of(history.leaveOut(former.file(noteId), version, e)));
+    } catch (IOException | RuntimeException | OutOfMemoryError e) {
+      Exception cause = e instanceof Exception ? (Exception) e : new IOException(e);
+      report.add(List.of(history.leaveOut(former.file(noteId), version, cause)));
       return;
     }
     storage.importRevision(noteId, name, text);

@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.access.FormerPermissions;
@@ -27,8 +26,11 @@ import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.notes.NoteClaimer;
+import org.apache.zeppelin.clustering.reconcile.Task;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.storage.transfer.RestoredMetadata;
+import org.apache.zeppelin.clustering.threads.ThreadFlag;
+import org.apache.zeppelin.clustering.words.Words;
 import org.apache.zeppelin.notebook.NoteInfo;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,7 +45,7 @@ import org.slf4j.LoggerFactory;
  * start of the server tries them again.
  */
 @TouchesZeppelin("import notes from the former storage")
-public final class NoteImport implements Runnable {
+public final class NoteImport {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(NoteImport.class);
   private static final long WAIT_MILLIS = 1_000;
@@ -79,6 +81,11 @@ public final class NoteImport implements Runnable {
 
   /** True when nothing is left to do before the next start. */
   private boolean finished;
+
+  /** True when this server has seen the end of the import of all servers. */
+  private boolean complete;
+
+  private Task task;
 
   /** Schedules imported notes. Zeppelin reads schedules only at its start. */
   public interface Schedules {
@@ -160,25 +167,40 @@ public final class NoteImport implements Runnable {
     return store.map(ImportOrder::new);
   }
 
-  /** Returns when the notes of all servers are imported, and the mended files of this one. */
-  @Override
-  public void run() {
+  /**
+   * Works until the notes of all servers are imported, and the mended files of this one.
+   *
+   * @param reading is set while the notes are read
+   */
+  public Task start(ThreadFlag reading) {
+    complete = isComplete(metadata);
+    task =
+        servers
+            .reconciler()
+            .action("import", () -> reading.run(this::step))
+            .backOff(RETRY_MILLIS, RETRY_MILLIS)
+            .uninterrupted();
+    if (!complete || mayHaveMendedFiles()) {
+      task.wake();
+    }
+    return task;
+  }
+
+  private void step() throws IOException {
     try {
-      boolean complete = isComplete(metadata);
-      finished = complete && !mayHaveMendedFiles();
-      while (!finished) {
-        TimeUnit.MILLISECONDS.sleep(attempt() ? WAIT_MILLIS : RETRY_MILLIS);
-        if (!complete) {
-          complete = isComplete(metadata);
-          // Not only at the end, which a server that is off can delay for days.
-          schedules.readNew();
-          if (complete) {
-            LOGGER.info("Import of notes completed");
-          }
+      attempt();
+      if (!finished) {
+        task.wakeAfter(WAIT_MILLIS);
+      }
+    } finally {
+      if (!complete) {
+        complete = isComplete(metadata);
+        // Not only at the end, which a server that is off can delay for days.
+        schedules.readNew();
+        if (complete) {
+          LOGGER.info("Import of notes completed");
         }
       }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
     }
   }
 
@@ -191,35 +213,35 @@ public final class NoteImport implements Runnable {
     }
   }
 
-  /** Does what this server has to do next. Returns false if it has failed. */
-  boolean attempt() {
+  /** Does what this server has to do next. */
+  void attempt() throws IOException {
     if (servers.session().isEmpty()) {
-      return true;
+      return;
     }
     try {
       Optional<ImportOrder> order = order(Blocking.await(metadata.get(Keys.NOTE_STORE)));
-      return order.isEmpty() || proceed(order.get());
-    } catch (IOException | RuntimeException e) {
-      LOGGER.warn("Notes not imported yet, retrying", e);
-      return false;
+      if (order.isPresent()) {
+        proceed(order.get());
+      }
     } finally {
       former.history().close();
     }
   }
 
-  private boolean proceed(ImportOrder order) throws IOException {
+  private void proceed(ImportOrder order) throws IOException {
     if (order.isComplete()) {
       // The last server can have been removed.
       conflicts.forget();
-      finished = importMended();
-      return finished;
+      importMended();
+      finished = true;
     } else if (order.awaited().contains(servers.id())) {
       Collection<NoteInfo> notes = former.list();
       List<String> noteIds = notes.stream().map(NoteInfo::getId).collect(Collectors.toList());
       storage.imports(noteIds);
       // A server without notes need not wait for its turn.
       if (order.isCounted(servers.id()) || notes.isEmpty()) {
-        return importMissing(notes, order.count(servers.id()) >= USED);
+        importMissing(notes, order.count(servers.id()) >= USED);
+        return;
       }
       int permitted = permissions.count(noteIds);
       int number = notes.size() + permitted + (permitted > 0 ? USED : 0);
@@ -228,7 +250,6 @@ public final class NoteImport implements Runnable {
       awaited = order.awaited();
       LOGGER.info("Import of notes waits for other servers servers={}", awaited);
     }
-    return true;
   }
 
   /** Returns false if the order has changed meanwhile. The next attempt repeats the change. */
@@ -238,11 +259,11 @@ public final class NoteImport implements Runnable {
   }
 
   /**
-   * Returns false if notes are still missing.
+   * Fails if notes are still missing.
    *
    * @param permitted true if this server had permissions of its notes
    */
-  private boolean importMissing(Collection<NoteInfo> notes, boolean permitted) throws IOException {
+  private void importMissing(Collection<NoteInfo> notes, boolean permitted) throws IOException {
     // Before the first note: a server that finds a note without permissions makes it public.
     Map<String, String> paths = new TreeMap<>();
     notes.forEach(note -> paths.put(note.getId(), note.getPath()));
@@ -267,7 +288,8 @@ public final class NoteImport implements Runnable {
     bringHomes(toImport);
     copy(toImport);
     bringHomes(toImport);
-    int missing = missing(notes).size();
+    List<NoteInfo> rest = missing(notes);
+    int missing = rest.size();
     if (missing != left) {
       left = missing;
       if (missing > 0) {
@@ -278,9 +300,7 @@ public final class NoteImport implements Runnable {
             missing);
       }
     }
-    if (missing > 0) {
-      return false;
-    }
+    requireNone(rest);
     report.add(former.unlisted());
     reportConflicts(toCompare);
     // These files were mended before this start.
@@ -291,7 +311,17 @@ public final class NoteImport implements Runnable {
         conflicts.forget();
       }
     }
-    return true;
+  }
+
+  private void requireNone(List<NoteInfo> missing) throws IOException {
+    if (!missing.isEmpty()) {
+      throw new IOException(
+          "The import lacks "
+              + Words.count(missing.size(), "note")
+              + ", first "
+              + former.file(missing.get(0).getId())
+              + ". The log has the cause after \"Note not imported\"");
+    }
   }
 
   private void bringHomes(List<NoteInfo> notes) {
@@ -308,15 +338,15 @@ public final class NoteImport implements Runnable {
   }
 
   /**
-   * Imports the files that were left behind and can be read now. Returns false if some of these are
-   * still missing.
+   * Imports the files that were left behind and can be read now. Fails if some of these are still
+   * missing.
    */
-  private boolean importMended() throws IOException {
+  private void importMended() throws IOException {
     Set<String> waiting = report.leftBehind();
     List<NoteInfo> notes = new ArrayList<>(waiting.isEmpty() ? List.of() : former.list());
     notes.removeIf(note -> !waiting.contains(note.getId()));
     if (notes.isEmpty()) {
-      return true;
+      return;
     }
     storage.imports(waiting);
     List<NoteInfo> toImport = missing(notes);
@@ -327,7 +357,7 @@ public final class NoteImport implements Runnable {
       report.add(former.history().damage());
     }
     copy(toImport);
-    boolean all = missing(toImport).isEmpty();
+    List<NoteInfo> rest = missing(toImport);
     reportConflicts(toCompare);
     Set<String> settled = arrived(notes.stream().map(NoteInfo::getId).collect(Collectors.toSet()));
     if (!settled.isEmpty()) {
@@ -337,7 +367,7 @@ public final class NoteImport implements Runnable {
       report.settle(settled);
       LOGGER.info("Notes that were left behind are imported or removed notes={}", settled);
     }
-    return all;
+    requireNone(rest);
   }
 
   /** Those of the notes that the cluster has, or has had. */
@@ -355,7 +385,7 @@ public final class NoteImport implements Runnable {
     try {
       former.read(note);
       return true;
-    } catch (IOException | RuntimeException e) {
+    } catch (IOException | RuntimeException | Error e) {
       // The message can contain the text of the note.
       LOGGER.warn("File of a note still cannot be read file={}", former.file(note.getId()));
       return false;

@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Predicate;
@@ -19,12 +18,11 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
-import org.apache.zeppelin.clustering.metadata.ChangeFollower;
-import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.notes.UnownedNotes;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
+import org.apache.zeppelin.clustering.reconcile.Task;
 import org.apache.zeppelin.clustering.rpc.SearchCalls;
 import org.apache.zeppelin.clustering.rpc.wire.SearchHit;
 import org.apache.zeppelin.clustering.search.Authorities;
@@ -62,7 +60,7 @@ public final class SearchPages implements SearchCalls, AutoCloseable {
 
   private final ThreadFlag own = new ThreadFlag();
   private final ExecutorService indexing = DaemonThreads.pool("cluster-search", 1);
-  private final ScheduledExecutorService timer = DaemonThreads.scheduler("cluster-search-follower");
+  private final Task following;
 
   /** No search runs between the removal of a note's entries and their replacement. */
   private final ReadWriteLock refreshing = new ReentrantReadWriteLock(true);
@@ -95,6 +93,9 @@ public final class SearchPages implements SearchCalls, AutoCloseable {
       Runnable catchUp) {
     this.catchUp = catchUp;
     this.services = services;
+    // An interrupt would close the index.
+    this.following =
+        services.servers().reconciler().single("search-index", this::follow).uninterrupted();
     this.zeppelin = zeppelin;
     this.notes = notes;
     this.owners = open.owners();
@@ -136,16 +137,11 @@ public final class SearchPages implements SearchCalls, AutoCloseable {
 
   public void start() {
     authorities.start();
-    new ChangeFollower(services.metadata(), timer, PAUSE_MILLIS, this::follow).start(PAUSE_MILLIS);
+    following.onLog(PAUSE_MILLIS);
   }
 
-  private boolean follow() {
-    try {
-      return services.servers().session().isPresent() && follower.run();
-    } catch (IOException | MetadataException e) {
-      LOGGER.debug("Search index is behind, retrying", e);
-      return false;
-    }
+  private boolean follow() throws IOException {
+    return services.servers().session().isPresent() && follower.run();
   }
 
   private boolean refresh(String noteId) throws IOException {
@@ -334,8 +330,7 @@ public final class SearchPages implements SearchCalls, AutoCloseable {
   @Override
   public void close() {
     authorities.close();
-    // An interrupt would close the index.
-    timer.shutdown();
+    following.close();
     indexing.shutdownNow();
   }
 }

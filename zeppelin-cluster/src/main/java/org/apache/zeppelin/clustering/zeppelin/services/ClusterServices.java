@@ -169,6 +169,7 @@ public final class ClusterServices {
             ? Optional.of(
                 new OwnStorage(
                     metadata,
+                    servers.reconciler(),
                     new Peers(metadata, clients),
                     config,
                     settings.notesDirectory(),

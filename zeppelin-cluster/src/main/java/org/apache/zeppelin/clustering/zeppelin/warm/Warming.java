@@ -32,6 +32,7 @@ import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.UsedInterpreter;
+import org.apache.zeppelin.clustering.reconcile.Task;
 import org.apache.zeppelin.clustering.runs.Schedule;
 import org.apache.zeppelin.clustering.threads.Action;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
@@ -89,7 +90,7 @@ public final class Warming implements MetadataListener, AutoCloseable {
   private final Wishes wishes = new Wishes();
   private final Warmer warmer;
   private final ScheduledExecutorService collecting = DaemonThreads.scheduler("cluster-wishes");
-  private final ScheduledExecutorService warming = DaemonThreads.scheduler("cluster-warmer");
+  private final Task warming;
 
   // Only for the thread that collects.
   private final Map<String, Expected> expected = new HashMap<>();
@@ -131,6 +132,7 @@ public final class Warming implements MetadataListener, AutoCloseable {
     this.runs = runs;
     this.roles = roles;
     this.warmer = new Warmer(services, cluster, wishes, warmUp, forecast::bytes);
+    this.warming = services.servers().reconciler().action("warming", warmer::round);
   }
 
   public void start() {
@@ -140,7 +142,7 @@ public final class Warming implements MetadataListener, AutoCloseable {
               ROUND_MILLIS, Math.min(settings.get(Settings.WARM_LEAD_MS) / SCANS_PER_LEAD, 10_000));
       watch = metadata.watch(this);
       DaemonThreads.repeat(collecting, this::scan, scan, scan, TimeUnit.MILLISECONDS);
-      DaemonThreads.repeat(warming, warmer::round, 0, ROUND_MILLIS, TimeUnit.MILLISECONDS);
+      warming.every(ROUND_MILLIS).wake();
     }
   }
 
@@ -355,7 +357,7 @@ public final class Warming implements MetadataListener, AutoCloseable {
         wishes.add(wish.get(), now, until);
         if (wishes.size() == 1) {
           // After the other wishes of the same note, of which a smaller one goes first.
-          later(0, () -> warming.execute(warmer::round));
+          later(0, warming::wake);
         }
       }
     } catch (IOException e) {
@@ -395,6 +397,6 @@ public final class Warming implements MetadataListener, AutoCloseable {
       watch.close();
     }
     collecting.shutdownNow();
-    warming.shutdownNow();
+    warming.close();
   }
 }

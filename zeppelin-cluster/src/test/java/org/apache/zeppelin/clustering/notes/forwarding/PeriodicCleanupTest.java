@@ -6,15 +6,10 @@ import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.mock;
-import static org.mockito.Mockito.times;
-import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
-import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.concurrent.ScheduledExecutorService;
-import org.apache.zeppelin.clustering.fixtures.Timers;
 import org.apache.zeppelin.clustering.notes.LocalNotes;
 import org.apache.zeppelin.clustering.notes.NoteMoves;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
@@ -24,36 +19,6 @@ import org.junit.Test;
 public class PeriodicCleanupTest {
 
   private final RemoteBrowsers remoteBrowsers = mock(RemoteBrowsers.class);
-  private final ArrayDeque<Runnable> later = new ArrayDeque<>();
-  private final ScheduledExecutorService timer = Timers.into(later);
-  private final PeriodicCleanup cleanup =
-      new PeriodicCleanup(
-          mock(NoteOwners.class),
-          mock(LocalNotes.class),
-          mock(NoteMoves.class),
-          remoteBrowsers,
-          mock(RestCalls.class),
-          new IdleNotes(1_000, Long.MAX_VALUE),
-          System::nanoTime);
-
-  @Test
-  public void theCleanupContinuesAfterAThreadCouldNotBeCreated() {
-    int[] rounds = {0};
-    cleanup.start(
-        timer,
-        round -> {
-          if (++rounds[0] == 1) {
-            throw new OutOfMemoryError("on purpose");
-          }
-          round.run();
-        },
-        100);
-    later.remove().run();
-    assertEquals(1, later.size());
-    later.remove().run();
-    verify(remoteBrowsers, times(1)).releaseGone();
-    assertEquals(1, later.size());
-  }
 
   @Test
   public void aScriptThatOpensAllNotesOwnsFewAndLeavesTheWatchedOne() {

@@ -4,31 +4,29 @@ package org.apache.zeppelin.clustering.notes.forwarding;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertTrue;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import org.apache.zeppelin.clustering.fixtures.Timers;
+import org.apache.zeppelin.clustering.reconcile.ManualReconciler;
 import org.junit.Test;
 
 public class QuorumLossNoticeTest {
 
   private final List<String> heard = new ArrayList<>();
-  private final Deque<Runnable> laters = new ArrayDeque<>();
+  private final ManualReconciler clock = new ManualReconciler();
   private final QuorumLossNotice notice =
       new QuorumLossNotice(
           text -> heard.add("warning " + text),
           text -> heard.add("news " + text),
           () -> Optional.of("c:6000 does not answer"),
-          laters::add);
+          clock.reconciler);
 
   @Test
   public void aLossAndItsEndAreEachReportedOnce() {
     notice.onLapsed("s");
-    Timers.runAll(laters);
+    clock.pass(1_000);
     notice.onSessionLost("s");
-    Timers.runAll(laters);
+    clock.pass(1_000);
     assertEquals(heard.toString(), 1, heard.size());
     assertTrue(heard.get(0), heard.get(0).startsWith("warning "));
     assertTrue(heard.get(0), heard.get(0).contains("c:6000 does not answer"));
@@ -42,7 +40,7 @@ public class QuorumLossNoticeTest {
   public void aShortInterruptionIsNotReported() {
     notice.onLapsed("s");
     notice.onRecovered("s");
-    Timers.runAll(laters);
+    clock.pass(1_000);
     assertEquals(List.of(), heard);
   }
 
@@ -56,7 +54,7 @@ public class QuorumLossNoticeTest {
   public void eachLossIsReported() {
     for (int i = 0; i < 3; i++) {
       notice.onLapsed("s");
-      Timers.runAll(laters);
+      clock.pass(1_000);
       notice.onRecovered("s");
     }
     assertEquals(6, heard.size());

@@ -5,40 +5,38 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyBoolean;
-import static org.mockito.ArgumentMatchers.anyLong;
+import static org.mockito.Mockito.clearInvocations;
 import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.times;
 import static org.mockito.Mockito.verify;
+import static org.mockito.Mockito.verifyNoMoreInteractions;
 import static org.mockito.Mockito.when;
 
 import java.io.IOException;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ScheduledExecutorService;
-import org.apache.zeppelin.clustering.fixtures.Timers;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.notes.LocalBrowser;
 import org.apache.zeppelin.clustering.notes.LocalNotes;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
+import org.apache.zeppelin.clustering.reconcile.ManualReconciler;
 import org.junit.Before;
 import org.junit.Test;
 
 public class ReopenerTest {
 
-  private final ArrayDeque<Runnable> now = new ArrayDeque<>();
-  private final ArrayDeque<Runnable> later = new ArrayDeque<>();
-  private final List<Long> pauses = new ArrayList<>();
+  private final ManualReconciler clock = new ManualReconciler();
+  private final List<Long> attempts = new ArrayList<>();
   private final NoteOwners owners = mock(NoteOwners.class);
   private final LocalNotes notes = mock(LocalNotes.class);
   private final LocalBrowser browser = mock(LocalBrowser.class);
-  private final ScheduledExecutorService timer = mock(ScheduledExecutorService.class);
+
   private final Views views = new Views(visit -> {});
   private final Reopener reopener =
-      new Reopener("me", () -> Optional.of(this.session), owners, notes, views, now::add, timer);
+      new Reopener("me", () -> Optional.of(this.session), owners, notes, views, clock.reconciler);
   private String session = "session";
   private long index;
 
@@ -48,14 +46,12 @@ public class ReopenerTest {
     when(notes.listed("note")).thenReturn(true);
     when(notes.viewers("note")).thenReturn(List.of());
     when(owners.known("note")).thenReturn(Optional.empty());
-    doAnswer(
-            call -> {
-              later.add(call.getArgument(0));
-              pauses.add(call.getArgument(1));
-              return null;
-            })
-        .when(timer)
-        .schedule(any(Runnable.class), anyLong(), any());
+  }
+
+  private void assertNoRetry() {
+    clearInvocations(notes, owners, browser);
+    clock.pass(60_000);
+    verifyNoMoreInteractions(notes, owners, browser);
   }
 
   private void looksAt(String noteId, String server) {
@@ -68,20 +64,16 @@ public class ReopenerTest {
     when(owners.otherOwner(any(), anyBoolean()))
         .thenAnswer(
             call -> {
+              attempts.add(clock.millis());
               // The note is claimed, cannot be read, and is released.
               reopener.moved("note", ++index);
               reopener.moved("note", ++index);
               throw new IOException("on purpose");
             });
     reopener.moved("note", ++index);
-    for (int attempt = 0; attempt < 12; attempt++) {
-      Timers.runAll(now);
-      assertEquals(1, later.size());
-      later.remove().run();
-    }
-    assertEquals(500, (long) pauses.get(0));
-    assertEquals(1_000, (long) pauses.get(1));
-    assertEquals(30_000, (long) pauses.get(11));
+    clock.pass(100_000);
+    assertEquals(
+        List.of(0L, 500L, 1_500L, 3_500L, 7_500L, 15_500L, 31_500L, 61_500L, 91_500L), attempts);
   }
 
   @Test
@@ -95,10 +87,10 @@ public class ReopenerTest {
               return null;
             });
     reopener.moved("note", ++index);
-    Timers.runAll(now);
+    clock.run();
     verify(browser).reopen("note");
-    assertTrue(later.isEmpty());
     verify(notes).followed(2);
+    assertNoRetry();
   }
 
   @Test
@@ -128,7 +120,7 @@ public class ReopenerTest {
   @Test
   public void aRetryForAnEndedSessionOpensNoNote() {
     reopener.onSessionOpened("ended");
-    Timers.runAll(now);
+    clock.run();
     verify(browser, never()).reopen(any());
   }
 
@@ -155,11 +147,9 @@ public class ReopenerTest {
               return true;
             });
     event.run();
-    Timers.runAll(now);
-    later.remove().run();
-    Timers.runAll(now);
+    clock.pass(500);
     verify(browser, times(2)).reopen("note");
-    assertTrue(later.isEmpty());
+    assertNoRetry();
   }
 
   /** Every server receives the changes of all notes, including new and removed ones. */
@@ -167,9 +157,9 @@ public class ReopenerTest {
   public void theStorageIsNotSearchedForANoteThatNoBrowserShows() throws Exception {
     when(notes.listed("new")).thenReturn(false);
     reopener.moved("new", ++index);
-    Timers.runAll(now);
+    clock.run();
     verify(notes, never()).exists(any());
-    assertTrue(later.isEmpty());
+    assertNoRetry();
   }
 
   /** Zeppelin's page opens the home note as soon as the note that it shows is removed. */
@@ -179,7 +169,7 @@ public class ReopenerTest {
     Visit opens = view.visit("next", "session", "home");
     when(notes.listed("note")).thenReturn(false);
     reopener.moved("note", ++index);
-    Timers.runAll(now);
+    clock.run();
     assertEquals(Optional.empty(), view.noteId());
     assertTrue(view.looksAt("home", opens));
   }
@@ -189,7 +179,7 @@ public class ReopenerTest {
   public void aRemovedNoteIsNotOpenedWhileTheListIsBehind() throws Exception {
     doAnswer(call -> when(notes.listed("note")).thenReturn(false)).when(notes).followed(index + 1);
     reopener.moved("note", ++index);
-    Timers.runAll(now);
+    clock.run();
     verify(browser, never()).reopen(any());
     verify(owners, never()).otherOwner(any(), anyBoolean());
     assertEquals(Optional.empty(), views.of(browser).noteId());
@@ -208,10 +198,10 @@ public class ReopenerTest {
               return null;
             });
     reopener.moved("note", ++index);
-    Timers.runAll(now);
+    clock.run();
     verify(browser, never()).reopen(any());
     verify(local, never()).reopen(any());
-    assertTrue(later.isEmpty());
+    assertNoRetry();
   }
 
   @Test
@@ -221,9 +211,9 @@ public class ReopenerTest {
         "note",
         () -> {
           reopener.moved("note", ++index);
-          assertTrue(now.isEmpty());
+          assertNoRetry();
         });
-    Timers.runAll(now);
+    clock.run();
     verify(browser).reopen("note");
   }
 
@@ -231,17 +221,17 @@ public class ReopenerTest {
   public void missedChangesAreSentOnlyWhileTheBrowserShowsTheNote() {
     View view = views.of(browser);
     reopener.missed("note", browser, view);
-    Timers.runAll(now);
+    clock.run();
     verify(browser).reopen("note");
 
     view.looksHere();
     reopener.missed("note", browser, view);
-    Timers.runAll(now);
+    clock.run();
     verify(browser).reopen("note");
 
     when(notes.viewers("note")).thenReturn(List.of(browser));
     reopener.missed("note", browser, view);
-    Timers.runAll(now);
+    clock.run();
     verify(browser, times(2)).reopen("note");
   }
 }

@@ -8,11 +8,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.zeppelin.clustering.cron.ExposedSchedules;
 import org.apache.zeppelin.clustering.metadata.AppliedLog;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
+import org.apache.zeppelin.clustering.reconcile.ManualReconciler;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
@@ -25,7 +27,11 @@ public class ScheduleCheckTest {
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
 
   private String user = "ann";
-  private final ExposedSchedules exposed = new ExposedSchedules((noteId, path) -> user);
+  private final ManualReconciler clock = new ManualReconciler();
+  private final ExposedSchedules exposed =
+      new ExposedSchedules(
+          clock.reconciler,
+          (noteId, path) -> Optional.ofNullable(user).orElseThrow(OutOfMemoryError::new));
 
   private String firstNote(List<String> owners, List<String> writers) throws IOException {
     PermissionEntry permission = new PermissionEntry(owners, List.of(), writers, List.of());
@@ -56,5 +62,16 @@ public class ScheduleCheckTest {
     assertEquals("", firstNote(ANN, ANN));
     exposed.changed("N");
     assertTrue(firstNote(ANN, ANN).contains("runs as bob, but ann can"));
+  }
+
+  @Test
+  public void aNoteThatCannotBeReadIsReportedAndListedLater() throws IOException {
+    user = null;
+    assertEquals("", firstNote(ANN, ANN));
+    clock.pass(30_000);
+    assertEquals(List.of("schedule-user N"), clock.reported());
+    user = "bob";
+    clock.pass(15_000);
+    assertTrue(firstNote(ANN, ANN).contains("runs as bob"));
   }
 }

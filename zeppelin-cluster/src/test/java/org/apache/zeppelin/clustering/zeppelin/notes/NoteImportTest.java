@@ -183,6 +183,9 @@ public class NoteImportTest {
   }
 
   private Note read(String noteId) throws IOException {
+    if (noteId.equals("huge")) {
+      throw new OutOfMemoryError("on purpose");
+    }
     if (damaged.contains(noteId)) {
       throw new IOException("damaged");
     }
@@ -210,41 +213,53 @@ public class NoteImportTest {
     return unused;
   }
 
+  private static boolean succeeds(NoteImport server) {
+    try {
+      server.attempt();
+      return true;
+    } catch (IOException | MetadataException e) {
+      return false;
+    }
+  }
+
   private void save(Note note) {
+    if (note.getId().equals("deep")) {
+      throw new StackOverflowError("on purpose");
+    }
     steps.add(note.getId());
     log.apply(List.of(EntryCommands.found(note.getId(), 0, note.getPath())));
   }
 
   @Test
   public void aServerWithRealNotesBecomesTheirHome() {
-    assertTrue(imports.attempt());
+    assertTrue(succeeds(imports));
     assertEquals(List.of("a"), HomeEntries.ofBroughtNotes(log.state()));
   }
 
   @Test
   public void examplesFoundNoHome() {
     notes.replaceAll((id, note) -> new NoteInfo(id, "/Spark Tutorial/" + id));
-    assertTrue(imports.attempt());
+    assertTrue(succeeds(imports));
     assertEquals(List.of(), log.state().list(Keys.HOME_PREFIX));
   }
 
   @Test
   public void restoredNotesFoundNoHome() {
     log.put(Keys.RESTORED, EntryValue.lock(new LockEntry("1", "")));
-    assertTrue(imports.attempt());
+    assertTrue(succeeds(imports));
     assertEquals(List.of(), log.state().list(Keys.HOME_PREFIX));
   }
 
   /** Another server makes a note public if it lists the note before its permissions. */
   @Test
   public void thePermissionsOfAllNotesAreCommittedBeforeTheFirstNote() {
-    imports.attempt();
+    succeeds(imports);
     assertEquals(List.of("permissions [n1, n2]", "n1", "n2"), steps);
   }
 
   @Test
   public void smallNotesWithoutRevisionsAreSavedTogether() throws IOException {
-    assertTrue(imports.attempt());
+    assertTrue(succeeds(imports));
     verify(storage).importNotes(argThat(together -> together.size() == 2));
     verify(storage, times(0)).importNote(any());
   }
@@ -252,14 +267,14 @@ public class NoteImportTest {
   @Test
   public void notesThatCannotBeSavedTogetherAreSavedOneByOne() throws IOException {
     doThrow(new IOException("no answer")).when(storage).importNotes(any());
-    assertTrue(imports.attempt());
+    assertTrue(succeeds(imports));
     verify(storage, times(2)).importNote(any());
     assertEquals(2, log.state().notes().size());
   }
 
   @Test
   public void theStorageGetsAllNotesForTheProgress() throws IOException {
-    imports.attempt();
+    succeeds(imports);
     verify(storage).imports(List.of("n1", "n2"));
   }
 
@@ -267,13 +282,13 @@ public class NoteImportTest {
   public void notesCanBeRemovedWhenAllAreImported() throws IOException {
     damaged.add("n1");
     claimed.add("n2");
-    imports.attempt();
+    succeeds(imports);
     assertThrows(IOException.class, () -> NoteImport.requireComplete(metadata));
     damaged.clear();
-    imports.attempt();
+    succeeds(imports);
     assertThrows(IOException.class, () -> NoteImport.requireComplete(metadata));
     claimed.clear();
-    imports.attempt();
+    succeeds(imports);
     NoteImport.requireComplete(metadata);
     assertEquals(2, log.state().list(Keys.PATH_PREFIX).size());
   }
@@ -282,7 +297,7 @@ public class NoteImportTest {
   @Test
   public void aFileThatWasCopiedByHandIsImportedWithTheIdInItsName() throws IOException {
     notes.put("copy-of-n1", new NoteInfo("copy-of-n1", "/copy"));
-    imports.attempt();
+    succeeds(imports);
     assertEquals(List.of("/copy", "/one", "/two"), paths());
     NoteImport.requireComplete(metadata);
   }
@@ -290,7 +305,7 @@ public class NoteImportTest {
   @Test
   public void aNoteWhoseIdIsNoFileNameIsNotSentToOtherServers() {
     notes.put("n1 (1)", new NoteInfo("n1 (1)", "/copy"));
-    assertTrue(imports.attempt());
+    assertTrue(succeeds(imports));
     assertEquals(List.of("/one", "/copy", "/two"), paths());
     assertTrue(steps.toString(), steps.stream().skip(1).allMatch(SegmentStore::isNoteId));
   }
@@ -299,10 +314,10 @@ public class NoteImportTest {
   public void aFileThatStaysUnreadableIsReportedAndTheImportEnds() throws IOException {
     damaged.add("n1");
     for (int read = 1; read < NoteCopier.MAX_READS; read++) {
-      assertFalse(imports.attempt());
+      assertFalse(succeeds(imports));
       assertEquals(List.of(), report().lines());
     }
-    assertTrue(imports.attempt());
+    assertTrue(succeeds(imports));
     NoteImport.requireComplete(metadata);
     assertEquals(1, report().lines().size());
     assertTrue(report().lines().get(0).startsWith("one_n1.zpln cannot be imported"));
@@ -311,13 +326,13 @@ public class NoteImportTest {
   private void importWithout(String noteId) throws IOException {
     damaged.add(noteId);
     for (int read = 0; read < NoteCopier.MAX_READS; read++) {
-      imports.attempt();
+      succeeds(imports);
     }
     NoteImport.requireComplete(metadata);
   }
 
   private void restart() throws IOException {
-    assertTrue(create(SERVER, storage, notes, 0).attempt());
+    assertTrue(succeeds(create(SERVER, storage, notes, 0)));
   }
 
   private void remove(String noteId) {
@@ -362,7 +377,7 @@ public class NoteImportTest {
     damaged.add("n1");
     claimed.add("n2");
     for (int read = 0; read < NoteCopier.MAX_READS; read++) {
-      assertFalse(imports.attempt());
+      assertFalse(succeeds(imports));
     }
     assertReported(SERVER, "one_n1.zpln", "cannot be read");
     damaged.clear();
@@ -389,10 +404,10 @@ public class NoteImportTest {
     toImport(Map.of(SERVER, 2, OTHER, 1));
     damaged.add("n1");
     for (int read = 0; read < NoteCopier.MAX_READS; read++) {
-      imports.attempt();
+      succeeds(imports);
     }
     damaged.clear();
-    create(OTHER, mock(OwnNotebookRepo.class), notes("n1", "/theirs"), 0).attempt();
+    succeeds(create(OTHER, mock(OwnNotebookRepo.class), notes("n1", "/theirs"), 0));
     text = "mended";
     when(storage.get(anyString(), anyString(), any())).thenReturn(mock(Note.class));
     restart();
@@ -409,9 +424,9 @@ public class NoteImportTest {
   @Test
   public void anotherNoteWithTheSameIdIsReported() throws IOException {
     toImport(Map.of(SERVER, 2, OTHER, 1));
-    imports.attempt();
+    succeeds(imports);
     text = "another";
-    assertTrue(create(OTHER, mock(OwnNotebookRepo.class), notes("n1", "/mine"), 0).attempt());
+    assertTrue(succeeds(create(OTHER, mock(OwnNotebookRepo.class), notes("n1", "/mine"), 0)));
     NoteImport.requireComplete(metadata);
     assertReported(OTHER, "mine_n1.zpln", "Import the file on Zeppelin's start page");
     assertEquals(List.of(), log.state().list(Keys.LOCK_PREFIX));
@@ -421,10 +436,10 @@ public class NoteImportTest {
   @Test
   public void anEqualFileIsNoConflictWhateverTheClusterHasByNow() throws IOException {
     toImport(Map.of(SERVER, 2, OTHER, 1));
-    imports.attempt();
+    succeeds(imports);
     OwnNotebookRepo edited = mock(OwnNotebookRepo.class);
     when(edited.get(anyString(), anyString(), any())).thenReturn(mock(Note.class));
-    assertTrue(create(OTHER, edited, notes, 0).attempt());
+    assertTrue(succeeds(create(OTHER, edited, notes, 0)));
     NoteImport.requireComplete(metadata);
     assertEquals(List.of(), report(OTHER).lines());
   }
@@ -432,9 +447,9 @@ public class NoteImportTest {
   @Test
   public void anEqualFileWithOtherRevisionsIsReported() throws IOException {
     toImport(Map.of(SERVER, 2, OTHER, 1));
-    imports.attempt();
+    succeeds(imports);
     when(history.versions("n1")).thenReturn(versions(1));
-    assertTrue(create(OTHER, mock(OwnNotebookRepo.class), notes, 0).attempt());
+    assertTrue(succeeds(create(OTHER, mock(OwnNotebookRepo.class), notes, 0)));
     assertReported(OTHER, "one_n1.zpln", "revisions");
   }
 
@@ -475,16 +490,16 @@ public class NoteImportTest {
   @Test
   public void notesThatAreOutOfDateAreNotImported() throws IOException {
     doThrow(new IOException("out of date")).when(storage).imports(any());
-    assertFalse(imports.attempt());
+    assertFalse(succeeds(imports));
     assertEquals(List.of(), steps);
   }
 
   @Test
   public void aServerWithoutNotesDoesNotWaitForTheOthers() throws IOException {
     toImport(Map.of(SERVER, -1, OTHER, -1));
-    assertTrue(create(OTHER, mock(OwnNotebookRepo.class), Map.of(), 0).attempt());
-    imports.attempt();
-    imports.attempt();
+    assertTrue(succeeds(create(OTHER, mock(OwnNotebookRepo.class), Map.of(), 0)));
+    succeeds(imports);
+    succeeds(imports);
     NoteImport.requireComplete(metadata);
   }
 
@@ -492,7 +507,7 @@ public class NoteImportTest {
   @Test
   public void notesWithTheSamePathGetDifferentOnes() {
     notes.put("n2", new NoteInfo("n2", "/one"));
-    imports.attempt();
+    succeeds(imports);
     assertEquals(List.of("/one", "/one_n2"), paths());
   }
 
@@ -505,10 +520,10 @@ public class NoteImportTest {
     NoteImport fresh = create(SERVER, mock(OwnNotebookRepo.class), examples, 0);
     NoteImport full = create(OTHER, mock(OwnNotebookRepo.class), old, 0);
     for (NoteImport each : List.of(fresh, fresh, full, fresh, full)) {
-      assertTrue(each.attempt());
+      assertTrue(succeeds(each));
       assertThrows(IOException.class, () -> NoteImport.requireComplete(metadata));
     }
-    assertTrue(fresh.attempt());
+    assertTrue(succeeds(fresh));
     NoteImport.requireComplete(metadata);
     assertEquals(List.of("/our example", "/new example", "/one", "/two"), paths());
   }
@@ -519,11 +534,11 @@ public class NoteImportTest {
     toImport(Map.of(SERVER, -1, OTHER, -1));
     NoteImport fresh = create(SERVER, mock(OwnNotebookRepo.class), notes, 0);
     NoteImport full = create(OTHER, mock(OwnNotebookRepo.class), notes, 1);
-    fresh.attempt();
-    full.attempt();
-    fresh.attempt();
+    succeeds(fresh);
+    succeeds(full);
+    succeeds(fresh);
     assertEquals(List.of(), steps);
-    full.attempt();
+    succeeds(full);
     assertEquals(2, paths().size());
   }
 
@@ -531,15 +546,15 @@ public class NoteImportTest {
   public void aServerContinuesAfterARestartAndTheOthersWait() throws IOException {
     toImport(Map.of(SERVER, 2, OTHER, 1));
     damaged.add("n2");
-    assertFalse(imports.attempt());
+    assertFalse(succeeds(imports));
     NoteImport restarted = create(SERVER, storage, notes, 0);
     NoteImport other = create(OTHER, mock(OwnNotebookRepo.class), notes("n3", "/three"), 0);
-    other.attempt();
+    succeeds(other);
     assertEquals(List.of("/one"), paths());
 
     damaged.clear();
-    assertTrue(restarted.attempt());
-    other.attempt();
+    assertTrue(succeeds(restarted));
+    succeeds(other);
     NoteImport.requireComplete(metadata);
     assertEquals(List.of("/one", "/two", "/three"), paths());
   }
@@ -549,11 +564,11 @@ public class NoteImportTest {
   public void aServerWithoutASessionStopsItsImport() {
     addManyNotes();
     meanwhile = () -> lost = true;
-    assertFalse(imports.attempt());
+    assertFalse(succeeds(imports));
     assertTrue("notes: " + paths().size(), paths().size() < 1_100);
     meanwhile = () -> {};
     lost = false;
-    assertTrue(imports.attempt());
+    assertTrue(succeeds(imports));
     assertEquals(1_102, paths().size());
   }
 
@@ -565,9 +580,9 @@ public class NoteImportTest {
     when(claimer.whileUnused(anyCollection(), any()))
         .thenThrow(new IOException("no majority"))
         .thenAnswer(call -> closed(call.getArgument(0), call.getArgument(1)));
-    assertFalse(imports.attempt());
+    assertFalse(succeeds(imports));
     assertTrue("notes: " + paths().size(), paths().size() > 40);
-    assertTrue(imports.attempt());
+    assertTrue(succeeds(imports));
     assertEquals(1_102, paths().size());
   }
 
@@ -579,8 +594,8 @@ public class NoteImportTest {
     doThrow(new IOException("too large"))
         .when(claimer)
         .whileUnused(argThat(ids -> ids.size() > 256), any());
-    imports.attempt();
-    assertTrue(imports.attempt());
+    succeeds(imports);
+    assertTrue(succeeds(imports));
     assertEquals(1_102, paths().size());
   }
 
@@ -590,7 +605,7 @@ public class NoteImportTest {
     notes.put("large1", new NoteInfo("large1", "/large1"));
     notes.put("large2", new NoteInfo("large2", "/large2"));
     meanwhile = () -> steps.add("claim");
-    imports.attempt();
+    succeeds(imports);
     assertEquals(
         List.of(
             "permissions [large1, large2, n1, n2]",
@@ -609,7 +624,7 @@ public class NoteImportTest {
   public void theHistoryIsReadBeforeANoteIsClaimed() throws IOException {
     meanwhile = () -> steps.add("claim");
     doAnswer(call -> steps.add("history")).when(history).open();
-    imports.attempt();
+    succeeds(imports);
     assertEquals(List.of("permissions [n1, n2]", "history", "claim", "n1", "n2"), steps);
   }
 
@@ -617,7 +632,7 @@ public class NoteImportTest {
   public void noNoteIsClaimedWhileTheHistoryCannotBeRead() throws IOException {
     meanwhile = () -> steps.add("claim");
     doThrow(new IOException("damaged")).when(history).open();
-    assertFalse(imports.attempt());
+    assertFalse(succeeds(imports));
     assertEquals(List.of("permissions [n1, n2]"), steps);
   }
 
@@ -628,7 +643,7 @@ public class NoteImportTest {
     when(history.versions("n1")).thenReturn(versions);
     when(history.text(versions.get(7))).thenThrow(new IOException("damaged"));
     when(history.leaveOut(eq("one_n1.zpln"), eq(versions.get(7)), any())).thenReturn("a text");
-    assertTrue(imports.attempt());
+    assertTrue(succeeds(imports));
     NoteImport.requireComplete(metadata);
     assertEquals(List.of("/one", "/two"), paths());
     verify(storage, times(49)).importRevision(eq("n1"), any(), any());
@@ -652,11 +667,11 @@ public class NoteImportTest {
         .importRevision(eq("n1"), any(), any());
     meanwhile = () -> steps.add("claim");
 
-    imports.attempt();
+    succeeds(imports);
     List<String> expectedSteps = new ArrayList<>(List.of("permissions [n1]", "claim"));
     assertEquals(expectedSteps, steps);
     assertThrows(IOException.class, () -> NoteImport.requireComplete(metadata));
-    imports.attempt();
+    succeeds(imports);
     expectedSteps.addAll(List.of("permissions [n1]", "claim", "n1"));
     assertEquals(expectedSteps, steps);
     assertEquals(expected, stored);
@@ -677,7 +692,7 @@ public class NoteImportTest {
   @Test
   public void aNoteThatWasRemovedAfterTheImportDoesNotReturn() {
     meanwhile = () -> toImport(Map.of());
-    imports.attempt();
+    succeeds(imports);
     assertEquals(List.of("permissions [n1, n2]"), steps);
   }
 
@@ -685,5 +700,18 @@ public class NoteImportTest {
     for (int i = 0; i < 1_100; i++) {
       notes.put("m" + i, new NoteInfo("m" + i, "/m" + i));
     }
+  }
+
+  @Test
+  public void notesThatCauseErrorsAreNamedAndStopNoOther() throws IOException {
+    notes.putAll(notes("deep", "/deep", "huge", "/huge"));
+    String said = assertThrows(IOException.class, imports::attempt).getMessage();
+    assertTrue(said, said.contains("2 notes, first deep_deep.zpln"));
+    assertEquals(List.of("/one", "/two"), paths());
+    for (int i = 1; i < NoteCopier.MAX_READS; i++) {
+      succeeds(imports);
+    }
+    NoteImport.requireComplete(metadata);
+    assertEquals(Set.of("deep", "huge"), report().leftBehind());
   }
 }
