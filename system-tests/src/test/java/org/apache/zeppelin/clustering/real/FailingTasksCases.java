@@ -8,7 +8,6 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.jar.Attributes;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
@@ -34,7 +33,7 @@ public class FailingTasksCases {
     try {
       String note = ann.note(1, "despite-failures");
       ann.paragraph(1, note, "%sample echo done");
-      ann.post(1, "/cluster/runs/" + note, Map.of());
+      ann.post(1, "/cluster/runs/" + note, null);
       ann.await(
           "the end of the run",
           () -> ann.get(1, "/notebook/" + note).toString(),

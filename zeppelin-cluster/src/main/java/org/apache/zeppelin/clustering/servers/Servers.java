@@ -39,6 +39,7 @@ public final class Servers implements AutoCloseable {
   /** Prefix of the servers' keys in the metadata. The server id follows. */
   public static final String KEY_PREFIX = Keys.SERVER_PREFIX;
 
+  private static final int JOINS_TOGETHER = 16;
   private static final long STARTING_NANOS = TimeUnit.SECONDS.toNanos(25);
 
   private final Metadata metadata;
@@ -288,6 +289,22 @@ public final class Servers implements AutoCloseable {
   /** Runs the background work of this server, also before {@link #start}, until {@link #close}. */
   public Reconciler reconciler() {
     return reconciler;
+  }
+
+  /**
+   * Registers a task for each other server that joins or returns.
+   *
+   * @param work gets the server's id; may block
+   */
+  public void onJoin(String name, Consumer<String> work) {
+    Reconciler.Step step =
+        server -> {
+          if (!server.equals(id()) && metadata.local().version(KEY_PREFIX + server) > 0) {
+            work.accept(server);
+          }
+          return true;
+        };
+    reconciler.task(name, step).parallel(JOINS_TOGETHER).onNewEntries(KEY_PREFIX);
   }
 
   /** Sends data that only people read to the leader. */

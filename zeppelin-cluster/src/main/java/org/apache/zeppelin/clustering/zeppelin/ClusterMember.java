@@ -129,8 +129,8 @@ final class ClusterMember {
         .service()
         .serve(interpreters.cluster().rpc(), openNotes.rpc(), cron.rpc(), jobs, search);
     services.service().serve(make.admin(interpreters, pages.browsers));
-    JoinedServers.watch(services.metadata(), interpreters.events()::sendToJoined);
-    JoinedServers.watch(services.metadata(), make.notices()::sendToJoined);
+    services.servers().onJoin("joined-variables", interpreters.events()::sendToJoined);
+    services.servers().onJoin("joined-notice", make.notices()::sendToJoined);
     services.servers().requireLine(Releases.line(Releases.presentVersion()));
     services.openSession();
   }

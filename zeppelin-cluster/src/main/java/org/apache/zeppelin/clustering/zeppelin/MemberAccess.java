@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.access.CredentialFollower;
@@ -25,7 +24,7 @@ import org.apache.zeppelin.clustering.install.NotebookDirectory;
 import org.apache.zeppelin.clustering.interpreters.HomeEntries;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
-import org.apache.zeppelin.clustering.threads.DaemonThreads;
+import org.apache.zeppelin.clustering.reconcile.Task;
 import org.apache.zeppelin.clustering.zeppelin.access.CredentialGateway;
 import org.apache.zeppelin.clustering.zeppelin.access.PermissionGateway;
 import org.apache.zeppelin.clustering.zeppelin.access.ZeppelinCipher;
@@ -61,7 +60,7 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
   private final boolean sharesCredentials;
   private final Subscriptions subscriptions;
   private final NoteListSender noteList;
-  private final ScheduledExecutorService executor;
+  private final Task subscriptionChecks;
   private final boolean hasLogins;
 
   /** Null before the first use. */
@@ -109,8 +108,9 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
         new CredentialFollower(services.servers(), shared, own.credentials(), services.report());
     // Credentials that must not be in a file must not be in the log either.
     this.sharesCredentials = configuration.credentialsPersist();
-    this.executor = DaemonThreads.scheduler("cluster-note-list");
-    this.noteList = new NoteListSender(show, executor, System::nanoTime);
+    this.subscriptionChecks =
+        services.servers().reconciler().action("subscriptions", subscriptions::checkAll);
+    this.noteList = new NoteListSender(show, services.servers().reconciler(), System::nanoTime);
   }
 
   SharedCredentials sharedCredentials() {
@@ -121,12 +121,7 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
   void start() {
     ownPermissions.shows(noteList::changed);
     permissionFollower.start();
-    DaemonThreads.repeat(
-        executor,
-        subscriptions::checkAll,
-        SUBSCRIPTION_CHECK_SECONDS,
-        SUBSCRIPTION_CHECK_SECONDS,
-        TimeUnit.SECONDS);
+    subscriptionChecks.every(TimeUnit.SECONDS.toMillis(SUBSCRIPTION_CHECK_SECONDS));
     if (sharesCredentials) {
       credentialFollower.start();
     } else {
@@ -238,6 +233,7 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
   public void close() {
     permissionFollower.close();
     credentialFollower.close();
-    executor.shutdownNow();
+    subscriptionChecks.close();
+    noteList.close();
   }
 }

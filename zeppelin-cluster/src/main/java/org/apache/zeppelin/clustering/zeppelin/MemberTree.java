@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ExecutorService;
 import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
@@ -27,6 +27,8 @@ import org.apache.zeppelin.clustering.notes.tree.FileStore;
 import org.apache.zeppelin.clustering.notes.tree.SharedFiles;
 import org.apache.zeppelin.clustering.notes.tree.StorageListing;
 import org.apache.zeppelin.clustering.notes.tree.TreeFollower;
+import org.apache.zeppelin.clustering.reconcile.Reconciler;
+import org.apache.zeppelin.clustering.reconcile.Task;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.zeppelin.access.NoteRights;
@@ -57,15 +59,15 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
   private final ZeppelinTree local;
   private final TreeFollower follower;
   private final Optional<StorageListing> listing;
-  private final ScheduledExecutorService timer = DaemonThreads.scheduler("cluster-note-tree");
+  private final ExecutorService mover = DaemonThreads.pool("cluster-note-files", 1);
+  private final Task checks;
+  private final Task schedules;
   private final List<Watch> watches = new ArrayList<>();
   private Optional<SharedFiles> files;
   private TreeActions actions;
 
   /** True when the notes that the storage had at the start are in the tree. */
   private boolean loaded;
-
-  private String reported;
 
   /**
    * @param member not called before {@link #start}
@@ -79,6 +81,9 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
     this.services = services;
     this.metadata = services.metadata();
     this.member = member;
+    Reconciler reconciler = services.servers().reconciler();
+    this.checks = reconciler.single("note-tree", this::check).backOff(CHECK_MILLIS, CHECK_MILLIS);
+    this.schedules = reconciler.task("new-file-schedule", this::schedule);
     this.local = new ZeppelinTree(known, zeppelin, this::listChanged);
     boolean shared = services.storage().isEmpty();
     this.follower = new TreeFollower(metadata, local, shared);
@@ -112,7 +117,7 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
   }
 
   private void soon(Runnable work) {
-    DaemonThreads.offer(timer, work);
+    DaemonThreads.offer(mover, work);
   }
 
   void start() {
@@ -121,34 +126,20 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
 
     files.ifPresent(each -> watches.add(metadata.watch(each)));
     follower.follow();
-    DaemonThreads.repeatUntil(
-        timer,
-        () -> {
-          check();
-          // Only the files of a shared storage need further checks.
-          return loaded && listing.isEmpty();
-        },
-        CHECK_MILLIS);
+    checks.wake();
   }
 
-  private void check() {
+  private boolean check() throws IOException {
     if (services.servers().session().isEmpty()) {
-      return;
+      return false;
     }
-    try {
-      if (files.isPresent()) {
-        files.get().check();
-      }
-      if (!loaded) {
-        compare();
-        loaded = true;
-      }
-    } catch (IOException | MetadataException e) {
-      if (!e.toString().equals(reported)) {
-        reported = e.toString();
-        LOGGER.warn("Tree of notes not compared with the storage, retrying reason={}", reported);
-      }
+    files.ifPresent(SharedFiles::check);
+    if (!loaded) {
+      compare();
+      loaded = true;
     }
+    // Only the files of a shared storage need further checks.
+    return listing.isEmpty();
   }
 
   /**
@@ -183,16 +174,13 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
     boolean converted = hasTree();
     Set<String> added = listing.get().reload();
     if (converted) {
-      added.forEach(noteId -> soon(() -> schedule(noteId)));
+      added.forEach(schedules::wake);
     }
   }
 
-  private void schedule(String noteId) {
-    try {
-      member.get().cron().importedLater(noteId);
-    } catch (IOException | RuntimeException e) {
-      LOGGER.warn("Schedule of a new file not read note={}", noteId, e);
-    }
+  private boolean schedule(String noteId) throws IOException {
+    member.get().cron().importedLater(noteId);
+    return true;
   }
 
   /** Adds a note to the list if another server has added it a moment ago. */
@@ -285,6 +273,8 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
   @Override
   public void close() {
     watches.forEach(Watch::close);
-    timer.shutdownNow();
+    checks.close();
+    schedules.close();
+    mover.shutdownNow();
   }
 }

@@ -98,11 +98,16 @@ public final class ManualReconciler {
     long end = millis + duration;
     run();
     while (alarms.floorKey(end) != null) {
-      millis = alarms.firstKey();
-      alarms.remove(millis).forEach(Runnable::run);
+      millis = Math.max(millis, alarms.firstKey());
+      alarms.pollFirstEntry().getValue().forEach(Runnable::run);
       run();
     }
-    millis = end;
+    millis = Math.max(millis, end);
+  }
+
+  /** Advances the clock within a step. */
+  public void spend(long duration) {
+    millis += duration;
   }
 
   /** The tasks and keys that health names. */

@@ -65,7 +65,7 @@ public final class SharedFiles implements MetadataListener {
   /** Removed notes whose file this server has deleted, and which still have permissions. */
   private final Set<String> deleted = ConcurrentHashMap.newKeySet();
 
-  /** Accessed only by the executor. */
+  /** Guarded by this. */
   private Map<String, Long> seen = Map.of();
 
   private long checks;
@@ -83,7 +83,7 @@ public final class SharedFiles implements MetadataListener {
   }
 
   /**
-   * @param executor has one thread, which also calls {@link #check}
+   * @param executor moves the files after a change
    */
   public SharedFiles(
       Metadata metadata,
@@ -284,7 +284,7 @@ public final class SharedFiles implements MetadataListener {
   }
 
   /** Finishes the moves that no server has worked on since the last call. Retries less and less. */
-  public void check() {
+  public synchronized void check() {
     checks++;
     Map<String, Long> behind = metadata.local().versions(Keys.FILE_PREFIX);
     if (behind.isEmpty()) {
@@ -304,7 +304,7 @@ public final class SharedFiles implements MetadataListener {
     }
   }
 
-  private void moveAll(boolean alsoUnowned) {
+  private synchronized void moveAll(boolean alsoUnowned) {
     MetadataView view = metadata.local();
     if (!follower.hasTree(view)) {
       return;

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.browsers;
 
+import com.google.common.math.LongMath;
 import java.io.UncheckedIOException;
-import java.util.concurrent.ScheduledExecutorService;
+import java.math.RoundingMode;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
-import org.apache.zeppelin.clustering.threads.DaemonThreads;
+import org.apache.zeppelin.clustering.reconcile.Reconciler;
+import org.apache.zeppelin.clustering.reconcile.Task;
 import org.apache.zeppelin.clustering.threads.ThreadFlag;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * notes change all the time, this would be most of a server's work. After each list, the next one
  * therefore waits nine times as long as this one took.
  */
-public final class NoteListSender {
+public final class NoteListSender implements AutoCloseable {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(NoteListSender.class);
   private static final long AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -30,25 +32,24 @@ public final class NoteListSender {
   private static final int PAUSE_FACTOR = 9;
 
   private final Runnable send;
-  private final ScheduledExecutorService executor;
+  private final Task task;
   private final LongSupplier nanos;
   private final AtomicBoolean scheduled = new AtomicBoolean();
 
   private final ThreadFlag sending = new ThreadFlag();
 
-  /** The end of the pause. Used only by the thread of the executor. */
+  /** The end of the pause. Used only by the task. */
   private long next;
 
   private volatile boolean slow;
 
   /**
    * @param send sends the list; may block
-   * @param executor has one thread; the caller shuts it down
    * @param nanos monotonic clock
    */
-  public NoteListSender(Runnable send, ScheduledExecutorService executor, LongSupplier nanos) {
+  public NoteListSender(Runnable send, Reconciler reconciler, LongSupplier nanos) {
     this.send = send;
-    this.executor = executor;
+    this.task = reconciler.action("note-list", this::run);
     this.nanos = nanos;
     this.next = nanos.getAsLong();
   }
@@ -80,7 +81,7 @@ public final class NoteListSender {
   }
 
   private void schedule(long delayNanos) {
-    DaemonThreads.offer(executor, this::run, delayNanos, TimeUnit.NANOSECONDS);
+    task.wakeAfter(LongMath.divide(delayNanos, TimeUnit.MILLISECONDS.toNanos(1), RoundingMode.UP));
   }
 
   private void run() {
@@ -95,12 +96,14 @@ public final class NoteListSender {
     } catch (UncheckedIOException e) {
       LOGGER.debug("List of notes not sent to browsers yet", e);
       failed();
-    } catch (RuntimeException e) {
-      LOGGER.warn("List of notes not sent to browsers", e);
-      failed();
     }
     long end = nanos.getAsLong();
     next = end + Math.min(MAX_PAUSE_NANOS, PAUSE_FACTOR * (end - begin));
     slow = next - end > AGAIN_NANOS;
+  }
+
+  @Override
+  public void close() {
+    task.close();
   }
 }

@@ -2,50 +2,27 @@
 package org.apache.zeppelin.clustering.zeppelin.browsers;
 
 import static org.junit.Assert.assertEquals;
-import static org.mockito.ArgumentMatchers.any;
-import static org.mockito.ArgumentMatchers.anyLong;
-import static org.mockito.Mockito.mock;
-import static org.mockito.Mockito.when;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import org.apache.zeppelin.clustering.fixtures.Timers;
-import org.junit.Before;
+import org.apache.zeppelin.clustering.reconcile.ManualReconciler;
 import org.junit.Test;
 
 public class NoteListSenderTest {
 
-  private static final long WORK = TimeUnit.MILLISECONDS.toNanos(40);
+  private static final long WORK = 40;
 
-  private final ScheduledExecutorService executor = mock(ScheduledExecutorService.class);
-  private final Deque<Runnable> tasks = new ArrayDeque<>();
-  private final NoteListSender sender = new NoteListSender(this::send, executor, () -> this.now);
+  private final ManualReconciler clock = new ManualReconciler();
+  private final NoteListSender sender =
+      new NoteListSender(this::send, clock.reconciler, clock::nanos);
   private Runnable meanwhile = () -> {};
   private long took = WORK;
-  private long now;
+  private long lastEnd;
   private int sent;
-
-  @Before
-  public void recordTasks() {
-    when(executor.schedule(any(Runnable.class), anyLong(), any()))
-        .thenAnswer(
-            call -> {
-              long at = now + call.<TimeUnit>getArgument(2).toNanos(call.getArgument(1));
-              Runnable task = call.getArgument(0);
-              tasks.add(
-                  () -> {
-                    now = Math.max(now, at);
-                    task.run();
-                  });
-              return null;
-            });
-  }
 
   private void send() {
     sent++;
-    now += took;
+    clock.spend(took);
+    lastEnd = clock.millis();
     meanwhile.run();
   }
 
@@ -53,9 +30,9 @@ public class NoteListSenderTest {
   public void severalChangesGiveOneList() {
     sender.changed();
     sender.changed();
-    Timers.runAll(tasks);
+    clock.pass(5_000);
     assertEquals(1, sent);
-    assertEquals(WORK, now);
+    assertEquals(WORK, lastEnd);
   }
 
   @Test
@@ -63,30 +40,30 @@ public class NoteListSenderTest {
     meanwhile = () -> sender.changed();
     sender.changed();
     while (sent < 100) {
-      tasks.remove().run();
+      clock.pass(1);
     }
-    assertEquals(99 * 10 * WORK + WORK, now);
+    assertEquals(99 * 10 * WORK + WORK, lastEnd);
   }
 
   @Test
   public void aChangeAfterThePauseIsSentAtOnce() {
     sender.changed();
-    Timers.runAll(tasks);
-    now += 9 * WORK;
-    long changed = now;
+    clock.pass(5_000);
+
+    long changed = clock.millis();
     sender.changed();
-    Timers.runAll(tasks);
-    assertEquals(changed + WORK, now);
+    clock.pass(5_000);
+    assertEquals(changed + WORK, lastEnd);
   }
 
   @Test
   public void aSlowListDelaysTheNextOneByAtMostFiveSeconds() {
-    took = TimeUnit.MINUTES.toNanos(1);
+    took = TimeUnit.MINUTES.toMillis(1);
     sender.changed();
-    Timers.runAll(tasks);
+    clock.pass(5_000);
     sender.changed();
-    Timers.runAll(tasks);
-    assertEquals(2 * took + TimeUnit.SECONDS.toNanos(5), now);
+    clock.pass(5_000);
+    assertEquals(2 * took + TimeUnit.SECONDS.toMillis(5), lastEnd);
   }
 
   @Test
@@ -97,7 +74,7 @@ public class NoteListSenderTest {
           throw new IllegalStateException("the permissions cannot be read");
         };
     sender.changed();
-    Timers.runAll(tasks);
+    clock.pass(5_000);
     assertEquals(2, sent);
   }
 
@@ -105,11 +82,11 @@ public class NoteListSenderTest {
   public void aSlowListLetsTheAnswerToItsChangeGoFirst() {
     took = 2 * WORK;
     sender.changed();
-    Timers.runAll(tasks);
-    now += 9 * took;
-    long changed = now;
+    clock.pass(5_000);
+
+    long changed = clock.millis();
     sender.changed();
-    Timers.runAll(tasks);
-    assertEquals(changed + TimeUnit.MILLISECONDS.toNanos(100) + took, now);
+    clock.pass(5_000);
+    assertEquals(changed + 100 + took, lastEnd);
   }
 }

@@ -460,9 +460,9 @@ public class NoteImportTest {
     NoteImport fresh = create(OTHER, mock(OwnNotebookRepo.class), example, 0);
     NoteImport used =
         create("c:1", mock(OwnNotebookRepo.class), notes("n2", "/R Tutorial/Basics"), 1);
-    List.of(fresh, used, imports).forEach(NoteImport::attempt);
+    List.of(fresh, used, imports).forEach(NoteImportTest::succeeds);
     text = "of another release";
-    List.of(used, fresh).forEach(NoteImport::attempt);
+    List.of(used, fresh).forEach(NoteImportTest::succeeds);
     NoteImport.requireComplete(metadata);
     assertEquals(List.of(), report(OTHER).lines());
     assertReported("c:1", "R Tutorial/Basics_n2.zpln", "another note with this id");
@@ -483,7 +483,7 @@ public class NoteImportTest {
     Map<String, NoteInfo> examples = notes("e1", "/example", "e2", "/second", "e3", "/third");
     NoteImport fresh = create(SERVER, mock(OwnNotebookRepo.class), examples, 0);
     NoteImport used = create(OTHER, mock(OwnNotebookRepo.class), notes("e1", "/ours"), 1);
-    List.of(fresh, used, fresh, used, fresh).forEach(NoteImport::attempt);
+    List.of(fresh, used, fresh, used, fresh).forEach(NoteImportTest::succeeds);
     assertEquals(List.of("/ours", "/second", "/third"), paths());
   }
 
