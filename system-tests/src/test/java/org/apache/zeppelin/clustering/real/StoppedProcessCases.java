@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
@@ -68,6 +69,75 @@ public class StoppedProcessCases {
     for (int server = 1; server <= SERVERS; server++) {
       assertEquals(next.get("pid").getAsString(), cluster.run(server, "%sample pid").success());
     }
+  }
+
+  /** A run whose second step waits in another process. The third one leaves a file. */
+  private static final class PausedRun {
+    final String note;
+    private final Path files;
+
+    PausedRun(int owner, String name) throws Exception {
+      files = Files.createDirectory(dir.resolve(name));
+      note =
+          cluster.note(
+              owner,
+              name,
+              "%own set rate 7",
+              "%sample append " + files.resolve("waits") + " yes\nwait " + files.resolve("go"),
+              "%own append " + files.resolve("ran") + " yes");
+      cluster.post(owner, "/notebook/job/" + note, null);
+      cluster.await("the second step", () -> files.resolve("waits"), Files::exists);
+    }
+
+    String end(String outcome) throws Exception {
+      Files.createFile(files.resolve("go"));
+      JsonObject last =
+          cluster
+              .await(
+                  "the end of the run",
+                  () -> cluster.get(1, "/cluster/runs/" + note).getAsJsonObject(),
+                  runs -> runs.has("last"))
+              .getAsJsonObject("last");
+      assertEquals(last.toString(), outcome, last.get("outcome").getAsString());
+      assertEquals(outcome.equals("succeeded"), Files.exists(files.resolve("ran")));
+      return last.toString();
+    }
+
+    void assertFails(String cause) throws Exception {
+      String record = end("failed");
+      JsonObject third = cluster.paragraphOf(2, note, cluster.paragraphIds(2, note).get(2));
+      for (String text : List.of(record, third.toString())) {
+        assertTrue(text, text.matches(".*variables of earlier paragraphs.*(" + cause + ").*"));
+      }
+    }
+  }
+
+  @Test
+  public void aRunFailsWithTheCauseIfItsVariablesEndBetweenItsSteps() throws Exception {
+    cluster.sampleSetting("own", Map.of());
+    cluster.changeOption(SERVERS, "own", option -> option.addProperty("perNote", "scoped"));
+    PausedRun spared = new PausedRun(1, "spared");
+    PausedRun restarted = new PausedRun(2, "restarted");
+    PausedRun childless = new PausedRun(3, "childless");
+    PausedRun killed = new PausedRun(1, "killed");
+    long pid = cluster.process(1, "own").get("pid").getAsLong();
+
+    cluster.put(3, "/interpreter/setting/restart/own", Map.of("noteId", restarted.note));
+    restarted.assertFails("session was restarted");
+
+    Path exit = dir.resolve("exit-of-child");
+    cluster
+        .runIn(
+            3, childless.note, "%own child until [ -e " + exit + " ]; do sleep 0.1; done; exit 3")
+        .success();
+    Files.createFile(exit);
+    cluster.awaitText(
+        "a new child", () -> cluster.runIn(3, childless.note, "%own pid"), "starts a new one");
+    childless.assertFails("The Python process");
+    spared.end("succeeded");
+
+    ProcessHandle.of(pid).orElseThrow().destroyForcibly();
+    killed.assertFails("ended at .*(crashed|killed|unexpectedly)");
   }
 
   private static RealCluster.Outcome echo(String note) throws Exception {

@@ -110,7 +110,7 @@ public final class LossDiagnosis {
   }
 
   /** Why the group's process of that epoch was lost; empty if it was not lost. */
-  synchronized Optional<String> recorded(String interpreterGroupId, long epoch) {
+  public synchronized Optional<String> recorded(String interpreterGroupId, long epoch) {
     return Optional.ofNullable(byGroup.get(interpreterGroupId))
         .filter(loss -> loss.epoch == epoch)
         .map(loss -> loss.reason);

@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.interpreters;
 
 import com.google.common.base.Ascii;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -14,9 +15,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
@@ -29,18 +32,24 @@ import org.apache.zeppelin.clustering.metadata.wire.ProcessEndEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessUsersEntry;
 import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
+import org.apache.zeppelin.clustering.metadata.wire.Result;
+import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessUsage;
+import org.apache.zeppelin.clustering.threads.Pause;
 import org.apache.zeppelin.clustering.words.Words;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Tells users when and why a process has ended with their variables. Thread-safe; all state is in
- * the metadata. Only {@link #takeReason} blocks.
+ * the metadata. Methods that block say so.
  *
  * <p>The record of an end stays until all its notes have been told. The users of a running process
  * are recorded too, because it can outlive all servers.
+ *
+ * <p>A part of a process, which is a session or its Python, can end alone. Only runs read the
+ * record of that end. It stays until newer records displace it.
  */
 public final class ProcessEnds {
 
@@ -56,6 +65,7 @@ public final class ProcessEnds {
   private static final int MOST_GROUP_BYTES = Keys.MAX_KEY_BYTES - 32;
 
   private static final String AFRESH = " has started afresh, without its earlier variables.";
+  private static final long RETRY_MILLIS = 200;
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss z", Locale.ENGLISH);
 
@@ -103,16 +113,90 @@ public final class ProcessEnds {
             ended.getSettingName(),
             TIME.format(Instant.ofEpochMilli(wallMillis).atZone(ZoneId.systemDefault())),
             Ascii.truncate(Words.printable(reason), MOST_REASON_CHARS, ".."));
+    return put(group, new ProcessEndEntry(process.getEpoch(), text, first(notes), false));
+  }
 
+  private List<Command> put(String name, ProcessEndEntry end) {
     List<Command> commands = new ArrayList<>();
-    view.versions(ENDED).entrySet().stream()
-        .filter(other -> !other.getKey().equals(group))
+    metadata.local().versions(ENDED).entrySet().stream()
+        .filter(other -> !other.getKey().equals(name))
         .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
         .skip(MOST_ENDS - 1)
         .forEach(old -> commands.add(EntryCommands.remove(ENDED + old.getKey())));
-    ProcessEndEntry end = new ProcessEndEntry(process.getEpoch(), text, first(notes), false);
-    commands.add(Command.put(new PutCommand(ENDED + group, EntryValue.processEnd(end))));
+    commands.add(Command.put(new PutCommand(ENDED + name, EntryValue.processEnd(end))));
     return commands;
+  }
+
+  /**
+   * Call this when the session takes no more jobs, and before it can be opened again. Blocks.
+   *
+   * @throws MetadataException if the session must not be closed
+   */
+  public void sessionEnds(ProcessRef process, String sessionId) {
+    recordPart(process, sessionId, "", "Its session was restarted.");
+  }
+
+  /**
+   * Records that a session has got a new child process. Blocks until that is committed.
+   *
+   * @param language as in {@link Variables}
+   * @throws IOException if the thread is interrupted
+   */
+  public void childEnded(ProcessRef process, String sessionId, String language, String sentence)
+      throws IOException {
+    while (true) {
+      try {
+        recordPart(process, sessionId, language, sentence);
+        return;
+      } catch (MetadataException e) {
+        LOGGER.debug("End of a child process not recorded, retrying process={}", process, e);
+        Pause.of(RETRY_MILLIS, "Interrupted before the end of a child process was recorded");
+      }
+    }
+  }
+
+  private void recordPart(ProcessRef process, String sessionId, String language, String sentence) {
+    String text = Ascii.truncate(Words.printable(sentence), MOST_REASON_CHARS, "..");
+    ProcessEndEntry end = new ProcessEndEntry(process.getEpoch(), text, Set.of(), true);
+    String part = part(process.getInterpreterGroupId(), sessionId, language);
+    Result result = Blocking.await(metadata.commit(put(part, end)));
+    if (result.getCode() != ResultCode.OK) {
+      throw new MetadataException(result.getMessage());
+    }
+  }
+
+  /**
+   * Returns a short name that no interpreter group has.
+   *
+   * @param language empty for the whole session
+   */
+  static String part(String group, String sessionId, String language) {
+    String name = String.join("\n", group, sessionId, language);
+    return "part/" + UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** A sentence if one of {@link Variables#parts} has ended after this log index. */
+  public Optional<String> endOfPart(String part, long index) {
+    return metadata
+        .local()
+        .get(ENDED + part)
+        .filter(entry -> entry.getVersion() > index)
+        .map(entry -> entry.getValue().getProcessEnd().getText());
+  }
+
+  /** A sentence on why a former process of the same group has ended, if that is still known. */
+  public Optional<String> endOfFormer(Variables present, long epoch) {
+    return metadata
+        .local()
+        .get(ENDED + present.process().interpreterGroupId())
+        .map(entry -> entry.getValue().getProcessEnd())
+        .filter(end -> end.getEpoch() == epoch)
+        .map(end -> end.getText().replaceFirst(".*?" + Pattern.quote(AFRESH + " "), ""))
+        .or(() -> present.lossOf(epoch).map(reason -> "Its process has ended: " + reason + "."));
+  }
+
+  static boolean keepsNoVariables(String className) {
+    return NO_VARIABLES.matcher(className).matches();
   }
 
   /** A process that an administrator has started outlives its entry. */
@@ -121,7 +205,7 @@ public final class ProcessEnds {
         && process.isSetSessions()
         && !process.getSessions().values().stream()
             .flatMap(Set::stream)
-            .allMatch(NO_VARIABLES.asMatchPredicate());
+            .allMatch(ProcessEnds::keepsNoVariables);
   }
 
   /** False for the group of an isolated or scheduled run, a client session, or a removed note. */

@@ -140,11 +140,15 @@ public final class ProcessUse {
       requireLastSession(silent.get(), sessionId);
     } else if (!supervisor
         .require(ref)
-        .closeSession(
-            sessionId, () -> terminations.ofSession(ref, sessionId), supervisor.sessionsOf(ref))) {
+        .closeSession(sessionId, () -> announceEnd(ref, sessionId), supervisor.sessionsOf(ref))) {
       return;
     }
     stopHere(ref);
+  }
+
+  private void announceEnd(ProcessRef ref, String sessionId) {
+    terminations.ofSession(ref, sessionId);
+    new ProcessEnds(metadata).sessionEnds(ref, sessionId);
   }
 
   private static boolean isLast(ProcessEntry process, String sessionId) {

@@ -11,7 +11,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import org.apache.zeppelin.clustering.interpreters.RunningProcess;
+import org.apache.zeppelin.clustering.interpreters.ProcessEnds;
+import org.apache.zeppelin.clustering.interpreters.Variables;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
@@ -53,6 +54,9 @@ public final class RunDriver {
   private final RunState state;
   private long version;
 
+  /** Those of the present step; null unless this driver has sent it to a process. */
+  private Variables used;
+
   private volatile boolean cancelled;
   private volatile boolean left;
   private volatile boolean gaveUp;
@@ -63,7 +67,7 @@ public final class RunDriver {
   /** The index of the paragraph that is being executed. */
   private volatile int position;
 
-  /** Why the paragraph was not sent to a new process; null if there is no such reason. */
+  /** Why the paragraph lacks the variables of earlier ones; null if it has them. */
   private volatile String replaced;
 
   RunDriver(
@@ -159,6 +163,7 @@ public final class RunDriver {
         return;
       }
       Step step = local.execute(paragraph(), this);
+      stepEnded(step);
       if (replaced != null && !left()) {
         local.report(paragraph(), replaced);
         step = new Step(Step.Kind.LOST, replaced);
@@ -169,6 +174,15 @@ public final class RunDriver {
       mayLeave = true;
     }
     end(position < plan.paragraphs().size() ? new Step(Step.Kind.ABORTED, "") : Step.DONE);
+  }
+
+  private synchronized void stepEnded(Step step) {
+    if (used != null && step.kind() == Step.Kind.DONE) {
+      // Python can also be replaced while the job waits in the queue of its process.
+      replaced = loss(used).orElse(null);
+    }
+    used = null;
+    state.stepEnded();
   }
 
   /** The paragraph at the position; empty at the end of the plan. */
@@ -194,9 +208,7 @@ public final class RunDriver {
     }
     boolean machineLost =
         kind == Step.Kind.LOST
-            && (recovered
-                || replaced != null
-                || !state.managers.values().stream().allMatch(this::isOpen));
+            && (recovered || !state.managers.values().stream().allMatch(this::isOpen));
     state.restarts = machineLost && !cancelled() && state.run.attempt() <= plan.restarts();
     end(step);
     return false;
@@ -245,35 +257,69 @@ public final class RunDriver {
   /**
    * Commits the position of the run. Call this immediately before the paragraph is sent. Blocks.
    *
-   * @param process null if the paragraph goes to no process
+   * @param variables null if the paragraph goes to no process
    * @param mark names the job for {@link LocalRun#recover}; null if the process takes no ids
    * @throws IOException if the paragraph must not be sent, with a message for the user
    */
-  public synchronized void sends(RunningProcess process, String mark) throws IOException {
+  public synchronized void sends(Variables variables, String mark) throws IOException {
     if (expired()) {
       throw new IOException(limits.error());
     }
-    if (process != null && state.lostPredecessor(process, this::isOpen)) {
-      replaced =
-          "The run was lost: interpreter process "
-              + process.interpreterGroupId()
-              + " has ended with its server, and with it the variables of earlier paragraphs. Run"
-              + " the note again.";
-      throw new IOException(replaced);
-    }
+    require(variables);
     state.moveTo(position);
     state.sent = paragraph();
     state.mark = mark;
-    if (process != null) {
-      state.epochs.put(process.interpreterGroupId(), process.epoch());
-      state.managers.put(process.interpreterGroupId(), process.managerSession());
+    if (variables != null) {
+      state.uses(variables, Math.max(version, metadata.local().index()));
     }
-    if (!commitState()) {
+    if (!commitState() || !catchUp(variables, () -> Blocking.await(metadata.applied(version)))) {
       throw new IOException("The paragraph was not run: another server continues the run");
     }
     if (cancelled) {
       throw new IOException("The run was cancelled before this paragraph began");
     }
+    require(variables);
+    used = variables;
+  }
+
+  /**
+   * Takes the place of {@link #sends} for a job that a former driver has committed. Blocks.
+   *
+   * @return why the code must not begin, if it has not arrived yet
+   */
+  public synchronized Optional<String> continues(Variables variables) {
+    // If the run has left this server, the job has too.
+    return catchUp(variables, metadata::latest) ? loss(variables) : Optional.empty();
+  }
+
+  private void require(Variables variables) throws IOException {
+    replaced = loss(variables).orElse(null);
+    if (replaced != null) {
+      throw new IOException(replaced);
+    }
+  }
+
+  private Optional<String> loss(Variables variables) {
+    return variables == null
+        ? Optional.empty()
+        : state.loss(variables, new ProcessEnds(metadata), this::isOpen);
+  }
+
+  /** Only the log has the end of a session. Returns false if the run has left before the read. */
+  private boolean catchUp(Variables variables, Runnable read) {
+    if (variables == null || variables.areNone()) {
+      return true;
+    }
+    while (!left()) {
+      try {
+        read.run();
+        return true;
+      } catch (MetadataException e) {
+        LOGGER.info("Log not read, retrying {} reason={}", state.run, e.getMessage());
+        pause();
+      }
+    }
+    return false;
   }
 
   /**

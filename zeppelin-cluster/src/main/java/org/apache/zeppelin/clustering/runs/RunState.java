@@ -3,12 +3,16 @@
 package org.apache.zeppelin.clustering.runs;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import org.apache.zeppelin.clustering.interpreters.ProcessEnds;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
+import org.apache.zeppelin.clustering.interpreters.Variables;
 
 /**
  * The part of a run that changes, with the rules for its changes. It has no clock, thread or
@@ -49,11 +53,23 @@ final class RunState {
   /** The session of the manager of each of these processes. */
   Map<String, String> managers = new TreeMap<>();
 
+  /**
+   * The log index since which the run uses each of the {@link Variables#parts}. Release 0.3.0 drops
+   * it.
+   */
+  private final Map<String, Long> parts = new TreeMap<>();
+
+  /** The groups and parts that the present step has added. It has nothing to lose there. */
+  private final transient Set<String> added = new HashSet<>();
+
   /** True if the run has failed, and starts again from its top. */
   boolean restarts;
 
   /** The run is at least this old. Only a server that has started later needs this. */
   long ageMillis;
+
+  /** For Gson, so that a field that an entry lacks has its initial value. */
+  RunState() {}
 
   RunState(Run run) {
     this.run = run;
@@ -83,14 +99,67 @@ final class RunState {
     mark = null;
   }
 
+  /** Call this once for each step, whose job can make several attempts. */
+  void stepEnded() {
+    added.clear();
+  }
+
   /**
-   * True if the run has used another process of the group, whose manager was lost. That process has
-   * taken the variables of the run with it.
+   * Notes where the step leaves its variables.
+   *
+   * @param index of the log; what has ended up to there had no variables of this step
    */
-  boolean lostPredecessor(RunningProcess process, Predicate<String> sessionOpen) {
+  void uses(Variables variables, long index) {
+    RunningProcess process = variables.process();
     String group = process.interpreterGroupId();
-    return epochs.getOrDefault(group, process.epoch()) != process.epoch()
-        && !sessionOpen.test(managers.get(group));
+    if (epochs.put(group, process.epoch()) == null) {
+      added.add(group);
+    }
+    managers.put(group, process.managerSession());
+    for (String part : variables.parts()) {
+      if (!parts.containsKey(part) || added.contains(part)) {
+        parts.put(part, index);
+        added.add(part);
+      }
+    }
+  }
+
+  /** The error for the user if a step would not find there what earlier steps have left. */
+  Optional<String> loss(Variables variables, ProcessEnds ends, Predicate<String> sessionOpen) {
+    return lossOfProcess(variables, ends, sessionOpen)
+        .or(() -> lossOfPart(variables, ends))
+        .map(
+            cause ->
+                "The run was lost: "
+                    + variables.process().interpreterGroupId()
+                    + " no longer has the variables of earlier paragraphs. "
+                    + cause
+                    + " Run the note again.");
+  }
+
+  private Optional<String> lossOfProcess(
+      Variables variables, ProcessEnds ends, Predicate<String> sessionOpen) {
+    String group = variables.process().interpreterGroupId();
+    long former = epochs.getOrDefault(group, variables.process().epoch());
+    if (former == variables.process().epoch()
+        || added.contains(group)
+        || variables.isDisplayOnly()) {
+      return Optional.empty();
+    }
+    boolean withServer = !sessionOpen.test(managers.get(group));
+    // The files of a shell can be lost with its server.
+    if (variables.areNone() && !withServer) {
+      return Optional.empty();
+    }
+    String guess = withServer ? "ended with its server." : "exited, or was killed or restarted.";
+    return Optional.of(ends.endOfFormer(variables, former).orElse("Its process has " + guess));
+  }
+
+  private Optional<String> lossOfPart(Variables variables, ProcessEnds ends) {
+    return variables.parts().stream()
+        .filter(part -> parts.containsKey(part) && !added.contains(part))
+        .flatMap(part -> ends.endOfPart(part, parts.get(part)).stream())
+        .findFirst();
   }
 
   /** Keeps the first failure. */

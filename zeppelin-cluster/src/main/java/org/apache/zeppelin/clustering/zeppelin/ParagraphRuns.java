@@ -22,6 +22,7 @@ import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.BoundedMap;
 import org.apache.zeppelin.clustering.interpreters.ProcessEnds;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
+import org.apache.zeppelin.clustering.interpreters.Variables;
 import org.apache.zeppelin.clustering.jobs.JobLife.Answer;
 import org.apache.zeppelin.clustering.jobs.JobRecord.Kind;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
@@ -257,7 +258,8 @@ final class ParagraphRuns implements ClusterRuns {
         if (process != null) {
           bind(job.get(), interpreter, process);
         }
-        OptionalLong committed = commitStep(process);
+        OptionalLong committed =
+            commitStep(process == null ? null : variablesOf(interpreter, process));
         (committed.isPresent() ? committed : job.get().credentialsIndex())
             .ifPresent(
                 index -> setCredentials(interpreter, context.getAuthenticationInfo(), index));
@@ -337,9 +339,18 @@ final class ParagraphRuns implements ClusterRuns {
     return jobs.current().flatMap(member.get().noteRuns()::executionOf);
   }
 
-  private OptionalLong commitStep(RunningProcess process) throws InterpreterException {
+  private Variables variablesOf(RemoteInterpreter interpreter, RunningProcess process) {
+    return new Variables(
+        process,
+        interpreter.getSessionId(),
+        DeadPython.languageOf(interpreter.getClassName()),
+        DisplayOnly.is(interpreter),
+        epoch -> member.get().processes().losses().recorded(process.interpreterGroupId(), epoch));
+  }
+
+  private OptionalLong commitStep(Variables variables) throws InterpreterException {
     Optional<Execution> step = step();
-    return step.isPresent() ? step.get().sends(process) : OptionalLong.empty();
+    return step.isPresent() ? step.get().sends(variables) : OptionalLong.empty();
   }
 
   @Override
@@ -394,10 +405,27 @@ final class ParagraphRuns implements ClusterRuns {
     RemoteInterpreterResult answer = sends.interpret(client, sessionId, className, code, context);
     warn.accept(answer);
     DeadPython.explain(
-        className,
-        answer,
-        () -> member.get().processCalls().replaceDeadPython(client, sessionId, className));
+            className,
+            answer,
+            () -> member.get().processCalls().replaceDeadPython(client, sessionId, className))
+        .ifPresent(sentence -> pythonEnded(sessionId, className, sentence));
     return answer;
+  }
+
+  /** The run of another note can have had variables in the same Python. */
+  private void pythonEnded(String sessionId, String className, String sentence) {
+    Optional<RunningProcess> process = paragraph.process();
+    try {
+      if (process.isPresent()) {
+        member
+            .get()
+            .interpreters()
+            .ends()
+            .childEnded(process.get().ref(), sessionId, DeadPython.languageOf(className), sentence);
+      }
+    } catch (IOException e) {
+      LOGGER.warn("End of Python not recorded process={}", process.get(), e);
+    }
   }
 
   private Consumer<RemoteInterpreterResult> watchStarts(Client client) {

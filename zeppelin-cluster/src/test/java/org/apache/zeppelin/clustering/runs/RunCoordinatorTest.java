@@ -33,6 +33,7 @@ import org.apache.zeppelin.clustering.interpreters.PropertyDiffs;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.interpreters.TestNode;
 import org.apache.zeppelin.clustering.interpreters.TestNodes;
+import org.apache.zeppelin.clustering.interpreters.Variables;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Format;
@@ -157,7 +158,11 @@ public class RunCoordinatorTest {
     @Override
     public Step execute(String paragraphId, RunDriver control) {
       try {
-        control.sends(process, "job of " + paragraphId);
+        control.sends(
+            process == null
+                ? null
+                : new Variables(process, "", "python", false, epoch -> Optional.empty()),
+            "job of " + paragraphId);
         sent.add(paragraphId);
         return result(paragraphId);
       } catch (IOException e) {

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.simulation;
 
+import java.util.EnumSet;
 import org.apache.zeppelin.clustering.simulation.schedule.Scheduler;
 
-/** What must happen in the simulation of own storage. Otherwise, its success would mean little. */
+/** What must happen in a simulation. Otherwise, its success would mean little. */
 enum Covered {
+  // With own storage.
   SAVED_TYPING,
   CHANGE_COVERED_BY_AN_OPENING,
   REPEATED_CHANGE,
@@ -22,7 +24,17 @@ enum Covered {
   FINISHED_JOB,
   INTERRUPTED_JOB,
   CANCEL_IN_A_SILENCE,
-  JOB_OF_A_FORMER_OWNER;
+  JOB_OF_A_FORMER_OWNER,
+
+  // With a shared storage.
+  SUCCEEDED_RUN,
+  STEP_OF_A_FORMER_OWNER,
+  HARMLESS_NEW_PROCESS,
+  RUN_THAT_HAS_LOST_VARIABLES;
+
+  static EnumSet<Covered> byRuns() {
+    return EnumSet.range(SUCCEEDED_RUN, RUN_THAT_HAS_LOST_VARIABLES);
+  }
 
   void count() {
     Scheduler.current().count(name());

@@ -12,7 +12,7 @@ import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
  * A note in the memory of its owner. Its writes enter the production classes in the order of calls
  * that {@code NoteGateway} and {@code OwnNotebookRepo} have.
  */
-final class OpenNote implements LoadedNote {
+final class OpenNote implements LoadedNote, SimulatedParagraph.Note {
 
   final String id;
   final NoteText text;
@@ -30,8 +30,8 @@ final class OpenNote implements LoadedNote {
     jobs = new JobList(text.jobs);
   }
 
-  /** Returns when the note is saved. */
-  void save() throws IOException {
+  @Override
+  public void save() throws IOException {
     Runnable jobsSaved = jobs.saveBegins();
     Runnable succeeded = server.contexts.current().saveBegins(this);
     server.saver.save(
@@ -83,12 +83,13 @@ final class OpenNote implements LoadedNote {
     dropped = true;
   }
 
-  boolean isOwned() {
+  @Override
+  public boolean isOwned() {
     return !dropped && server.notes.owners().owns(id);
   }
 
-  /** Unlike {@link #isOwned}, also true while the lease has lapsed. */
-  boolean isKept() {
+  @Override
+  public boolean isKept() {
     return !dropped && server.notes.owners().keeps(id);
   }
 

@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import org.apache.zeppelin.clustering.effects.Batch;
 import org.apache.zeppelin.clustering.effects.Effect;
 import org.apache.zeppelin.clustering.effects.EffectRules;
+import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.runs.Run;
 import org.apache.zeppelin.clustering.runs.Runs;
 import org.apache.zeppelin.clustering.runs.report.RunJson;
@@ -20,44 +20,100 @@ import org.apache.zeppelin.clustering.simulation.schedule.Scheduler;
 import org.apache.zeppelin.clustering.simulation.schedule.Trace;
 
 /**
- * Plays the interpreter process, which outlives all servers, and lets {@link EffectRules} judge the
- * runs of whole notes.
+ * Lets {@link EffectRules} judge the runs of whole notes, and checks that each step has the
+ * variables of the earlier ones.
  */
 final class RunPromises {
   static final List<String> PARAGRAPHS = List.of("p0", "p1", "p2", "p3");
-  static final String ERROR = "error of the paragraph";
+
+  private static final String LOST = "The run was lost";
 
   /** The third paragraph of this note fails. */
   private static final String FAILING_NOTE = "a2";
 
-  private static final int LONGEST_NANOS = (int) TimeUnit.MILLISECONDS.toNanos(1_500);
-
   private final Scheduler scheduler = Scheduler.current();
-
-  /** In the order of their arrival. */
-  private final Map<String, List<Job>> byRun = new HashMap<>();
-
-  /** Without an id, a process finds only the last job of a paragraph. */
-  private final Map<String, Job> byParagraph = new HashMap<>();
-
-  private final Map<String, Job> byId = new HashMap<>();
-  private int ids;
-
+  private final SimulatedInterpreter python = new SimulatedInterpreter("python", "python");
+  private final SimulatedInterpreter shell =
+      new SimulatedInterpreter("sh", "org.apache.zeppelin.shell.ShellInterpreter");
+  private final Map<String, Story> stories = new HashMap<>();
   private final Set<String> acknowledged = new HashSet<>();
   private final Set<String> cancelled = new HashSet<>();
-  private final Set<String> continued = new HashSet<>();
-  private final Map<String, List<Run>> reported = new HashMap<>();
+  private int ids;
 
-  /** One execution of a paragraph in the process. */
-  final class Job {
-    final int index;
+  /** What has happened to one run since its begin. */
+  private final class Story {
+    final List<Effect> journal = new ArrayList<>();
+    final List<Job> jobs = new ArrayList<>();
+    final List<Run> reported = new ArrayList<>();
+    final Map<SimulatedInterpreter, Long> epochs =
+        Map.of(python, python.process.epoch(), shell, shell.process.epoch());
+    final int session = python.session;
+    boolean inDoubt;
+
+    Optional<Job> first(SimulatedInterpreter interpreter) {
+      return jobs.stream().filter(job -> job.interpreter.equals(interpreter)).findFirst();
+    }
+
+    void addEnds() {
+      for (Job job : jobs) {
+        if (!job.ended && !job.fails && job.interpreter.process.hasFinished(job.id)) {
+          job.ended = true;
+          journal.add(new Effect("0 end " + job.subject));
+        }
+      }
+    }
+
+    boolean mayFail(Run run) {
+      SimulatedInterpreter used = interpreterOf(run.failedParagraph());
+      // A restart whose commit had no answer can take effect at any later time.
+      boolean restarted = used.equals(python) && python.restarts > session;
+      if (run.error().startsWith(LOST)) {
+        return first(used).filter(job -> restarted || job.epoch != used.process.epoch()).isPresent()
+            && (used.equals(python) || run.error().contains("with its server"));
+      }
+      return inDoubt
+          || restarted
+          || epochs.get(used) != used.process.epoch()
+          || jobs.stream().anyMatch(job -> job.fails);
+    }
+  }
+
+  /** One execution of a paragraph in its process. */
+  private final class Job {
+    final String id;
+    final String subject;
     final boolean fails;
-    private final long startNanos = scheduler.nowNanos();
-    final long endNanos = startNanos + scheduler.random(1 + scheduler.random(LONGEST_NANOS));
+    final SimulatedInterpreter interpreter;
+    final long epoch;
+    final int session;
+    boolean ended;
 
-    private Job(Run run, String paragraph) {
-      index = PARAGRAPHS.indexOf(paragraph);
-      fails = run.noteId().equals(FAILING_NOTE) && index == 2;
+    Job(Run run, String paragraph, String id) {
+      this.id = id;
+      subject = run.id() + "." + PARAGRAPHS.indexOf(paragraph);
+      fails = fails(run, paragraph);
+      interpreter = interpreterOf(paragraph);
+      epoch = interpreter.process.epoch();
+      session = interpreter.session;
+    }
+  }
+
+  static boolean fails(Run run, String paragraph) {
+    return run.noteId().equals(FAILING_NOTE) && paragraph.equals("p2");
+  }
+
+  /** The two take turns, so each is idle between its steps. */
+  SimulatedInterpreter interpreterOf(String paragraph) {
+    return PARAGRAPHS.indexOf(paragraph) % 2 == 0 ? python : shell;
+  }
+
+  /** Kills a process while its manager lives, or restarts only a session. */
+  void endVariables(Metadata metadata) {
+    int choice = scheduler.random(3);
+    if (choice == 0) {
+      python.restartSession(metadata);
+    } else {
+      (choice == 1 ? python : shell).kill();
     }
   }
 
@@ -65,24 +121,34 @@ final class RunPromises {
     return String.valueOf(++ids);
   }
 
-  /**
-   * @param id is accepted once; null for a process that takes none
-   */
-  Job receive(Run run, String paragraph, String id) {
-    if (id != null && byId.containsKey(id)) {
-      return byId.get(id);
-    }
-    Trace.say("process receives " + paragraph + " of " + run);
-    Job job = new Job(run, paragraph);
-    byId.put(id, job);
-    byParagraph.put(run.noteId() + paragraph, job);
-    byRun.computeIfAbsent(run.id(), any -> new ArrayList<>()).add(job);
-    check(run.id(), reported.getOrDefault(run.id(), List.of()));
-    return job;
+  private Story story(String runId) {
+    return stories.computeIfAbsent(runId, any -> new Story());
   }
 
-  Optional<Job> last(Run run, String paragraph) {
-    return Optional.ofNullable(byParagraph.get(run.noteId() + paragraph));
+  void begins(String runId) {
+    story(runId);
+  }
+
+  void executes(Run run, String paragraph, String id) {
+    Trace.say("process executes " + paragraph + " of " + run);
+    Story story = story(run.id());
+    Job job = new Job(run, paragraph, id);
+    Job first = story.first(job.interpreter).orElse(job);
+    story.addEnds();
+    story.jobs.add(job);
+    story.journal.add(new Effect("0 start " + job.subject));
+    check(run.id(), story.reported);
+    if (job.interpreter.equals(shell)) {
+      if (job.epoch != first.epoch) {
+        Covered.HARMLESS_NEW_PROCESS.count();
+      }
+    } else if (job.epoch != first.epoch || job.session != first.session) {
+      scheduler.broken(
+          "Step "
+              + job.subject
+              + " runs without its variables in a new "
+              + (job.epoch == first.epoch ? "session" : "process"));
+    }
   }
 
   void started(String runId) {
@@ -93,39 +159,35 @@ final class RunPromises {
     cancelled.add(runId);
   }
 
-  void continued(String runId) {
-    continued.add(runId);
+  /** A step in a process without ids has lacked a save, so its run may fail. */
+  void inDoubt(String runId) {
+    story(runId).inDoubt = true;
   }
 
   /** The listener of all servers. */
   void ended(Run run) {
-    reported.computeIfAbsent(run.id(), any -> new ArrayList<>()).add(run);
-    check(run.id(), reported.get(run.id()));
+    if (run.outcome() == Run.Outcome.SUCCEEDED) {
+      Covered.SUCCEEDED_RUN.count();
+    } else if (run.error().startsWith(LOST)) {
+      Covered.RUN_THAT_HAS_LOST_VARIABLES.count();
+    }
+    story(run.id()).reported.add(run);
+    check(run.id(), story(run.id()).reported);
   }
 
   private void check(String runId, List<Run> records) {
-    List<Job> jobs = byRun.getOrDefault(runId, List.of());
+    Story story = story(runId);
     Batch batch =
         new Batch(runId, Batch.Order.STEPS, "", Collections.nCopies(PARAGRAPHS.size(), ""));
     batch.setAll(Batch.Verdict.OPEN);
     batch.mayBeCancelled = cancelled.contains(runId);
     for (Run run : records) {
       batch.recorded(RunJson.word(run.outcome()), run.position(), run.count(), run.error());
-      batch.mayFail =
-          run.error().equals(ERROR)
-              ? run.failedParagraph().equals("p2") && jobs.stream().anyMatch(job -> job.fails)
-              : continued.contains(runId);
+      batch.mayFail = story.mayFail(run);
     }
-    List<Effect> journal = new ArrayList<>();
-    for (int i = 0; i < jobs.size(); i++) {
-      Job job = jobs.get(i);
-      journal.add(new Effect("0 start " + runId + "." + job.index));
-      long next = i + 1 < jobs.size() ? jobs.get(i + 1).startNanos : scheduler.nowNanos();
-      if (!job.fails && job.endNanos <= next) {
-        journal.add(new Effect("0 end " + runId + "." + job.index));
-      }
-    }
-    Map<EffectRules.Defect, List<String>> defects = EffectRules.check(List.of(batch), journal);
+    story.addEnds();
+    Map<EffectRules.Defect, List<String>> defects =
+        EffectRules.check(List.of(batch), story.journal);
     if (!defects.isEmpty()) {
       scheduler.broken("A run has the defects " + defects);
     }

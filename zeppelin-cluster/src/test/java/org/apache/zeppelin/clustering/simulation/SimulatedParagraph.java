@@ -7,26 +7,50 @@ import java.util.concurrent.TimeUnit;
 import org.apache.zeppelin.clustering.jobs.JobLife;
 import org.apache.zeppelin.clustering.jobs.JobLife.Answer;
 import org.apache.zeppelin.clustering.jobs.JobLife.Cancel;
+import org.apache.zeppelin.clustering.jobs.JobList;
 import org.apache.zeppelin.clustering.jobs.JobQueues;
 import org.apache.zeppelin.clustering.jobs.JobRunner;
-import org.apache.zeppelin.clustering.jobs.Outcome;
 import org.apache.zeppelin.clustering.simulation.schedule.Scheduler;
 
 /** Gives a job its paragraph and its process. The code of a job is its id. */
-final class SimulatedParagraph extends JobRunner {
-  static final String GROUP = "group";
+abstract class SimulatedParagraph extends JobRunner {
   private static final long CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-  private final OpenNote note;
-  private final JobPromises process;
-  private final String id;
-  private boolean succeeded;
+  /** A note in the memory of its owner. */
+  interface Note {
+    String id();
 
-  SimulatedParagraph(JobQueues queues, OpenNote note, JobLife life, JobPromises process) {
-    super(queues, note.jobs, life, note.id);
+    boolean isOwned();
+
+    /** Unlike {@link #isOwned}, also true while the lease has lapsed. */
+    boolean isKept();
+
+    /** Returns when the note is saved. */
+    void save() throws IOException;
+  }
+
+  final String id;
+  private final Note note;
+  private final SimulatedProcess process;
+
+  SimulatedParagraph(
+      JobQueues queues, JobList list, JobLife life, Note note, SimulatedProcess process) {
+    super(queues, list, life, note.id());
     this.note = note;
     this.process = process;
     this.id = life.record().code().text();
+  }
+
+  /** Called when the job has found its process. */
+  void prepare(long epoch) throws IOException {
+    reaches(epoch, true);
+  }
+
+  /** Called when the process accepts the job. Returns false if the code cannot begin. */
+  abstract boolean begin();
+
+  boolean isKept() {
+    return note.isKept();
   }
 
   @Override
@@ -39,7 +63,7 @@ final class SimulatedParagraph extends JobRunner {
     long epoch = process.epoch();
     try {
       requireOwner();
-      reaches(epoch, true);
+      prepare(epoch);
       requireOwner();
     } catch (IOException e) {
       return Answer.ERROR;
@@ -47,9 +71,11 @@ final class SimulatedParagraph extends JobRunner {
     if (epoch != process.epoch()) {
       return Answer.NO_PROCESS;
     }
-    Answer answer = send() ? process.execute(epoch, note, id, !life().isCancelled()) : Answer.ERROR;
-    succeeded = answer == Answer.SUCCESS;
-    return answer;
+    return send() ? process.execute(epoch, this, mayBegin()) : Answer.ERROR;
+  }
+
+  boolean mayBegin() {
+    return !life().isCancelled();
   }
 
   @Override
@@ -75,30 +101,6 @@ final class SimulatedParagraph extends JobRunner {
   @Override
   protected Cancel cancelInProcess() throws IOException {
     return process.cancel(record().epoch(), id);
-  }
-
-  @Override
-  protected void showRunning() {}
-
-  @Override
-  protected void setResult(Outcome outcome) {
-    boolean aborted = outcome == Outcome.INTERRUPTED || outcome == Outcome.STOPPED;
-    if (outcome == Outcome.FINISHED) {
-      note.text.ends.put(id, NoteText.End.FINISHED);
-    } else if (aborted && succeeded) {
-      note.text.ends.put(id, NoteText.End.INTERRUPTED);
-    } else if (aborted
-        || outcome == Outcome.LOST
-        || (outcome == Outcome.FAILED && life().wasSent())) {
-      note.text.ends.put(id, NoteText.End.MAY_HAVE_RUN);
-    } else {
-      note.text.ends.put(id, NoteText.End.NOT_RUN);
-    }
-  }
-
-  @Override
-  protected void showEnd(Outcome outcome) {
-    note.saveLater();
   }
 
   @Override

@@ -58,7 +58,7 @@ final class SimulatedServer extends Member {
         new RunCoordinator(
             metadata,
             servers,
-            new SimulatedRuns(zeppelin, openNotes.owners(), promises.runs),
+            new SimulatedRuns(this, zeppelin, openNotes.owners(), promises.runs),
             List::of,
             retries::submit,
             Integer.MAX_VALUE,

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.simulation;
 
+import com.google.gson.Gson;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -10,8 +11,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.apache.zeppelin.clustering.access.Permission;
 import org.apache.zeppelin.clustering.access.Permissions;
+import org.apache.zeppelin.clustering.jobs.JobList;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
 import org.apache.zeppelin.clustering.notes.tree.ClusterTree;
@@ -26,7 +29,7 @@ import org.apache.zeppelin.clustering.simulation.schedule.Trace;
 /**
  * Simulates the parts of Zeppelin that notes need. Notes are in memory and are saved after each
  * edit. It changes the tree as {@code TreeActions} does. The text of a note consists of the number
- * of each user's last edit.
+ * of each user's last edit, and of its jobs.
  */
 final class SimulatedZeppelin extends FollowingNotes {
 
@@ -37,6 +40,8 @@ final class SimulatedZeppelin extends FollowingNotes {
   static final String REMOVE = "DELETE";
   static final int OK = 200;
   static final int FAILED = 500;
+
+  private static final Gson GSON = new Gson();
 
   private final SimulatedTree list;
   private final StorageListing listing;
@@ -51,10 +56,38 @@ final class SimulatedZeppelin extends FollowingNotes {
   /** A note in memory. Each reload creates a new object. */
   static final class Text {
     final Map<String, Long> edits;
+    final JobList jobs;
+
+    /** The paragraphs with the status RUNNING. */
+    final Set<String> running;
+
     boolean removed;
 
-    private Text(Map<String, Long> edits) {
-      this.edits = edits;
+    private Text(Stored stored) {
+      edits = new TreeMap<>(stored.edits);
+      jobs = new JobList(stored.jobs);
+      running = new TreeSet<>(stored.running);
+    }
+
+    private byte[] bytes() {
+      Stored stored = new Stored();
+      stored.jobs = jobs.toSave();
+      stored.edits = edits;
+      stored.running = running;
+      return GSON.toJson(stored).getBytes(StandardCharsets.UTF_8);
+    }
+  }
+
+  /** The JSON in the file of a note. An empty file is an empty note. */
+  private static final class Stored {
+    Map<String, Long> edits = Map.of();
+    JobList.Saved jobs = new JobList.Saved();
+    Set<String> running = Set.of();
+
+    static Stored of(byte[] json) {
+      return json.length == 0
+          ? new Stored()
+          : GSON.fromJson(new String(json, StandardCharsets.UTF_8), Stored.class);
     }
   }
 
@@ -126,7 +159,8 @@ final class SimulatedZeppelin extends FollowingNotes {
 
   /** Adds a note with edit 0 of the user, and saves it. */
   void create(String noteId, String path, String user) throws IOException {
-    Text text = new Text(new TreeMap<>(Map.of(user, 0L)));
+    Text text = new Text(new Stored());
+    text.edits.put(user, 0L);
     tree.add(
         noteId,
         path,
@@ -177,6 +211,7 @@ final class SimulatedZeppelin extends FollowingNotes {
   }
 
   void save(String noteId, Text text) throws IOException {
+    Runnable jobsSaved = text.jobs.saveBegins();
     files.use(
         noteId,
         path -> {
@@ -184,6 +219,7 @@ final class SimulatedZeppelin extends FollowingNotes {
           return null;
         });
     files.written(noteId);
+    jobsSaved.run();
   }
 
   private static Path file(String noteId, Optional<String> path) throws IOException {
@@ -202,25 +238,12 @@ final class SimulatedZeppelin extends FollowingNotes {
               if (text.removed) {
                 throw new IOException("The note was reloaded or removed");
               }
-              return encode(text.edits);
+              return text.bytes();
             });
   }
 
-  static byte[] encode(Map<String, Long> edits) {
-    StringBuilder text = new StringBuilder();
-    edits.forEach((user, number) -> text.append(user).append('=').append(number).append('\n'));
-    return text.toString().getBytes(StandardCharsets.ISO_8859_1);
-  }
-
   static Map<String, Long> decode(byte[] content) {
-    Map<String, Long> edits = new TreeMap<>();
-    for (String line : new String(content, StandardCharsets.ISO_8859_1).split("\n")) {
-      int equals = line.indexOf('=');
-      if (equals > 0) {
-        edits.put(line.substring(0, equals), Long.parseLong(line.substring(equals + 1)));
-      }
-    }
-    return edits;
+    return Stored.of(content).edits;
   }
 
   @Override
@@ -236,7 +259,7 @@ final class SimulatedZeppelin extends FollowingNotes {
         old.removed = true;
       }
     }
-    Text text = new Text(decode(Files.readAllBytes(file(noteId, files.find(noteId)))));
+    Text text = new Text(Stored.of(Files.readAllBytes(file(noteId, files.find(noteId)))));
     promises.taken(noteId);
     synchronized (memory) {
       memory.put(noteId, text);

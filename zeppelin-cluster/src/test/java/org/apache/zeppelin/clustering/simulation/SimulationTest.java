@@ -7,7 +7,9 @@ import static org.junit.Assert.assertTrue;
 
 import com.google.common.collect.Iterables;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.LongConsumer;
 import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.simulation.Simulation.Outcome;
@@ -84,14 +86,17 @@ public class SimulationTest {
   @Category(Slow.class)
   @Test
   public void guaranteesHoldDuringFaults() throws Exception {
-    assertHolds(Scenario.class, STEPS);
+    assertCovers(Covered.byRuns(), assertHolds(Scenario.class, STEPS));
   }
 
   @Category(Slow.class)
   @Test
   public void ownStorageHoldsDuringFaults() throws Exception {
-    List<Outcome> outcomes = assertHolds(StorageScenario.class, STEPS);
-    for (Covered each : Covered.values()) {
+    assertCovers(EnumSet.complementOf(Covered.byRuns()), assertHolds(StorageScenario.class, STEPS));
+  }
+
+  private static void assertCovers(Set<Covered> expected, List<Outcome> outcomes) {
+    for (Covered each : expected) {
       long count =
           outcomes.stream().mapToLong(seed -> seed.counts.getOrDefault(each.name(), 0L)).sum();
       System.out.println(each + ": " + count);
@@ -234,6 +239,19 @@ public class SimulationTest {
   @Test
   public void findsAParagraphThatTheNextOwnerRepeats() throws Exception {
     assertFinds("RAN_TWICE", "RunDriver.resume");
+  }
+
+  @Category(Slow.class)
+  @Test
+  public void findsARunThatGoesOnInANewProcess() throws Exception {
+    // Only the loss of the manager then ends a run.
+    assertFinds(" without its variables in a new process", "Variables.areNone");
+  }
+
+  @Category(Slow.class)
+  @Test
+  public void findsARunThatGoesOnInANewSession() throws Exception {
+    assertFinds(" without its variables in a new session", "ProcessEnds.sessionEnds");
   }
 
   @Category(Slow.class)

@@ -85,7 +85,7 @@ final class StorageCluster implements Faults.Target<StorageServer> {
     server.machine().crash();
     meanwhile.accept(name);
     if (scheduler.random(3) == 0) {
-      promises.jobs.replaceProcess();
+      promises.jobs.process.replace();
     }
     start(name);
   }

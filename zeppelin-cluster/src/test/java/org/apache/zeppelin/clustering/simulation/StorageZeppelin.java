@@ -160,11 +160,11 @@ final class StorageZeppelin extends FollowingNotes implements RequestContexts.Se
   private void start(OpenNote note, String id, String user) {
     JobRecord record =
         new JobRecord(id, NoteText.anyParagraph(), user, false, new Code(id, Map.of(), Map.of()));
-    record.describe(JobRecord.Kind.CODE, SimulatedParagraph.GROUP, note.id, true);
+    record.describe(JobRecord.Kind.CODE, QueuedParagraph.GROUP, note.id, true);
     JobRunner job = add(note, new JobLife(record));
     if (scheduler.random(2) == 0) {
       // This server knows the process already.
-      record.bind(promises.jobs.epoch(), true);
+      record.bind(promises.jobs.process.epoch(), true);
     }
     promises.jobs.requested(id);
     note.jobs.add(job.life());
@@ -181,7 +181,7 @@ final class StorageZeppelin extends FollowingNotes implements RequestContexts.Se
   }
 
   private JobRunner add(OpenNote note, JobLife life) {
-    JobRunner job = new SimulatedParagraph(queues, note, life, promises.jobs);
+    JobRunner job = new QueuedParagraph(queues, note, life, promises.jobs);
     queues.add(job);
     return job;
   }
@@ -191,19 +191,19 @@ final class StorageZeppelin extends FollowingNotes implements RequestContexts.Se
     int choice = scheduler.random(8);
     List<JobLife> all = note.jobs.all();
     if (choice == 0) {
-      promises.jobs.replaceProcess();
-      for (JobRunner job : queues.close(SimulatedParagraph.GROUP, Set.of(note.id))) {
+      promises.jobs.process.replace();
+      for (JobRunner job : queues.close(QueuedParagraph.GROUP, Set.of(note.id))) {
         job.cancel(JobLife.Cause.INTERPRETER);
         job.abandon();
       }
     } else if (!all.isEmpty()) {
       if (choice < 4) {
-        promises.jobs.fallSilent();
+        promises.jobs.process.fallSilent();
       }
       JobLife job = all.get(choice == 7 ? all.size() - 1 : 0);
       queues.cancel(note.jobs, List.of(job));
       note.save();
-      promises.jobs.cancelConfirmed(job.record().code().text());
+      promises.jobs.process.cancelConfirmed(job.record().code().text());
       return;
     }
     note.save();

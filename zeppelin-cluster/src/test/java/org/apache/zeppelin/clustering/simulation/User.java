@@ -66,6 +66,8 @@ final class User implements Runnable {
       share(notes.any());
     } else if (kind < 51) {
       startOrCancel(notes.anchor());
+    } else if (kind < 54) {
+      tell("end variables", server.attempt(() -> promises.runs.endVariables(server.metadata)));
     } else {
       use(notes.any());
     }

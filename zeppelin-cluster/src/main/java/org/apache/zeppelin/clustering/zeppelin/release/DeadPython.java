@@ -43,6 +43,7 @@ import org.apache.zeppelin.scheduler.Scheduler;
 public final class DeadPython extends Application {
 
   private static final String ENDED = "The Python process of this interpreter ";
+  private static final String LOST = " Its variables are lost. The next run starts a new one.";
   private static final Pattern PYTHON =
       Pattern.compile(".*\\.(python\\.\\w+|I?PySparkInterpreter)");
   private static final Pattern STATUS = Pattern.compile("Exit value: ([0-9]+)");
@@ -62,13 +63,14 @@ public final class DeadPython extends Application {
    * Called on a server with the answer to a run. Adds the reason if Python has ended. Blocks.
    *
    * @param ask loads this class in the process, and returns the message with which it was unloaded
+   * @return a sentence on how Python has ended, if it was replaced
    */
-  public static void explain(
+  public static Optional<String> explain(
       String className, RemoteInterpreterResult answer, Supplier<String> ask) {
     // A second start of PyFlink in one process is not known to work.
     if (!InterpreterResult.Code.ERROR.name().equals(answer.getCode())
         || className.contains("Flink")) {
-      return;
+      return Optional.empty();
     }
     boolean kernelEnded = says(answer, "Ipython kernel has been stopped");
     // Zeppelin's sentence is missing if the run before has failed too, and in IPySpark.
@@ -83,8 +85,17 @@ public final class DeadPython extends Application {
       if (reason.startsWith(ENDED)) {
         answer.addToMsg(
             new RemoteInterpreterResultMessage(InterpreterResult.Type.TEXT.name(), reason));
+        return Optional.of(reason.replace(LOST, ""));
       }
     }
+    return Optional.empty();
+  }
+
+  /**
+   * Returns one name for all classes that can share a Python process, and any other class as it is.
+   */
+  public static String languageOf(String className) {
+    return PYTHON.matcher(className).matches() ? "python" : className;
   }
 
   private static boolean says(RemoteInterpreterResult answer, String text) {
@@ -211,6 +222,6 @@ public final class DeadPython extends Application {
               ? "was killed (SIGKILL), possibly for lack of memory"
               : "has ended with exit status " + status.group(1);
     }
-    return ENDED + how + ". Its variables are lost. The next run starts a new one.";
+    return ENDED + how + "." + LOST;
   }
 }

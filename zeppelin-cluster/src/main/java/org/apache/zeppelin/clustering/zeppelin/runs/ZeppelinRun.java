@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.ProcessEnds;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
+import org.apache.zeppelin.clustering.interpreters.Variables;
 import org.apache.zeppelin.clustering.jobs.Code;
 import org.apache.zeppelin.clustering.jobs.JobLife;
 import org.apache.zeppelin.clustering.jobs.JobRecord;
@@ -631,14 +632,17 @@ public final class ZeppelinRun implements LocalRun {
     }
 
     /** See {@link RunDriver#sends}. Returns the log index of the commit, if there is one. */
-    public OptionalLong sends(RunningProcess process) throws InterpreterException {
+    public OptionalLong sends(Variables variables) throws InterpreterException {
       if (!commits()) {
+        control.continues(variables).ifPresent(job.life()::forbid);
         return OptionalLong.empty();
       }
       try {
-        control.sends(process, markOf(process));
+        control.sends(variables, markOf(variables == null ? null : variables.process()));
         return OptionalLong.of(control.version());
       } catch (IOException e) {
+        // Health must not take this for a failure of the interpreter.
+        job.life().forbid(e.getMessage());
         cancelWithRun();
         throw new InterpreterException(e.getMessage(), e);
       }
