@@ -305,6 +305,9 @@ public class PipelineCases {
     cluster.post(2, "/notebook/job/" + note + "/" + ids.get(0), day("3"));
     open("first3");
     assertEquals("FINISHED day 3", end(cluster.awaitStatus(2, note, ids.get(0), "FINISHED")));
+
+cluster.post(2, "/notebook/job/" + note, day("1"));
+assertEquals(List.of("FINISHED day 1", "FINISHED day 1"), awaitEnd());
   }
 
   @Test

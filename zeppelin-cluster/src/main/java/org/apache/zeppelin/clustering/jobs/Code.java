@@ -75,7 +75,9 @@ public final class Code {
     return config;
   }
 
-  private static Map<String, Object> copy(Map<String, Object> map) {
+  public boolean isDisabled(Map<String, Object> presentConfig) { return Objects.equals(false, config(presentConfig).get("enabled")); }
+
+private static Map<String, Object> copy(Map<String, Object> map) {
     return map == null ? new LinkedHashMap<>() : new LinkedHashMap<>(map);
   }
 

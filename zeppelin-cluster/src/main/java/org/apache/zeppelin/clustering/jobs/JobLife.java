@@ -85,7 +85,8 @@ public final class JobLife {
   private boolean continued;
 
   private boolean sent;
-  private boolean skipsQueue;
+  private boolean begun;
+private boolean skipsQueue;
   private int begins;
   private Cancel cancel = Cancel.NONE;
 
@@ -164,8 +165,15 @@ public final class JobLife {
 
   /** Returns true if that is news. */
   synchronized boolean running() {
-    return moves(Phase.SENT, Phase.RUNNING);
+    begun |= phase == Phase.SENT;
+return moves(Phase.SENT, Phase.RUNNING);
   }
+
+/** A former owner has seen the job run, although it may wait in a queue of this one. */
+public synchronized void wasSavedAsRunning() { begun = true; }
+
+/** True if any owner has seen the job run. */
+public synchronized boolean hasBegun() { return begun; }
 
   /** A repeated cancel reaches the interpreter again, unless the last one is still on its way. */
   synchronized Effect cancel(Cause by) {

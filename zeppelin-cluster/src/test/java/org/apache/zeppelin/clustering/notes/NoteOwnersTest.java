@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.notes;
 
+import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertTrue;
 import static org.junit.Assert.assertThrows;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
@@ -61,7 +63,9 @@ public class NoteOwnersTest {
     when(servers.session()).thenReturn(Optional.of("s"));
     leaderHas(Optional.of(new Entry().setVersion(1)));
     owners.requireConfirmed(NOTE);
-    leaderHas(Optional.of(new Entry().setVersion(2)));
+    assertFalse(owners.isOutdated(NOTE));
+leaderHas(Optional.of(new Entry().setVersion(2)));
+assertTrue(owners.isOutdated(NOTE));
     assertThrows(IOException.class, () -> owners.requireConfirmed(NOTE));
     leaderHas(Optional.empty());
     assertThrows(IOException.class, () -> owners.requireConfirmed(NOTE));

@@ -455,7 +455,10 @@ public final class OpenNotes implements AutoCloseable {
       if (call.getPath().equals(PageMoves.PATH)) {
         return pageMoves.answer(call);
       }
-      enter(call.getNoteId());
+      try {
+ if (RestForwarder.reads(call) && owners.isOutdated(call.getNoteId())) { throw new NotOwnerException(self + " has lost note " + call.getNoteId()); }
+} catch (IOException e) { throw new UnavailableException(e.getMessage()); }
+enter(call.getNoteId());
       pageMoves.reset(call.getNoteId());
       return restCalls.begin(call, () -> uses.exit(call.getNoteId()));
     }

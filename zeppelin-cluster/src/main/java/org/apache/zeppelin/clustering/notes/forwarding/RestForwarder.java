@@ -45,7 +45,8 @@ final class RestForwarder {
    */
   Optional<RestAnswer> forward(RestCall call) throws IOException {
     call.setRelease(release);
-    boolean reads = "GET".equals(call.getMethod()) || "notebook/getByPath".equals(call.getPath());
+    boolean reads = reads(call);
+if (reads) { owners.awaitCurrent(call.getNoteId()); }
     Optional<OwnerCalls.Answer<RestAnswer>> first =
         owners.call(call.getNoteId(), reads, (server, client) -> client.rest(call));
     if (first.isEmpty()) {
@@ -72,7 +73,9 @@ final class RestForwarder {
     return Optional.of(answer);
   }
 
-  /** Asks for an answer or a part of it, until the owner responds or is lost. */
+  static boolean reads(RestCall call) { return "GET".equals(call.getMethod()) || "notebook/getByPath".equals(call.getPath()); }
+
+/** Asks for an answer or a part of it, until the owner responds or is lost. */
   private RestAnswer ask(String owner, String id) throws IOException {
     for (int failures = 1; ; failures++) {
       try {

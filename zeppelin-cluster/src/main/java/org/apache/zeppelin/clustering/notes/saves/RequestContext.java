@@ -86,16 +86,7 @@ public final class RequestContext {
     handling = true;
   }
 
-  /**
-   * Call this before a read. The lease of a machine that was suspended can outlast its claims.
-   *
-   * @throws IOException if another server may have a newer note, with a message for the user
-   */
-  public void requireCurrent(String noteId) throws IOException {
-    if (all.notes.listed(noteId)) {
-      all.owners.requireConfirmed(noteId);
-    }
-  }
+  
 
   public void starts(Start requested) {
     start = Optional.of(requested);

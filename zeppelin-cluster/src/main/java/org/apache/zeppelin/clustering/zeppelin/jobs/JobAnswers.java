@@ -17,14 +17,14 @@ import org.apache.zeppelin.scheduler.Job;
  */
 @TouchesZeppelin("answer from the records of jobs")
 public final class JobAnswers {
-  private final Jobs jobs;
+  
   private final String user;
 
   /**
-   * @param user who has made the request
+   * @param user who has made the request; null for the shared paragraphs
    */
-  public JobAnswers(Jobs jobs, String user) {
-    this.jobs = jobs;
+  public JobAnswers(String user) {
+    
     this.user = user;
   }
 
@@ -36,7 +36,7 @@ public final class JobAnswers {
   public Paragraph of(Paragraph paragraph) {
     Optional<Paragraph> own = personal(paragraph);
     Optional<JobLife> open = openJob(own.orElse(paragraph));
-    if (open.isEmpty() && own.isEmpty()) {
+    if (open.isEmpty() && own.isEmpty() && paragraph.getStatus().isCompleted()) {
       return paragraph;
     }
     Paragraph answer = ShallowCopies.of(paragraph);
@@ -48,12 +48,14 @@ public final class JobAnswers {
           Optional.ofNullable(copy.getDateStarted()).ifPresent(answer::setDateStarted);
           Optional.ofNullable(copy.getDateFinished()).ifPresent(answer::setDateFinished);
         });
-    if (open.isPresent() && !answer.isRunning()) {
+    // The next owner may just have added the job of a run.
+open = open.or(() -> openJob(own.orElse(paragraph)));
+if (open.isPresent() && !answer.isRunning()) {
       if (!answer.getStatus().isPending()) {
         answer.setResult(null);
       }
       answer.setStatusWithoutNotification(
-          hasBegun(open.get()) ? Job.Status.RUNNING : Job.Status.PENDING);
+          open.get().hasBegun() ? Job.Status.RUNNING : Job.Status.PENDING);
       // Zeppelin would ask for the progress, which can start a process.
       answer.setInterpreter(null);
     }
@@ -65,7 +67,7 @@ public final class JobAnswers {
    */
   private Optional<Paragraph> personal(Paragraph shared) {
     return Optional.ofNullable(shared.getUserParagraphMap().get(user))
-        .filter(own -> shared.getNote().isPersonalizedMode())
+        .filter(own -> shared.getNote().isPersonalizedMode() && !Jobs.isPersonal(shared))
         .filter(
             own ->
                 openJob(own).isPresent()
@@ -76,8 +78,5 @@ public final class JobAnswers {
     return Jobs.of(paragraph).stream().filter(job -> job.phase() != Phase.ENDED).findFirst();
   }
 
-  private boolean hasBegun(JobLife job) {
-    return (job.wasSent() && job.isIn(Phase.RUNNING, Phase.ENDED))
-        || jobs.queues.of(job).filter(runner -> ((ParagraphJob) runner).ranBefore()).isPresent();
-  }
+  
 }

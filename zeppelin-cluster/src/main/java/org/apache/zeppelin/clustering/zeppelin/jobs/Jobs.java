@@ -343,7 +343,7 @@ public final class Jobs {
   }
 
   @SuppressWarnings("ReferenceEquality") // A user's copy is equal to the shared paragraph.
-  private static boolean isPersonal(Paragraph shown) {
+  static boolean isPersonal(Paragraph shown) {
     Paragraph shared = shown.getNote().getParagraph(shown.getId());
     return shared != null && shared != shown;
   }

@@ -75,7 +75,7 @@ public final class ParagraphJob extends JobRunner {
   private final Paragraph shown;
   private final Note note;
   private final AuthenticationInfo user;
-  private final boolean ranBefore;
+  
   private final AtomicInteger arrivalChecks = new AtomicInteger();
   private final Object progress = new Object();
 
@@ -115,7 +115,7 @@ public final class ParagraphJob extends JobRunner {
     this.shown = shown;
     this.note = shown.getNote();
     this.user = user;
-    this.ranBefore = life.isContinued() && shown.isRunning() && isFirst();
+    if (life.isContinued() && shown.isRunning() && isFirst()) { life.wasSavedAsRunning(); }
     Code code = life.record().code();
     Conflicts.objection(code.text(), code.config(shown.getConfig())).ifPresent(life::forbid);
     BrokenHeader.objection(record().code().text()).ifPresent(life::forbid);
@@ -126,10 +126,7 @@ public final class ParagraphJob extends JobRunner {
     return list().isShown(life()) || !list().all().contains(life());
   }
 
-  /** True if a former owner has saved the job as running. */
-  boolean ranBefore() {
-    return ranBefore;
-  }
+  
 
   public Paragraph shown() {
     return shown;
@@ -314,7 +311,7 @@ public final class ParagraphJob extends JobRunner {
         hasBegun = true;
         Date saved = shown.getDateStarted();
         shown.onJobStarted();
-        if (ranBefore && saved != null) {
+        if (life().hasBegun() && saved != null) {
           shown.setDateStarted(saved);
         }
       }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.notes;
 
+import org.apache.zeppelin.clustering.zeppelin.jobs.JobAnswers;
 import com.google.common.collect.EvictingQueue;
 import com.google.common.collect.Queues;
 import com.google.gson.Gson;
@@ -128,7 +129,7 @@ public final class JobPages implements JobCalls, AutoCloseable {
         continue;
       }
       try {
-        jobs.add(zeppelin.withNote(notes, noteId, false, note -> json(new NoteJobInfo(note))));
+        jobs.add(zeppelin.withNote(notes, noteId, false, note -> json(new NoteJobInfo(new JobAnswers(null).of(note)))));
       } catch (IOException | RuntimeException | Error e) {
         LOGGER.debug("Job of a note not listed note={}", noteId, e);
       }

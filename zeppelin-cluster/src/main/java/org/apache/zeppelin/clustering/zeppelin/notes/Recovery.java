@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.notes;
 
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import com.google.common.collect.Iterables;
+import org.apache.zeppelin.clustering.jobs.Outcome;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Date;
@@ -173,14 +177,16 @@ public final class Recovery {
   /** Lets a note of this server follow the entry of a run that has no driver here. */
   public void showRun(Note note) {
     String noteId = note.getId();
-    if (note.isRunning() && !runs.isRunning(noteId)) {
-      runs.history(noteId).stream()
-          .filter(run -> run.startMillis() > 0)
-          .findFirst()
-          .filter(run -> run.outcome() == Run.Outcome.FAILED && note.getParagraphCount() > 0)
-          .ifPresent(run -> showFailure(lastReached(note, run), run));
-    }
-    // A driver that begins has the same lock.
+    JobList list = jobs.listOf(note);
+list.runs().forEach((runId, code) -> {
+ Optional<Run> ended = runs.find(noteId, runId).filter(run -> run.outcome() != Run.Outcome.RUNNING);
+ if (ended.isPresent() && !runs.isRunning(noteId)) {
+  showEnd(note, ended.get(), paragraphIds(note), code);
+  list.removeRun(runId);
+  jobs.server().changed(note);
+ }
+});
+// A driver that begins has the same lock.
     synchronized (note.getInfo()) {
       if (runs.present(noteId).filter(Recovery::isShown).isPresent()) {
         note.setRunning(true);
@@ -192,26 +198,33 @@ public final class Recovery {
     }
   }
 
-  private static Paragraph lastReached(Note note, Run run) {
-    return Optional.ofNullable(note.getParagraph(run.failedParagraph()))
-        .orElseGet(() -> note.getParagraph(Math.min(run.position(), note.getParagraphCount() - 1)));
-  }
+  private static List<String> paragraphIds(Note note) {
+ return IntStream.range(0, note.getParagraphCount()).mapToObj(i -> note.getParagraph(i).getId()).collect(Collectors.toList());
+}
 
-  /**
-   * Shows why a run has ended without this paragraph's result, unless that has a job or an error.
-   */
-  public void showFailure(Paragraph paragraph, Run run) {
-    if (Jobs.of(paragraph).isEmpty() && paragraph.getStatus() != Job.Status.ERROR) {
-      boolean cancelled = run.outcome() == Run.Outcome.CANCELLED;
-      String text =
-          "The run has ended without a result of this paragraph. "
-              + (cancelled ? "It was cancelled." : run.error());
-      end(
-          paragraph,
-          new InterpreterResult(InterpreterResult.Code.ERROR, text),
-          cancelled ? Job.Status.ABORT : Job.Status.ERROR);
-    }
-  }
+/**
+ * Zeppelin's client sees only paragraphs, and those that a run has not reached keep their former results. So a run that has ended between two of them says why in the next one.
+ *
+ * @param plan the ids of the run's paragraphs
+ */
+public void showEnd(Note note, Run run, List<String> plan, RunCode code) {
+ boolean polled = isShown(run) && run.trigger() != Run.Trigger.BROWSER;
+ for (String id : Iterables.skip(plan, run.outcome() == Run.Outcome.SUCCEEDED ? plan.size() : run.position())) {
+  Paragraph next = note.getParagraph(id);
+  if (next == null || code.outcomeOf(id).equals(Optional.of(Outcome.FINISHED)) || code.of(id).filter(started -> started.isDisabled(next.getConfig())).isPresent()) { continue; }
+  // Without a job, such a status is that of a step that nobody has continued.
+  boolean open = next.isRunning() || next.getStatus().isPending();
+  if ((open || (polled && next.getStatus() == Job.Status.FINISHED)) && Jobs.of(next).isEmpty()) { showFailure(next, run); }
+  polled = false;
+ }
+}
+
+private void showFailure(Paragraph paragraph, Run run) {
+ boolean cancelled = run.outcome() == Run.Outcome.CANCELLED;
+ String text = "The run has ended without a result of this paragraph. " + (cancelled ? "It was cancelled." : run.error());
+ boolean personal = paragraph.getNote().isPersonalizedMode() && paragraph.isTerminated();
+ end(personal ? paragraph.getUserParagraph(run.user()) : paragraph, new InterpreterResult(InterpreterResult.Code.ERROR, text), cancelled ? Job.Status.ABORT : Job.Status.ERROR);
+}
 
   /**
    * Continues all runs of a note that this server has claimed, and restores its angular variables.
@@ -223,8 +236,7 @@ public final class Recovery {
         notebook,
         noteId,
         note -> {
-          // The run may have ended since the note was read.
-          showRun(note);
+          
           boolean running = runs.isRunning(noteId);
           for (int i = 0; i < note.getParagraphCount(); i++) {
             Paragraph paragraph = note.getParagraph(i);
@@ -245,7 +257,9 @@ public final class Recovery {
           }
           // After the note was read: if that fails, the next claim is still a takeover.
           try {
-            variables.restore(note, takenOver.test(noteId));
+            // The run may have ended since the note was saved or read.
+showRun(note);
+variables.restore(note, takenOver.test(noteId));
             startPromised.accept(note);
             runs.resume(noteId);
           } finally {

@@ -144,6 +144,7 @@ public final class ZeppelinRun implements LocalRun {
   void continues(String reason) {
     continued = true;
     obstacle = reason;
+ZeppelinRuns.paragraphs(note).forEach(this::takeBackSavedParameters);
   }
 
   /** Prepares a run that a former owner has promised to a page. */
@@ -153,12 +154,9 @@ public final class ZeppelinRun implements LocalRun {
   }
 
   /** See {@link RunSetup#savesOwnValues}. */
-  private void takeBackSavedParameters(Paragraph sent) {
-    if (!setup.savesOwnValues
-        && !parameters.given.isEmpty()
-        && sent.settings.getParams().entrySet().containsAll(parameters.given.entrySet())) {
-      setValues(sent, parameters.former.getOrDefault(sent.getId(), new HashMap<>()));
-    }
+  private void takeBackSavedParameters(Paragraph paragraph) {
+ if (!setup.savesOwnValues && !parameters.given.isEmpty() && paragraph.settings.getParams().entrySet().containsAll(parameters.given.entrySet())) {
+  setValues(paragraph, parameters.former.getOrDefault(paragraph.getId(), new HashMap<>())); }
   }
 
   /** Pages must know the values, or they would take them for the change of a colleague. */
@@ -250,15 +248,15 @@ public final class ZeppelinRun implements LocalRun {
   }
 
   /** Takes the rest of what the run needs, and saves it. Call this before the run is committed. */
-  ZeppelinRun takeStart() {
+  ZeppelinRun takeStart() throws IOException {
     // The processes of an isolated run have no variables yet.
     if (!isolated) {
       ZeppelinRuns.paragraphs(note)
           .forEach(each -> runs.jobs().takeVariables(code, each, userOf(each)));
     }
     // The next owner reads unchanged code from the note, which can lack the last typed keys.
-    runs.flush(note);
-    return this;
+    if (!runs.flush(note)) { throw new IOException("The run was not started: the last changes of the note cannot be saved. Try again later"); }
+return this;
   }
 
   /** Saves the browser's request with its texts. Call this before the run is committed. */
@@ -309,7 +307,7 @@ public final class ZeppelinRun implements LocalRun {
     if (saved.isPresent()) {
       return step(saved.get(), shown(paragraph));
     }
-    if (setup.mode == RunSetup.Mode.NOTE && isDisabled(paragraph)) {
+    if (setup.mode == RunSetup.Mode.NOTE && codeOf(paragraph).isDisabled(paragraph.getConfig())) {
       return Step.DONE;
     }
     Optional<String> refusal = awaitRefusal(paragraphId, control);
@@ -329,9 +327,7 @@ public final class ZeppelinRun implements LocalRun {
         .await();
   }
 
-  private boolean isDisabled(Paragraph paragraph) {
-    return Objects.equals(false, codeOf(paragraph).config(paragraph.getConfig()).get("enabled"));
-  }
+  
 
   private Code codeOf(Paragraph paragraph) {
     return code.of(paragraph.getId())
@@ -412,7 +408,7 @@ public final class ZeppelinRun implements LocalRun {
   @Override
   public Step recover(String paragraphId, String mark, RunDriver control) {
     Paragraph paragraph = note.getParagraph(paragraphId);
-    Optional.ofNullable(paragraph).ifPresent(this::takeBackSavedParameters);
+    
     if (paragraph == null || NO_PROCESS.equals(mark) || hasEnd(paragraph)) {
       return execute(paragraphId, control);
     }
@@ -526,28 +522,27 @@ public final class ZeppelinRun implements LocalRun {
     }
   }
 
-  /** Zeppelin's client sees only paragraphs. Those that were not reached have former results. */
   @Override
-  public void conclude(Run ended, RunDriver control) {
-    if (setup.mode == RunSetup.Mode.NOTE && ended.outcome() != Run.Outcome.SUCCEEDED) {
-      paragraphIds.stream()
-          .skip(ended.position())
-          .map(note::getParagraph)
-          .filter(each -> each != null && !isDisabled(each))
-          .filter(each -> !code.outcomeOf(each.getId()).equals(Optional.of(Outcome.FINISHED)))
-          .findFirst()
-          .filter(next -> next.getStatus() == Job.Status.FINISHED)
-          .ifPresent(next -> runs.recovery().showFailure(next, ended));
-    }
-    awaitSaved(control);
-  }
+public void conclude(Run ended, RunDriver control) {
+ // Otherwise a former driver has done this.
+ if (begun) {
+  runs.recovery().showEnd(note, ended, List.copyOf(paragraphIds), code);
+  awaitSaved(control);
+ }
+}
 
-  /** Without its results, the next owner would show those of an earlier run as this one's. */
-  private void awaitSaved(RunDriver control) {
-    while (awaitLease(control) && !runs.flush(note) && !control.cancelled() && !control.left()) {
-      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(SAVE_RETRY_MILLIS));
-    }
-  }
+/**
+ * Without its results, the next owner would show those of an earlier run as this one's.
+ *
+ * @return false if the run was cancelled, or has left this server, before the save
+ */
+private boolean awaitSaved(RunDriver control) {
+ while (!awaitLease(control) || !runs.flush(note)) {
+  if (control.cancelled() || control.left()) { return false; }
+  LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(SAVE_RETRY_MILLIS));
+ }
+ return true;
+}
 
   @Override
   public void stopProcesses() {
@@ -718,8 +713,8 @@ public final class ZeppelinRun implements LocalRun {
           return new Step(Step.Kind.ABORTED, "");
         }
       }
-      awaitSaved(control);
-      Outcome outcome = job.life().outcome().orElseThrow();
+      if (!awaitSaved(control)) { return CANCELLED; }
+Outcome outcome = job.life().outcome().orElseThrow();
       if (job.life().isCancelledByUser()
           && outcome != Outcome.LOST
           && endsWith(List.of(job.life()))) {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.notes.forwarding;
 
+import org.apache.zeppelin.clustering.notes.NoteUses;
+import org.apache.zeppelin.clustering.notes.NoteOwners;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
@@ -69,4 +71,18 @@ public class SlowOwnerTest {
     when(peers.callIdempotent(eq(OWNER), anyLong(), any())).thenThrow(timeout);
     assertEquals(Optional.of(answer), forwarder.forward(new RestCall().setMethod("GET")));
   }
+
+@Test
+public void aServerThatWasSuspendedAnswersNoReadFromItsOutdatedNote() throws Exception {
+ NoteOwners claims = mock(NoteOwners.class);
+ when(claims.isOutdated("n")).thenReturn(true);
+ Config impatient = Config.DEFAULTS.with(Fixed.USER_WAIT_MS, 1);
+ OwnerCalls calls = new OwnerCalls(claims, new NoteUses(System::nanoTime), peers, impatient, null, System::nanoTime);
+ RestForwarder own = new RestForwarder(calls, peers, impatient, "release");
+ RestCall read = new RestCall().setMethod("GET").setNoteId("n");
+ assertThrows(IOException.class, () -> own.forward(read));
+
+ when(claims.isOutdated("n")).thenReturn(false);
+ assertEquals(Optional.empty(), own.forward(read));
+}
 }

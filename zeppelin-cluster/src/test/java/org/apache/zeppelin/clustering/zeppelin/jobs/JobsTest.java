@@ -388,7 +388,7 @@ public class JobsTest {
               assertEquals(Phase.WAITING, Jobs.of(note.getParagraph("p")).get(1).phase());
               assertEquals(List.of("ann first"), executed);
               // Bob's client polls the paragraph meanwhile.
-              Paragraph polled = new JobAnswers(jobs, "bob").of(note).getParagraph("p");
+              Paragraph polled = new JobAnswers("bob").of(note).getParagraph("p");
               assertEquals(Job.Status.PENDING, polled.getStatus());
               assertNull(polled.getReturn());
               return null;
@@ -406,7 +406,7 @@ public class JobsTest {
     start("ann", "p", "first ${day=1}", null);
     runAll();
     start("ann", "p", "second", null);
-    assertEquals(note.toJson(), new JobAnswers(jobs, "ann").of(note).toJson());
+    assertEquals(note.toJson(), new JobAnswers("ann").of(note).toJson());
   }
 
   @Test

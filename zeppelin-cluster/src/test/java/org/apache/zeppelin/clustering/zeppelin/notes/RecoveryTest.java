@@ -38,7 +38,8 @@ public class RecoveryTest {
         .setResult(new InterpreterResult(InterpreterResult.Code.SUCCESS, "day 1"));
     note.getParagraph("p").setStatusWithoutNotification(Job.Status.FINISHED);
     when(runs.present(note.getId())).thenReturn(Optional.of(run.build()));
-    when(runs.openStep(note.getId())).thenReturn(Optional.of("p"));
+    when(runs.presentId(note.getId())).thenReturn(Optional.of("run"));
+when(runs.openStep(note.getId())).thenReturn(Optional.of("p"));
     return recovery.read(note.getId(), note);
   }
 
@@ -55,7 +56,7 @@ public class RecoveryTest {
     Note note = readDuringRun();
     run.outcome(Run.Outcome.FAILED).failedParagraph("p").error("No roles");
     when(runs.present(note.getId())).thenReturn(Optional.empty());
-    when(runs.history(note.getId())).thenReturn(List.of(run.build()));
+    when(runs.find(note.getId(), "run")).thenReturn(Optional.of(run.build()));
     recovery.showRun(note);
     assertFalse(note.isRunning());
     assertEquals(Job.Status.ERROR, note.getParagraph("p").getStatus());

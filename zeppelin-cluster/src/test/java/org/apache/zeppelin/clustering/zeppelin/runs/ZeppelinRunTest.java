@@ -2,6 +2,7 @@
 
 package org.apache.zeppelin.clustering.zeppelin.runs;
 
+import static org.junit.Assert.assertNotEquals;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertNull;
@@ -155,7 +156,7 @@ public class ZeppelinRunTest {
     shared.settings.setParams(Map.of("day", "tue"));
     run.use(new RunSetup.Parameters(Map.of("day", "tue")));
 
-    run.recover("p", null, control);
+    run.continues(null);
 
     assertEquals(Map.of(), shared.settings.getParams());
     verify(runs).showToScripts(shared);
@@ -248,8 +249,8 @@ public class ZeppelinRunTest {
     verify(runs, times(2)).flush(note);
 
     when(control.cancelled()).thenReturn(true);
-    executeWithRights();
-    verify(runs, times(3)).flush(note);
+    assertNotEquals(Step.DONE, run(note, Run.Trigger.REST).execute("p", control));
+verify(runs, times(3)).flush(note);
   }
 
   private ZeppelinRun personalRun(Note real) {
