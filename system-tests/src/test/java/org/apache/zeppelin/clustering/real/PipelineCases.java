@@ -306,8 +306,8 @@ public class PipelineCases {
     open("first3");
     assertEquals("FINISHED day 3", end(cluster.awaitStatus(2, note, ids.get(0), "FINISHED")));
 
-cluster.post(2, "/notebook/job/" + note, day("1"));
-assertEquals(List.of("FINISHED day 1", "FINISHED day 1"), awaitEnd());
+    cluster.post(2, "/notebook/job/" + note, day("1"));
+    assertEquals(List.of("FINISHED day 1", "FINISHED day 1"), awaitEnd());
   }
 
   @Test

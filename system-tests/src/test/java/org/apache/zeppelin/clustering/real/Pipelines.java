@@ -56,7 +56,7 @@ final class Pipelines {
     boolean shell = user.raw(1, "/interpreter/setting/sh").startsWith("200");
     String interpreter = shell ? "sh" : "sample";
     String code = "sleep " + (shell ? "0.7" : "700") + "\necho day ";
-    String text = "%" + interpreter + " " + code + "${day}";
+    String text = "%" + interpreter + "(form=simple) " + code + "${day}";
 
     ZSession session =
         ZSession.builder()

@@ -75,9 +75,11 @@ public final class Code {
     return config;
   }
 
-  public boolean isDisabled(Map<String, Object> presentConfig) { return Objects.equals(false, config(presentConfig).get("enabled")); }
+  public boolean isDisabled(Map<String, Object> presentConfig) {
+    return Objects.equals(false, config(presentConfig).get("enabled"));
+  }
 
-private static Map<String, Object> copy(Map<String, Object> map) {
+  private static Map<String, Object> copy(Map<String, Object> map) {
     return map == null ? new LinkedHashMap<>() : new LinkedHashMap<>(map);
   }
 

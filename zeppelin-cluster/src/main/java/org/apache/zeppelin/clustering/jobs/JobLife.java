@@ -86,7 +86,7 @@ public final class JobLife {
 
   private boolean sent;
   private boolean begun;
-private boolean skipsQueue;
+  private boolean skipsQueue;
   private int begins;
   private Cancel cancel = Cancel.NONE;
 
@@ -166,14 +166,18 @@ private boolean skipsQueue;
   /** Returns true if that is news. */
   synchronized boolean running() {
     begun |= phase == Phase.SENT;
-return moves(Phase.SENT, Phase.RUNNING);
+    return moves(Phase.SENT, Phase.RUNNING);
   }
 
-/** A former owner has seen the job run, although it may wait in a queue of this one. */
-public synchronized void wasSavedAsRunning() { begun = true; }
+  /** A former owner has seen the job run, although it may wait in a queue of this one. */
+  public synchronized void wasSavedAsRunning() {
+    begun = true;
+  }
 
-/** True if any owner has seen the job run. */
-public synchronized boolean hasBegun() { return begun; }
+  /** True if any owner has seen the job run. */
+  public synchronized boolean hasBegun() {
+    return begun;
+  }
 
   /** A repeated cancel reaches the interpreter again, unless the last one is still on its way. */
   synchronized Effect cancel(Cause by) {

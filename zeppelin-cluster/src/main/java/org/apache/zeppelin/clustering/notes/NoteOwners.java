@@ -198,18 +198,24 @@ public final class NoteOwners implements AutoCloseable {
    * @throws IOException if the claim has ended or cannot be checked, with a message for the user
    */
   public void requireConfirmed(String noteId) throws IOException {
- if (!isConfirmed(noteId)) { throw new IOException("The note is moving to another server"); }
-}
+    if (!isConfirmed(noteId)) {
+      throw new IOException("The note is moving to another server");
+    }
+  }
 
-/**
- * True if this server has not learnt yet that it has lost the note, as when its machine was suspended. Takes a round trip to the leader if this server {@link #owns} the note.
- */
-public boolean isOutdated(String noteId) throws IOException { return owns(noteId) && !isConfirmed(noteId); }
+  /**
+   * True if this server has not learnt yet that it has lost the note, as when its machine was
+   * suspended. Takes a round trip to the leader if this server {@link #owns} the note.
+   */
+  public boolean isOutdated(String noteId) throws IOException {
+    return owns(noteId) && !isConfirmed(noteId);
+  }
 
-private boolean isConfirmed(String noteId) throws IOException {
-Optional<Long> claim = claims.get(noteId).map(NoteClaims.Claim::version);
-try {
-return claim.isPresent() && claim.equals(Blocking.await(metadata.get(Keys.note(noteId))).map(Entry::getVersion));
+  private boolean isConfirmed(String noteId) throws IOException {
+    Optional<Long> claim = claims.get(noteId).map(NoteClaims.Claim::version);
+    try {
+      return claim.isPresent()
+          && claim.equals(Blocking.await(metadata.get(Keys.note(noteId))).map(Entry::getVersion));
     } catch (MetadataException e) {
       throw new IOException("The note cannot be used now: " + e.getMessage(), e);
     }

@@ -360,7 +360,7 @@ final class ParagraphRuns implements ClusterRuns {
         .contexts()
         .current()
         .requester()
-        .map(login -> new JobAnswers( login.user()))
+        .map(login -> new JobAnswers(login.user()))
         .<Object>map(
             answers ->
                 shown instanceof Note ? answers.of((Note) shown) : answers.of((Paragraph) shown))

@@ -2,8 +2,8 @@
 package org.apache.zeppelin.clustering.notes;
 
 import static org.junit.Assert.assertFalse;
-import static org.junit.Assert.assertTrue;
 import static org.junit.Assert.assertThrows;
+import static org.junit.Assert.assertTrue;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
@@ -64,8 +64,8 @@ public class NoteOwnersTest {
     leaderHas(Optional.of(new Entry().setVersion(1)));
     owners.requireConfirmed(NOTE);
     assertFalse(owners.isOutdated(NOTE));
-leaderHas(Optional.of(new Entry().setVersion(2)));
-assertTrue(owners.isOutdated(NOTE));
+    leaderHas(Optional.of(new Entry().setVersion(2)));
+    assertTrue(owners.isOutdated(NOTE));
     assertThrows(IOException.class, () -> owners.requireConfirmed(NOTE));
     leaderHas(Optional.empty());
     assertThrows(IOException.class, () -> owners.requireConfirmed(NOTE));

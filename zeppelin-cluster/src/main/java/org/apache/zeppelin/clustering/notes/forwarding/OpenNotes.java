@@ -456,9 +456,13 @@ public final class OpenNotes implements AutoCloseable {
         return pageMoves.answer(call);
       }
       try {
- if (RestForwarder.reads(call) && owners.isOutdated(call.getNoteId())) { throw new NotOwnerException(self + " has lost note " + call.getNoteId()); }
-} catch (IOException e) { throw new UnavailableException(e.getMessage()); }
-enter(call.getNoteId());
+        if (RestForwarder.reads(call) && owners.isOutdated(call.getNoteId())) {
+          throw new NotOwnerException(self + " has lost note " + call.getNoteId());
+        }
+      } catch (IOException e) {
+        throw new UnavailableException(e.getMessage());
+      }
+      enter(call.getNoteId());
       pageMoves.reset(call.getNoteId());
       return restCalls.begin(call, () -> uses.exit(call.getNoteId()));
     }

@@ -109,12 +109,14 @@ final class OwnerCalls {
   }
 
   /** Call this before a read, which no commit would keep from a note that this server has lost. */
-void awaitCurrent(String noteId) throws IOException {
- long end = nanoTicker.getAsLong() + TimeUnit.MILLISECONDS.toNanos(waitMillis(false));
- while (owners.isOutdated(noteId)) { giveUp(end, owners.self(), null); }
-}
+  void awaitCurrent(String noteId) throws IOException {
+    long end = nanoTicker.getAsLong() + TimeUnit.MILLISECONDS.toNanos(waitMillis(false));
+    while (owners.isOutdated(noteId)) {
+      giveUp(end, owners.self(), null);
+    }
+  }
 
-/** Durations include the search for the owner and all attempts. A refusal is not a failure. */
+  /** Durations include the search for the owner and all attempts. A refusal is not a failure. */
   OperationMetrics metrics() {
     return metrics;
   }

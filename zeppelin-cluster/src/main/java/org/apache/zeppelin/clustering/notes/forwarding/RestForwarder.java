@@ -46,7 +46,9 @@ final class RestForwarder {
   Optional<RestAnswer> forward(RestCall call) throws IOException {
     call.setRelease(release);
     boolean reads = reads(call);
-if (reads) { owners.awaitCurrent(call.getNoteId()); }
+    if (reads) {
+      owners.awaitCurrent(call.getNoteId());
+    }
     Optional<OwnerCalls.Answer<RestAnswer>> first =
         owners.call(call.getNoteId(), reads, (server, client) -> client.rest(call));
     if (first.isEmpty()) {
@@ -73,9 +75,11 @@ if (reads) { owners.awaitCurrent(call.getNoteId()); }
     return Optional.of(answer);
   }
 
-  static boolean reads(RestCall call) { return "GET".equals(call.getMethod()) || "notebook/getByPath".equals(call.getPath()); }
+  static boolean reads(RestCall call) {
+    return "GET".equals(call.getMethod()) || "notebook/getByPath".equals(call.getPath());
+  }
 
-/** Asks for an answer or a part of it, until the owner responds or is lost. */
+  /** Asks for an answer or a part of it, until the owner responds or is lost. */
   private RestAnswer ask(String owner, String id) throws IOException {
     for (int failures = 1; ; failures++) {
       try {

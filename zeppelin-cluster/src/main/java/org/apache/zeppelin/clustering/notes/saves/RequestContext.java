@@ -86,8 +86,6 @@ public final class RequestContext {
     handling = true;
   }
 
-  
-
   public void starts(Start requested) {
     start = Optional.of(requested);
   }

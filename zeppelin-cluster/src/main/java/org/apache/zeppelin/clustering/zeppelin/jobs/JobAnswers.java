@@ -17,14 +17,14 @@ import org.apache.zeppelin.scheduler.Job;
  */
 @TouchesZeppelin("answer from the records of jobs")
 public final class JobAnswers {
-  
+
   private final String user;
 
   /**
    * @param user who has made the request; null for the shared paragraphs
    */
   public JobAnswers(String user) {
-    
+
     this.user = user;
   }
 
@@ -49,8 +49,8 @@ public final class JobAnswers {
           Optional.ofNullable(copy.getDateFinished()).ifPresent(answer::setDateFinished);
         });
     // The next owner may just have added the job of a run.
-open = open.or(() -> openJob(own.orElse(paragraph)));
-if (open.isPresent() && !answer.isRunning()) {
+    open = open.or(() -> openJob(own.orElse(paragraph)));
+    if (open.isPresent() && !answer.isRunning()) {
       if (!answer.getStatus().isPending()) {
         answer.setResult(null);
       }
@@ -77,6 +77,4 @@ if (open.isPresent() && !answer.isRunning()) {
   private static Optional<JobLife> openJob(Paragraph paragraph) {
     return Jobs.of(paragraph).stream().filter(job -> job.phase() != Phase.ENDED).findFirst();
   }
-
-  
 }

@@ -75,7 +75,7 @@ public final class ParagraphJob extends JobRunner {
   private final Paragraph shown;
   private final Note note;
   private final AuthenticationInfo user;
-  
+
   private final AtomicInteger arrivalChecks = new AtomicInteger();
   private final Object progress = new Object();
 
@@ -115,7 +115,9 @@ public final class ParagraphJob extends JobRunner {
     this.shown = shown;
     this.note = shown.getNote();
     this.user = user;
-    if (life.isContinued() && shown.isRunning() && isFirst()) { life.wasSavedAsRunning(); }
+    if (life.isContinued() && shown.isRunning() && isFirst()) {
+      life.wasSavedAsRunning();
+    }
     Code code = life.record().code();
     Conflicts.objection(code.text(), code.config(shown.getConfig())).ifPresent(life::forbid);
     BrokenHeader.objection(record().code().text()).ifPresent(life::forbid);
@@ -125,8 +127,6 @@ public final class ParagraphJob extends JobRunner {
   private boolean isFirst() {
     return list().isShown(life()) || !list().all().contains(life());
   }
-
-  
 
   public Paragraph shown() {
     return shown;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.notes;
 
-import org.apache.zeppelin.clustering.zeppelin.jobs.JobAnswers;
 import com.google.common.collect.EvictingQueue;
 import com.google.common.collect.Queues;
 import com.google.gson.Gson;
@@ -29,6 +28,7 @@ import org.apache.zeppelin.clustering.rpc.RpcCall;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.zeppelin.access.NoteRights;
 import org.apache.zeppelin.clustering.zeppelin.browsers.Subscriptions;
+import org.apache.zeppelin.clustering.zeppelin.jobs.JobAnswers;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
 import org.apache.zeppelin.common.Message;
@@ -129,7 +129,12 @@ public final class JobPages implements JobCalls, AutoCloseable {
         continue;
       }
       try {
-        jobs.add(zeppelin.withNote(notes, noteId, false, note -> json(new NoteJobInfo(new JobAnswers(null).of(note)))));
+        jobs.add(
+            zeppelin.withNote(
+                notes,
+                noteId,
+                false,
+                note -> json(new NoteJobInfo(new JobAnswers(null).of(note)))));
       } catch (IOException | RuntimeException | Error e) {
         LOGGER.debug("Job of a note not listed note={}", noteId, e);
       }

@@ -1,10 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.notes;
 
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import com.google.common.collect.Iterables;
-import org.apache.zeppelin.clustering.jobs.Outcome;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Date;
@@ -15,9 +12,12 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.jobs.JobList;
 import org.apache.zeppelin.clustering.jobs.JobRecord;
+import org.apache.zeppelin.clustering.jobs.Outcome;
 import org.apache.zeppelin.clustering.jobs.RunCode;
 import org.apache.zeppelin.clustering.runs.Run;
 import org.apache.zeppelin.clustering.runs.RunCoordinator;
@@ -178,15 +178,18 @@ public final class Recovery {
   public void showRun(Note note) {
     String noteId = note.getId();
     JobList list = jobs.listOf(note);
-list.runs().forEach((runId, code) -> {
- Optional<Run> ended = runs.find(noteId, runId).filter(run -> run.outcome() != Run.Outcome.RUNNING);
- if (ended.isPresent() && !runs.isRunning(noteId)) {
-  showEnd(note, ended.get(), paragraphIds(note), code);
-  list.removeRun(runId);
-  jobs.server().changed(note);
- }
-});
-// A driver that begins has the same lock.
+    list.runs()
+        .forEach(
+            (runId, code) -> {
+              Optional<Run> ended =
+                  runs.find(noteId, runId).filter(run -> run.outcome() != Run.Outcome.RUNNING);
+              if (ended.isPresent() && !runs.isRunning(noteId)) {
+                showEnd(note, ended.get(), paragraphIds(note), code);
+                list.removeRun(runId);
+                jobs.server().changed(note);
+              }
+            });
+    // A driver that begins has the same lock.
     synchronized (note.getInfo()) {
       if (runs.present(noteId).filter(Recovery::isShown).isPresent()) {
         note.setRunning(true);
@@ -199,32 +202,49 @@ list.runs().forEach((runId, code) -> {
   }
 
   private static List<String> paragraphIds(Note note) {
- return IntStream.range(0, note.getParagraphCount()).mapToObj(i -> note.getParagraph(i).getId()).collect(Collectors.toList());
-}
+    return IntStream.range(0, note.getParagraphCount())
+        .mapToObj(i -> note.getParagraph(i).getId())
+        .collect(Collectors.toList());
+  }
 
-/**
- * Zeppelin's client sees only paragraphs, and those that a run has not reached keep their former results. So a run that has ended between two of them says why in the next one.
- *
- * @param plan the ids of the run's paragraphs
- */
-public void showEnd(Note note, Run run, List<String> plan, RunCode code) {
- boolean polled = isShown(run) && run.trigger() != Run.Trigger.BROWSER;
- for (String id : Iterables.skip(plan, run.outcome() == Run.Outcome.SUCCEEDED ? plan.size() : run.position())) {
-  Paragraph next = note.getParagraph(id);
-  if (next == null || code.outcomeOf(id).equals(Optional.of(Outcome.FINISHED)) || code.of(id).filter(started -> started.isDisabled(next.getConfig())).isPresent()) { continue; }
-  // Without a job, such a status is that of a step that nobody has continued.
-  boolean open = next.isRunning() || next.getStatus().isPending();
-  if ((open || (polled && next.getStatus() == Job.Status.FINISHED)) && Jobs.of(next).isEmpty()) { showFailure(next, run); }
-  polled = false;
- }
-}
+  /**
+   * Zeppelin's client sees only paragraphs, and those that a run has not reached keep their former
+   * results. So a run that has ended between two of them says why in the next one.
+   *
+   * @param plan the ids of the run's paragraphs
+   */
+  public void showEnd(Note note, Run run, List<String> plan, RunCode code) {
+    boolean polled = isShown(run) && run.trigger() != Run.Trigger.BROWSER;
+    for (String id :
+        Iterables.skip(
+            plan, run.outcome() == Run.Outcome.SUCCEEDED ? plan.size() : run.position())) {
+      Paragraph next = note.getParagraph(id);
+      if (next == null
+          || code.outcomeOf(id).equals(Optional.of(Outcome.FINISHED))
+          || code.of(id).filter(started -> started.isDisabled(next.getConfig())).isPresent()) {
+        continue;
+      }
+      // Without a job, such a status is that of a step that nobody has continued.
+      boolean open = next.isRunning() || next.getStatus().isPending();
+      if ((open || (polled && next.getStatus() == Job.Status.FINISHED))
+          && Jobs.of(next).isEmpty()) {
+        showFailure(next, run);
+      }
+      polled = false;
+    }
+  }
 
-private void showFailure(Paragraph paragraph, Run run) {
- boolean cancelled = run.outcome() == Run.Outcome.CANCELLED;
- String text = "The run has ended without a result of this paragraph. " + (cancelled ? "It was cancelled." : run.error());
- boolean personal = paragraph.getNote().isPersonalizedMode() && paragraph.isTerminated();
- end(personal ? paragraph.getUserParagraph(run.user()) : paragraph, new InterpreterResult(InterpreterResult.Code.ERROR, text), cancelled ? Job.Status.ABORT : Job.Status.ERROR);
-}
+  private void showFailure(Paragraph paragraph, Run run) {
+    boolean cancelled = run.outcome() == Run.Outcome.CANCELLED;
+    String text =
+        "The run has ended without a result of this paragraph. "
+            + (cancelled ? "It was cancelled." : run.error());
+    boolean personal = paragraph.getNote().isPersonalizedMode() && paragraph.isTerminated();
+    end(
+        personal ? paragraph.getUserParagraph(run.user()) : paragraph,
+        new InterpreterResult(InterpreterResult.Code.ERROR, text),
+        cancelled ? Job.Status.ABORT : Job.Status.ERROR);
+  }
 
   /**
    * Continues all runs of a note that this server has claimed, and restores its angular variables.
@@ -236,7 +256,6 @@ private void showFailure(Paragraph paragraph, Run run) {
         notebook,
         noteId,
         note -> {
-          
           boolean running = runs.isRunning(noteId);
           for (int i = 0; i < note.getParagraphCount(); i++) {
             Paragraph paragraph = note.getParagraph(i);
@@ -258,8 +277,8 @@ private void showFailure(Paragraph paragraph, Run run) {
           // After the note was read: if that fails, the next claim is still a takeover.
           try {
             // The run may have ended since the note was saved or read.
-showRun(note);
-variables.restore(note, takenOver.test(noteId));
+            showRun(note);
+            variables.restore(note, takenOver.test(noteId));
             startPromised.accept(note);
             runs.resume(noteId);
           } finally {

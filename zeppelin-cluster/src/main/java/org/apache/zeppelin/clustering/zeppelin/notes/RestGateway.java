@@ -218,7 +218,7 @@ public final class RestGateway implements ClusterRest {
       Change change = NoteRequests.change(call.method(), call.path());
       RequestContext request = present.get().begin();
       request.admit(new Requester(noteId.get(), change, call.user(), asker::roles));
-      
+
       if (NoteRequests.awaitsParagraph(call.method(), call.path())) {
         request.afterSave(RequestContext.AfterSave.RUNS);
       }

@@ -144,7 +144,7 @@ public final class ZeppelinRun implements LocalRun {
   void continues(String reason) {
     continued = true;
     obstacle = reason;
-ZeppelinRuns.paragraphs(note).forEach(this::takeBackSavedParameters);
+    ZeppelinRuns.paragraphs(note).forEach(this::takeBackSavedParameters);
   }
 
   /** Prepares a run that a former owner has promised to a page. */
@@ -155,8 +155,11 @@ ZeppelinRuns.paragraphs(note).forEach(this::takeBackSavedParameters);
 
   /** See {@link RunSetup#savesOwnValues}. */
   private void takeBackSavedParameters(Paragraph paragraph) {
- if (!setup.savesOwnValues && !parameters.given.isEmpty() && paragraph.settings.getParams().entrySet().containsAll(parameters.given.entrySet())) {
-  setValues(paragraph, parameters.former.getOrDefault(paragraph.getId(), new HashMap<>())); }
+    if (!setup.savesOwnValues
+        && !parameters.given.isEmpty()
+        && paragraph.settings.getParams().entrySet().containsAll(parameters.given.entrySet())) {
+      setValues(paragraph, parameters.former.getOrDefault(paragraph.getId(), new HashMap<>()));
+    }
   }
 
   /** Pages must know the values, or they would take them for the change of a colleague. */
@@ -255,8 +258,11 @@ ZeppelinRuns.paragraphs(note).forEach(this::takeBackSavedParameters);
           .forEach(each -> runs.jobs().takeVariables(code, each, userOf(each)));
     }
     // The next owner reads unchanged code from the note, which can lack the last typed keys.
-    if (!runs.flush(note)) { throw new IOException("The run was not started: the last changes of the note cannot be saved. Try again later"); }
-return this;
+    if (!runs.flush(note)) {
+      throw new IOException(
+          "The run was not started: the last changes of the note cannot be saved. Try again later");
+    }
+    return this;
   }
 
   /** Saves the browser's request with its texts. Call this before the run is committed. */
@@ -326,8 +332,6 @@ return this;
             runs.jobs().step(code, executed, codeOf(executed), actor, permitted), control)
         .await();
   }
-
-  
 
   private Code codeOf(Paragraph paragraph) {
     return code.of(paragraph.getId())
@@ -408,7 +412,7 @@ return this;
   @Override
   public Step recover(String paragraphId, String mark, RunDriver control) {
     Paragraph paragraph = note.getParagraph(paragraphId);
-    
+
     if (paragraph == null || NO_PROCESS.equals(mark) || hasEnd(paragraph)) {
       return execute(paragraphId, control);
     }
@@ -523,26 +527,28 @@ return this;
   }
 
   @Override
-public void conclude(Run ended, RunDriver control) {
- // Otherwise a former driver has done this.
- if (begun) {
-  runs.recovery().showEnd(note, ended, List.copyOf(paragraphIds), code);
-  awaitSaved(control);
- }
-}
+  public void conclude(Run ended, RunDriver control) {
+    // Otherwise a former driver has done this.
+    if (begun) {
+      runs.recovery().showEnd(note, ended, List.copyOf(paragraphIds), code);
+      awaitSaved(control);
+    }
+  }
 
-/**
- * Without its results, the next owner would show those of an earlier run as this one's.
- *
- * @return false if the run was cancelled, or has left this server, before the save
- */
-private boolean awaitSaved(RunDriver control) {
- while (!awaitLease(control) || !runs.flush(note)) {
-  if (control.cancelled() || control.left()) { return false; }
-  LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(SAVE_RETRY_MILLIS));
- }
- return true;
-}
+  /**
+   * Without its results, the next owner would show those of an earlier run as this one's.
+   *
+   * @return false if the run was cancelled, or has left this server, before the save
+   */
+  private boolean awaitSaved(RunDriver control) {
+    while (!awaitLease(control) || !runs.flush(note)) {
+      if (control.cancelled() || control.left()) {
+        return false;
+      }
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(SAVE_RETRY_MILLIS));
+    }
+    return true;
+  }
 
   @Override
   public void stopProcesses() {
@@ -713,8 +719,10 @@ private boolean awaitSaved(RunDriver control) {
           return new Step(Step.Kind.ABORTED, "");
         }
       }
-      if (!awaitSaved(control)) { return CANCELLED; }
-Outcome outcome = job.life().outcome().orElseThrow();
+      if (!awaitSaved(control)) {
+        return CANCELLED;
+      }
+      Outcome outcome = job.life().outcome().orElseThrow();
       if (job.life().isCancelledByUser()
           && outcome != Outcome.LOST
           && endsWith(List.of(job.life()))) {

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.notes.forwarding;
 
-import org.apache.zeppelin.clustering.notes.NoteUses;
-import org.apache.zeppelin.clustering.notes.NoteOwners;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
@@ -19,6 +17,8 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Fixed;
+import org.apache.zeppelin.clustering.notes.NoteOwners;
+import org.apache.zeppelin.clustering.notes.NoteUses;
 import org.apache.zeppelin.clustering.rpc.RpcUnreachableException;
 import org.apache.zeppelin.clustering.rpc.wire.RestAnswer;
 import org.apache.zeppelin.clustering.rpc.wire.RestCall;
@@ -72,17 +72,19 @@ public class SlowOwnerTest {
     assertEquals(Optional.of(answer), forwarder.forward(new RestCall().setMethod("GET")));
   }
 
-@Test
-public void aServerThatWasSuspendedAnswersNoReadFromItsOutdatedNote() throws Exception {
- NoteOwners claims = mock(NoteOwners.class);
- when(claims.isOutdated("n")).thenReturn(true);
- Config impatient = Config.DEFAULTS.with(Fixed.USER_WAIT_MS, 1);
- OwnerCalls calls = new OwnerCalls(claims, new NoteUses(System::nanoTime), peers, impatient, null, System::nanoTime);
- RestForwarder own = new RestForwarder(calls, peers, impatient, "release");
- RestCall read = new RestCall().setMethod("GET").setNoteId("n");
- assertThrows(IOException.class, () -> own.forward(read));
+  @Test
+  public void aServerThatWasSuspendedAnswersNoReadFromItsOutdatedNote() throws Exception {
+    NoteOwners claims = mock(NoteOwners.class);
+    when(claims.isOutdated("n")).thenReturn(true);
+    Config impatient = Config.DEFAULTS.with(Fixed.USER_WAIT_MS, 1);
+    OwnerCalls calls =
+        new OwnerCalls(
+            claims, new NoteUses(System::nanoTime), peers, impatient, null, System::nanoTime);
+    RestForwarder own = new RestForwarder(calls, peers, impatient, "release");
+    RestCall read = new RestCall().setMethod("GET").setNoteId("n");
+    assertThrows(IOException.class, () -> own.forward(read));
 
- when(claims.isOutdated("n")).thenReturn(false);
- assertEquals(Optional.empty(), own.forward(read));
-}
+    when(claims.isOutdated("n")).thenReturn(false);
+    assertEquals(Optional.empty(), own.forward(read));
+  }
 }

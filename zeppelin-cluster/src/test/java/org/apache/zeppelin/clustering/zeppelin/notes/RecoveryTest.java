@@ -8,7 +8,6 @@ import static org.junit.Assert.assertTrue;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
-import java.util.List;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.jobs.JobQueues;
 import org.apache.zeppelin.clustering.runs.Run;
@@ -39,7 +38,7 @@ public class RecoveryTest {
     note.getParagraph("p").setStatusWithoutNotification(Job.Status.FINISHED);
     when(runs.present(note.getId())).thenReturn(Optional.of(run.build()));
     when(runs.presentId(note.getId())).thenReturn(Optional.of("run"));
-when(runs.openStep(note.getId())).thenReturn(Optional.of("p"));
+    when(runs.openStep(note.getId())).thenReturn(Optional.of("p"));
     return recovery.read(note.getId(), note);
   }
 

@@ -2,9 +2,9 @@
 
 package org.apache.zeppelin.clustering.zeppelin.runs;
 
-import static org.junit.Assert.assertNotEquals;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertNotEquals;
 import static org.junit.Assert.assertNull;
 import static org.junit.Assert.assertThrows;
 import static org.mockito.ArgumentMatchers.any;
@@ -250,7 +250,7 @@ public class ZeppelinRunTest {
 
     when(control.cancelled()).thenReturn(true);
     assertNotEquals(Step.DONE, run(note, Run.Trigger.REST).execute("p", control));
-verify(runs, times(3)).flush(note);
+    verify(runs, times(3)).flush(note);
   }
 
   private ZeppelinRun personalRun(Note real) {
