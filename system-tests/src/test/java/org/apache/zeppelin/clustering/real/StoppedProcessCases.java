@@ -115,6 +115,15 @@ public class StoppedProcessCases {
   @Test
   public void aRunFailsWithTheCauseIfItsVariablesEndBetweenItsSteps() throws Exception {
     cluster.sampleSetting("own", Map.of());
+    try {
+      endVariablesInEachWay();
+    } finally {
+      // The refused step has started a process, and the next test waits until there is none.
+      cluster.delete(1, "/interpreter/setting/own");
+    }
+  }
+
+  private static void endVariablesInEachWay() throws Exception {
     cluster.changeOption(SERVERS, "own", option -> option.addProperty("perNote", "scoped"));
     PausedRun spared = new PausedRun(1, "spared");
     PausedRun restarted = new PausedRun(2, "restarted");

@@ -133,7 +133,22 @@ public final class ProcessEnds {
    * @throws MetadataException if the session must not be closed
    */
   public void sessionEnds(ProcessRef process, String sessionId) {
-    recordPart(process, sessionId, "", "Its session was restarted.");
+    if (ProcessCommands.entry(metadata.local(), process)
+        .map(entry -> needsRecord(entry.getValue().getProcess(), sessionId))
+        .orElse(true)) {
+      recordPart(process, sessionId, "", "Its session was restarted.");
+    }
+  }
+
+  /** Each scheduled run closes its sessions. Their records would soon displace all others. */
+  private static boolean needsRecord(ProcessEntry process, String sessionId) {
+    Set<String> classes = process.isSetSessions() ? process.getSessions().get(sessionId) : null;
+    if (classes == null) {
+      // This server may not have applied the opening yet.
+      return true;
+    }
+    boolean endsProcess = isForOneUse(process) && process.getSessionsSize() == 1;
+    return !endsProcess && !classes.stream().allMatch(ProcessEnds::keepsNoVariables);
   }
 
   /**
@@ -211,8 +226,14 @@ public final class ProcessEnds {
   /** False for the group of an isolated or scheduled run, a client session, or a removed note. */
   private static boolean hasNextProcess(MetadataView view, ProcessEntry process) {
     String group = process.getInterpreterGroupId();
-    return !group.matches(Pattern.quote(process.getSettingName()) + "(-isolated-.*|_[0-9]+)")
+    return !isForOneUse(process)
         && (!group.endsWith("-" + process.getNoteId()) || exists(view, process.getNoteId()));
+  }
+
+  private static boolean isForOneUse(ProcessEntry process) {
+    return process
+        .getInterpreterGroupId()
+        .matches(Pattern.quote(process.getSettingName()) + "(-isolated-.*|_[0-9]+)");
   }
 
   private static boolean exists(MetadataView view, String noteId) {

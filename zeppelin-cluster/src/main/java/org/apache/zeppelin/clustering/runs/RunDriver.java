@@ -54,7 +54,7 @@ public final class RunDriver {
   private final RunState state;
   private long version;
 
-  /** Those of the present step; null unless this driver has sent it to a process. */
+  /** Those of the present step; null unless its job has reached a process. */
   private Variables used;
 
   private volatile boolean cancelled;
@@ -150,7 +150,8 @@ public final class RunDriver {
 
   /** Completes what a former driver has begun. Returns true if the run goes on. */
   private boolean resume() {
-    return state.sent.isEmpty() || goesOnAfter(local.recover(state.sent, state.mark, this), true);
+    return state.sent.isEmpty()
+        || goesOnAfter(checked(local.recover(state.sent, state.mark, this)), true);
   }
 
   private void runParagraphs(BooleanSupplier handsOver, boolean recovered) {
@@ -162,18 +163,22 @@ public final class RunDriver {
         left = true;
         return;
       }
-      Step step = local.execute(paragraph(), this);
-      stepEnded(step);
-      if (replaced != null && !left()) {
-        local.report(paragraph(), replaced);
-        step = new Step(Step.Kind.LOST, replaced);
-      }
-      if (!goesOnAfter(step, false)) {
+      if (!goesOnAfter(checked(local.execute(paragraph(), this)), false)) {
         return;
       }
       mayLeave = true;
     }
     end(position < plan.paragraphs().size() ? new Step(Step.Kind.ABORTED, "") : Step.DONE);
+  }
+
+  /** Turns a step that has lacked the variables of earlier ones into a loss. */
+  private Step checked(Step step) {
+    stepEnded(step);
+    if (replaced == null || left()) {
+      return step;
+    }
+    local.report(paragraph(), replaced);
+    return new Step(Step.Kind.LOST, replaced);
   }
 
   private synchronized void stepEnded(Step step) {
@@ -289,7 +294,9 @@ public final class RunDriver {
    */
   public synchronized Optional<String> continues(Variables variables) {
     // If the run has left this server, the job has too.
-    return catchUp(variables, metadata::latest) ? loss(variables) : Optional.empty();
+    replaced = catchUp(variables, metadata::latest) ? loss(variables).orElse(null) : null;
+    used = variables;
+    return Optional.ofNullable(replaced);
   }
 
   private void require(Variables variables) throws IOException {

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TimeZone;
 import java.util.stream.IntStream;
+import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
 import org.apache.zeppelin.clustering.metadata.state.Codec;
@@ -60,6 +61,26 @@ public class ProcessEndsTest {
     List<Command> commands = ends.record(entry(process, 1), "it crashed", 0, usage());
     metadata.apply(commands.toArray(new Command[0]));
     return !commands.isEmpty();
+  }
+
+  private boolean isSessionRecorded(String group, String className) {
+    ProcessEntry process =
+        process(group, className)
+            .setState(ProcessState.RUNNING)
+            .setPort(1)
+            .setManager(InMemoryMetadata.SERVER)
+            .setManagerSession(InMemoryMetadata.SESSION);
+    metadata.apply(EntryCommands.set(Keys.process(group), 0, EntryValue.process(process)));
+    long epoch = metadata.local().get(Keys.process(group)).orElseThrow().getEpoch();
+    ends.sessionEnds(new ProcessRef(group, epoch), "session");
+    return ends.endOfPart(ProcessEnds.part(group, "session", ""), 0).isPresent();
+  }
+
+  @Test
+  public void sessionsOfScheduledRunsAndOfShellsLeaveNoRecord() {
+    assertTrue(isSessionRecorded(GROUP, PYTHON));
+    assertFalse(isSessionRecorded("python-isolated-A-night", PYTHON));
+    assertFalse(isSessionRecorded("sh-shared_process", SHELL));
   }
 
   private String told(long epoch, String note) {

@@ -231,6 +231,20 @@ public class LostVariablesTest {
   }
 
   @Test
+  public void aContinuedStepFailsIfPythonIsReplacedMeanwhile() throws IOException {
+    driver.sends(variables(), "p0");
+    driver = driver(RunEntries.state(entries.present("note").orElseThrow()));
+    when(local.recover(any(), any(), any()))
+        .then(
+            call -> {
+              assertEquals(Optional.empty(), driver.continues(variables()));
+              ends.childEnded(FIRST, "ann", "python", "Python was killed.");
+              return Step.DONE;
+            });
+    assertEquals("p0", run(() -> {}).failedParagraph());
+  }
+
+  @Test
   public void theFieldsOfTheFormerReleaseSufficeForAReplacedProcess() throws IOException {
     driver.sends(variables(), "p0");
     Gson gson = new Gson();

@@ -49,6 +49,7 @@ final class RunPromises {
         Map.of(python, python.process.epoch(), shell, shell.process.epoch());
     final int session = python.session;
     boolean inDoubt;
+    boolean continued;
 
     Optional<Job> first(SimulatedInterpreter interpreter) {
       return jobs.stream().filter(job -> job.interpreter.equals(interpreter)).findFirst();
@@ -67,7 +68,7 @@ final class RunPromises {
       SimulatedInterpreter used = interpreterOf(run.failedParagraph());
       // A restart whose commit had no answer can take effect at any later time.
       boolean restarted = used.equals(python) && python.restarts > session;
-      if (run.error().startsWith(LOST)) {
+      if (run.error().startsWith(LOST) && !(continued && restarted)) {
         return first(used).filter(job -> restarted || job.epoch != used.process.epoch()).isPresent()
             && (used.equals(python) || run.error().contains("with its server"));
       }
@@ -157,6 +158,12 @@ final class RunPromises {
 
   void cancelling(String runId) {
     cancelled.add(runId);
+  }
+
+  /** The next owner cannot tell that a step is the first one in its session. */
+  void continuesStep(String runId) {
+    Covered.STEP_OF_A_FORMER_OWNER.count();
+    story(runId).continued = true;
   }
 
   /** A step in a process without ids has lacked a save, so its run may fail. */

@@ -147,7 +147,7 @@ final class SimulatedRuns implements LocalRuns {
         promises.inDoubt(run.id());
         return new Step(Step.Kind.LOST, "It is not known whether the paragraph has run");
       }
-      Covered.STEP_OF_A_FORMER_OWNER.count();
+      promises.continuesStep(run.id());
       return new StepJob(record, control).await();
     }
 
