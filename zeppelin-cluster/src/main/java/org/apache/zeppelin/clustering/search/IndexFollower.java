@@ -116,6 +116,11 @@ public final class IndexFollower {
     return due.isEmpty() && waiting.stream().allMatch(id -> view.version(Keys.note(id)) > 0);
   }
 
+  /** Makes notes due whose entries the index has lost. Call this between two runs. */
+  public void lost(Set<String> noteIds) {
+    due.addAll(noteIds);
+  }
+
   private void collect(MetadataView view) {
     // Own storage also shows whether an owner has changed the note.
     String prefix =

@@ -3,10 +3,13 @@ package org.apache.zeppelin.clustering.zeppelin.release;
 
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.lucene.document.Document;
 import org.apache.lucene.index.IndexWriter;
+import org.apache.lucene.index.IndexWriterConfig;
 import org.apache.lucene.index.Term;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.notebook.Paragraph;
@@ -34,6 +37,9 @@ public final class IndexWrites {
   private final Executor later;
   private final AtomicBoolean scheduled = new AtomicBoolean();
 
+  /** The notes whose entries a failure of the index would lose. */
+  private final Set<String> uncommitted = new HashSet<>();
+
   /** Null until the first write. */
   private volatile SearchService written;
 
@@ -51,6 +57,8 @@ public final class IndexWrites {
    */
   public synchronized void update(
       SearchService index, String noteId, String noteName, Paragraph paragraph) throws IOException {
+    written = index;
+    uncommitted.add(noteId);
     try {
       String id = (String) ID.call(null, noteId, paragraph);
       Document document = (Document) DOCUMENT.call(index, id, noteName, paragraph);
@@ -58,7 +66,6 @@ public final class IndexWrites {
     } catch (InvocationTargetException e) {
       throw new IOException("Note " + noteId + " was not indexed", e.getCause());
     }
-    written = index;
     if (!scheduled.getAndSet(true)) {
       later.execute(
           () -> {
@@ -68,8 +75,22 @@ public final class IndexWrites {
     }
   }
 
+  /**
+   * Opens the index again if Lucene has closed it after a failed write, as on a full disk.
+   *
+   * @return the notes that must be indexed again
+   */
+  public synchronized Set<String> reopen() throws IOException {
+    IndexWriter writer = written == null ? null : (IndexWriter) WRITER.read(written);
+    if (writer == null || writer.getTragicException() == null) {
+      return Set.of();
+    }
+    WRITER.write(written, new IndexWriter(writer.getDirectory(), new IndexWriterConfig()));
+    return Set.copyOf(uncommitted);
+  }
+
   /** Call this before a search. Zeppelin's stop also commits. */
-  public void commit() {
+  public synchronized void commit() {
     SearchService index = written;
     if (index == null) {
       return;
@@ -78,6 +99,7 @@ public final class IndexWrites {
       IndexWriter writer = (IndexWriter) WRITER.read(index);
       if (writer.isOpen() && writer.hasUncommittedChanges()) {
         writer.commit();
+        uncommitted.clear();
       }
     } catch (IOException | RuntimeException e) {
       // No static logger: the command "verify" reads the constants above, and has no SLF4J.

@@ -73,6 +73,7 @@ public final class SearchPages implements SearchCalls, AutoCloseable {
   private final NoteManager notes;
   private final NoteOwners owners;
   private final Supplier<SearchService> index;
+  private final IndexWrites writes;
   private final Peers peers;
   private final Authorities authorities;
   private final UnownedNotes unowned;
@@ -116,6 +117,7 @@ public final class SearchPages implements SearchCalls, AutoCloseable {
               }
             });
     this.index = index;
+    this.writes = writes;
     this.peers = new Peers(services.metadata(), services.clients());
     this.authorities =
         new Authorities(
@@ -141,7 +143,13 @@ public final class SearchPages implements SearchCalls, AutoCloseable {
   }
 
   private boolean follow() throws IOException {
-    return services.servers().session().isPresent() && follower.run();
+    if (services.servers().session().isEmpty()) {
+      return false;
+    }
+    Set<String> lost = writes.reopen();
+    unindexed.addAll(lost);
+    follower.lost(lost);
+    return follower.run();
   }
 
   private boolean refresh(String noteId) throws IOException {

@@ -2,11 +2,20 @@
 package org.apache.zeppelin.clustering.zeppelin.release;
 
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertThrows;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
+import java.io.IOException;
 import java.util.Date;
+import java.util.Set;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.lucene.index.IndexWriter;
+import org.apache.lucene.index.IndexWriterConfig;
+import org.apache.lucene.store.FilterDirectory;
+import org.apache.lucene.store.IOContext;
+import org.apache.lucene.store.IndexOutput;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.search.LuceneSearch;
@@ -21,6 +30,43 @@ public class IndexWritesTest {
     when(paragraph.getText()).thenReturn(text);
     when(paragraph.getDateCreated()).thenReturn(new Date(0));
     return paragraph;
+  }
+
+  @Test
+  public void aFailedIndexOpensAgainAndNamesWhatItHasLost() throws Exception {
+    LuceneSearch index = new LuceneSearch(mock(ZeppelinConfiguration.class));
+    IndexWrites writes = new IndexWrites(task -> {});
+    AtomicBoolean full = new AtomicBoolean();
+    IndexWriter first = (IndexWriter) IndexWrites.WRITER.read(index);
+    first.close();
+    FilterDirectory disk =
+        new FilterDirectory(first.getDirectory()) {
+          @Override
+          public IndexOutput createOutput(String name, IOContext context) throws IOException {
+            if (full.get()) {
+              throw new IOException("No space left on device");
+            }
+            return super.createOutput(name, context);
+          }
+        };
+    IndexWrites.WRITER.write(index, new IndexWriter(disk, new IndexWriterConfig()));
+    try {
+      writes.update(index, "kept", "name", paragraph("okapi"));
+      writes.commit();
+      writes.update(index, "lost", "name", paragraph("okapi"));
+      assertEquals(Set.of(), writes.reopen());
+      full.set(true);
+      writes.commit();
+      full.set(false);
+      assertThrows(IllegalStateException.class, () -> writes.update(index, "late", "name", null));
+
+      assertEquals(Set.of("lost", "late"), writes.reopen());
+      writes.update(index, "lost", "name", paragraph("okapi"));
+      writes.commit();
+      assertEquals(2, index.query("okapi").size());
+    } finally {
+      index.close();
+    }
   }
 
   @Test
