@@ -8,8 +8,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -21,7 +19,6 @@ import java.util.stream.Stream;
 final class Storage {
 
   private static final int SYNC_SECONDS = 20;
-  private static final int HEALTH_SECONDS = 25;
   private static final int CATCH_UP_SECONDS = 60;
   private static final int NOTES_SECONDS = 180;
   private static final int LONGEST_CUT = 2_000;
@@ -32,9 +29,6 @@ final class Storage {
   private final Health health;
   private final Leader leader;
   private final Findings findings;
-
-  /** Lengths of the servers' logs at the time when their disks became full. */
-  private final Map<Integer, Long> logLengths = new ConcurrentHashMap<>();
 
   Storage(TestServers servers, Disks disks, Health health, Leader leader, Findings findings) {
     this.servers = servers;
@@ -50,7 +44,6 @@ final class Storage {
   }
 
   void fill(int server) throws IOException {
-    logLengths.put(server, servers.logLength(server));
     disks.fill(servers.raftDir(server));
     findings.say("the disk of server " + server + " is full");
   }
@@ -59,26 +52,18 @@ final class Storage {
     disks.free(servers.raftDir(server));
   }
 
-  /**
-   * Restarts the server after its disk was full, unless it recovers without. A server that needs a
-   * restart must have logged that.
-   */
+  /** A server must resume by itself after its disk was full. Restarts it otherwise. */
   void recover(int server, IntConsumer restart) {
     try {
-      if (servers.pid(server) != 0 && health.awaitMember(server, HEALTH_SECONDS)) {
+      if (servers.pid(server) != 0 && health.awaitMember(server, CATCH_UP_SECONDS)) {
         findings.count("full disks without a restart");
         servers.away().remove(server);
         return;
       }
       findings.count("full disks with a restart");
-      if (!servers.logSince(server, logLengths.get(server)).contains("check the disk")) {
-        findings.violation(
-            "a server reports a full disk", "server " + server + " is offline and logged nothing");
-      }
+      findings.violation("a full disk heals", "server " + server + " is still offline");
       servers.kill(server);
       restart.accept(server);
-    } catch (IOException e) {
-      findings.violation("a server reports a full disk", "server " + server + ": " + e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

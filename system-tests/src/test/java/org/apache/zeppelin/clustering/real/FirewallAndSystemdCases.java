@@ -108,10 +108,27 @@ public class FirewallAndSystemdCases {
     cluster.await("a new server", () -> unit("MainPID"), it -> !it.matches("0|" + crashed));
     awaitProcessAtHome();
 
+    failUntilTheExit();
+    awaitProcessAtHome();
+
     machine("systemctl", "stop", "zeppelin");
     assertEquals("success", unit("Result"));
     machine("systemctl", "start", "zeppelin");
     awaitProcessAtHome();
+  }
+
+  /**
+   * Raft stops for an empty file, and finds another name at each start. The unit mends that name.
+   */
+  private static void failUntilTheExit() throws IOException, InterruptedException {
+    Path exits = dir.resolve("n" + home + "/exits");
+    cluster.script(
+        "run",
+        String.valueOf(home),
+        "cd "
+            + DISK
+            + "/raft && sed -i s/^cluster=/wrong=/ member && truncate -s 0 raft/*/current/raft-meta.conf");
+    cluster.await("status 75", () -> Files.readAllLines(exits), all -> all.contains("75"));
   }
 
   private static void awaitProcessAtHome() throws IOException, InterruptedException {
@@ -136,6 +153,8 @@ public class FirewallAndSystemdCases {
             oneshot,
             "ExecStart=/opt/zeppelin/bin/zeppelin-daemon.sh start",
             "ExecStop=/opt/zeppelin/bin/zeppelin-daemon.sh stop",
+            "ExecStopPost=sed -i s/^wrong=/cluster=/ " + DISK + "/raft/member",
+            "ExecStopPost=/bin/sh -c 'echo $$EXIT_STATUS >>" + DISK + "/exits'",
             "StandardOutput=append:" + DISK + "/logs/service.log",
             "Environment=ZEPPELIN_HOME=/opt/zeppelin JAVA_HOME=" + System.getProperty("java.home"),
             "Environment=ZEPPELIN_CONF_DIR=" + DISK + "/conf ZEPPELIN_LOG_DIR=" + DISK + "/logs",

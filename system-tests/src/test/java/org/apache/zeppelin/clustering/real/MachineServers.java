@@ -6,6 +6,10 @@ import static org.junit.Assert.assertTrue;
 import static org.junit.Assume.assumeTrue;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.apache.zeppelin.clustering.chaos.Shell;
 import org.junit.rules.TemporaryFolder;
 
@@ -36,6 +40,11 @@ final class MachineServers extends SharedServers {
           "zeppelin.cluster.interpreter.tls="
               + System.getProperty("cluster.interpreter.tls", "prefer"));
 
+  /** With room for the reserve of own storage. Only what is written takes memory. */
+  static final String DISK_SIZE = "size=8g";
+
+  private final List<Path> disks = new ArrayList<>();
+
   private MachineServers(Launcher launcher, String... settings) {
     super(launcher, settings);
   }
@@ -43,20 +52,51 @@ final class MachineServers extends SharedServers {
   @Override
   protected void before() throws Throwable {
     assumeTrue("this user may not create machines (root may)", RealCluster.hasMachines());
-    super.before();
+    try {
+      super.before();
+    } finally {
+      if (cluster() == null) {
+        unmountDisks();
+      }
+    }
   }
 
   @Override
   String[] options(TemporaryFolder files) throws IOException {
+    for (int server = 1; this == THREE && server <= SERVERS; server++) {
+      mountDisk(server);
+    }
     return settingsAnd("--machines");
+  }
+
+  /** A file system for each machine, which a case can fill. */
+  private void mountDisk(int server) throws IOException {
+    Path disk = Files.createDirectories(dir().resolve("n" + server));
+    try {
+      Shell.run("mount", "-t", "tmpfs", "-o", DISK_SIZE + ",mode=755", "disk", disk.toString());
+      disks.add(disk);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException(e);
+    }
+  }
+
+  private void unmountDisks() throws IOException, InterruptedException {
+    while (!disks.isEmpty()) {
+      Shell.run("umount", "--lazy", disks.remove(0).toString());
+    }
   }
 
   /** Also checks that no packet for a machine can leave this host afterwards. */
   @Override
   void stop() throws IOException, InterruptedException {
-    super.stop();
-    assertEquals("off", cluster().status(SERVERS).get("state").getAsString());
-    String route = Shell.run("ip", "route", "show", "match", cluster().host(SERVERS));
-    assertTrue(route, route.contains("unreachable"));
+    try {
+      super.stop();
+      assertEquals("off", cluster().status(SERVERS).get("state").getAsString());
+      String route = Shell.run("ip", "route", "show", "match", cluster().host(SERVERS));
+      assertTrue(route, route.contains("unreachable"));
+    } finally {
+      unmountDisks();
+    }
   }
 }

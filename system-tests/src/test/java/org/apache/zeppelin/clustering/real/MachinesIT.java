@@ -12,6 +12,7 @@ import org.junit.runners.Suite.SuiteClasses;
   // First, because the shared processes must have no home yet.
   LocalFilesCases.class,
   HangingDiskCases.class,
+  FullDiskCases.class,
   // Last, because it shuts a machine down.
   FirewallAndSystemdCases.class,
 })

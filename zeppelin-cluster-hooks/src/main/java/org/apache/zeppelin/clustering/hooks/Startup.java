@@ -16,6 +16,9 @@ public final class Startup {
   private static final Logger LOGGER = LoggerFactory.getLogger(Startup.class);
   private static final int EXIT_CODE = 78;
 
+  /** EX_TEMPFAIL of sysexits.h. */
+  private static final int RESTART_CODE = 75;
+
   private Startup() {}
 
   /**
@@ -79,6 +82,18 @@ public final class Startup {
                 new IllegalStateException(
                     "The hooks of zeppelin-cluster are in this Zeppelin, but the module is"
                         + " missing: put zeppelin-cluster-<version>.jar into Zeppelin's lib"));
+  }
+
+  /** Ends the JVM with a status on which systemd and Kubernetes start it again. */
+  public static void exitForRestart(String why) {
+    try {
+      LOGGER.error("Zeppelin exits, and must be started again: {}", why);
+      System.err.println("Zeppelin exits, and must be started again: " + why);
+    } finally {
+      // Zeppelin's shutdown hooks would stop interpreter processes that other servers can take
+      // over.
+      Runtime.getRuntime().halt(RESTART_CODE);
+    }
   }
 
   /** Logs why this server must not run, and ends the JVM. */

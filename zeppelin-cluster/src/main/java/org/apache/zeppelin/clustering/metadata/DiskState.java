@@ -11,7 +11,9 @@ public final class DiskState {
     /** A write has exceeded the timeout. */
     HANGING,
     /** The server leaves its work to the others, which are a majority with working disks. */
-    WITHDRAWN
+    WITHDRAWN,
+    /** The Raft log is closed until it can be written again, as on a full disk. */
+    UNWRITABLE
   }
 
   /** The content of the disk with the Raft log. */
@@ -44,7 +46,15 @@ public final class DiskState {
   }
 
   public boolean withdrawn() {
-    return level == Level.WITHDRAWN;
+    return level == Level.WITHDRAWN || unwritable();
+  }
+
+  public boolean unwritable() {
+    return level == Level.UNWRITABLE;
+  }
+
+  public static DiskState unwritable(String directory) {
+    return new DiskState(Level.UNWRITABLE, 0, METADATA, directory);
   }
 
   /** The duration of the last write, or of the unfinished one if that is longer. */

@@ -154,7 +154,11 @@ final class ServerSession implements AutoCloseable {
   Optional<String> withdrawal() {
     return Optional.of(disk.get())
         .filter(DiskState::withdrawn)
-        .map(state -> "its disk with the " + state.content() + " hangs");
+        .map(
+            state ->
+                "its disk with the "
+                    + state.content()
+                    + (state.unwritable() ? " cannot be written" : " hangs"));
   }
 
   /**

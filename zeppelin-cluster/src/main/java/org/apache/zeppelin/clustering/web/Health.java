@@ -48,7 +48,8 @@ final class Health {
     cluster.disks.forEach((server, disk) -> statements.add(waitsForDisk(cluster, server, disk)));
     if (!cluster.majority) {
       // Everything else is out of date.
-      if (!cluster.disks.getOrDefault(cluster.answering, DiskState.WORKING).withdrawn()) {
+      if (!cluster.disks.getOrDefault(cluster.answering, DiskState.WORKING).withdrawn()
+          && !lacksOnlyDisks(cluster)) {
         statements.add(noMajority(cluster));
       }
       statements.sort(Comparator.comparing(Statement::level));
@@ -192,6 +193,9 @@ final class Health {
   }
 
   private static Statement waitsForDisk(HealthInput cluster, String server, DiskState disk) {
+    if (disk.unwritable()) {
+      return unwritable(cluster, server, disk);
+    }
     String subject = "The disk with the " + disk.content() + " of " + server;
     String check =
         "Check the disk of " + disk.directory() + " on " + server + ", and the log of the kernel.";
@@ -210,11 +214,7 @@ final class Health {
       effect = "Users of " + server + " cannot edit, run or log in. Use another server.";
     } else {
       level = Level.WARNING;
-      effect =
-          "The other servers take over its notes and interpreter processes."
-              + (writersToSpare(cluster) == 0
-                  ? " If another server with a vote fails, " + STOPS
-                  : "");
+      effect = takenOver(cluster);
     }
     return Statement.of(
         level,
@@ -222,6 +222,49 @@ final class Health {
         effect,
         check,
         "When the disk works again, " + server + " resumes by itself.");
+  }
+
+  private static Statement unwritable(HealthInput cluster, String server, DiskState disk) {
+    Level level = Level.ERROR;
+    String effect;
+    if (writersToSpare(cluster) < 0) {
+      effect = "Too few servers can write, so " + STOPS;
+    } else if (server.equals(cluster.answering)) {
+      effect = "Users of " + server + " cannot edit, run or log in. Use another server.";
+    } else {
+      level = Level.WARNING;
+      effect = takenOver(cluster);
+    }
+    return Statement.of(
+        level,
+        server + " cannot write its metadata: its disk is full or fails.",
+        effect,
+        "Free space on the disk of "
+            + disk.directory()
+            + " on "
+            + server
+            + ", but delete nothing in zeppelin.cluster.dir.",
+        "If that disk is not full, read the logs of the server and of the kernel.",
+        "When the disk works again, " + server + " resumes by itself.");
+  }
+
+  private static String takenOver(HealthInput cluster) {
+    return "The other servers take over its notes and interpreter processes."
+        + (writersToSpare(cluster) == 0 ? " If another server with a vote fails, " + STOPS : "");
+  }
+
+  /** The silent voters, except those that run and wait for their disks. */
+  private static List<String> toStart(HealthInput cluster) {
+    return names(
+        cluster,
+        server ->
+            server.votes
+                && !server.answers
+                && !cluster.disks.getOrDefault(server.name, DiskState.WORKING).unwritable());
+  }
+
+  private static boolean lacksOnlyDisks(HealthInput cluster) {
+    return spare(cluster) < 0 && toStart(cluster).isEmpty();
   }
 
   private static Statement well(HealthInput cluster) {
@@ -321,9 +364,9 @@ final class Health {
             + (silent.size() == 1 ? " does not answer." : " do not answer."),
         effect,
         "Start Zeppelin on "
-            + Words.names(silent, "or")
+            + Words.names(toStart(cluster), "or")
             + ". "
-            + (silent.size() == missing ? "" : enough(missing))
+            + (toStart(cluster).size() <= missing ? "" : enough(missing))
             + "Work then goes on by itself.",
         "If Zeppelin runs there, check the network between these servers and "
             + cluster.answering

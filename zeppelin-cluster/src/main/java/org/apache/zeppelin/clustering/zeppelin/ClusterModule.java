@@ -8,8 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.hooks.Caller;
 import org.apache.zeppelin.clustering.hooks.Cluster;
@@ -25,6 +23,9 @@ import org.apache.zeppelin.clustering.hooks.Startup;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.install.PublishedLines;
 import org.apache.zeppelin.clustering.logs.LogLimit;
+import org.apache.zeppelin.clustering.metadata.RestartNeededException;
+import org.apache.zeppelin.clustering.reconcile.Reconciler;
+import org.apache.zeppelin.clustering.reconcile.Task;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.threads.Parts;
 import org.apache.zeppelin.clustering.web.Timeline;
@@ -75,14 +76,12 @@ public final class ClusterModule implements Cluster {
   private final ZeppelinRelease zeppelin;
   private final JoinedMember joined = new JoinedMember();
   private final Gateways gateways;
-  private final ScheduledExecutorService reporter = DaemonThreads.scheduler("cluster-report");
 
   private ClusterModule(ClusterSettings settings, ZeppelinRelease zeppelin, String release) {
     this.services = parts.add(new ClusterServices(settings, release), ClusterServices::close);
     this.zeppelin = zeppelin;
     parts.onClose(() -> joined.present().ifPresent(ClusterMember::close));
     this.gateways = parts.add(new Gateways(services, zeppelin, joined), Gateways::close);
-    parts.onClose(reporter::shutdownNow);
   }
 
   /** Creates the module without starting it. */
@@ -103,8 +102,20 @@ public final class ClusterModule implements Cluster {
       LOGGER.info("Lines that repeat are not limited: Zeppelin does not use Log4j 1", e);
     }
     Monitoring.publishReadiness(services);
-    boolean first = services.start(Startup::refuse);
-    new ConfigurationCopy(services).keepLocal(first);
+    try {
+      boolean first = services.start(ClusterModule::exit);
+      new ConfigurationCopy(services).keepLocal(first);
+    } catch (RestartNeededException e) {
+      exit(e);
+    }
+  }
+
+  private static void exit(RuntimeException cause) {
+    if (cause instanceof RestartNeededException) {
+      Startup.exitForRestart(cause.getMessage());
+    } else {
+      Startup.refuse(cause);
+    }
   }
 
   /** Starts to handle calls from other servers, then opens this server's session. */
@@ -128,14 +139,25 @@ public final class ClusterModule implements Cluster {
     joined.set(member);
     gateways.start(storage);
     Monitoring.publishMetrics(services, member, gateways.storages);
-    DaemonThreads.repeat(
-        reporter, () -> services.report().publish(services.metadata()), 0, 1, TimeUnit.SECONDS);
-    DaemonThreads.repeat(
-        reporter, () -> Timeline.recordLeader(services.metadata()), 0, 1, TimeUnit.SECONDS);
+    Reconciler reconciler = services.servers().reconciler();
     List<String> problems = services.settings().problems();
-    DaemonThreads.repeat(
-        reporter, () -> publishProblems(problems, member), 0, 10, TimeUnit.SECONDS);
-    DaemonThreads.repeatUntil(reporter, this::startScheduler, 1_000);
+    begin(
+        reconciler
+            .action("install-report", () -> services.report().publish(services.metadata()))
+            .every(1_000));
+    begin(
+        reconciler
+            .action("leader-record", () -> Timeline.recordLeader(services.metadata()))
+            .every(1_000));
+    begin(
+        reconciler
+            .action("setting-problems", () -> publishProblems(problems, member))
+            .every(10_000));
+    begin(reconciler.single("scheduler-start", this::startScheduler).backOff(1_000, 1_000));
+  }
+
+  private void begin(Task task) {
+    parts.add(task, Task::close).wake();
   }
 
   /** Unlike the settings of the server, those of interpreters change while it runs. */

@@ -114,6 +114,28 @@ public class HealthTest {
   }
 
   @Test
+  public void nobodyIsToldToStartAServerWithAFullDisk() {
+    DiskState.Level full = DiskState.Level.UNWRITABLE;
+    String title = "host2 cannot write its metadata: its disk is full or fails.";
+    assertStatement(
+        onlyStatement("host2", full, true, up(1), down(2), up(3), up(4), up(5)),
+        "warning",
+        title,
+        "The other servers take over its notes and interpreter processes.");
+    assertStatement(
+        onlyStatement("host2", full, false, up(1), down(2)),
+        "error",
+        title,
+        "Too few servers can write, so nobody can save or run anything.");
+    HealthInput both =
+        new HealthInput("host1", List.of(up(1), down(2), down(3)), false, Optional.empty())
+            .withDisks(Map.of("host2", DiskState.unwritable("/data")), id -> id);
+    assertEquals(
+        "Start Zeppelin on host3. Work then goes on by itself.",
+        Health.of(both, List.of()).get(1).steps.get(0));
+  }
+
+  @Test
   public void aSlowOrHangingDiskIsNamed() {
     assertStatement(
         onlyStatement("host2", DiskState.Level.SLOW, true, up(1), up(2)),

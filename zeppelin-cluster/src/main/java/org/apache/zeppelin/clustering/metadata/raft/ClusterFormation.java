@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.metadata.raft;
 
-import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -16,14 +14,12 @@ import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.grpc.AdminProtocolServiceGrpc.AdminProtocolServiceImplBase;
 import org.apache.ratis.protocol.RaftGroupId;
-import org.apache.ratis.thirdparty.io.grpc.Server;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Fixed;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
-import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 
 /**
@@ -39,16 +35,14 @@ final class ClusterFormation implements AutoCloseable {
   private static final long FIRST_PAUSE_MILLIS = 50;
   private static final long LAST_PAUSE_MILLIS = 1_000;
   private static final long TELL_NANOS = TimeUnit.MINUTES.toNanos(1);
-  private static final long CLOSE_SECONDS = 10;
 
   private final Config settings;
-  private final RaftChannels channels;
   private final RaftGroupId group;
-  private Server listener;
+  private final StatusPort port;
 
   ClusterFormation(Config settings, RaftChannels channels) {
     this.settings = settings;
-    this.channels = channels;
+    this.port = new StatusPort(settings, channels, new NoMetadata());
     this.group = RaftOptions.groupId(settings.get(Settings.NAME));
   }
 
@@ -117,32 +111,13 @@ final class ClusterFormation implements AutoCloseable {
 
   /** Begins to answer on the Raft port, unless this object does so already. */
   void listen() {
-    if (listener == null) {
-      InetSocketAddress address =
-          new InetSocketAddress(
-              settings.get(Settings.BIND), Membership.port(settings.get(Settings.SERVER)));
-      try {
-        listener = channels.open(address).addService(new NoMetadata()).build().start();
-      } catch (IOException e) {
-        throw StartProblems.portTaken(settings, e.getCause() == null ? e : e.getCause());
-      }
-    }
+    port.open();
   }
 
   /** Frees the Raft port. */
   @Override
   public void close() {
-    if (listener != null) {
-      boolean interrupted = Thread.interrupted();
-      try {
-        listener.shutdownNow().awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
-      } catch (InterruptedException e) {
-        interrupted = true;
-      }
-      if (interrupted) {
-        Thread.currentThread().interrupt();
-      }
-    }
+    port.close();
   }
 
   /** Answers in the protocol of Ratis, which servers of all releases use for this query. */

@@ -35,9 +35,11 @@ final class DiskGuard implements ServerInterceptor {
 
   @SuppressWarnings("EnumOrdinal") // Levels are sent by their number, so new ones go at the end.
   static RoleInfoProto mark(RoleInfoProto role, DiskState disk) {
+    // Release 0.3.0 takes an unknown level for a working disk.
+    DiskState.Level level = disk.unwritable() ? DiskState.Level.WITHDRAWN : disk.level();
     UnknownFieldSet.Field value =
         UnknownFieldSet.Field.newBuilder()
-            .addVarint(disk.level().ordinal())
+            .addVarint(level.ordinal())
             .addVarint(disk.waitMillis())
             .addLengthDelimited(ByteString.copyFromUtf8(disk.content()))
             .addLengthDelimited(ByteString.copyFromUtf8(disk.directory()))

@@ -17,6 +17,7 @@ import org.apache.zeppelin.clustering.files.DurableFiles;
 import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
 import org.apache.zeppelin.clustering.metadata.MembersFile;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.metadata.RestartNeededException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -64,8 +65,7 @@ final class MembershipMonitor {
     List<PeerStatus> told = answers.stream().filter(this::counts).collect(Collectors.toList());
     StartupDecision startup = StartupDecision.of(settings.get(Settings.SERVER), former, told);
     if (startup == StartupDecision.REMOVED) {
-      throw new MetadataException(
-          removed(StartupDecision.leader(told).get()) + ". " + prepareReturn());
+      throw prepareReturn(removed(StartupDecision.leader(told).get()) + ". ");
     }
     emptied =
         startup == StartupDecision.JOIN
@@ -78,27 +78,29 @@ final class MembershipMonitor {
     return !(identity.get().isComplete() && status.identity().equals(ClusterIdentity.NEW));
   }
 
-  /** A removed server can only return as a new one. Returns what to do, for people. */
-  private String prepareReturn() {
+  /** A removed server can only return as a new one. Returns the error that says what to do. */
+  private MetadataException prepareReturn(String removal) {
     Path home = settings.get(Settings.DIR).toAbsolutePath().normalize();
     String byHand =
         "To add it again, move aside "
             + settings.get(Settings.DIR)
             + ", start the server and add it as a new one";
     if (!MembersFile.listed(settings).contains(settings.get(Settings.SERVER))) {
-      return byHand;
+      return new MetadataException(removal + byHand);
     }
     String time = Instant.now().toString().replace(":", "");
     Path aside = home.resolveSibling(home.getFileName() + ".removed-" + time);
     try {
       new DurableFiles().move(home, aside);
     } catch (IOException e) {
-      return "Its data cannot be moved (" + e + "). " + byHand;
+      return new MetadataException(removal + "Its data cannot be moved (" + e + "). " + byHand);
     }
-    return Settings.MEMBERS_FILE
-        + " lists it, so its data were moved to "
-        + aside
-        + ". At its next start, it joins as a new server";
+    return new RestartNeededException(
+        removal
+            + Settings.MEMBERS_FILE
+            + " lists it, so its data were moved to "
+            + aside
+            + ". At its next start, it joins as a new server");
   }
 
   private String removed(PeerStatus leader) {

@@ -12,8 +12,10 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.apache.ratis.client.RaftClientRpc;
@@ -32,11 +34,14 @@ import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.LeaderDuties;
 import org.apache.zeppelin.clustering.metadata.Members;
 import org.apache.zeppelin.clustering.metadata.MembersFile;
+import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataStatus;
+import org.apache.zeppelin.clustering.metadata.RestartNeededException;
 import org.apache.zeppelin.clustering.metadata.state.ApplyResult;
 import org.apache.zeppelin.clustering.security.ClusterTls;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
+import org.apache.zeppelin.clustering.threads.Parts;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -92,7 +97,15 @@ public final class MetadataServer implements AutoCloseable {
   private final CommitBroadcaster news;
   private final DiskDecision disks;
   private final DiskWatch diskWatch;
-  private Life life = Life.NEW;
+  private final RestartableRaft raft;
+  private final RaftRestarts restarts;
+
+  /** A restart blocks for seconds, and must not depend on the log. */
+  private final ScheduledExecutorService restarter = DaemonThreads.scheduler("metadata-restart");
+
+  private final CompletableFuture<String> failure = new CompletableFuture<>();
+  private final Parts parts = new Parts();
+  private volatile Life life = Life.NEW;
   private volatile LeaderRole role;
   private volatile LeaderAnswers answers;
 
@@ -109,6 +122,16 @@ public final class MetadataServer implements AutoCloseable {
     channels = new RaftChannels(settings, tls);
     node = new RaftNode(settings);
     disks = new DiskDecision(settings.get(Settings.SERVER), settings.get(Settings.DISK_TIMEOUT_MS));
+    raft =
+        new RestartableRaft(
+            settings,
+            node,
+            channels,
+            () -> disks.own().level() == DiskState.Level.OK,
+            this::isDispensable,
+            this::restartNode,
+            this::fail);
+    restarts = new RaftRestarts(raft);
     membership = new CurrentMembers(settings, node::configuration);
     admission = new CertificateAdmission(membership);
     RaftGroupId group = RaftOptions.groupId(settings.get(Settings.NAME));
@@ -127,7 +150,8 @@ public final class MetadataServer implements AutoCloseable {
             this::received,
             node::connectAgain);
     Unavailability unavailability =
-        new Unavailability(settings, membership, membershipMonitor, reachability, statusClient);
+        new Unavailability(
+            settings, membership, membershipMonitor, reachability, statusClient, restarts::isDown);
     rpc = channels.client(membership.members());
     peers = new PeerClient(settings, membership, node::submit, rpc, this::identity);
     router =
@@ -179,6 +203,22 @@ public final class MetadataServer implements AutoCloseable {
             reachability::missing,
             () -> disks.working(membership.members()).stream().findFirst().ifPresent(node::resign),
             metadata::operations);
+
+    parts.onClose(answering::shutdown);
+    parts.onClose(callbacks::shutdown);
+    parts.onClose(this::closeConnections);
+    parts.onClose(router::close);
+    parts.onClose(peers::close);
+    parts.onClose(writes::close);
+    parts.onClose(clock::shutdownNow);
+    parts.onClose(appliedState::close);
+    parts.onClose(node::close);
+    parts.onClose(raft::close);
+    parts.onClose(this::endRestarts);
+    parts.onClose(replacement::close);
+    parts.onClose(reachability::close);
+    parts.onClose(invitations::close);
+    parts.onClose(diskWatch::close);
   }
 
   /**
@@ -235,6 +275,7 @@ public final class MetadataServer implements AutoCloseable {
       throw new IllegalStateException("The metadata is " + life + " and cannot start");
     }
     life = Life.STARTED;
+    raft.awaitRoom(told);
     boolean former = node.former();
     LOG.info("Metadata starts identity={}", identity());
     List<PeerStatus> others = askOthers(former, told);
@@ -246,7 +287,20 @@ public final class MetadataServer implements AutoCloseable {
       node.identity().begin(StartupDecision.identity(join, first));
     }
     role = new LeaderRole(duties, node::leadingTerm);
+    parts.onClose(role::close);
     answers = new LeaderAnswers(answering, role, reads, appliedState);
+    startNode(join);
+    DaemonThreads.repeat(restarter, this::supervise, 1, 1, TimeUnit.SECONDS);
+    role.start();
+    reachability.start();
+    invitations.start();
+    LOG.info(
+        "Metadata started server={} members={}",
+        settings.get(Settings.SERVER),
+        membership.members());
+  }
+
+  private void startNode(boolean join) {
     node.start(
         new ReplicatedMachine(
             settings.get(Format.ACCEPTED),
@@ -263,15 +317,45 @@ public final class MetadataServer implements AutoCloseable {
             new IdentityGuard(
                 node.identity(), membership, RaftOptions.groupId(settings.get(Settings.NAME))),
             new VoteGuard(node::logIsEmpty, node::lastVote, node::flushVote),
-            new DiskGuard(disks::own)),
+            new DiskGuard(this::disk)),
         this::withdrawn);
-    role.start();
-    reachability.start();
-    invitations.start();
-    LOG.info(
-        "Metadata started server={} members={}",
-        settings.get(Settings.SERVER),
-        membership.members());
+  }
+
+  private boolean isDispensable() {
+    Membership members = membership.members();
+    return disks.working(members).size() >= members.majority();
+  }
+
+  private void supervise() {
+    if (problem().isEmpty()) {
+      restarts.run();
+    } else {
+      raft.close();
+    }
+  }
+
+  /** With the lock, so that no Raft server starts after {@link #close}. */
+  private synchronized void restartNode() {
+    if (life == Life.STARTED) {
+      startNode(false);
+    }
+  }
+
+  private void fail(String why) {
+    if (life == Life.STARTED && problem().isEmpty()) {
+      // First, because the next step needs memory and a thread.
+      failure.complete(why);
+      membershipMonitor.leave(why);
+    }
+  }
+
+  /**
+   * Calls back once, with the reason, if this server can take part again only in a new JVM. Its
+   * removal from the cluster is no failure.
+   */
+  @SuppressWarnings("FutureReturnValueIgnored") // The callback ends the JVM.
+  public void onFailure(Consumer<String> exit) {
+    failure.thenAccept(exit);
   }
 
   /** All parts of this server already have its id, so only a new start can change it. */
@@ -285,7 +369,7 @@ public final class MetadataServer implements AutoCloseable {
             .collect(Collectors.toList());
     if (!spellings.isEmpty() && !spellings.contains(self)) {
       directory(settings).respell(spellings.get(0));
-      throw new MetadataException(
+      throw new RestartNeededException(
           "The cluster has this server as "
               + spellings.get(0)
               + ", not as "
@@ -362,7 +446,9 @@ public final class MetadataServer implements AutoCloseable {
 
   /** The state of this server's slowest disk. */
   public DiskState disk() {
-    return disks.own();
+    return restarts.isDown() && problem().isEmpty()
+        ? DiskState.unwritable(node.directory().toString())
+        : disks.own();
   }
 
   /** Whether this server's disk with this {@link DiskState#content} hangs. */
@@ -427,6 +513,13 @@ public final class MetadataServer implements AutoCloseable {
     LeaderRole current = role;
     boolean leading = current != null && current.started();
     List<String> missing = reachability.missing();
+    Map<String, DiskState> troubled = disks.troubled();
+    missing.forEach(
+        server -> statusClient.unwritable(server).ifPresent(disk -> troubled.put(server, disk)));
+    DiskState own = disk();
+    if (own.unwritable()) {
+      troubled.put(settings.get(Settings.SERVER), own);
+    }
     return new MetadataStatus(
         Optional.ofNullable(node.leader()).map(membership::name),
         node.term(),
@@ -436,7 +529,7 @@ public final class MetadataServer implements AutoCloseable {
         missing.stream()
             .filter(server -> statusClient.conflict(server).isPresent())
             .collect(Collectors.toList()),
-        disks.troubled());
+        troubled);
   }
 
   /** Called on threads of Ratis, which must not block. */
@@ -469,12 +562,36 @@ public final class MetadataServer implements AutoCloseable {
 
     @Override
     public void agreed(Format format) {
-      node.markFormat(format);
+      try {
+        node.markFormat(format);
+      } catch (MetadataException e) {
+        // The entry is not at fault. Ratis closes its server, and the next one applies it again.
+        throw new IllegalStateException(e);
+      }
+    }
+
+    @Override
+    public void notWritten(Throwable cause) {
+      restarts.failed(cause);
     }
 
     @Override
     public void stopped(MetadataException reason) {
-      membershipMonitor.leave(reason.getMessage());
+      fail(reason.getMessage());
+    }
+  }
+
+  private void endRestarts() {
+    // An interrupt would close the file that a check writes.
+    restarter.shutdown();
+    DaemonThreads.await(restarter);
+  }
+
+  private void closeConnections() {
+    try {
+      rpc.close();
+    } catch (IOException e) {
+      LOG.debug("Connections to other servers not closed", e);
     }
   }
 
@@ -486,30 +603,7 @@ public final class MetadataServer implements AutoCloseable {
       }
       life = Life.CLOSED;
     }
-    if (role != null) {
-      role.close();
-    }
-    diskWatch.close();
-    invitations.close();
-    reachability.close();
-    replacement.close();
-    try {
-      node.close();
-    } catch (RuntimeException e) {
-      LOG.warn("Raft server not closed server={}", settings.get(Settings.SERVER), e);
-    }
-    appliedState.close();
-    clock.shutdownNow();
-    writes.close();
-    peers.close();
-    router.close();
-    try {
-      rpc.close();
-    } catch (IOException e) {
-      LOG.debug("Connections to other servers not closed", e);
-    }
-    callbacks.shutdown();
-    answering.shutdown();
+    parts.close();
     LOG.info("Metadata closed server={}", settings.get(Settings.SERVER));
   }
 }

@@ -19,6 +19,7 @@ import org.apache.ratis.protocol.GroupInfoReply;
 import org.apache.ratis.protocol.GroupInfoRequest;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
+import org.apache.zeppelin.clustering.metadata.DiskState;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.probe.ConnectProbe;
 import org.apache.zeppelin.clustering.probe.Probe;
@@ -44,6 +45,7 @@ final class PeerStatusClient {
   private final Map<String, String> errors = new ConcurrentHashMap<>();
   private final OwnIdentity own;
   private final Map<String, String> foreign = new ConcurrentHashMap<>();
+  private final Map<String, DiskState> unwritable = new ConcurrentHashMap<>();
 
   /**
    * @param rpc used by this object only, because a failed query closes its connection
@@ -60,6 +62,7 @@ final class PeerStatusClient {
    */
   PeerStatus ask(String server) throws IOException {
     String conflict = null;
+    DiskState disk = null;
     try {
       PeerStatus status = send(server);
       if (own.accepts(status.identity())
@@ -68,7 +71,15 @@ final class PeerStatusClient {
       }
       conflict = conflict(status);
       throw new IOException(conflict);
+    } catch (IOException e) {
+      disk = UnwritableNotice.in(e).orElse(null);
+      throw e;
     } finally {
+      if (disk == null) {
+        unwritable.remove(server);
+      } else {
+        unwritable.put(server, disk);
+      }
       if (conflict == null) {
         foreign.remove(server);
       } else if (foreign.put(server, conflict) == null) {
@@ -109,6 +120,11 @@ final class PeerStatusClient {
   /** Says what to do if the last answer of the server was of another cluster. */
   Optional<String> conflict(String server) {
     return Optional.ofNullable(foreign.get(server));
+  }
+
+  /** Present if the last answer of the server was an {@link UnwritableNotice}. */
+  Optional<DiskState> unwritable(String server) {
+    return Optional.ofNullable(unwritable.get(server));
   }
 
   private PeerStatus send(String server) throws IOException {

@@ -27,6 +27,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.StateMachine;
+import org.apache.ratis.util.Daemon;
 import org.apache.ratis.util.LifeCycle;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Settings;
@@ -46,18 +47,36 @@ final class RaftNode {
   private static final long CLOSE_MILLIS = 10_000;
   private static final long PAUSE_MILLIS = 10;
 
+  /** Checks in a row with entries that wait for a working disk. */
+  private static final int STALLED_CHECKS = 15;
+
   private final Config settings;
   private final RaftGroupId group;
   private final StorageDirectory home;
   private final StartProblems problems;
   private final OwnIdentity identity;
   private final Appenders appenders = new Appenders();
+  private final ThreadGroup threads;
   private volatile RaftServer server;
   private volatile DivisionInfo info;
   private volatile Supplier<RaftConfiguration> configuration;
   private volatile RaftLog log;
+  private volatile Throwable threadFailure;
+  private long lastStored;
+  private int stalledChecks;
 
   RaftNode(Config settings) {
+    threads =
+        new ThreadGroup("metadata-raft") {
+          @Override
+          public void uncaughtException(Thread thread, Throwable failure) {
+            // Pools replace their threads. Nothing replaces those for elections and commits.
+            if (thread instanceof Daemon && failure instanceof Error) {
+              threadFailure = failure;
+            }
+            super.uncaughtException(thread, failure);
+          }
+        };
     this.settings = settings;
     group = RaftOptions.groupId(settings.get(Settings.NAME));
     home = new StorageDirectory(settings, group, new DurableFiles());
@@ -98,7 +117,13 @@ final class RaftNode {
     }
     RaftProperties properties = RaftOptions.properties(settings, home.raftDir().toFile());
     AppendersRpc.use(properties, connections, appenders, identity, withdrawn);
+    threadFailure = null;
+    stalledChecks = 0;
     try {
+      home.files().repair();
+      if (home.isFormatted()) {
+        home.files().flushVote();
+      }
       server =
           RaftServer.newBuilder()
               .setServerId(RaftOptions.peerId(settings.get(Settings.SERVER)))
@@ -107,13 +132,15 @@ final class RaftNode {
               .setProperties(properties)
               .setParameters(connections)
               .setStateMachine(machine)
+              .setThreadGroup(threads)
               .build();
       server.start();
       RaftServer.Division division = server.getDivision(group);
       ListenerTimer.end(division);
-      info = division.getInfo();
       configuration = division::getRaftConf;
       log = division.getRaftLog();
+      info = division.getInfo();
+      flushVote();
       home.markUsed();
     } catch (IOException | RuntimeException e) {
       try {
@@ -123,6 +150,36 @@ final class RaftNode {
       }
       throw problems.explain(e);
     }
+  }
+
+  /**
+   * Finds the failures that Ratis does not report. One thread calls this every second.
+   *
+   * @param diskAnswers false while a slow disk explains a log that stands still
+   */
+  void check(boolean diskAnswers) throws IOException {
+    if (!info.isAlive() || threadFailure != null) {
+      throw new IllegalStateException("The Raft server has ended", threadFailure);
+    }
+    flushVote();
+    home.files().checkMembers();
+    // An Error ends the thread that writes the log, without any message.
+    long flushed = stored();
+    boolean stalled = diskAnswers && flushed == lastStored && flushed < log.getNextIndex() - 1;
+    lastStored = flushed;
+    stalledChecks = stalled ? stalledChecks + 1 : 0;
+    if (stalledChecks >= STALLED_CHECKS) {
+      throw new IllegalStateException("The Raft server does not write its log");
+    }
+  }
+
+  RaftFiles files() {
+    return home.files();
+  }
+
+  private boolean hasEnded() {
+    DivisionInfo current = info;
+    return current != null && !current.isAlive();
   }
 
   /** From this call on, only a release that understands the format can start with this storage. */
@@ -216,7 +273,7 @@ final class RaftNode {
    */
   void connectAgain(String back) {
     RaftServer current = server;
-    if (current != null) {
+    if (current != null && !hasEnded()) {
       current
           .getServerRpc()
           .handleException(RaftOptions.peerId(back), new IOException(back + " was away"), true);
@@ -225,6 +282,9 @@ final class RaftNode {
 
   /** True before the start, and until this server has a log entry or a snapshot. */
   boolean logIsEmpty() {
+    if (hasEnded()) {
+      return !home.hasLog();
+    }
     RaftLog current = log;
     return current == null || current.getLastEntryTermIndex() == null && applied() < 0;
   }
@@ -242,13 +302,26 @@ final class RaftNode {
   /**
    * Writes the term and the vote of this server to disk (fsync). Ratis 3.3.0 replaces the file with
    * them, but does not flush the new name: after a power loss, the former file is there again.
+   * Ratis also goes on in a term that it could not write.
    */
   void flushVote() {
     try {
-      home.flushVote();
+      RaftServer.Division division = server.getDivision(group);
+      if (!flushTerm(division)) {
+        // Ratis holds this lock from the change of the term until it has written the file.
+        synchronized (division) {
+          if (!flushTerm(division)) {
+            throw new IOException("The term was not written to " + home.logDir());
+          }
+        }
+      }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  private boolean flushTerm(RaftServer.Division division) throws IOException {
+    return division.getInfo().getCurrentTerm() <= home.files().flushVote();
   }
 
   /** The last log index that this server has flushed to disk; negative if there is none. */

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.metadata.raft;
 
-import com.google.common.base.Throwables;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Collection;
@@ -32,6 +31,7 @@ import org.apache.zeppelin.clustering.metadata.state.ApplyResult;
 import org.apache.zeppelin.clustering.metadata.state.Codec;
 import org.apache.zeppelin.clustering.metadata.state.MetadataState;
 import org.apache.zeppelin.clustering.metadata.state.RequestGroup;
+import org.apache.zeppelin.clustering.metadata.state.StateChange;
 import org.apache.zeppelin.clustering.metadata.state.StateDiff;
 import org.apache.zeppelin.clustering.metadata.wire.LogRecord;
 import org.apache.zeppelin.clustering.metadata.wire.Request;
@@ -72,7 +72,10 @@ final class ReplicatedMachine extends BaseStateMachine {
      */
     void agreed(Format format);
 
-    /** This server cannot take part until it is restarted. */
+    /** Ratis could not write to the disk. A new Raft server in this JVM can continue. */
+    void notWritten(Throwable cause);
+
+    /** This server cannot take part until its JVM is restarted. */
     void stopped(MetadataException reason);
   }
 
@@ -92,6 +95,12 @@ final class ReplicatedMachine extends BaseStateMachine {
    * the Raft server is closed earlier, the applying thread never ends.
    */
   private volatile MetadataException failure;
+
+  /**
+   * The state of this machine while it repeats entries that an earlier one in this JVM has
+   * published; otherwise null. Readers never go back, and listeners get no change twice.
+   */
+  private volatile MetadataState repeated;
 
   /**
    * @param understood the highest format of the log that this server understands
@@ -126,7 +135,22 @@ final class ReplicatedMachine extends BaseStateMachine {
 
   private void open(RaftStorage storage) throws IOException {
     snapshots.open(storage);
+    repeated = MetadataState.empty();
     load();
+  }
+
+  private MetadataState state() {
+    MetadataState behind = repeated;
+    return behind == null ? appliedState.state() : behind;
+  }
+
+  private void advance(MetadataState next, List<StateChange> changes) {
+    if (repeated != null && next.index() <= appliedState.state().index()) {
+      repeated = next;
+    } else {
+      appliedState.publish(next, changes);
+      repeated = null;
+    }
   }
 
   @Override
@@ -162,7 +186,7 @@ final class ReplicatedMachine extends BaseStateMachine {
     MetadataState state = snapshots.read(newest);
     notices.agreed(state.format());
     setLastAppliedTermIndex(newest.getTermIndex());
-    appliedState.publish(state, StateDiff.between(appliedState.state(), state));
+    advance(state, StateDiff.between(appliedState.state(), state));
     LOG.info("Metadata restored snapshot={}", newest.getFile().getPath());
   }
 
@@ -173,7 +197,7 @@ final class ReplicatedMachine extends BaseStateMachine {
 
   @Override
   public long takeSnapshot() {
-    return snapshots.take(appliedState.state(), getLastAppliedTermIndex());
+    return snapshots.take(state(), getLastAppliedTermIndex());
   }
 
   @Override
@@ -197,9 +221,9 @@ final class ReplicatedMachine extends BaseStateMachine {
   public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
     LogEntryProto entry = transaction.getLogEntry();
     try {
-      ApplyResult applied = entries.apply(appliedState.state(), entry);
+      ApplyResult applied = entries.apply(state(), entry);
       updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
-      appliedState.publish(applied.state(), applied.changes());
+      advance(applied.state(), applied.changes());
       notices.applied(applied);
       byte[] results = Codec.encode(new Results(applied.results()));
       return CompletableFuture.completedFuture(
@@ -216,8 +240,7 @@ final class ReplicatedMachine extends BaseStateMachine {
   /** An error, for example OutOfMemoryError, ends the thread of Ratis that called. */
   private static MetadataException restart(Error reason) {
     return new MetadataException(
-        "This server cannot apply the metadata log, for example because its memory is full:"
-            + " restart this server",
+        "This server cannot apply the metadata log, for example because its memory is full",
         reason);
   }
 
@@ -244,7 +267,7 @@ final class ReplicatedMachine extends BaseStateMachine {
   public void notifyTermIndexUpdated(long term, long index) {
     // An entry of Ratis itself. A reader can wait for its index, too.
     updateLastAppliedTermIndex(term, index);
-    appliedState.publish(appliedState.state().at(index), List.of());
+    advance(state().at(index), List.of());
     notices.applied();
   }
 
@@ -272,12 +295,7 @@ final class ReplicatedMachine extends BaseStateMachine {
   @Override
   public void notifyLogFailed(Throwable cause, LogEntryProto failedEntry) {
     LOG.debug("Log entry not written entry={}", failedEntry, cause);
-    notices.stopped(
-        new MetadataException(
-            "The metadata log cannot be written ("
-                + Throwables.getRootCause(cause).getMessage()
-                + "): check the disk, then restart this server",
-            cause));
+    notices.notWritten(cause);
   }
 
   @Override

@@ -53,18 +53,14 @@ final class StorageDirectory {
   private final List<String> identity;
   private final int understood;
   private final DurableFiles disk;
+  private final RaftFiles raftFiles;
   private Format format = Format.FIRST;
-
-  /**
-   * A content of Ratis's file {@code raft-meta} that is on disk. No content occurs twice, because
-   * the term never decreases, and a server votes once in a term.
-   */
-  private volatile String flushedVote = "";
 
   StorageDirectory(Config settings, RaftGroupId groupId, DurableFiles disk) {
     this.disk = disk;
     home = settings.get(Settings.DIR).toAbsolutePath().normalize();
     group = raftDir().resolve(groupId.getUuid().toString());
+    raftFiles = new RaftFiles(logDir(), disk);
     identity =
         List.of(
             "cluster=" + settings.get(Settings.NAME), "server=" + settings.get(Settings.SERVER));
@@ -150,16 +146,8 @@ final class StorageDirectory {
     return names != null && names.length > 0;
   }
 
-  /**
-   * Writes the name of Ratis's file {@code raft-meta} to disk (fsync), unless the file has not
-   * changed since the last call.
-   */
-  void flushVote() throws IOException {
-    String vote = Files.readString(logDir().resolve("raft-meta"));
-    if (!vote.equals(flushedVote)) {
-      disk.flushNames(logDir());
-      flushedVote = vote;
-    }
+  RaftFiles files() {
+    return raftFiles;
   }
 
   /**
@@ -176,7 +164,7 @@ final class StorageDirectory {
       boolean formatted = isFormatted();
       if (Files.exists(home.resolve(MARKER))) {
         if (!checkIdentity()) {
-          writeMarker();
+          writeMarker(format);
         }
         if (!formatted) {
           throw new MetadataException(
@@ -248,7 +236,7 @@ final class StorageDirectory {
       } catch (IOException e) {
         throw new MetadataException("Cannot write " + raftDir() + " to disk: " + e, e);
       }
-      writeMarker();
+      writeMarker(format);
     }
   }
 
@@ -257,18 +245,18 @@ final class StorageDirectory {
    */
   synchronized void markFormat(Format agreed) {
     if (agreed.number() > format.number()) {
+      writeMarker(agreed);
       format = agreed;
-      writeMarker();
     }
   }
 
-  private void writeMarker() {
+  private void writeMarker(Format marked) {
     Path marker = home.resolve(MARKER);
     try {
       Path unfinished = home.resolve(MARKER + ".unfinished");
       String text = String.join("\n", identity) + "\n";
-      if (format.number() > Format.FIRST.number()) {
-        text += FORMAT + format + "\n";
+      if (marked.number() > Format.FIRST.number()) {
+        text += FORMAT + marked + "\n";
       }
       disk.write(unfinished, text.getBytes(StandardCharsets.UTF_8));
       PrivateFiles.make(unfinished);

@@ -2,6 +2,8 @@
 package org.apache.zeppelin.clustering.metadata.raft;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Settings;
@@ -16,18 +18,28 @@ final class Unavailability {
   private final MembershipMonitor monitor;
   private final Reachability reachability;
   private final PeerStatusClient statusClient;
+  private final BooleanSupplier down;
 
   Unavailability(
       Config settings,
       CurrentMembers membership,
       MembershipMonitor monitor,
       Reachability reachability,
-      PeerStatusClient statusClient) {
+      PeerStatusClient statusClient,
+      BooleanSupplier down) {
+    this.down = down;
     this.settings = settings;
     this.membership = membership;
     this.monitor = monitor;
     this.reachability = reachability;
     this.statusClient = statusClient;
+  }
+
+  private Optional<String> cause(String server) {
+    return statusClient
+        .unwritable(server)
+        .map(disk -> "The disk of " + server + " is full or fails")
+        .or(() -> statusClient.conflict(server));
   }
 
   /** True if this server is no longer a member, so that a retry does not help. */
@@ -49,6 +61,8 @@ final class Unavailability {
     String message;
     if (monitor.gone().isPresent()) {
       message = monitor.gone().get();
+    } else if (down.getAsBoolean()) {
+      message = "this server cannot write its metadata: its disk is full or fails";
     } else if (!silent.isEmpty() && there < members.majority()) {
       message =
           silent.size() == 1
@@ -56,7 +70,7 @@ final class Unavailability {
               : "no majority: servers " + String.join(", ", silent) + " do not answer";
       message +=
           silent.stream()
-              .flatMap(server -> statusClient.conflict(server).stream())
+              .flatMap(server -> cause(server).stream())
               .findFirst()
               .map(reason -> ". " + reason)
               .orElse("");

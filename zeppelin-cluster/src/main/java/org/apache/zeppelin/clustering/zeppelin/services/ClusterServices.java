@@ -31,6 +31,7 @@ import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Members;
 import org.apache.zeppelin.clustering.metadata.MembersFile;
 import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.RestartNeededException;
 import org.apache.zeppelin.clustering.metadata.raft.MetadataServer;
 import org.apache.zeppelin.clustering.metadata.raft.RaftMetadata;
 import org.apache.zeppelin.clustering.metadata.retry.RetryQueue;
@@ -103,11 +104,7 @@ public final class ClusterServices {
   private final Probe connect = new ConnectProbe(PROBE_TIMEOUT_MILLIS);
   private final InstallReport report;
 
-  /** Two threads, because a change of the members can take half a minute. */
-  private final ScheduledExecutorService membersTimer =
-      DaemonThreads.scheduler("cluster-members-file");
-
-  private final ScheduledExecutorService drainTimer = DaemonThreads.scheduler("cluster-drain-file");
+  /** Not a task of the reconciler: health needs the probes while the JVM lacks threads. */
   private final ScheduledExecutorService probeTimer = DaemonThreads.scheduler("cluster-probe");
 
   /** Runs the requests of users; until Jetty starts, nothing can wait for it. */
@@ -200,8 +197,8 @@ public final class ClusterServices {
                 tunnels),
             RpcServer::close);
     parts.onClose(metadataServer::stepDown);
-    List.of(probeTimer, drainTimer, membersTimer)
-        .forEach(timer -> parts.onClose(timer::shutdownNow));
+    parts.onClose(probeTimer::shutdownNow);
+    parts.onClose(servers.reconciler()::close);
   }
 
   private static void addCertificate(ClusterTls tls, ServerDetails details) {
@@ -280,6 +277,7 @@ public final class ClusterServices {
     if (first) {
       StorageChoice.begin(config);
     }
+    metadataServer.onFailure(why -> refuse.accept(new RestartNeededException(why)));
     metadataServer.start(directory.addTo(leader));
     StorageChoice.record(config);
     metadata.watch(new LostServers(clients, this::lost));
@@ -327,7 +325,7 @@ public final class ClusterServices {
             servers,
             () -> joined && metadataServer.problem().isEmpty(),
             members()::lead);
-    DaemonThreads.repeat(drainTimer, drain, 0, DRAIN_FILE_MILLIS, TimeUnit.MILLISECONDS);
+    servers.reconciler().action("drain-file", drain::run).every(DRAIN_FILE_MILLIS).wake();
   }
 
   private void followMembersFile(MembersFile file, Consumer<RuntimeException> refuse) {
@@ -338,8 +336,8 @@ public final class ClusterServices {
             members(),
             memberControl(),
             metadataServer::problem,
-            why -> refuse.accept(new StartRefusedException(why)));
-    DaemonThreads.repeat(membersTimer, listed, 0, 1, TimeUnit.SECONDS);
+            why -> refuse.accept(new RestartNeededException(why)));
+    servers.reconciler().action("members-file", listed::run).every(1_000).wake();
   }
 
   private void checkDirectory(Consumer<RuntimeException> refuse) {

@@ -13,6 +13,8 @@ import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.ExecutionException;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.RaftStorage;
@@ -94,6 +96,9 @@ public class FormatTest extends StorageServers {
     commit(newer, put("note/after", "x"));
     Await.until("the older server has stopped", () -> stopping.problem().isPresent());
     assertTrue(stopping.problem().get(), stopping.problem().get().contains(INSTALL));
+    List<String> exits = new ArrayList<>();
+    stopping.onFailure(exits::add);
+    assertEquals(List.of(stopping.problem().get()), exits);
     assertTrue(older.local().get("note/before").isPresent());
     assertFalse(older.local().get("note/after").isPresent());
     assertEquals(1, older.local().format().number());

@@ -3,29 +3,39 @@ package org.apache.zeppelin.clustering.metadata.raft;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.apache.zeppelin.clustering.metadata.Commands.put;
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
+import static org.junit.Assume.assumeTrue;
 
+import com.google.common.collect.Ordering;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.Await;
+import org.apache.zeppelin.clustering.metadata.DiskState;
+import org.apache.zeppelin.clustering.metadata.MetadataListener;
+import org.apache.zeppelin.clustering.metadata.MetadataStatus;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
+import org.junit.After;
 import org.junit.Test;
 import org.junit.experimental.categories.Category;
 
-/**
- * Checks that a server leaves the cluster if it cannot write its log. After the first error, Ratis
- * does not write the log again until a restart. If the server stayed, it would request another
- * leader again and again, because none could send it entries.
- */
+/** Fills real file systems under Raft servers, which must resume in the same JVM. Needs root. */
 @Category(Slow.class)
 public class FullDiskTest extends RaftServers {
 
-  private static final int ENTRIES = 500;
+  private final List<Path> mounted = new ArrayList<>();
+  private final List<String> acknowledged = new ArrayList<>();
+  private TestCluster cluster;
+  private int writes;
 
   /** Long enough that a few entries fill a log file. */
   private static final String FAT = "x".repeat(8 * 1024);
@@ -39,53 +49,194 @@ public class FullDiskTest extends RaftServers {
     }
   }
 
-  /**
-   * Prevents the creation of further log files: links with their names point to a folder that does
-   * not exist. Returns the links.
-   */
-  private static List<Path> fill(Path home) throws Exception {
-    Await.until("the server has a log", () -> !StorageFiles.logs(home).isEmpty());
-    Path current = StorageFiles.logs(home).get(0).getParent();
-    List<Path> obstacles = new ArrayList<>();
-    for (int index = 1; index < ENTRIES; index++) {
-      Path file = current.resolve("log_inprogress_" + index);
-      if (!Files.exists(file)) {
-        obstacles.add(Files.createSymbolicLink(file, home.resolve("nowhere/file")));
-      }
-    }
-    return obstacles;
+  private static boolean run(String... command) throws Exception {
+    return new ProcessBuilder(command).start().waitFor() == 0;
   }
 
-  private void assertLeaves(boolean leader) throws Exception {
-    TestCluster cluster = cluster(3, b -> b.with(Settings.MESSAGE_MAX_BYTES, 64 * 1024));
+  private void start(int servers) throws Exception {
+    cluster =
+        cluster(
+            servers,
+            b ->
+                b.with(Settings.MESSAGE_MAX_BYTES, 64 * 1024)
+                    .with(Settings.REQUEST_TIMEOUT_MS, 3_000)
+                    .with(RestartableRaft.LEAST_FREE_BYTES, 0));
+    for (String id : cluster.ids()) {
+      Path home = Files.createDirectories(cluster.home(id));
+      assumeTrue(
+          "Only root can mount",
+          run("mount", "-t", "tmpfs", "-o", "size=16m", "disk", home.toString()));
+      mounted.add(home);
+    }
     cluster.startAll();
-    RaftMetadata full = leader ? cluster.leader() : cluster.follower();
-    RaftMetadata other = leader ? cluster.follower() : cluster.leader();
-    List<Path> obstacles = fill(cluster.home(full.serverId()));
-    Await.until(
-        "the server has left",
-        () -> {
-          commit(other, "note/a");
-          return cluster.server(full.serverId()).problem().isPresent();
-        });
-    String why = cluster.server(full.serverId()).problem().get();
-    assertTrue(why, why.contains("check the disk, then restart this server"));
-    Await.until("the other servers accept writes", () -> commit(other, "note/after"));
+  }
 
-    cluster.stop(full.serverId());
-    for (Path obstacle : obstacles) {
-      Files.delete(obstacle);
+  @After
+  public void unmount() throws Exception {
+    stopClusters();
+    for (Path home : mounted) {
+      run("umount", "--lazy", home.toString());
     }
-    assertTrue(cluster.start(full.serverId()).get("note/after").get().isPresent());
+  }
+
+  private void fill(String id) {
+    assertThrows(
+        IOException.class,
+        () -> Files.write(cluster.home(id).resolve("filling"), new byte[17 << 20]));
+  }
+
+  private void free(String id) throws IOException {
+    Files.delete(cluster.home(id).resolve("filling"));
+  }
+
+  private boolean write(String id) throws Exception {
+    String key = "note/" + writes++;
+    return commit(cluster.get(id), key) && acknowledged.add(key);
+  }
+
+  private boolean isDown(String id) {
+    return cluster.server(id).disk().withdrawn() || cluster.server(id).problem().isPresent();
+  }
+
+  private void writeUntilDown(String writer, String full) throws Exception {
+    Await.until(
+        "the log fails",
+        () -> {
+          write(writer);
+          return isDown(full);
+        });
+  }
+
+  private void assertResumes(String id) throws Exception {
+    assertEquals(Optional.empty(), cluster.server(id).problem());
+    Await.until("the server resumes", () -> !isDown(id) && write(id));
+    Await.until(
+        "the server has all writes",
+        () -> acknowledged.stream().allMatch(key -> cluster.get(id).local().version(key) > 0));
+  }
+
+  private void awaitNotice(String asker, String full) throws Exception {
+    Await.until(
+        "another server has the cause",
+        () -> {
+          MetadataStatus status = cluster.get(asker).status();
+          return status.missing().contains(full)
+              && status.disks().getOrDefault(full, DiskState.WORKING).withdrawn();
+        });
+  }
+
+  private Path file(String id, String name) throws Exception {
+    return StorageFiles.files(cluster.home(id), name::equals).get(0);
   }
 
   @Test
-  public void aFollowerThatCannotWriteItsLogLeaves() throws Exception {
-    assertLeaves(false);
+  public void aFollowerAndThenTheLeaderResumeAndRepeatNoChange() throws Exception {
+    start(3);
+    for (boolean leads : List.of(false, true)) {
+      String full = (leads ? cluster.leader() : cluster.follower()).serverId();
+      String other = (leads ? cluster.follower() : cluster.leader()).serverId();
+      List<Long> seen = new CopyOnWriteArrayList<>();
+      cluster
+          .get(full)
+          .watch(
+              new MetadataListener() {
+                @Override
+                public void completed(long index) {
+                  seen.add(index);
+                }
+              });
+      fill(full);
+      writeUntilDown(other, full);
+      Await.until("the others accept writes", () -> write(other));
+      awaitNotice(other, full);
+      free(full);
+      assertResumes(full);
+      long last = cluster.get(full).local().index();
+      Await.until("the listener has all changes", () -> seen.contains(last));
+      assertTrue(seen.toString(), Ordering.natural().isStrictlyOrdered(seen));
+    }
   }
 
   @Test
-  public void aLeaderThatCannotWriteItsLogLeaves() throws Exception {
-    assertLeaves(true);
+  public void theOnlyServerResumes() throws Exception {
+    start(1);
+    String id = cluster.ids().get(0);
+    fill(id);
+    writeUntilDown(id, id);
+    free(id);
+    assertResumes(id);
+  }
+
+  @Test
+  public void anElectionOnAFullDiskLosesNoVote() throws Exception {
+    start(3);
+    String leader = cluster.leader().serverId();
+    String full = cluster.follower().serverId();
+    assertTrue(write(leader));
+    Path vote = file(full, "raft-meta");
+    String before = Files.readString(vote);
+    fill(full);
+    cluster.stop(leader);
+    Await.until("Ratis empties its file", () -> Files.size(vote) == 0);
+    cluster.stopAll();
+    free(full);
+    // Alone, it cannot reach another term.
+    cluster.start(full);
+    assertEquals(before, Files.readString(vote));
+    cluster.start(leader);
+    assertResumes(full);
+  }
+
+  @Test
+  public void votersThatCouldNotVoteElectALeaderAfterwards() throws Exception {
+    start(3);
+    String leader = cluster.leader().serverId();
+    List<String> others = new ArrayList<>(cluster.ids());
+    others.remove(leader);
+    assertTrue(write(leader));
+    others.forEach(this::fill);
+    cluster.stop(leader);
+    Await.until("a candidate fails", () -> others.stream().anyMatch(this::isDown));
+    for (String id : others) {
+      free(id);
+    }
+    for (String id : others) {
+      assertResumes(id);
+    }
+  }
+
+  @Test
+  public void aStartWaitsForRoom() throws Exception {
+    start(2);
+    String full = cluster.ids().get(0);
+    cluster.stop(full);
+    fill(full);
+    cluster.launch(full);
+    awaitNotice(cluster.ids().get(1), full);
+    free(full);
+    cluster.awaitAll();
+    assertResumes(full);
+  }
+
+  @Test
+  public void emptiedMembersAreWrittenAgain() throws Exception {
+    start(2);
+    String id = cluster.follower().serverId();
+    Path members = Files.write(file(id, "raft-meta.conf"), new byte[0]);
+    Await.until("the file has members", () -> members.toFile().length() > 0);
+    assertResumes(id);
+  }
+
+  @Test
+  public void aServerWhoseLogThreadHasEndedResumes() throws Exception {
+    start(1);
+    String id = cluster.ids().get(0);
+    Thread.getAllStackTraces().keySet().stream()
+        .filter(it -> it.getName().matches(RaftOptions.peerId(id) + "@.*LogWorker"))
+        .findFirst()
+        .orElseThrow()
+        .interrupt();
+    Await.until("writes fail", () -> !write(id));
+    assertResumes(id);
   }
 }

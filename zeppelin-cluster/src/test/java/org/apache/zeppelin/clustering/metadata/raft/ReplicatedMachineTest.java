@@ -143,6 +143,6 @@ public class ReplicatedMachineTest {
     assertSame(
         full,
         assertThrows(UncheckedIOException.class, () -> machine(1).notifyLeaderChanged(null, null)));
-    verify(notices).stopped(any());
+    verify(notices).notWritten(full);
   }
 }

@@ -114,6 +114,9 @@ public final class SimulatedMetadata implements Metadata {
     public void agreed(Format format) {}
 
     @Override
+    public void notWritten(Throwable cause) {}
+
+    @Override
     public void stopped(MetadataException reason) {}
   }
 

@@ -47,19 +47,19 @@ public class StorageDirectoryTest {
   /** Between an election and the first heartbeat, an fsync can take longer than the timeout. */
   @Test
   public void onlyAChangedVoteIsFlushed() throws IOException {
-    storage.flushVote();
-    storage.flushVote();
+    storage.files().flushVote();
+    storage.files().flushVote();
     verify(disk, times(1)).flushNames(storage.logDir());
     vote(2);
-    storage.flushVote();
+    storage.files().flushVote();
     verify(disk, times(2)).flushNames(storage.logDir());
   }
 
   @Test
   public void aVoteThatWasNotFlushedIsFlushedAgain() throws IOException {
     doThrow(new IOException("Input/output error")).doNothing().when(disk).flushNames(any());
-    assertThrows(IOException.class, storage::flushVote);
-    storage.flushVote();
+    assertThrows(IOException.class, storage.files()::flushVote);
+    storage.files().flushVote();
     verify(disk, times(2)).flushNames(storage.logDir());
   }
 
