@@ -14,6 +14,7 @@ import org.junit.runners.Suite.SuiteClasses;
   BadLuckCases.class,
   JobCases.class,
   PipelineCases.class,
+  MistakesCases.class,
   CancelledJobsCases.class,
   ReturningNoteCases.class,
   LiveOutputCases.class,

@@ -94,6 +94,9 @@ public interface ClusterRuns {
   /** True if the copy of the paragraph for its user has a job, and so a status of its own. */
   boolean keepsUserStatus(Paragraph shared);
 
+  /** True if the request of the calling thread starts a paragraph. */
+  boolean handlesStart();
+
   /**
    * Replaces forms in a job's code by the angular variables of its start, and removes their names.
    */

@@ -420,6 +420,11 @@ public final class Hooks {
             .method("setStatusToUserParagraph")
             .advice("NotebookHooks$UserStatus"));
     hooks.add(
+        Hook.forPurpose("keep the result of a quick job in personalised mode")
+            .in("notebook.Note")
+            .method("clearPersonalizedParagraphOutput", STRING, STRING)
+            .advice("NotebookHooks$ClearCopy"));
+    hooks.add(
         Hook.forPurpose("know what ran and waited in a note whose owner was lost")
             .in("notebook.Note")
             .method("postProcessParagraphs", new String[0])

@@ -199,6 +199,28 @@ final class NotebookHooks {
     }
   }
 
+  /** Zeppelin clears a user's copy after its start. A quick job has its result by then. */
+  static final class ClearCopy {
+    @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
+    static boolean enter() {
+      Cluster cluster = ClusterHooks.cluster();
+      return cluster != null && cluster.runs().handlesStart();
+    }
+
+    @Advice.OnMethodExit
+    static void exit(
+        @Advice.Enter boolean skipped,
+        @Advice.This Note note,
+        @Advice.Argument(0) String paragraphId,
+        @Advice.Argument(1) String user,
+        @Advice.Return(readOnly = false) Paragraph copy) {
+      Paragraph shared = skipped ? note.getParagraph(paragraphId) : null;
+      if (shared != null) {
+        copy = shared.getUserParagraph(user);
+      }
+    }
+  }
+
   static final class Abort {
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static boolean enter(@Advice.This Paragraph paragraph) {

@@ -224,6 +224,11 @@ final class ParagraphRuns implements ClusterRuns {
   }
 
   @Override
+  public boolean handlesStart() {
+    return member.get().contexts().current().start().isPresent();
+  }
+
+  @Override
   public boolean keepsUserStatus(Paragraph shared) {
     Paragraph own = shared.getUserParagraphMap().get(shared.getUser());
     return own != null && !Jobs.of(own).isEmpty();

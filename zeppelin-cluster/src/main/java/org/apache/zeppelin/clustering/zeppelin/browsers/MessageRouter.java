@@ -233,7 +233,7 @@ public final class MessageRouter {
         return Optional.empty();
       }
       RequestContext request = contexts.current();
-      if (operation.name().equals("RUN_PARAGRAPH") && noteId != null) {
+      if (operation.name().equals("RUN_PARAGRAPH")) {
         contexts.admitStarts(noteId, 1);
       }
       request.admit(

@@ -483,6 +483,10 @@ public final class ParagraphJob extends JobRunner {
     }
     shown.setReturn(resultOf(outcome), failure);
     shown.setErrorMessage(null);
+    if (record().isPersonal()) {
+      // Zeppelin sends pages a copy of the user's copy, which gets only results of code.
+      shown.getUserParagraph(record().user()).setResult(shown.getReturn());
+    }
     synchronized (progress) {
       if (hasBegun) {
         shown.onJobEnded();

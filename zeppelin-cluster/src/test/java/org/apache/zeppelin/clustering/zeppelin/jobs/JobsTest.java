@@ -299,6 +299,16 @@ public class JobsTest {
   }
 
   @Test
+  public void aPageInPersonalisedModeGetsTheReasonOfARefusal() throws Exception {
+    note.setPersonalizedMode(true);
+    Paragraph sent = note.getParagraph("p").getUserParagraph("ann").getUserParagraph("ann");
+    start("ann", "p", "code", null);
+    when(server.mayRun(any(), any())).thenReturn(false);
+    runAll();
+    assertTrue(String.valueOf(sent.getReturn()).contains("may no longer run"));
+  }
+
+  @Test
   public void aBrokenHeaderFailsOnlyItsOwnJobOnAnyOwner() throws Exception {
     Cluster cluster = mock(Cluster.class, RETURNS_DEEP_STUBS);
     when(cluster.runs().fillIn(any(), any(), any())).then(call -> call.getArgument(1));
