@@ -13,8 +13,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.access.Right;
 import org.apache.zeppelin.clustering.hooks.ClusterRest.Answer;
@@ -26,7 +24,8 @@ import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.ClientSessionEntry;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.threads.DaemonThreads;
+import org.apache.zeppelin.clustering.reconcile.Reconciler;
+import org.apache.zeppelin.clustering.reconcile.Task;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,7 +47,7 @@ public final class ClientSessions implements AutoCloseable {
   private final SessionEntries entries;
   private final Permitted rights;
   private final Zeppelin zeppelin;
-  private final ScheduledExecutorService timer = DaemonThreads.scheduler("cluster-client-sessions");
+  private volatile Optional<Task> checks = Optional.empty();
 
   /** The calls to Zeppelin that sessions need. */
   public interface Zeppelin {
@@ -84,9 +83,9 @@ public final class ClientSessions implements AutoCloseable {
    *
    * @param checkMillis time between two checks
    */
-  public void start(long checkMillis) {
-    DaemonThreads.repeat(
-        timer, this::removeStopped, checkMillis, checkMillis, TimeUnit.MILLISECONDS);
+  public void start(Reconciler reconciler, long checkMillis) {
+    checks =
+        Optional.of(reconciler.action("client-sessions", this::removeStopped).every(checkMillis));
   }
 
   /**
@@ -254,6 +253,6 @@ public final class ClientSessions implements AutoCloseable {
 
   @Override
   public void close() {
-    timer.shutdownNow();
+    checks.ifPresent(Task::close);
   }
 }

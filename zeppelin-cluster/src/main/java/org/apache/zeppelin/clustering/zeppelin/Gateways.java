@@ -320,9 +320,11 @@ final class Gateways implements AutoCloseable {
   void start(NotebookRepo storage) {
     logins.start();
     storages.joined(storage);
-    storages.startProbe(services.config().get(Settings.DISK_TIMEOUT_MS));
+    storages.startProbe(
+        services.servers().reconciler(), services.config().get(Settings.DISK_TIMEOUT_MS));
     services.storage().ifPresent(disks -> disks.startBackups(credentialsFile()));
     clientSessions.start(
+        services.servers().reconciler(),
         services.settings().zeppelin().getInt(ConfVars.ZEPPELIN_SESSION_CHECK_INTERVAL));
   }
 

@@ -22,6 +22,7 @@ import org.apache.zeppelin.clustering.notes.StorageFence;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
 import org.apache.zeppelin.clustering.notes.tree.FileStore;
 import org.apache.zeppelin.clustering.notes.tree.SharedFiles;
+import org.apache.zeppelin.clustering.reconcile.Reconciler;
 import org.apache.zeppelin.clustering.storage.transfer.NoteFiles;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.zeppelin.notes.GitFolder;
@@ -136,15 +137,21 @@ final class SharedStorages implements ClusterStorages {
    * its notes if the storage hangs: a save that returns late could replace the edits of a next
    * owner.
    */
-  void startProbe(long timeoutMillis) {
+  void startProbe(Reconciler reconciler, long timeoutMillis) {
     if (!fenced()) {
-      DaemonThreads.repeat(
-          DaemonThreads.scheduler("cluster-storage-check"),
-          () ->
-              operations.count(Kind.STORAGE, REMOTE, () -> askRemote(timeoutMillis), Optional::of),
-          0,
-          PROBE_SECONDS,
-          TimeUnit.SECONDS);
+      reconciler
+          .action("storage-check", () -> probe(timeoutMillis))
+          .every(TimeUnit.SECONDS.toMillis(PROBE_SECONDS))
+          .wake();
+    }
+  }
+
+  private void probe(long timeoutMillis) {
+    try {
+      operations.count(Kind.STORAGE, REMOTE, () -> askRemote(timeoutMillis), Optional::of);
+    } catch (RuntimeException e) {
+      // Health has it already, with advice about the storage.
+      LOGGER.warn("Check of the storage failed", e);
     }
   }
 
