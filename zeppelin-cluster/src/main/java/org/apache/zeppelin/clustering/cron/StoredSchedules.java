@@ -96,8 +96,7 @@ public final class StoredSchedules implements AutoCloseable {
     this.own = own;
     this.notes = notes;
     this.missed = new AtomicBoolean(own);
-    this.listing =
-        reconciler.single("schedule-list", this::run).backOff(READY_MILLIS, READY_MILLIS);
+    this.listing = reconciler.single("schedule-list", this::run);
     this.reading = reconciler.task("schedule", noteId -> notes.isReady() && set(noteId));
     remember(metadata.local());
   }
@@ -124,7 +123,8 @@ public final class StoredSchedules implements AutoCloseable {
 
   private synchronized boolean run() {
     if (!notes.isReady()) {
-      return false;
+      listing.wakeAfter(READY_MILLIS);
+      return true;
     }
     MetadataView view = metadata.local();
     if (missed.getAndSet(false)) {

@@ -171,7 +171,10 @@ public final class IndexFollower {
         return false;
       }
       return waiting.remove(noteId);
-    } catch (IOException | RuntimeException | Error e) {
+    } catch (Error e) {
+      LOG.warn("Note not indexed, retrying later note={}", noteId, e);
+      return false;
+    } catch (IOException | RuntimeException e) {
       LOG.debug("Note not indexed, retrying later note={}", noteId, e);
       return false;
     }

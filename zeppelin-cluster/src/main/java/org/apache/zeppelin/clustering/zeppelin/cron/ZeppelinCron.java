@@ -36,6 +36,7 @@ import org.apache.zeppelin.clustering.runs.Run;
 import org.apache.zeppelin.clustering.runs.RunCoordinator;
 import org.apache.zeppelin.clustering.runs.Schedule;
 import org.apache.zeppelin.clustering.servers.ScheduleZone;
+import org.apache.zeppelin.clustering.zeppelin.notes.BackgroundReads;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.clustering.zeppelin.runs.ZeppelinRuns;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
@@ -94,10 +95,7 @@ final class ZeppelinCron implements LocalCron, StoredSchedules.Notes {
         new StoredSchedules(services.metadata(), reconciler, services.storage().isPresent(), this);
     this.exposed =
         new ExposedSchedules(
-            reconciler,
-            (noteId, path) ->
-                ScheduleUser.of(
-                    storage.get(noteId, path, AuthenticationInfo.ANONYMOUS).getConfig()));
+            reconciler, (noteId, path) -> ScheduleUser.of(load(noteId, path).getConfig()));
   }
 
   @Override
@@ -457,7 +455,12 @@ final class ZeppelinCron implements LocalCron, StoredSchedules.Notes {
               .read(Keys.path(noteId), entry -> entry.getValue().getPath().getPath())
               .orElseThrow(() -> new IOException("its import has not ended"));
     }
-    return path == null ? null : cron(storage.get(noteId, path, AuthenticationInfo.ANONYMOUS));
+    return path == null ? null : cron(load(noteId, path));
+  }
+
+  private Note load(String noteId, String path) throws IOException {
+    return BackgroundReads.withoutText(
+        () -> storage.get(noteId, path, AuthenticationInfo.ANONYMOUS));
   }
 
   @Override

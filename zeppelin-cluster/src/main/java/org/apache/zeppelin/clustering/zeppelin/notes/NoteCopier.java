@@ -257,6 +257,10 @@ final class NoteCopier {
       name = history.revision(version);
       text = history.text(version);
     } catch (IOException | RuntimeException | OutOfMemoryError e) {
+      if (e instanceof Error && failedReads.getOrDefault(noteId, 0) < MAX_READS - 1) {
+        // Another note can have filled the heap.
+        throw (Error) e;
+      }
       Exception cause = e instanceof Exception ? (Exception) e : new IOException(e);
       report.add(List.of(history.leaveOut(former.file(noteId), version, cause)));
       return;

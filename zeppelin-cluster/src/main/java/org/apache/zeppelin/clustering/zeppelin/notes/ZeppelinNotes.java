@@ -204,7 +204,9 @@ public final class ZeppelinNotes implements LocalNotes {
 
   @Override
   public boolean leftRunning(String noteId) throws IOException {
-    return kept.call(() -> stored(noteId)).filter(Recovery::isUnfinished).isPresent();
+    return BackgroundReads.withoutText(() -> kept.call(() -> stored(noteId)))
+        .filter(Recovery::isUnfinished)
+        .isPresent();
   }
 
   /** Like {@link #stored}, with the status that the next owner would show. */

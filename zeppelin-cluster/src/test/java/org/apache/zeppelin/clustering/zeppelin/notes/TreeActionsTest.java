@@ -49,6 +49,7 @@ import org.apache.zeppelin.clustering.notes.tree.ClusterTree;
 import org.apache.zeppelin.clustering.notes.tree.SharedFiles;
 import org.apache.zeppelin.clustering.notes.tree.StorageListing;
 import org.apache.zeppelin.clustering.notes.tree.TreeFollower;
+import org.apache.zeppelin.clustering.reconcile.ManualReconciler;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.zeppelin.release.Releases;
@@ -100,6 +101,7 @@ public class TreeActionsTest {
   public void up() throws IOException {
     directory = new NoteDirectory(folder.getRoot().toPath(), metadata, storage);
     Servers servers = mock(Servers.class);
+    when(servers.reconciler()).thenReturn(new ManualReconciler().reconciler);
     when(servers.id()).thenReturn(InMemoryMetadata.SERVER);
     when(servers.session()).thenReturn(Optional.of(InMemoryMetadata.SESSION));
     when(servers.requireSession()).thenReturn(InMemoryMetadata.SESSION);
