@@ -211,7 +211,8 @@ public final class ProcessEnds {
   }
 
   static boolean keepsNoVariables(String className) {
-    return NO_VARIABLES.matcher(className).matches();
+    // A run can rely on the state of a connection, such as its database.
+    return NO_VARIABLES.matcher(className).matches() && !className.contains(".jdbc.");
   }
 
   /** A process that an administrator has started outlives its entry. */
@@ -220,7 +221,7 @@ public final class ProcessEnds {
         && process.isSetSessions()
         && !process.getSessions().values().stream()
             .flatMap(Set::stream)
-            .allMatch(ProcessEnds::keepsNoVariables);
+            .allMatch(NO_VARIABLES.asMatchPredicate());
   }
 
   /** False for the group of an isolated or scheduled run, a client session, or a removed note. */

@@ -147,10 +147,7 @@ final class RunState {
       return Optional.empty();
     }
     boolean withServer = !sessionOpen.test(managers.get(group));
-    // The files of a shell can be lost with its server.
-    if (variables.areNone() && !withServer) {
-      return Optional.empty();
-    }
+
     String guess = withServer ? "ended with its server." : "exited, or was killed or restarted.";
     return Optional.of(ends.endOfFormer(variables, former).orElse("Its process has " + guess));
   }

@@ -144,13 +144,15 @@ public class LostVariablesTest {
   }
 
   @Test
-  public void aShellMayBeReplaced() {
+  public void theSessionOfAShellMayBeRestarted() {
     language = SHELL;
-    assertSucceeds(
-        () -> {
-          ends.sessionEnds(FIRST, "ann");
-          epoch++;
-        });
+    assertSucceeds(() -> ends.sessionEnds(FIRST, "ann"));
+  }
+
+  @Test
+  public void aConnectionLosesItsStateWithItsProcess() {
+    language = "org.apache.zeppelin.jdbc.JDBCInterpreter";
+    assertFails("was killed", () -> epoch++);
   }
 
   @Test
