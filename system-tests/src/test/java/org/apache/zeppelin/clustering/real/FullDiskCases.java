@@ -69,7 +69,8 @@ public class FullDiskCases {
   private void edit(int server, String note) throws IOException, InterruptedException {
     byte[] text = new byte[6_000];
     random.nextBytes(text);
-    accepted.add(cluster.paragraph(server, note, Base64.getEncoder().encodeToString(text)));
+    String code = "%sample echo " + Base64.getEncoder().encodeToString(text);
+    accepted.add(cluster.paragraph(server, note, code));
   }
 
   private static Path disk(int server) {

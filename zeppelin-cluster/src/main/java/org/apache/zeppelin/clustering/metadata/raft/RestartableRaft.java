@@ -82,7 +82,7 @@ final class RestartableRaft implements RaftRestarts.Raft {
 
   @Override
   public void check() throws IOException {
-    // The log has reserved some space, but the saves of this server's notes already fail.
+    // The log has reserved some space, but this server can no longer fetch the parts of a note.
     if (node.files().lacks(leastBytes) && dispensable.getAsBoolean()) {
       throw new IOException("No space left on device");
     }
