@@ -392,6 +392,13 @@
       limit.</description>
   </property>
   <property>
+    <name>zeppelin.cluster.note.max.bytes</name>
+    <value>0</value>
+    <description>Size of a note as JSON beyond which results and imports are refused. Typed text
+      is always saved. 0 means a sixth of the smallest heap of a server, which is also the highest
+      limit.</description>
+  </property>
+  <property>
     <name>zeppelin.cluster.import.max.bytes</name>
     <value>32MB</value>
     <description>Size of the largest file that the command "import" accepts. The server holds

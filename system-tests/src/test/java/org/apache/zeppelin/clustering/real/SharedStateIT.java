@@ -15,6 +15,7 @@ import org.junit.runners.Suite.SuiteClasses;
   HangingDirectoryCases.class,
   SharedFoldersCases.class,
   ReplacedNotesCases.class,
+  UnloadableFilesCases.class,
   SharedStateCases.class,
   SharedValuesCases.class,
   VisitsCases.class,

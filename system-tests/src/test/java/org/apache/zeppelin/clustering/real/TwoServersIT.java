@@ -9,9 +9,12 @@ import org.junit.runner.RunWith;
 import org.junit.runners.Suite;
 import org.junit.runners.Suite.SuiteClasses;
 
-/** Runs the test classes that need two servers. The first one counts their processes. */
+/**
+ * Runs the test classes that need two servers. The first one counts their processes, and the last
+ * one shrinks a heap.
+ */
 @RunWith(Suite.class)
-@SuiteClasses({IdleProcessesCases.class, SecondServerCases.class})
+@SuiteClasses({IdleProcessesCases.class, SecondServerCases.class, NoteSizeCases.class})
 public class TwoServersIT {
 
   @ClassRule

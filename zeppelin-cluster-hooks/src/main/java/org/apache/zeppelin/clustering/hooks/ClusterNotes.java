@@ -4,7 +4,9 @@ package org.apache.zeppelin.clustering.hooks;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import org.apache.zeppelin.interpreter.InterpreterResultMessage;
 import org.apache.zeppelin.notebook.Note;
+import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.user.AuthenticationInfo;
 
 /** Calls from the hooks about notes and the tree of notes. Any thread may call. */
@@ -82,4 +84,21 @@ public interface ClusterNotes {
 
   /** True while this thread handles a message of a page that has the script of the module. */
   boolean servesScript();
+
+  /**
+   * Called when Zeppelin has parsed a file that a user imports.
+   *
+   * @throws IOException if the note is too large, with a message for the user
+   */
+  void imports(Note note) throws IOException;
+
+  /** True if the note would be too large with the output that a running paragraph has so far. */
+  boolean lacksRoom(Paragraph paragraph, List<InterpreterResultMessage> output);
+
+  /**
+   * Returns the JSON of an answer that contains a whole note.
+   *
+   * @param gson that of Zeppelin's websocket; null for an answer of the REST API
+   */
+  String json(Object gson, Object answer);
 }

@@ -69,7 +69,8 @@ public interface ClusterRest {
    * Checks the user's right to the note, and records what the call may change. Called on the note's
    * owner, immediately before Zeppelin handles the call.
    *
-   * @return the answer that refuses the call; null when Zeppelin may handle it
+   * @return the answer that refuses the call, or replaces Zeppelin's; null when Zeppelin may handle
+   *     it
    */
   Answer refusal(Call call, Asker asker);
 

@@ -156,6 +156,16 @@ public final class Hooks {
             .method("serializeMessage", "org.apache.zeppelin.common.Message")
             .advice("SocketHooks$Answer"));
     hooks.add(
+        Hook.forPurpose("send a large note to its pages with few copies")
+            .in("socket.ConnectionManager")
+            .method("serializeMessage", "org.apache.zeppelin.common.Message")
+            .advice("SocketHooks$Broadcast"));
+    hooks.add(
+        Hook.forPurpose("answer a REST call with few copies of a large note")
+            .in("server.JsonResponse")
+            .method("toString")
+            .advice("NotebookHooks$RestAnswer"));
+    hooks.add(
         Hook.forPurpose("adapt messages to the script of a page")
             .in("socket.NotebookSocket")
             .method("send", STRING)
@@ -439,6 +449,11 @@ public final class Hooks {
             .in("notebook.Note")
             .method("setInfo", "java.util.Map")
             .advice("NotebookHooks$CloneInfo"));
+    hooks.add(
+        Hook.forPurpose("keep the output of a running paragraph within the limit of its note")
+            .in("notebook.Paragraph")
+            .method("checkpointOutput")
+            .advice("NotebookHooks$Checkpoint"));
     hooks.add(
         Hook.forPurpose("load a note whatever its paragraphs contain")
             .in("notebook.Paragraph")

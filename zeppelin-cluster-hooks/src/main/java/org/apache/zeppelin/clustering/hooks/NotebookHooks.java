@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import net.bytebuddy.asm.Advice;
 import org.apache.zeppelin.common.Message;
+import org.apache.zeppelin.interpreter.InterpreterResultMessage;
 import org.apache.zeppelin.interpreter.thrift.InterpreterCompletion;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.NoteManager;
@@ -68,10 +69,14 @@ final class NotebookHooks {
         @Advice.Argument(0) String noteId,
         @Advice.Argument(1) String json,
         @Advice.Return Note note,
-        @Advice.Thrown(readOnly = false) Throwable failure) {
+        @Advice.Thrown(readOnly = false) Throwable failure)
+        throws IOException {
       Cluster cluster = ClusterHooks.cluster();
       if (cluster != null && failure == null) {
         cluster.notes().parsed(note, json);
+        if (noteId == null) {
+          cluster.notes().imports(note);
+        }
       } else if (failure instanceof CorruptedNoteException
           && cluster != null
           && json != null
@@ -131,6 +136,31 @@ final class NotebookHooks {
         code = BrokenHeader.NO_CODE;
         properties = new HashMap<>();
         failure = null;
+      }
+    }
+  }
+
+  static final class Checkpoint {
+    @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
+    static boolean enter(
+        @Advice.This Paragraph paragraph,
+        @Advice.FieldValue("outputBuffer") List<InterpreterResultMessage> output) {
+      Cluster cluster = ClusterHooks.cluster();
+      return cluster != null && cluster.notes().lacksRoom(paragraph, output);
+    }
+  }
+
+  static final class RestAnswer {
+    @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
+    static String enter(@Advice.This Object answer, @Advice.FieldValue("body") Object body) {
+      Cluster cluster = ClusterHooks.cluster();
+      return cluster != null && body instanceof Note ? cluster.notes().json(null, answer) : null;
+    }
+
+    @Advice.OnMethodExit
+    static void exit(@Advice.Enter String json, @Advice.Return(readOnly = false) String result) {
+      if (json != null) {
+        result = json;
       }
     }
   }

@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.hooks;
 import java.util.Map;
 import javax.websocket.Session;
 import net.bytebuddy.asm.Advice;
+import org.apache.zeppelin.common.Message.OP;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.socket.NotebookServer;
 import org.apache.zeppelin.socket.NotebookSocket;
@@ -41,11 +42,39 @@ final class SocketHooks {
 
   /** Zeppelin reports errors and refusals only to the browser, on the thread of its message. */
   static final class Answer {
-    @Advice.OnMethodEnter
-    static void enter(@Advice.Argument(0) org.apache.zeppelin.common.Message message) {
+    @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
+    static String enter(
+        @Advice.FieldValue("gson") Object gson,
+        @Advice.Argument(0) org.apache.zeppelin.common.Message message) {
       Cluster cluster = ClusterHooks.cluster();
       if (cluster != null) {
         cluster.answers(message);
+      }
+      return cluster != null && message.op == OP.NOTE ? cluster.notes().json(gson, message) : null;
+    }
+
+    @Advice.OnMethodExit
+    static void exit(@Advice.Enter String json, @Advice.Return(readOnly = false) String result) {
+      if (json != null) {
+        result = json;
+      }
+    }
+  }
+
+  /** Serializes a note with less memory, as {@link Answer} does. */
+  static final class Broadcast {
+    @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
+    static String enter(
+        @Advice.FieldValue("gson") Object gson,
+        @Advice.Argument(0) org.apache.zeppelin.common.Message message) {
+      Cluster cluster = ClusterHooks.cluster();
+      return cluster != null && message.op == OP.NOTE ? cluster.notes().json(gson, message) : null;
+    }
+
+    @Advice.OnMethodExit
+    static void exit(@Advice.Enter String json, @Advice.Return(readOnly = false) String result) {
+      if (json != null) {
+        result = json;
       }
     }
   }

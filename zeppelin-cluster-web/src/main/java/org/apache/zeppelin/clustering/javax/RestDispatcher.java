@@ -31,6 +31,9 @@ final class RestDispatcher implements ClusterRest.Dispatcher {
   /** Property of the requests of this class; it gets the text of the answer. */
   private static final String TEXT = RestDispatcher.class.getName() + ".text";
 
+  /** Property of the same requests; the body of an answer of the module. */
+  private static final String PARTS = RestDispatcher.class.getName() + ".parts";
+
   private final ApplicationHandler application;
   private final RoleLookup roles;
 
@@ -67,6 +70,10 @@ final class RestDispatcher implements ClusterRest.Dispatcher {
     try {
       ContainerResponse response = application.apply(request, body).get();
       String type = response.getMediaType() == null ? null : response.getMediaType().toString();
+      if (text.get() == null && request.getProperty(PARTS) != null) {
+        return new ClusterRest.Answer(
+            response.getStatus(), type, (BodyParts) request.getProperty(PARTS));
+      }
       return text.get() == null
           ? new ClusterRest.Answer(response.getStatus(), type, body.toByteArray())
           : new ClusterRest.Answer(response.getStatus(), type, new BodyParts.Text(text.get()));
@@ -94,6 +101,17 @@ final class RestDispatcher implements ClusterRest.Dispatcher {
     } else {
       text.accept(null);
     }
+  }
+
+  /**
+   * Takes the body of the answer if the call is one of this class, so that Jersey needs no buffer.
+   */
+  static boolean takesParts(ContainerRequestContext request, BodyParts body) {
+    if (request.getProperty(TEXT) == null) {
+      return false;
+    }
+    request.setProperty(PARTS, body);
+    return true;
   }
 
   /** Placeholder that Jersey requires. Zeppelin uses its own authentication service instead. */

@@ -23,6 +23,7 @@ import javax.ws.rs.core.MediaType;
 import javax.ws.rs.core.Response;
 import javax.ws.rs.core.StreamingOutput;
 import javax.ws.rs.ext.ExceptionMapper;
+import org.apache.zeppelin.clustering.hooks.BodyParts;
 import org.apache.zeppelin.clustering.hooks.Cluster;
 import org.apache.zeppelin.clustering.hooks.ClusterHooks;
 import org.apache.zeppelin.clustering.hooks.ClusterRest;
@@ -62,6 +63,7 @@ public final class RestFilter extends AbstractContainerLifecycleListener
         ExceptionMapper<BadMessageException> {
 
   private static final String PREFIX = "cluster/";
+  private static final int LONG_CHARS = 4 << 20;
 
   /** Property of a request: the module's message about its failure. */
   private static final String REASON = "zeppelin-cluster.reason";
@@ -191,7 +193,9 @@ public final class RestFilter extends AbstractContainerLifecycleListener
     if (answer != null) {
       Response.ResponseBuilder response = Response.status(answer.status());
       answer.headers().forEach(response::header);
-      if (answer.parts() != null) {
+      if (answer.parts() != null && RestDispatcher.takesParts(request, answer.parts())) {
+        response.type(answer.contentType()).entity(new byte[0]);
+      } else if (answer.parts() != null) {
         // Without the length, an answer that ends early would look complete.
         response
             .type(answer.contentType())
@@ -278,6 +282,17 @@ public final class RestFilter extends AbstractContainerLifecycleListener
       response.setEntity(cluster.logins().revealed((String) response.getEntity()));
     }
     RestDispatcher.takeText(request, response);
+    writeInParts(response);
+  }
+
+  /** Jersey would copy the whole text into an array, with two bytes for each character. */
+  private static void writeInParts(ContainerResponseContext response) {
+    Object text = response.getEntity();
+    if (text instanceof String && ((String) text).length() > LONG_CHARS) {
+      BodyParts parts = new BodyParts.Text((String) text);
+      response.getHeaders().putSingle(HttpHeaders.CONTENT_LENGTH, parts.bytes());
+      response.setEntity((StreamingOutput) parts::writeTo);
+    }
   }
 
   /**

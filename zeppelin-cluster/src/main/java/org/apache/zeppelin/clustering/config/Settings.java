@@ -445,6 +445,14 @@ public final class Settings {
                   + " add notes. Notes that a storage already has are always taken over. Raise the"
                   + " heap with this limit.");
 
+  public static final Setting<Long> NOTE_MAX_BYTES =
+      NOTES
+          .same("zeppelin.cluster.note.max.bytes", Types.bytes(0), "0")
+          .text(
+              "Size of a note as JSON beyond which results and imports are refused. Typed text"
+                  + " is always saved. 0 means a sixth of the smallest heap of a server, which is"
+                  + " also the highest limit.");
+
   public static final Setting<Integer> IMPORT_MAX_BYTES =
       NOTES
           .same("zeppelin.cluster.import.max.bytes", Types.intBytes(1), "32MB")

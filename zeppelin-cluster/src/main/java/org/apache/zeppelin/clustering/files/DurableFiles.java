@@ -63,6 +63,13 @@ public class DurableFiles {
     }
   }
 
+  /** As {@link #flush}, for a file that was written by a stream. */
+  public void flushFile(Path file) throws IOException {
+    try (FileChannel written = FileChannel.open(file, StandardOpenOption.WRITE)) {
+      flush(written);
+    }
+  }
+
   /** Writes the names in a directory to disk (fsync). */
   public void flushNames(Path directory) throws IOException {
     try (FileChannel names = FileChannel.open(directory, StandardOpenOption.READ)) {

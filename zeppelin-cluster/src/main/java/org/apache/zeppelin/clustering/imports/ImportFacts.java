@@ -53,4 +53,9 @@ public interface ImportFacts {
 
   /** Why the expression never starts a note with this path; empty if it does. */
   Optional<String> whyNeverDue(String cron, String path);
+
+  /** True if the stored note is damaged, or too large for this server. */
+  default boolean isUnloadable(String noteId) throws IOException {
+    return false;
+  }
 }

@@ -165,6 +165,9 @@ public final class NotePlan {
       throw new IllegalArgumentException(
           "The note " + presentPath + " was not imported from this file. Rename the file or note");
     }
+    if (facts.isUnloadable(id)) {
+      warnings.add("The former note cannot be loaded. If it had a schedule, set that again");
+    }
     boolean takesOver = yields(origin, request);
     if (takesOver) {
       warnings.add("The note came from a file of another format, and keeps its permissions");

@@ -121,6 +121,11 @@ public final class NotebookDirectory {
     return "/" + name.substring(0, name.lastIndexOf('_'));
   }
 
+  /** The length of a file that {@link #find} has returned. */
+  public long length(String name) throws IOException {
+    return Files.size(directory.resolve(files.get(name)));
+  }
+
   /** Reads a file that {@link #find} has returned. */
   public byte[] read(String name) throws IOException {
     return Files.readAllBytes(directory.resolve(files.get(name)));

@@ -17,14 +17,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sentences of one server for its administrators. They are in the metadata, so that every server
- * can show them.
+ * Sentences of one server for its administrators and peers. They are in the metadata, so that every
+ * server can show them.
  */
 public enum PublishedLines {
   /** See {@link InstallReport}. */
   REPORT(Keys.LOCK_PREFIX + "report/"),
   /** Settings that do not have the effect that they seem to have. */
-  SETTINGS(Keys.LOCK_PREFIX + "settings/");
+  SETTINGS(Keys.LOCK_PREFIX + "settings/"),
+  /** One number: the bytes of the largest note that the heap of the server allows. */
+  NOTE_LIMIT(Keys.LOCK_PREFIX + "note-limit/");
 
   private static final Logger LOGGER = LoggerFactory.getLogger(PublishedLines.class);
   private static final int SHOWN_LINES = 50;

@@ -23,6 +23,9 @@ public interface LocalNotes {
   /** Reads the note from the storage again, because another server may have changed it. */
   void reload(String noteId) throws IOException;
 
+  /** Call this before each request. If the note could not be loaded at its claim, tries again. */
+  default void retryLoad(String noteId) throws IOException {}
+
   /**
    * Reads a note that has no owner from the storage again, for a request that changes nothing.
    *

@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.segments;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.zeppelin.clustering.heap.TooLargeException;
 
 /**
  * A text with the segments that contain it. The owner of a note keeps the last saved text in
@@ -37,7 +38,20 @@ public final class StoredText {
    */
   public static StoredText read(SegmentStore store, String noteId, SegmentRef newest)
       throws IOException {
+    return read(store, noteId, newest, MAX_BYTES);
+  }
+
+  /**
+   * The same, up to a length.
+   *
+   * @throws TooLargeException if the text is longer
+   */
+  public static StoredText read(SegmentStore store, String noteId, SegmentRef newest, long maxBytes)
+      throws IOException {
     Manifest manifest = store.read(noteId, newest, SegmentFile::manifest);
+    if (manifest.length() > maxBytes) {
+      throw new TooLargeException(manifest.length(), maxBytes);
+    }
     List<SegmentRef> refs = new ArrayList<>();
     refs.add(newest);
     refs.addAll(manifest.older());
@@ -53,7 +67,7 @@ public final class StoredText {
   }
 
   /** Copies the parts of the text that are in one segment. Returns all chunks of the segment. */
-  private static List<StoredChunk> copy(SegmentFile file, int segment, List<Run> runs, byte[] text)
+  static List<StoredChunk> copy(SegmentFile file, int segment, List<Run> runs, byte[] text)
       throws IOException {
     int start = 0;
     for (Run run : runs) {

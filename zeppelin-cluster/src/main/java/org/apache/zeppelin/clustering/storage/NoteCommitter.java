@@ -180,7 +180,10 @@ final class NoteCommitter {
       doubtful.remove(noteId);
     }
     lastIndex.accumulateAndGet(result.getIndex(), Math::max);
-    if (result.getCode() == ResultCode.OK) {
+    if (result.getCode() == ResultCode.OK && next.text() == StoredText.NONE) {
+      // A revision was added to a note that is too large to be read.
+      recent.remove(noteId);
+    } else if (result.getCode() == ResultCode.OK) {
       recent.put(noteId, new CommittedNote(result.getIndex(), next.pointer(), next.text()));
     } else if (save.step() == NoteSave.Step.SAVED) {
       // An earlier attempt was committed. Its version is unknown here.

@@ -15,6 +15,8 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.content.NoteSave;
 import org.apache.zeppelin.clustering.content.Pointers;
+import org.apache.zeppelin.clustering.heap.Streamed;
+import org.apache.zeppelin.clustering.heap.TooLargeException;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
@@ -98,10 +100,10 @@ final class NoteRevisions {
    * @param revision its id, or HEAD for the newest one, as with Git
    * @throws IOException if there is no such revision
    */
-  byte[] read(String noteId, String revision) throws IOException {
+  Streamed read(String noteId, String revision) throws IOException {
     for (StoredRevision each : Lists.reverse(list(noteId))) {
       if (each.getId().equals(revision) || revision.equals("HEAD")) {
-        return texts.read(noteId, Pointers.target(each.getNote())).bytes();
+        return texts.reader(noteId).inParts(Pointers.target(each.getNote()));
       }
     }
     throw new IOException("Note " + noteId + " has no revision " + revision);
@@ -156,8 +158,8 @@ final class NoteRevisions {
       return (!last.hasPatch() && revision.getNote().equals(last.pointer().getNote()))
           || Arrays.equals(
               texts.read(noteId, Pointers.target(revision.getNote())).bytes(), last.bytes());
-    } catch (NoCopyException e) {
-      // A lost revision must not prevent the next one.
+    } catch (NoCopyException | TooLargeException e) {
+      // A lost or huge revision must not prevent the next one.
       return false;
     }
   }

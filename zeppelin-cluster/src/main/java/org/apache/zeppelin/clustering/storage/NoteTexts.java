@@ -9,6 +9,8 @@ import java.util.Optional;
 import org.apache.zeppelin.clustering.content.NoteSave;
 import org.apache.zeppelin.clustering.content.Patch;
 import org.apache.zeppelin.clustering.content.Pointers;
+import org.apache.zeppelin.clustering.heap.HeapRoom;
+import org.apache.zeppelin.clustering.heap.TooLargeException;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
@@ -19,9 +21,9 @@ import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.segments.NewSegment;
 import org.apache.zeppelin.clustering.segments.SegmentId;
-import org.apache.zeppelin.clustering.segments.SegmentMissingException;
 import org.apache.zeppelin.clustering.segments.SegmentRef;
 import org.apache.zeppelin.clustering.segments.StoredText;
+import org.apache.zeppelin.clustering.segments.TextReader;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,9 +37,6 @@ final class NoteTexts {
 
   /** A save is built again each time that an earlier save turns out to be committed late. */
   private static final int ATTEMPTS = 10;
-
-  /** More than the segments of one text. */
-  private static final int READS = 100;
 
   /** A read of a note with a patch holds its text with and without the patch. */
   static final int MAX_PATCHED_BYTES = 16 << 20;
@@ -123,7 +122,8 @@ final class NoteTexts {
   }
 
   /**
-   * Returns the text that the next save replaces. It can be outdated.
+   * Returns the text that the next save replaces. It can be outdated. Of a note that is too large
+   * for the heap, it has only the pointer.
    *
    * @param latest true if this server's copy of the metadata is too old
    */
@@ -137,7 +137,15 @@ final class NoteTexts {
     if (known.isPresent()) {
       return known.get();
     }
-    return entry.isPresent() ? read(noteId, entry.get()) : CommittedNote.NONE;
+    try {
+      return entry.isPresent() ? read(noteId, entry.get()) : CommittedNote.NONE;
+    } catch (TooLargeException e) {
+      ContentEntry pointer = entry.orElseThrow().getValue().getContent();
+      if (pointer.isSetPatch()) {
+        throw e;
+      }
+      return new CommittedNote(EntryCommands.version(entry), pointer, StoredText.NONE);
+    }
   }
 
   /** Returns a pointer to the text that needs no new segment, if there is one. */
@@ -255,15 +263,35 @@ final class NoteTexts {
     recent.remove(noteId);
   }
 
-  /** Reads a text, and missing segments from other servers. */
+  /**
+   * Reads a text, and missing segments from other servers.
+   *
+   * @throws TooLargeException if this server could not load it
+   */
   StoredText read(String noteId, SegmentRef newest) throws IOException {
-    for (int i = 0; i < READS; i++) {
-      try {
-        return StoredText.read(disk.store(), noteId, newest);
-      } catch (SegmentMissingException e) {
-        transfer.fetchOne(noteId, e.segment());
-      }
+    return reader(noteId).whole(newest, HeapRoom.OWN.maxLoadedBytes());
+  }
+
+  TextReader reader(String noteId) throws IOException {
+    return new TextReader(
+        disk.store(), noteId, missing -> transfer.fetchOne(noteId, missing.segment()));
+  }
+
+  /** The length of a note without its patch; 0 if it is unknown, which a read will explain. */
+  long length(String noteId) {
+    Optional<Entry> entry = metadata.local().get(Keys.content(noteId));
+    Optional<CommittedNote> known =
+        recent.get(noteId).filter(text -> text.version() >= EntryCommands.version(entry));
+    if (known.isPresent() || entry.isEmpty()) {
+      return known.map(text -> text.text().bytes().length).orElse(0);
     }
-    throw new IOException("parts of note " + noteId + " were damaged at each attempt to read them");
+    try {
+      return reader(noteId)
+          .inParts(Pointers.target(entry.get().getValue().getContent().getNote()))
+          .length();
+    } catch (IOException e) {
+      LOG.debug("Length of note unknown note={}", noteId, e);
+      return 0;
+    }
   }
 }

@@ -16,6 +16,7 @@ import org.apache.zeppelin.clustering.content.ImportOrder;
 import org.apache.zeppelin.clustering.content.Pointers;
 import org.apache.zeppelin.clustering.content.Replicas;
 import org.apache.zeppelin.clustering.files.DurableFiles;
+import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
@@ -174,7 +175,7 @@ public final class OwnStorage implements AutoCloseable {
                             settings.get(Settings.NOTES_FREE_MIN_BYTES),
                             names,
                             new DurableFiles()),
-                        source::text,
+                        source::stream,
                         System::nanoTime,
                         System::currentTimeMillis));
     this.backup =
@@ -376,7 +377,27 @@ public final class OwnStorage implements AutoCloseable {
 
   /** Reads the text of a revision in UTF-8. */
   public byte[] read(String noteId, String revision) throws IOException {
+    return stream(noteId, revision).whole();
+  }
+
+  /** The text of a revision in UTF-8, which is read when it is used. */
+  public Streamed stream(String noteId, String revision) throws IOException {
     return revisions.read(noteId, revision);
+  }
+
+  /** The last committed text of a note in UTF-8, of any length. */
+  public Streamed stream(String noteId) throws IOException {
+    Entry content =
+        source
+            .latest()
+            .get(Keys.content(noteId))
+            .orElseThrow(() -> new IOException("There is no note " + noteId));
+    return source.stream(noteId, content.getValue().getContent());
+  }
+
+  /** About the length of what {@link #read(String)} returns; 0 if it is unknown. */
+  public long length(String noteId) {
+    return texts.length(noteId);
   }
 
   /** The paths of all notes by note id. */
@@ -490,6 +511,11 @@ public final class OwnStorage implements AutoCloseable {
     @Override
     public byte[] read(String noteId, SegmentPointer newest) throws IOException {
       return texts.read(noteId, Pointers.target(newest)).bytes();
+    }
+
+    @Override
+    public Streamed inParts(String noteId, SegmentPointer newest) throws IOException {
+      return texts.reader(noteId).inParts(Pointers.target(newest));
     }
 
     @Override

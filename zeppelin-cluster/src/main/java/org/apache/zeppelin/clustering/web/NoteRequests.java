@@ -90,6 +90,15 @@ public final class NoteRequests {
         && parameter(path, "reload").isEmpty();
   }
 
+  /** Returns whether the call exports a note. */
+  public static boolean exports(String method, String path) {
+    String[] parts = parts(path);
+    return method.equals("GET")
+        && parts.length == 3
+        && parts[0].equals(NOTEBOOK)
+        && parts[1].equals("export");
+  }
+
   /** Returns whether the call creates or imports a note. */
   public static boolean addsNote(String method, String path) {
     String call = method + " " + String.join("/", parts(path));

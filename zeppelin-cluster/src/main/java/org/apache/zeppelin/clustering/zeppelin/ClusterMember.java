@@ -26,6 +26,7 @@ import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinProcesses;
 import org.apache.zeppelin.clustering.zeppelin.notes.FileImport;
 import org.apache.zeppelin.clustering.zeppelin.notes.JobPages;
 import org.apache.zeppelin.clustering.zeppelin.notes.NoteCleanup;
+import org.apache.zeppelin.clustering.zeppelin.notes.NoteLimit;
 import org.apache.zeppelin.clustering.zeppelin.notes.Recovery;
 import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinNotes;
 import org.apache.zeppelin.clustering.zeppelin.release.Releases;
@@ -61,6 +62,7 @@ final class ClusterMember {
   private final ScheduledNotes cron;
   private final JobPages jobs;
   private final SearchPages search;
+  private final NoteLimit noteLimit;
   private final NoteSaver saver;
   private final MemberRequests requests;
   private final RequestContexts contexts;
@@ -71,6 +73,7 @@ final class ClusterMember {
 
   ClusterMember(ClusterServices services, MemberFactory make) {
     this.services = services;
+    noteLimit = make.noteLimit();
     webhook = parts.add(make.webhook(), hook -> hook.ifPresent(Webhook::close));
     parts.onClose(services.servers()::close);
     interpreters =
@@ -82,6 +85,8 @@ final class ClusterMember {
     localNotes = make.localNotes(tree, pages.browsers, recovery);
     openNotes =
         parts.add(make.openNotes(localNotes, pages.browsers), OpenNotes::start, OpenNotes::close);
+    parts.onClose(
+        localNotes.repeatLoads(services.servers().reconciler(), openNotes.owners()::keeps)::close);
     access =
         parts.add(
             make.access(openNotes, pages.subscriptions), MemberAccess::start, MemberAccess::close);
@@ -270,5 +275,9 @@ final class ClusterMember {
 
   SearchPages search() {
     return search;
+  }
+
+  NoteLimit noteLimit() {
+    return noteLimit;
   }
 }

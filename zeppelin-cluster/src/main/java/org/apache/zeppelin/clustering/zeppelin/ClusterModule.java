@@ -164,7 +164,9 @@ public final class ClusterModule implements Cluster {
   private void publishProblems(List<String> ofServer, ClusterMember member) {
     List<String> all = new ArrayList<>(ofServer);
     all.addAll(member.interpreters().settings().faults());
+    gateways.noteLimit.problem().ifPresent(all::add);
     PublishedLines.SETTINGS.publish(services.metadata(), "", all);
+    gateways.noteLimit.publish();
   }
 
   /** The scheduler reads each note once, which can need a majority of servers. */

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.heap.HeapRoom;
 import org.apache.zeppelin.clustering.hooks.ClusterRest;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.placement.Policies;
@@ -47,6 +48,7 @@ import org.apache.zeppelin.clustering.zeppelin.interpreters.AnnouncedAddress;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.CurrentParagraph;
 import org.apache.zeppelin.clustering.zeppelin.jobs.Jobs;
 import org.apache.zeppelin.clustering.zeppelin.login.LoginGateway;
+import org.apache.zeppelin.clustering.zeppelin.notes.NoteLimit;
 import org.apache.zeppelin.clustering.zeppelin.notes.RestGateway;
 import org.apache.zeppelin.clustering.zeppelin.release.IndexWrites;
 import org.apache.zeppelin.clustering.zeppelin.release.Parallelism;
@@ -102,6 +104,7 @@ final class Gateways implements AutoCloseable {
               DaemonThreads.pool("cluster-index-commit")));
   final OwnNotes own;
 
+  final NoteLimit noteLimit;
   final NoteGateway notes;
   final AccessGateway access;
   final NoteRights rights;
@@ -142,6 +145,12 @@ final class Gateways implements AutoCloseable {
             joined);
 
     this.own = parts.add(new OwnNotes(services, zeppelin, kept, joined::await), OwnNotes::close);
+
+    this.noteLimit =
+        new NoteLimit(
+            services.metadata(),
+            settings.config().get(Settings.NOTE_MAX_BYTES),
+            HeapRoom.OWN.maxAcceptedBytes());
     this.notes = new NoteGateway(zeppelin, kept, joined);
     this.access = new AccessGateway(zeppelin, joined::await, runs::needsNoCredentialsNow);
     this.rights =
@@ -228,7 +237,8 @@ final class Gateways implements AutoCloseable {
             () -> joined.present().ifPresent(member -> member.openNotes().requests().handled()),
             () -> joined.present().map(ClusterMember::contexts),
             user -> logins().roles(user),
-            () -> services.unready().isEmpty());
+            () -> services.unready().isEmpty(),
+            new StoredExports(services, storages, joined));
     this.logins =
         parts.add(
             new LoginGateway(services, rest::configuredRoles, this::detached), LoginGateway::close);

@@ -24,6 +24,7 @@ import org.apache.zeppelin.clustering.zeppelin.cron.ScheduledNotes;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ProcessLinks;
 import org.apache.zeppelin.clustering.zeppelin.notes.FileImport;
 import org.apache.zeppelin.clustering.zeppelin.notes.JobPages;
+import org.apache.zeppelin.clustering.zeppelin.notes.NoteLimit;
 import org.apache.zeppelin.clustering.zeppelin.notes.ParagraphUsers;
 import org.apache.zeppelin.clustering.zeppelin.notes.Recovery;
 import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinNotes;
@@ -89,6 +90,10 @@ final class MemberFactory {
     return settings
         .webhookUrl()
         .map(url -> new Webhook(settings.config(), url, id -> member().tree().local().path(id)));
+  }
+
+  NoteLimit noteLimit() {
+    return gateways.noteLimit;
   }
 
   OwnFacts facts() {
@@ -228,7 +233,7 @@ final class MemberFactory {
             own ->
                 new FileImport(
                     services.metadata(),
-                    zeppelin,
+                    gateways.noteLimit,
                     settings.zeppelin(),
                     known,
                     own,

@@ -21,6 +21,7 @@ import org.apache.zeppelin.clustering.web.SessionEntries;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ParagraphSends;
 import org.apache.zeppelin.clustering.zeppelin.jobs.JobServer;
 import org.apache.zeppelin.interpreter.Interpreter;
+import org.apache.zeppelin.interpreter.InterpreterResult;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreter;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
@@ -175,5 +176,15 @@ final class MemberJobs implements JobServer {
     RunGate gate = member.get().interpreters().idle().gate();
     gate.enter(group);
     return () -> gate.leave(group);
+  }
+
+  @Override
+  public Optional<String> reserveRoom(Paragraph shown, InterpreterResult result) {
+    return member.get().noteLimit().reserve(shown, result);
+  }
+
+  @Override
+  public void releaseRoom(Note note, InterpreterResult result) {
+    member.get().noteLimit().release(note, result);
   }
 }

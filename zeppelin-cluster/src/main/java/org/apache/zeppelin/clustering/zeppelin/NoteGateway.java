@@ -19,10 +19,13 @@ import org.apache.zeppelin.clustering.threads.ThreadFlag;
 import org.apache.zeppelin.clustering.zeppelin.notes.TreeActions;
 import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinNote;
 import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinTree;
+import org.apache.zeppelin.clustering.zeppelin.release.NoteAnswers;
 import org.apache.zeppelin.clustering.zeppelin.release.PersonalCopies;
 import org.apache.zeppelin.clustering.zeppelin.release.StoredJobs;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
+import org.apache.zeppelin.interpreter.InterpreterResultMessage;
 import org.apache.zeppelin.notebook.Note;
+import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.user.AuthenticationInfo;
 
 /** Handles the calls of the hooks on notes and the tree of notes. */
@@ -210,5 +213,27 @@ final class NoteGateway implements ClusterNotes {
   @Override
   public boolean keepsLoaded(String noteId) {
     return joined.await().openNotes().owners().keeps(noteId);
+  }
+
+  @Override
+  public void imports(Note note) throws IOException {
+    Optional<String> refusal =
+        joined.present().flatMap(member -> member.noteLimit().refusalOfImport(note, 0));
+    if (refusal.isPresent()) {
+      throw new IOException(refusal.get());
+    }
+  }
+
+  @Override
+  public boolean lacksRoom(Paragraph paragraph, List<InterpreterResultMessage> output) {
+    return joined
+        .present()
+        .filter(member -> member.noteLimit().lacksRoom(paragraph, output))
+        .isPresent();
+  }
+
+  @Override
+  public String json(Object gson, Object answer) {
+    return NoteAnswers.json(gson, answer);
   }
 }

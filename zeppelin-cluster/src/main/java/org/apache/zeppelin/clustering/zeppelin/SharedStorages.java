@@ -16,6 +16,8 @@ import org.apache.commons.vfs2.FileObject;
 import org.apache.commons.vfs2.NameScope;
 import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.health.Operations.Kind;
+import org.apache.zeppelin.clustering.heap.HeapRoom;
+import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.hooks.ClusterStorages;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.StorageFence;
@@ -32,6 +34,7 @@ import org.apache.zeppelin.clustering.zeppelin.notes.NoteEviction;
 import org.apache.zeppelin.clustering.zeppelin.notes.RepoFiles;
 import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinTree;
 import org.apache.zeppelin.clustering.zeppelin.release.NoteBytes;
+import org.apache.zeppelin.clustering.zeppelin.release.NoteLoads;
 import org.apache.zeppelin.clustering.zeppelin.release.PersonalCopies;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
@@ -127,6 +130,9 @@ final class SharedStorages implements ClusterStorages {
 
   @Override
   public String place(String noteId, String notePath) throws IOException {
+    if (isOwned(noteId)) {
+      joined.await().localNotes().requireLoadable(noteId);
+    }
     return own.enabled() || joined.present().isEmpty()
         ? notePath
         : shared().find(noteId).orElse(notePath);
@@ -201,7 +207,7 @@ final class SharedStorages implements ClusterStorages {
     if (note.isRemoved()) {
       throw ZeppelinTree.removed(note);
     }
-    return NoteBytes.of(note, Charset.forName(configuration.getString(ConfVars.ZEPPELIN_ENCODING)));
+    return NoteBytes.of(note, encoding());
   }
 
   @Override
@@ -209,9 +215,23 @@ final class SharedStorages implements ClusterStorages {
       throws IOException {
     FileObject file =
         folder.resolveFile(storage.buildNoteFileName(noteId, notePath), NameScope.DESCENDENT);
+    Optional<Path> local = RepoFiles.local(file);
     try (InputStream stored = file.getContent().getInputStream()) {
-      return parse(storage, noteId, notePath, stored.readAllBytes());
+      long bytes = local.isPresent() ? local.get().toFile().length() : file.getContent().getSize();
+      return NoteLoads.load(
+          noteId, bytes, () -> parse(storage, noteId, notePath, stored::readAllBytes));
     }
+  }
+
+  /** The file of a note; empty unless the first storage is a directory of this machine. */
+  Optional<Streamed> stream(String noteId) throws IOException {
+    Optional<String> path =
+        shared().find(noteId).or(() -> joined.await().tree().local().path(noteId));
+    return path.isEmpty() ? Optional.empty() : files.stream(noteId, path.get());
+  }
+
+  Charset encoding() {
+    return Charset.forName(configuration.getString(ConfVars.ZEPPELIN_ENCODING));
   }
 
   @Override
@@ -233,7 +253,7 @@ final class SharedStorages implements ClusterStorages {
       NotebookRepo storage, Object git, String noteId, String notePath, String revision)
       throws IOException {
     String file = storage.buildNoteFileName(noteId, notePath);
-    return parse(storage, noteId, notePath, GitRevision.read(git, file, revision));
+    return parse(storage, noteId, notePath, () -> GitRevision.read(git, file, revision));
   }
 
   @Override
@@ -253,9 +273,10 @@ final class SharedStorages implements ClusterStorages {
         .orElse(Revision.EMPTY);
   }
 
-  private Note parse(NotebookRepo storage, String noteId, String notePath, byte[] stored)
+  private Note parse(
+      NotebookRepo storage, String noteId, String notePath, HeapRoom.Load<byte[]> stored)
       throws IOException {
-    String json = new String(stored, configuration.getString(ConfVars.ZEPPELIN_ENCODING));
+    String json = new String(NoteLoads.compact(stored.run(), encoding()), encoding());
     Note note = zeppelin.parse(storage, noteId, json);
     // The text of a copied note contains the id of its original.
     note.setId(noteId);

@@ -76,6 +76,7 @@ public final class RequestContext {
    * @throws IOException if the request must not be handled, with a message for the user
    */
   public void admit(Requester admitted) throws IOException {
+    all.notes.retryLoad(admitted.noteId());
     if (admitted.change() == Change.REVISION || admitted.change() == Change.RESTORE) {
       all.saver.flush(admitted.noteId());
     }

@@ -74,7 +74,7 @@ final class BackupManifest {
   }
 
   /** As {@link NoteFiles#sum}, but the file need not fit into the heap. */
-  private static String sum(Path file) throws IOException {
+  static String sum(Path file) throws IOException {
     Hasher hasher = Hashing.sha256().newHasher();
     Files.copy(file, Funnels.asOutputStream(hasher));
     return hasher.hash().toString();

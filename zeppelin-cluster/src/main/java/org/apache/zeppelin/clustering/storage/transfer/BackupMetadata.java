@@ -61,6 +61,7 @@ final class BackupMetadata {
           "lock/recovered",
           "lock/report/",
           "lock/settings/",
+          "lock/note-limit/",
           "lock/leader",
           "lock/zeppelin-line",
           "lock/refused-token/",

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import org.apache.zeppelin.clustering.heap.HeapRoom;
 
 /** One note or one folder of a backup. */
 public final class BackupPart {
@@ -168,7 +169,8 @@ public final class BackupPart {
 
   /** Reads the JSON of a note in {@link #paths}. */
   public String text(String noteId) throws IOException {
-    return Files.readString(files.get(noteId));
+    Path file = files.get(noteId);
+    return HeapRoom.OWN.load(Files.size(file), () -> Files.readString(file));
   }
 
   /** Reads Zeppelin's file with the permissions of all notes. */

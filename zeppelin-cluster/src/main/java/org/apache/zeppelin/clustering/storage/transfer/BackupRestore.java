@@ -7,6 +7,7 @@ import com.google.common.base.CharMatcher;
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.files.DurableFiles;
+import org.apache.zeppelin.clustering.heap.Streamed;
 
 /**
  * Puts a backup where a stopped server reads it at its next start. It deletes nothing: what is in
@@ -291,13 +293,13 @@ public final class BackupRestore {
       paths.put(noteId, path);
       names.put(note.getKey(), name);
       progress = "Copying note " + names.size() + " of " + notes.size();
-      copy(NoteFiles.ascii(Files.readAllBytes(note.getValue())), to.resolve(name));
+      copy(AsciiJson.of(Streamed.of(note.getValue()), UTF_8), to.resolve(name));
     }
     NoteFiles.writePaths(to, paths);
     progress = "Copying revisions and settings";
     Path git = to.resolve(".git");
     for (Map.Entry<String, Path> file : NoteFiles.files(top.resolve(".git")).entrySet()) {
-      copy(Files.readAllBytes(file.getValue()), git.resolve(file.getKey()));
+      copy(Streamed.of(file.getValue())::writeTo, git.resolve(file.getKey()));
     }
     if (Files.exists(git)) {
       Files.createDirectories(git.resolve("objects"));
@@ -340,9 +342,12 @@ public final class BackupRestore {
             + String.join(", ", names.keySet()));
   }
 
-  private void copy(byte[] content, Path file) throws IOException {
+  private void copy(Streamed.Producer content, Path file) throws IOException {
     createFolder(file.getParent());
-    disk.write(file, content);
+    try (OutputStream out = Files.newOutputStream(file)) {
+      content.writeTo(out);
+    }
+    disk.flushFile(file);
   }
 
   /** Only Zeppelin's user may read the notes, as in the backup. */

@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.storage.transfer;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,6 +10,7 @@ import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.apache.zeppelin.clustering.content.Pointers;
+import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
@@ -17,6 +19,7 @@ import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
 import org.apache.zeppelin.clustering.segments.SegmentRef;
 import org.apache.zeppelin.clustering.segments.SegmentStore;
 import org.apache.zeppelin.clustering.segments.StoredText;
+import org.apache.zeppelin.clustering.segments.TextReader;
 
 /** Writes a backup from the disk of a stopped server, and changes nothing there. */
 public final class DiskExport implements NoteSource {
@@ -58,12 +61,12 @@ public final class DiskExport implements NoteSource {
               try {
                 ContentEntry content =
                     metadata.get(Keys.content(noteId)).orElseThrow().getValue().getContent();
-                text(noteId, content);
+                stream(noteId, content).writeTo(OutputStream.nullOutputStream());
                 part = "Revisions of ";
                 if (content.isSetRevisions()) {
                   for (StoredRevision revision :
                       Pointers.revisions(read(noteId, content.getRevisions()))) {
-                    read(noteId, revision.getNote());
+                    inParts(noteId, revision.getNote()).writeTo(OutputStream.nullOutputStream());
                   }
                 }
               } catch (IOException | NoSuchElementException e) {
@@ -81,6 +84,17 @@ public final class DiskExport implements NoteSource {
   @Override
   public byte[] read(String noteId, SegmentPointer newest) throws IOException {
     return StoredText.read(store, noteId, Pointers.target(newest)).bytes();
+  }
+
+  @Override
+  public Streamed inParts(String noteId, SegmentPointer newest) throws IOException {
+    return new TextReader(
+            store,
+            noteId,
+            missing -> {
+              throw missing;
+            })
+        .inParts(Pointers.target(newest));
   }
 
   @Override

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.storage.transfer;
 
+import com.google.common.hash.Hashing;
+import com.google.common.hash.HashingOutputStream;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,6 +20,7 @@ import java.util.UUID;
 import java.util.function.Function;
 import org.apache.zeppelin.clustering.files.DurableFiles;
 import org.apache.zeppelin.clustering.files.PrivateFiles;
+import org.apache.zeppelin.clustering.heap.Streamed;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -198,9 +199,9 @@ public final class ExportDirectory {
     }
   }
 
-  /** Replaces the file of a note. */
-  void write(String noteId, String path, byte[] text, long committedMillis) throws IOException {
-    requireSpace(directory, text.length, freeMinBytes);
+  /** Replaces the file of a note. Returns its {@link NoteFiles#sum}. */
+  String write(String noteId, String path, Streamed text, long committedMillis) throws IOException {
+    requireSpace(directory, text.length(), freeMinBytes);
     if (committedMillis > newestMillis) {
       // First, so that a file with a later time is known to be the work of another program.
       setTime(directory.resolve(MARKER), committedMillis);
@@ -208,8 +209,13 @@ public final class ExportDirectory {
     }
     Path file = file(noteId, path);
     Path unfinished = directory.resolve(UNFINISHED + UUID.randomUUID());
+    String sum;
     try {
-      Files.write(unfinished, text);
+      try (HashingOutputStream out =
+          new HashingOutputStream(Hashing.sha256(), Files.newOutputStream(unfinished))) {
+        text.writeTo(out);
+        sum = out.hash().toString();
+      }
       setTime(unfinished, committedMillis);
       createFolder(file.getParent());
       disk.move(unfinished, file);
@@ -217,6 +223,7 @@ public final class ExportDirectory {
       Files.deleteIfExists(unfinished);
     }
     copies.put(noteId, new Copy(file, committedMillis));
+    return sum;
   }
 
   private void createFolder(Path folder) throws IOException {
@@ -229,9 +236,7 @@ public final class ExportDirectory {
 
   private void setTime(Path file, long millis) throws IOException {
     Files.setLastModifiedTime(file, FileTime.fromMillis(millis));
-    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-      disk.flush(channel);
-    }
+    disk.flushFile(file);
   }
 
   /** The file of a note, relative to the directory. */

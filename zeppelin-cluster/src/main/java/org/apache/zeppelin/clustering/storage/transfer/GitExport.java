@@ -4,13 +4,16 @@ package org.apache.zeppelin.clustering.storage.transfer;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.google.common.primitives.Bytes;
-import java.io.ByteArrayOutputStream;
+import com.google.common.hash.Hashing;
+import com.google.common.hash.HashingOutputStream;
+import com.google.common.io.CountingOutputStream;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -22,6 +25,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.zip.DeflaterOutputStream;
 import org.apache.zeppelin.clustering.files.DurableFiles;
+import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
 import org.eclipse.jgit.dircache.DirCache;
 import org.eclipse.jgit.dircache.DirCacheBuilder;
@@ -30,7 +34,7 @@ import org.eclipse.jgit.lib.CommitBuilder;
 import org.eclipse.jgit.lib.Constants;
 import org.eclipse.jgit.lib.FileMode;
 import org.eclipse.jgit.lib.ObjectId;
-import org.eclipse.jgit.lib.ObjectInserter;
+import org.eclipse.jgit.lib.ObjectLoader;
 import org.eclipse.jgit.lib.PersonIdent;
 import org.eclipse.jgit.lib.Repository;
 import org.eclipse.jgit.lib.TreeFormatter;
@@ -106,7 +110,7 @@ final class GitExport {
                   name.replace("/", "").getBytes(ISO_8859_1),
                   name.endsWith("/") ? FileMode.TREE : FileMode.REGULAR_FILE,
                   id));
-      return store(Constants.OBJ_TREE, tree.toByteArray());
+      return store(Constants.OBJ_TREE, Streamed.of(tree.toByteArray()));
     }
   }
 
@@ -141,13 +145,21 @@ final class GitExport {
    *
    * @param file of the note, relative to the directory
    */
-  void add(String file, StoredRevision name, byte[] text) throws IOException {
+  void add(String file, StoredRevision name, Streamed text) throws IOException {
     // The revisions of a note keep their order if the clocks of its owners differ.
     long position = lastMillis.merge(file, name.getTimeMillis(), Math::max);
     ObjectId blob = store(Constants.OBJ_BLOB, text);
     if (blob.equals(newest.get(file))) {
       // Two revisions can differ only in JSON escapes. Git lists a commit only for changed files.
-      blob = store(Constants.OBJ_BLOB, Bytes.concat(text, new byte[] {'\n'}));
+      blob =
+          store(
+              Constants.OBJ_BLOB,
+              Streamed.of(
+                  text.length() + 1,
+                  out -> {
+                    text.writeTo(out);
+                    out.write('\n');
+                  }));
     }
     newest.put(file, blob);
     changes.add(new Change(file, name, blob, position));
@@ -182,9 +194,8 @@ final class GitExport {
         StoredRevision name = RevisionHeader.read(commit, commit.getFullMessage());
         while (changed.next()) {
           String file = changed.getPathString();
-          try (InputStream text = from.open(changed.getObjectId(0)).openStream()) {
-            add(names.getOrDefault(file, file), name, text.readAllBytes());
-          }
+          ObjectLoader text = from.open(changed.getObjectId(0));
+          add(names.getOrDefault(file, file), name, Streamed.of(text.getSize(), text::copyTo));
         }
       }
     }
@@ -208,7 +219,8 @@ final class GitExport {
       commit.setAuthor(author);
       commit.setCommitter(author);
       commit.setMessage(change.name.getMessage());
-      head = store(Constants.OBJ_COMMIT, RevisionHeader.add(commit.build(), change.name));
+      head =
+          store(Constants.OBJ_COMMIT, Streamed.of(RevisionHeader.add(commit.build(), change.name)));
     }
     for (Path folder : changedFolders) {
       disk.flushNames(folder);
@@ -257,27 +269,34 @@ final class GitExport {
   }
 
   /** Stores a loose object. Unlike JGit, this replaces a damaged one. */
-  private ObjectId store(int type, byte[] content) throws IOException {
-    ObjectId id;
-    try (ObjectInserter.Formatter ids = new ObjectInserter.Formatter()) {
-      id = ids.idFor(type, content);
-    }
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    try (OutputStream out = new DeflaterOutputStream(bytes)) {
-      out.write((Constants.typeString(type) + " " + content.length + "\0").getBytes(UTF_8));
-      out.write(content);
-    }
-    byte[] object = bytes.toByteArray();
+  private ObjectId store(int type, Streamed content) throws IOException {
+    CountingOutputStream length = new CountingOutputStream(OutputStream.nullOutputStream());
+    HashingOutputStream object = new HashingOutputStream(Hashing.sha256(), length);
+    ObjectId id = deflate(type, content, object);
+    String sum = object.hash().toString();
     String name = "objects/" + id.name().substring(0, 2) + "/" + id.name().substring(2);
     Path file = git.resolve(name);
-    if (!Files.exists(file) || !Arrays.equals(Files.readAllBytes(file), object)) {
-      ExportDirectory.requireSpace(git, object.length, freeMinBytes);
+    if (!Files.exists(file) || !BackupManifest.sum(file).equals(sum)) {
+      ExportDirectory.requireSpace(git, length.getCount(), freeMinBytes);
       disk.createDirectory(file.getParent());
       Files.deleteIfExists(file);
-      disk.write(file, object);
+      deflate(type, content, new BufferedOutputStream(Files.newOutputStream(file)));
+      disk.flushFile(file);
       changedFolders.add(file.getParent());
     }
-    sums.put(name, NoteFiles.sum(object));
+    sums.put(name, sum);
     return id;
+  }
+
+  /** Writes the file of a loose object, and closes the stream. */
+  private static ObjectId deflate(int type, Streamed content, OutputStream file)
+      throws IOException {
+    MessageDigest id = Constants.newMessageDigest();
+    try (file;
+        OutputStream out = new DigestOutputStream(new DeflaterOutputStream(file), id)) {
+      out.write((Constants.typeString(type) + " " + content.length() + "\0").getBytes(UTF_8));
+      content.writeTo(out);
+    }
+    return ObjectId.fromRaw(id.digest());
   }
 }

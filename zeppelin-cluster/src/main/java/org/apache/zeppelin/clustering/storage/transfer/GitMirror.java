@@ -17,6 +17,9 @@ import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import org.apache.zeppelin.clustering.content.ImportOrder;
 import org.apache.zeppelin.clustering.content.Pointers;
+import org.apache.zeppelin.clustering.heap.HeapRoom;
+import org.apache.zeppelin.clustering.heap.Streamed;
+import org.apache.zeppelin.clustering.heap.TooLargeException;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
@@ -432,7 +435,7 @@ public final class GitMirror {
       long version = entry.get().getVersion();
       Map.Entry<Long, ObjectId> text = texts.get(noteId);
       if (text == null || text.getKey() != version || !branch.isStored(text.getValue())) {
-        text = Map.entry(version, branch.store(NoteFiles.exported(source.text(noteId, pointer))));
+        text = Map.entry(version, store(noteId, pointer));
         texts.put(noteId, text);
       }
       if (pointer.isSetRevisions() && !pointer.getRevisions().equals(lists.get(noteId))) {
@@ -448,8 +451,12 @@ public final class GitMirror {
         position = Math.max(position, each.getTimeMillis());
         try {
           if (!branch.has(noteId, each.getId())) {
-            revisions.add(new Revision(noteId, each, store(noteId, each.getNote()), position));
+            revisions.add(
+                new Revision(
+                    noteId, each, store(noteId, new ContentEntry(each.getNote())), position));
           }
+        } catch (TooLargeException e) {
+          LOG.warn("Revision too large to be pushed note={} revision={}", noteId, each.getId());
         } catch (IOException e) {
           if (!source.isLost(e)) {
             throw e;
@@ -460,8 +467,9 @@ public final class GitMirror {
       readLists.put(noteId, list);
     }
 
-    private ObjectId store(String noteId, SegmentPointer text) throws IOException {
-      return branch.store(NoteFiles.exported(source.read(noteId, text)));
+    private ObjectId store(String noteId, ContentEntry pointer) throws IOException {
+      Streamed text = source.stream(noteId, pointer);
+      return HeapRoom.OWN.load(text.length(), () -> branch.store(NoteFiles.exported(text).whole()));
     }
   }
 }

@@ -21,12 +21,13 @@ import java.util.function.LongSupplier;
 import org.apache.zeppelin.clustering.content.ImportOrder;
 import org.apache.zeppelin.clustering.content.Pointers;
 import org.apache.zeppelin.clustering.files.DurableFiles;
+import org.apache.zeppelin.clustering.heap.HeapRoom;
+import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.state.RecoveryMark;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.SegmentPointer;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
 import org.apache.zeppelin.clustering.threads.Action;
 
@@ -67,8 +68,8 @@ public final class NoteBackup {
    * Returns when the directory has everything that was saved before the call and is not lost.
    *
    * @param known what the source is known to lack, as clauses
-   * @return what the backup lacks because it is lost or too large for the heap, as clauses; empty
-   *     if it is complete
+   * @return what the backup lacks because it is lost or the heap was full, as clauses; empty if it
+   *     is complete
    * @throws IOException if another attempt can give more, with a message for the user
    * @throws org.apache.zeppelin.clustering.metadata.MetadataException if no majority is reachable
    */
@@ -254,9 +255,9 @@ public final class NoteBackup {
       Entry content = content(view, noteId);
       if (!notes.has(noteId, content.getModifiedMillis()) || !texts.containsKey(noteId)) {
         ContentEntry pointer = content.getValue().getContent();
-        Optional<byte[]> text = read(noteId, content, pointer.getNote());
+        Optional<Streamed> text = exported(noteId, content, pointer);
         if (text.isPresent()) {
-          writeFile(noteId, path, Pointers.text(pointer, text.get()), content.getModifiedMillis());
+          writeFile(noteId, path, text.get(), content.getModifiedMillis());
         } else if (!salvage(noteId, path, content)) {
           lacks.add("Note " + path + " (" + noteId + "): no state of it is whole");
           return;
@@ -270,10 +271,14 @@ public final class NoteBackup {
     }
 
     /** Returns empty if the text is lost. */
-    private Optional<byte[]> read(String noteId, Entry content, SegmentPointer segment)
+    private Optional<Streamed> exported(String noteId, Entry content, ContentEntry text)
         throws IOException {
+      return unlessLost(content, () -> NoteFiles.exported(source.stream(noteId, text)));
+    }
+
+    private <T> Optional<T> unlessLost(Entry content, HeapRoom.Load<T> read) throws IOException {
       try {
-        return Optional.of(source.read(noteId, segment));
+        return Optional.of(read.run());
       } catch (IOException e) {
         if (NoteSalvage.isLost(source, content, e)) {
           return Optional.empty();
@@ -282,11 +287,9 @@ public final class NoteBackup {
       }
     }
 
-    private void writeFile(String noteId, String path, byte[] text, long millis)
+    private void writeFile(String noteId, String path, Streamed text, long millis)
         throws IOException {
-      byte[] ascii = NoteFiles.exported(text);
-      notes.write(noteId, path, ascii, millis);
-      texts.put(noteId, NoteFiles.sum(ascii));
+      texts.put(noteId, notes.write(noteId, path, text, millis));
       damaged.remove(noteId);
     }
 
@@ -297,10 +300,11 @@ public final class NoteBackup {
       if (present >= state.millis()) {
         if (!texts.containsKey(noteId)) {
           Path file = directory.resolve(NOTES).resolve(notes.name(noteId, path));
-          texts.put(noteId, NoteFiles.sum(Files.readAllBytes(file)));
+          texts.put(noteId, BackupManifest.sum(file));
         }
       } else if (state.text().isPresent()) {
-        writeFile(noteId, path, state.text().get(), state.millis());
+        writeFile(
+            noteId, path, Streamed.of(NoteFiles.exported(state.text().get())), state.millis());
       } else {
         return false;
       }
@@ -343,15 +347,16 @@ public final class NoteBackup {
         return;
       }
       String note = "Note " + path + " (" + noteId + "): ";
-      Optional<byte[]> list = read(noteId, content, pointer.getRevisions());
+      Optional<byte[]> list =
+          unlessLost(content, () -> source.read(noteId, pointer.getRevisions()));
       if (list.isEmpty()) {
         lacks.add(note + "its revisions are lost");
         return;
       }
       for (StoredRevision revision : Pointers.revisions(list.get())) {
-        Optional<byte[]> text = read(noteId, content, revision.getNote());
+        Optional<Streamed> text = exported(noteId, content, new ContentEntry(revision.getNote()));
         if (text.isPresent()) {
-          git.add(notes.name(noteId, path), revision, NoteFiles.exported(text.get()));
+          git.add(notes.name(noteId, path), revision, text.get());
         } else {
           lacks.add(note + "its revision \"" + revision.getMessage() + "\" is lost");
         }

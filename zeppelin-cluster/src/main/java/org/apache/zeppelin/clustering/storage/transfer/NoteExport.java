@@ -12,6 +12,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
@@ -82,7 +83,7 @@ public final class NoteExport implements AutoCloseable {
   public interface Texts {
 
     /** Returns the text in UTF-8. */
-    byte[] read(String noteId, ContentEntry pointer) throws IOException;
+    Streamed read(String noteId, ContentEntry pointer) throws IOException;
   }
 
   /** A note that has changed since its file was written. */
@@ -222,7 +223,7 @@ public final class NoteExport implements AutoCloseable {
         if (!isDue(noteId, content.get().getVersion()) && !all) {
           return;
         }
-        byte[] text = texts.read(noteId, content.get().getValue().getContent());
+        Streamed text = texts.read(noteId, content.get().getValue().getContent());
         files.write(
             noteId, path.get(), NoteFiles.exported(text), content.get().getModifiedMillis());
       }

@@ -11,10 +11,6 @@ import com.google.gson.reflect.TypeToken;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URLDecoder;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.CharsetDecoder;
-import java.nio.charset.CodingErrorAction;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,10 +20,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.files.DurableFiles;
+import org.apache.zeppelin.clustering.heap.Streamed;
 
 /**
  * Finds and encodes the files in a notebook directory so that each Zeppelin can read them.
@@ -52,8 +48,6 @@ public final class NoteFiles {
 
   static final String SUFFIX = ".zpln";
 
-  private static final int DELETE = 0x7f;
-
   private NoteFiles() {}
 
   /** SHA-256 in hex digits. */
@@ -66,11 +60,19 @@ public final class NoteFiles {
     return ascii(PageReceipts.leaveOut(json));
   }
 
+  /** The same for any length. Reads the text once, and so fails if a part of it is lost. */
+  static Streamed exported(Streamed json) throws IOException {
+    return json.isInMemory()
+        ? Streamed.of(exported(json.whole()))
+        : Streamed.counted(
+            FieldFilter.without(List.of(FieldFilter.RECEIPTS), AsciiJson.of(json, UTF_8)));
+  }
+
   /**
    * Returns the same JSON with escapes for all characters outside ASCII. Zeppelin reads its files
    * in the encoding of its settings or of its locale.
    */
-  static byte[] ascii(byte[] json) {
+  public static byte[] ascii(byte[] json) {
     int first = 0;
     while (first < json.length && json[first] >= 0) {
       first++;
@@ -79,32 +81,10 @@ public final class NoteFiles {
       return json;
     }
     // Counts first: texts in between would need ten times the memory of a large note.
-    int[] length = {0};
-    escape(json, c -> length[0]++);
-    ByteBuffer escaped = ByteBuffer.allocate(length[0]);
-    escape(json, c -> escaped.put((byte) c));
-    return escaped.array();
-  }
-
-  private static void escape(byte[] json, IntConsumer to) {
-    CharsetDecoder decoder = UTF_8.newDecoder().onMalformedInput(CodingErrorAction.REPLACE);
-    ByteBuffer bytes = ByteBuffer.wrap(json);
-    CharBuffer chars = CharBuffer.allocate(4096);
-    while (bytes.hasRemaining()) {
-      decoder.decode(bytes, chars.clear(), true);
-      chars.flip();
-      while (chars.hasRemaining()) {
-        char c = chars.get();
-        if (c > DELETE) {
-          to.accept('\\');
-          to.accept('u');
-          for (int shift = 12; shift >= 0; shift -= 4) {
-            to.accept(Character.forDigit((c >> shift) & 0xf, 16));
-          }
-        } else {
-          to.accept(c);
-        }
-      }
+    try {
+      return Streamed.counted(AsciiJson.of(Streamed.of(json), UTF_8)).whole();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

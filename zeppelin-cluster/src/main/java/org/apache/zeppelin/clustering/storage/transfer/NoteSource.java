@@ -6,6 +6,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.content.Pointers;
+import org.apache.zeppelin.clustering.heap.HeapRoom;
+import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.metadata.wire.SegmentPointer;
@@ -27,6 +29,23 @@ public interface NoteSource {
    * bytes.
    */
   byte[] read(String noteId, SegmentPointer newest) throws IOException;
+
+  /** As {@link #read}, but the text is read each time that it is used. */
+  Streamed inParts(String noteId, SegmentPointer newest) throws IOException;
+
+  /**
+   * As {@link #text}, for any length. A short text is read at once, because a save can delete its
+   * segments.
+   */
+  default Streamed stream(String noteId, ContentEntry pointer) throws IOException {
+    if (!pointer.isSetPatch()) {
+      Streamed parts = inParts(noteId, pointer.getNote());
+      if (parts.length() > HeapRoom.OWN.maxCopiedBytes()) {
+        return parts;
+      }
+    }
+    return Streamed.of(text(noteId, pointer));
+  }
 
   /** Returns whether a read has failed because no disk has a segment, so that waiting is futile. */
   boolean isLost(IOException failure);

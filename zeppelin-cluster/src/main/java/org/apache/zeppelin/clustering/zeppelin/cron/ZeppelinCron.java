@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.cron;
 
+import com.google.common.primitives.Bytes;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Metrics;
@@ -28,6 +29,7 @@ import org.apache.zeppelin.clustering.cron.ExposedSchedules;
 import org.apache.zeppelin.clustering.cron.FiringChange;
 import org.apache.zeppelin.clustering.cron.LocalCron;
 import org.apache.zeppelin.clustering.cron.StoredSchedules;
+import org.apache.zeppelin.clustering.heap.HeapRoom;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
@@ -36,6 +38,7 @@ import org.apache.zeppelin.clustering.runs.Run;
 import org.apache.zeppelin.clustering.runs.RunCoordinator;
 import org.apache.zeppelin.clustering.runs.Schedule;
 import org.apache.zeppelin.clustering.servers.ScheduleZone;
+import org.apache.zeppelin.clustering.storage.OwnStorage;
 import org.apache.zeppelin.clustering.zeppelin.notes.BackgroundReads;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.clustering.zeppelin.runs.ZeppelinRuns;
@@ -444,8 +447,7 @@ final class ZeppelinCron implements LocalCron, StoredSchedules.Notes {
     if (services.storage().isPresent()) {
       // Most notes need not be parsed.
       if (services.metadata().local().get(Keys.content(noteId)).isEmpty()
-          || !new String(services.storage().get().read(noteId), StandardCharsets.ISO_8859_1)
-              .contains("\"cron\"")) {
+          || !mentionsCron(services.storage().get(), noteId)) {
         return null;
       }
       path =
@@ -461,6 +463,11 @@ final class ZeppelinCron implements LocalCron, StoredSchedules.Notes {
   private Note load(String noteId, String path) throws IOException {
     return BackgroundReads.withoutText(
         () -> storage.get(noteId, path, AuthenticationInfo.ANONYMOUS));
+  }
+
+  private static boolean mentionsCron(OwnStorage own, String noteId) throws IOException {
+    byte[] key = "\"cron\"".getBytes(StandardCharsets.UTF_8);
+    return HeapRoom.OWN.load(own.length(noteId), () -> Bytes.indexOf(own.read(noteId), key) >= 0);
   }
 
   @Override

@@ -9,6 +9,7 @@ import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.jobs.JobLife.Cancel;
 import org.apache.zeppelin.clustering.jobs.JobRecord;
 import org.apache.zeppelin.interpreter.Interpreter;
+import org.apache.zeppelin.interpreter.InterpreterResult;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreter;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
@@ -37,6 +38,12 @@ public interface JobServer {
 
   /** Asks the leader for the log index of the user's latest credentials. Does not block. */
   CompletableFuture<Long> credentialsIndex(String user);
+
+  /** Reserves room in the note for a result. Returns the text of an error if there is none. */
+  Optional<String> reserveRoom(Paragraph shown, InterpreterResult result);
+
+  /** Ends the reservation, if the result has one. The result may be null. */
+  void releaseRoom(Note note, InterpreterResult result);
 
   /** Saves the note on the calling thread. */
   void save(Note note) throws IOException;

@@ -338,6 +338,8 @@ public final class ParagraphJob extends JobRunner {
     InterpreterResult answer =
         Objects.requireNonNullElse(
             started.interpret(), new InterpreterResult(InterpreterResult.Code.SUCCESS));
+    // An error, so that no caller takes a paragraph without its result for a success.
+    answer = server.reserveRoom(shown, answer).map(ParagraphJob::error).orElse(answer);
     if (life().outcome().isEmpty()) {
       started.showEffects(answer);
       list().setNoteValues(started.changedNoteValues());
@@ -479,9 +481,11 @@ public final class ParagraphJob extends JobRunner {
   protected void setResult(Outcome outcome) {
     withdrawn = !list().isShown(life());
     if (withdrawn) {
+      server.releaseRoom(note, result);
       return;
     }
     shown.setReturn(resultOf(outcome), failure);
+    server.releaseRoom(note, result);
     shown.setErrorMessage(null);
     if (record().isPersonal()) {
       // Zeppelin sends pages a copy of the user's copy, which gets only results of code.

@@ -29,6 +29,7 @@ import org.apache.zeppelin.clustering.install.NotebookDirectory;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.zeppelin.release.PersonalCopies;
+import org.apache.zeppelin.clustering.zeppelin.release.UnloadableNoteException;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.apache.zeppelin.conf.ZeppelinConfiguration.ConfVars;
 import org.apache.zeppelin.notebook.Note;
@@ -52,6 +53,7 @@ final class FileFacts implements ImportFacts {
 
   private final String newId = NotebookDirectory.storedId(UUID.randomUUID().toString());
   private final Map<String, Note> stored = new HashMap<>();
+  private final Set<String> unloadable = new HashSet<>();
   private final MetadataView view;
   private final ZeppelinConfiguration configuration;
   private final OwnNotebookRepo storage;
@@ -81,6 +83,10 @@ final class FileFacts implements ImportFacts {
     } catch (IOException | RuntimeException e) {
       throw file.explain(e);
     }
+  }
+
+  Note parsed() {
+    return parsed;
   }
 
   static NoteSchedule schedule(Note note) {
@@ -141,18 +147,38 @@ final class FileFacts implements ImportFacts {
   private Note stored(String noteId) throws IOException {
     if (!stored.containsKey(noteId)) {
       String path = pathOf(noteId).orElse("/" + noteId);
-      stored.put(noteId, PersonalCopies.transfer(() -> storage.get(noteId, path, NOBODY)));
+      try {
+        stored.put(noteId, PersonalCopies.transfer(() -> storage.get(noteId, path, NOBODY)));
+      } catch (UnloadableNoteException e) {
+        if (!e.isLasting()) {
+          throw e;
+        }
+        // It counts as a note without paragraphs and schedule, so that a file can replace it.
+        unloadable.add(noteId);
+        stored.put(noteId, storage.parse(noteId, "{\"paragraphs\":[],\"config\":{},\"info\":{}}"));
+      }
     }
     return stored.get(noteId);
+  }
+
+  @Override
+  public boolean isUnloadable(String noteId) throws IOException {
+    stored(noteId);
+    return unloadable.contains(noteId);
   }
 
   /** Compares the content, not the layout of the text. */
   @Override
   public boolean hasTextOfFile(String noteId) throws IOException {
+    if (isUnloadable(noteId)) {
+      return false;
+    }
     Note note = stored(noteId);
     parsed.setId(noteId);
     parsed.setPath(note.getPath());
     return note.getParagraphCount() == parsed.getParagraphCount()
+        // Spares a large note its copies.
+        && ZeppelinNotes.bytes(note) == ZeppelinNotes.bytes(parsed)
         && content(note).equals(content(parsed))
         && PersonalCopies.addsNone(parsed, note);
   }

@@ -34,7 +34,6 @@ import org.apache.zeppelin.clustering.storage.transfer.BackupPart;
 import org.apache.zeppelin.clustering.web.ClusterActions;
 import org.apache.zeppelin.clustering.words.Words;
 import org.apache.zeppelin.clustering.zeppelin.release.PersonalCopies;
-import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.NoteManager;
@@ -61,7 +60,7 @@ public final class FileImport implements ClusterActions.Import {
   private static final String FORMER_SCHEDULE = "clusterFormerSchedule";
 
   private final Metadata metadata;
-  private final ZeppelinRelease zeppelin;
+  private final NoteLimit limit;
   private final ZeppelinConfiguration configuration;
   private final NoteManager notes;
   private final OwnNotebookRepo storage;
@@ -90,13 +89,13 @@ public final class FileImport implements ClusterActions.Import {
 
   public FileImport(
       Metadata metadata,
-      ZeppelinRelease zeppelin,
+      NoteLimit limit,
       ZeppelinConfiguration configuration,
       NoteManager notes,
       OwnNotebookRepo storage,
       Member member) {
     this.metadata = metadata;
-    this.zeppelin = zeppelin;
+    this.limit = limit;
     this.configuration = configuration;
     this.notes = notes;
     this.storage = storage;
@@ -127,11 +126,16 @@ public final class FileImport implements ClusterActions.Import {
       ImportRequest request, String text, boolean dryRun, GitHistory history) throws IOException {
     NoteText file = new NoteText(text);
     int revisions = history.versions(request.id).size();
-    NotePlan plan =
-        NotePlan.of(
-            request,
-            new FileFacts(
-                metadata.latest(), configuration, storage, member, file, revisions, request.user));
+    FileFacts facts =
+        new FileFacts(
+            metadata.latest(), configuration, storage, member, file, revisions, request.user);
+    NotePlan plan = NotePlan.of(request, facts);
+    if (plan.result() != NotePlan.Result.UNCHANGED && !request.source.isBackup()) {
+      Optional<String> refusal = limit.refusalOfImport(facts.parsed(), storage.length(plan.id()));
+      if (refusal.isPresent()) {
+        throw new IllegalArgumentException(refusal.get());
+      }
+    }
     if (plan.result() == NotePlan.Result.ADDED || !plan.moves().isEmpty()) {
       requireValid(plan.path());
     }
@@ -265,16 +269,23 @@ public final class FileImport implements ClusterActions.Import {
   private void replace(RestCall call) throws IOException {
     String noteId = call.getNoteId();
     member.localNotes().save(noteId);
-    Note former = zeppelin.withNote(notes, noteId, false, note -> note);
+    // Empty if the note cannot be loaded.
+    Optional<Note> former = member.localNotes().inMemory(noteId);
+    String path = notes.getNotesInfo().get(noteId);
+    if (path == null) {
+      throw new IOException("There is no note " + noteId);
+    }
     String text = new String(call.getBody(), UTF_8);
     JsonObject seen = GSON.fromJson(text, JsonObject.class).getAsJsonObject(FORMER_SCHEDULE);
-    if (seen != null && !new NoteSchedule(seen).equals(FileFacts.schedule(former))) {
+    if (seen != null
+        && former.isPresent()
+        && !new NoteSchedule(seen).equals(FileFacts.schedule(former.get()))) {
       throw new IOException("A user has just changed the schedule of the note. Try again");
     }
-    Note note = parse(noteId, former.getPath(), text);
+    Note note = parse(noteId, path, text);
     storage.checkpoint(noteId, note.getPath(), "Before import", AuthenticationInfo.ANONYMOUS);
     // Nothing may save the former object over the new text.
-    former.setRemoved(true);
+    former.ifPresent(old -> old.setRemoved(true));
     try {
       member.saver().save(noteId, note, () -> storage.save(note, AuthenticationInfo.ANONYMOUS));
     } finally {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.notes;
 
+import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import com.google.gson.Gson;
 import java.io.IOException;
@@ -20,6 +21,7 @@ import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.install.NotebookDirectory;
 import org.apache.zeppelin.clustering.segments.SegmentStore;
+import org.apache.zeppelin.clustering.zeppelin.release.NoteLoads;
 import org.apache.zeppelin.clustering.zeppelin.release.PersonalCopies;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.NoteInfo;
@@ -59,10 +61,10 @@ public final class FormerNotes {
     /** Equal for equal files. */
     final String sum;
 
-    private Content(Note note, byte[] file) {
+    private Content(Note note, int bytes, String sum) {
       this.note = note;
-      this.bytes = file.length;
-      this.sum = Hashing.sha256().hashBytes(file).toString();
+      this.bytes = bytes;
+      this.sum = sum;
     }
   }
 
@@ -131,26 +133,39 @@ public final class FormerNotes {
     String noteId = info.getId();
     Content content;
     if (files.containsKey(noteId)) {
-      byte[] file = directory.orElseThrow().read(files.get(noteId));
-      String json = new String(file, encoding);
-      Note note = PersonalCopies.transfer(() -> storage.parse(noteId, json));
-      ParagraphUsers.keep(note, json, users);
-      USER.matcher(json)
-          .results()
-          .forEach(user -> runners.add(new Gson().fromJson(user.group(1), String.class)));
-      content = new Content(note, file);
+      long bytes = directory.orElseThrow().length(files.get(noteId));
+      content = NoteLoads.load(noteId, bytes, () -> readFile(noteId, users));
     } else {
       NoteInfo file = listed.get(noteId);
       Note note =
           PersonalCopies.transfer(
               () ->
                   storage.former().get(file.getId(), file.getPath(), AuthenticationInfo.ANONYMOUS));
-      content = new Content(note, note.toJson().getBytes(StandardCharsets.UTF_8));
+      byte[] json = note.toJson().getBytes(StandardCharsets.UTF_8);
+      content = new Content(note, json.length, Hashing.sha256().hashBytes(json).toString());
     }
     // A file that was copied by hand contains the id of its original.
     content.note.setId(noteId);
     content.note.setPath(storage.formerPath(noteId).orElse(info.getPath()));
     return content;
+  }
+
+  private Content readFile(String noteId, List<String> users) throws IOException {
+    Hasher sum = Hashing.sha256().newHasher();
+    String json = new String(bytes(noteId, sum), encoding);
+    Note note = PersonalCopies.transfer(() -> storage.parse(noteId, json));
+    ParagraphUsers.keep(note, json, users);
+    USER.matcher(json)
+        .results()
+        .forEach(user -> runners.add(new Gson().fromJson(user.group(1), String.class)));
+    int bytes = (int) directory.orElseThrow().length(files.get(noteId));
+    return new Content(note, bytes, sum.hash().toString());
+  }
+
+  private byte[] bytes(String noteId, Hasher sum) throws IOException {
+    byte[] file = directory.orElseThrow().read(files.get(noteId));
+    sum.putBytes(file);
+    return NoteLoads.compact(file, encoding);
   }
 
   /** Who has run or scheduled the notes whose files were read. */

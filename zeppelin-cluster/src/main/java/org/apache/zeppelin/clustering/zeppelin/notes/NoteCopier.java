@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.notes;
 
+import com.google.common.base.Throwables;
 import com.google.common.collect.Lists;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -19,6 +20,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.heap.TooLargeException;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.install.InstallReport;
 import org.apache.zeppelin.clustering.install.NotebookDirectory;
@@ -29,6 +31,7 @@ import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.notes.NoteClaimer;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
+import org.apache.zeppelin.clustering.zeppelin.release.UnloadableNoteException;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.NoteInfo;
 import org.apache.zeppelin.notebook.exception.CorruptedNoteException;
@@ -189,13 +192,21 @@ final class NoteCopier {
   }
 
   private void notRead(String noteId, Exception failure) throws IOException {
-    // For an empty file, Zeppelin 0.12 parses null. The messages contain the text of the note.
-    boolean damaged =
-        failure instanceof CorruptedNoteException
-            || failure.getCause() instanceof NullPointerException;
-    int failures = damaged ? MAX_READS : failedReads.getOrDefault(noteId, 0) + 1;
+    Throwable root = Throwables.getRootCause(failure);
+    boolean lasting =
+        failure instanceof UnloadableNoteException
+            ? ((UnloadableNoteException) failure).isLasting()
+            : failure instanceof CorruptedNoteException;
+    int failures = lasting ? MAX_READS : failedReads.getOrDefault(noteId, 0) + 1;
     if (failures == MAX_READS) {
-      String reason = damaged ? NotebookDirectory.DAMAGED : NotebookDirectory.unreadable(failure);
+      // The message for a damaged note contains its text.
+      String reason = lasting ? NotebookDirectory.DAMAGED : NotebookDirectory.unreadable(failure);
+      if (root instanceof TooLargeException || root instanceof OutOfMemoryError) {
+        reason =
+            "the note is too large ("
+                + root.getMessage()
+                + "). Raise -Xmx in ZEPPELIN_MEM on all servers, and restart them";
+      }
       report.leaveBehind(noteId, NotebookDirectory.finding(former.file(noteId), reason));
     }
     failedReads.put(noteId, failures);

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.notes;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -22,12 +23,15 @@ import net.bytebuddy.ClassFileVersion;
 import net.bytebuddy.dynamic.loading.ClassLoadingStrategy;
 import net.bytebuddy.implementation.InvocationHandlerAdapter;
 import net.bytebuddy.matcher.ElementMatchers;
+import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.NoteWriter;
 import org.apache.zeppelin.clustering.notes.saves.NoteSaver;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
 import org.apache.zeppelin.clustering.storage.OwnStorage;
 import org.apache.zeppelin.clustering.zeppelin.release.NoteBytes;
+import org.apache.zeppelin.clustering.zeppelin.release.NoteLoads;
+import org.apache.zeppelin.clustering.zeppelin.release.UnloadableNoteException;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.apache.zeppelin.notebook.Note;
@@ -127,10 +131,19 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
 
   @Override
   public Note get(String noteId, String notePath, AuthenticationInfo subject) throws IOException {
-    String json = new String(storage.read(noteId), StandardCharsets.UTF_8);
+    return NoteLoads.load(noteId, storage.length(noteId), () -> read(noteId, notePath));
+  }
+
+  private Note read(String noteId, String notePath) throws IOException {
+    String json = new String(NoteLoads.compact(storage.read(noteId), UTF_8), UTF_8);
     Note note = parse(noteId, notePath, json);
     afterRead.accept(note, json);
     return note;
+  }
+
+  /** About the bytes of the stored note; 0 if there is none. */
+  long length(String noteId) {
+    return storage.length(noteId);
   }
 
   Note parse(String noteId, String json) throws IOException {
@@ -148,7 +161,15 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
   @Override
   public Note get(String noteId, String notePath, String revId, AuthenticationInfo subject)
       throws IOException {
-    return parse(noteId, notePath, new String(storage.read(noteId, revId), StandardCharsets.UTF_8));
+    Streamed text = storage.stream(noteId, revId);
+    try {
+      return NoteLoads.load(
+          noteId,
+          text.length(),
+          () -> parse(noteId, notePath, new String(NoteLoads.compact(text.whole(), UTF_8), UTF_8)));
+    } catch (UnloadableNoteException e) {
+      throw new IOException("The revision cannot be opened: " + e.reason(), e);
+    }
   }
 
   @Override
@@ -267,7 +288,7 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
     if (note.isRemoved()) {
       throw new IOException("the note was removed, or loaded again from the storage");
     }
-    return NoteBytes.of(note, StandardCharsets.UTF_8);
+    return NoteBytes.of(note, UTF_8);
   }
 
   @Override

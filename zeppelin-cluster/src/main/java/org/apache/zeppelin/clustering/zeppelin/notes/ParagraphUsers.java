@@ -4,9 +4,8 @@ package org.apache.zeppelin.clustering.zeppelin.notes;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.ForwardingSet;
 import com.google.gson.Gson;
-import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
+import com.google.gson.annotations.SerializedName;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -66,6 +65,15 @@ public final class ParagraphUsers {
     }
   }
 
+  /** A note or a paragraph. Reads the users without another copy of all results. */
+  private static final class Stored {
+    @SerializedName("paragraphs")
+    private List<Stored> paragraphs;
+
+    @SerializedName("user")
+    private JsonElement user;
+  }
+
   /** Roles that are looked up at their first use, so that a slow realm delays no read of a note. */
   private static final class LateRoles extends ForwardingSet<String> {
     private final Supplier<Set<String>> found;
@@ -118,9 +126,9 @@ public final class ParagraphUsers {
     if (committed.isEmpty()) {
       return;
     }
-    JsonArray stored = new Gson().fromJson(json, JsonObject.class).getAsJsonArray("paragraphs");
+    List<Stored> stored = new Gson().fromJson(json, Stored.class).paragraphs;
     for (int i = 0; i < note.getParagraphCount(); i++) {
-      JsonElement user = stored.get(i).getAsJsonObject().get("user");
+      JsonElement user = stored.get(i).user;
       if (user != null
           && user.isJsonPrimitive()
           && committed.contains(user.getAsString())

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.commons.vfs2.FileObject;
 import org.apache.commons.vfs2.NameScope;
+import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.StorageFence;
 import org.apache.zeppelin.clustering.notes.tree.FileStore;
@@ -91,6 +92,14 @@ public final class RepoFiles implements FileStore {
   public Path file(NotebookRepo storage, String noteId, String path) throws IOException {
     String name = storage.buildNoteFileName(noteId, path);
     return local(directories.get(storage).resolveFile(name, NameScope.DESCENDENT)).orElseThrow();
+  }
+
+  /** The file of a note; empty unless the first storage is a directory of this machine. */
+  public Optional<Streamed> stream(String noteId, String path) throws IOException {
+    if (!directories.containsKey(storages.get(0))) {
+      return Optional.empty();
+    }
+    return Optional.of(Streamed.of(file(storages.get(0), noteId, path)));
   }
 
   @Override

@@ -13,6 +13,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.access.Right;
+import org.apache.zeppelin.clustering.hooks.BodyParts;
 import org.apache.zeppelin.clustering.hooks.Caller;
 import org.apache.zeppelin.clustering.hooks.ClusterRest;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
@@ -58,6 +59,7 @@ public final class RestGateway implements ClusterRest {
   private final Function<String, Set<String>> roles;
   private final ClientSessions sessions;
   private final BooleanSupplier ready;
+  private final Exports exports;
   private final ThreadLocal<Caller> caller = new ThreadLocal<>();
   private final ThreadLocal<String> awaitedRun = new ThreadLocal<>();
 
@@ -65,6 +67,12 @@ public final class RestGateway implements ClusterRest {
   private final ThreadLocal<Runnable> unownedRead = new ThreadLocal<>();
 
   private volatile Dispatcher dispatcher;
+
+  /** Exports the notes that Zeppelin cannot export. */
+  public interface Exports {
+    /** Returns empty to leave the call to Zeppelin. The user's right has been checked. */
+    Optional<BodyParts> body(String noteId) throws IOException;
+  }
 
   /**
    * @param sessions answers {@code /api/session}
@@ -86,7 +94,9 @@ public final class RestGateway implements ClusterRest {
       Runnable handled,
       Supplier<Optional<RequestContexts>> contexts,
       Function<String, Set<String>> roles,
-      BooleanSupplier ready) {
+      BooleanSupplier ready,
+      Exports exports) {
+    this.exports = exports;
     this.ready = ready;
     this.sessions = sessions;
     this.roles = roles;
@@ -218,7 +228,12 @@ public final class RestGateway implements ClusterRest {
       Change change = NoteRequests.change(call.method(), call.path());
       RequestContext request = present.get().begin();
       request.admit(new Requester(noteId.get(), change, call.user(), asker::roles));
-
+      if (NoteRequests.exports(call.method(), call.path())) {
+        return exports
+            .body(noteId.get())
+            .map(body -> new Answer(200, "application/json", body))
+            .orElse(null);
+      }
       if (NoteRequests.awaitsParagraph(call.method(), call.path())) {
         request.afterSave(RequestContext.AfterSave.RUNS);
       }

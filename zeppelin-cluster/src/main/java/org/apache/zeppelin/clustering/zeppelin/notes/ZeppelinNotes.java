@@ -4,20 +4,27 @@ package org.apache.zeppelin.clustering.zeppelin.notes;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.LocalBrowser;
 import org.apache.zeppelin.clustering.notes.LocalNotes;
 import org.apache.zeppelin.clustering.notes.tree.TreeFollower;
+import org.apache.zeppelin.clustering.reconcile.Reconciler;
+import org.apache.zeppelin.clustering.reconcile.Task;
 import org.apache.zeppelin.clustering.threads.ThreadFlag;
 import org.apache.zeppelin.clustering.zeppelin.browsers.BrowserMessage;
 import org.apache.zeppelin.clustering.zeppelin.browsers.Browsers;
+import org.apache.zeppelin.clustering.zeppelin.release.NoteLoads;
 import org.apache.zeppelin.clustering.zeppelin.release.NoteUse;
 import org.apache.zeppelin.clustering.zeppelin.release.PersonalCopies;
 import org.apache.zeppelin.clustering.zeppelin.release.StoredJobs;
+import org.apache.zeppelin.clustering.zeppelin.release.UnloadableNoteException;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.interpreter.InterpreterResult;
 import org.apache.zeppelin.notebook.Note;
@@ -41,6 +48,8 @@ public final class ZeppelinNotes implements LocalNotes {
   /** A user waits while a note moves to the server of the page. */
   private static final long PORTABLE_BYTES = 4 << 20;
 
+  private static final long RETRY_MILLIS = 5_000;
+
   private final NoteManager notes;
   private final NotebookRepo storage;
 
@@ -52,6 +61,11 @@ public final class ZeppelinNotes implements LocalNotes {
   private final ThreadFlag kept;
   private final Recovery recovery;
   private final ParagraphUsers users;
+
+  /** Why notes that this server has claimed are not in memory. */
+  private final Map<String, CorruptedNoteException> unloaded = new ConcurrentHashMap<>();
+
+  private volatile Optional<Task> retries = Optional.empty();
 
   /**
    * @param find adds a note to the list if another server has added it a moment ago
@@ -80,6 +94,24 @@ public final class ZeppelinNotes implements LocalNotes {
     this.users = users;
   }
 
+  /**
+   * Repeats loads that have met a full heap, so that the runs of their notes go on without a user.
+   */
+  public Task repeatLoads(Reconciler reconciler, Predicate<String> owned) {
+    Task task =
+        reconciler.task(
+            "note-load",
+            noteId -> {
+              if (owned.test(noteId) && listed(noteId)) {
+                retryLoad(noteId);
+                requireLoadable(noteId);
+              }
+              return true;
+            });
+    retries = Optional.of(task);
+    return task;
+  }
+
   public ParagraphUsers users() {
     return users;
   }
@@ -105,13 +137,58 @@ public final class ZeppelinNotes implements LocalNotes {
     forget(noteId);
     try {
       read(noteId);
-    } catch (CorruptedNoteException e) {
-      // A user who owns the note can still remove it.
-      LOGGER.warn("Note is damaged and can only be removed note={}", noteId);
+    } catch (UnloadableNoteException e) {
+      // The claim stays, so that the note can be exported, replaced and removed.
+      unloaded.put(noteId, e);
+      LOGGER.warn("Note cannot be loaded note={} reason={}", noteId, e.reason());
+      if (!e.isLasting()) {
+        retries.ifPresent(task -> task.wakeAfter(noteId, RETRY_MILLIS));
+      }
     }
   }
 
+  @Override
+  public void retryLoad(String noteId) throws IOException {
+    CorruptedNoteException failure = unloaded.get(noteId);
+    if (failure == null) {
+      return;
+    }
+    synchronized (failure) {
+      if (!unloaded.containsKey(noteId) || !listed(noteId)) {
+        return;
+      }
+      if (inMemory(noteId).isPresent()) {
+        // The note was removed, and added again.
+        unloaded.remove(noteId);
+        return;
+      }
+      try {
+        read(noteId);
+      } catch (CorruptedNoteException still) {
+        return;
+      }
+      unloaded.remove(noteId);
+    }
+    recover(noteId);
+  }
+
+  /**
+   * Call this before Zeppelin reads a note that this server owns. Only {@link #retryLoad} repeats a
+   * failed load: Zeppelin's own would drop the jobs and the personal copies.
+   */
+  public void requireLoadable(String noteId) throws CorruptedNoteException {
+    CorruptedNoteException failure = unloaded.get(noteId);
+    if (failure != null && !kept.isSet()) {
+      throw failure;
+    }
+  }
+
+  /** The plugin of a remote storage reads and parses a note in one call, without a guard. */
   private Note read(String noteId) throws IOException {
+    return NoteLoads.load(noteId, 0, () -> readWithRuns(noteId));
+  }
+
+  private Note readWithRuns(String noteId) throws IOException {
     return kept.call(
         () ->
             zeppelin.withNote(
@@ -120,6 +197,7 @@ public final class ZeppelinNotes implements LocalNotes {
 
   @Override
   public void forget(String noteId) {
+    unloaded.remove(noteId);
     // Code that still uses the old object must not save it over a new one.
     Optional<String> path;
     do {
@@ -153,7 +231,7 @@ public final class ZeppelinNotes implements LocalNotes {
     }
   }
 
-  private static long bytes(Note note) {
+  static long bytes(Note note) {
     long chars = 0;
     for (int i = 0; i < note.getParagraphCount(); i++) {
       Paragraph paragraph = note.getParagraph(i);

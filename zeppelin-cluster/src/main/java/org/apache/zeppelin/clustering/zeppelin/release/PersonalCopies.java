@@ -5,6 +5,7 @@ import com.google.gson.Gson;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import com.google.gson.annotations.SerializedName;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.ConcurrentModificationException;
@@ -50,6 +51,12 @@ public final class PersonalCopies {
   private static final ThreadFlag TRANSFER = new ThreadFlag();
 
   private PersonalCopies() {}
+
+  /** Reads one field without a copy of the whole note. */
+  private static final class Stored {
+    @SerializedName(FIELD)
+    private JsonElement copies;
+  }
 
   private static final class Copy {
     private final Paragraph shared;
@@ -158,7 +165,7 @@ public final class PersonalCopies {
   public static void restore(Note note, String json) {
     if (note.isPersonalizedMode()) {
       NoteBytes.gson(note)
-          .ifPresent(gson -> read(note, gson.fromJson(json, JsonObject.class).get(FIELD), gson));
+          .ifPresent(gson -> read(note, gson.fromJson(json, Stored.class).copies, gson));
     }
   }
 

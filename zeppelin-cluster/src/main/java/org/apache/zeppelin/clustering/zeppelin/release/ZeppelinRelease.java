@@ -191,13 +191,16 @@ public final class ZeppelinRelease {
    * @throws IOException when the text is damaged
    */
   public Note parse(NotebookRepo storage, String noteId, String json) throws IOException {
-    // Zeppelin lets a user remove a note if the error message says that the note is corrupted.
-    return read(
-        noteId,
-        () ->
-            Adaptations.PARSER.exists()
-                ? Adaptations.PARSE.call(Adaptations.PARSER.call(storage), noteId, json)
-                : Adaptations.PARSE_STATIC.call(null, noteId, json));
+    try {
+      return (Note)
+          (Adaptations.PARSER.exists()
+              ? Adaptations.PARSE.call(Adaptations.PARSER.call(storage), noteId, json)
+              : Adaptations.PARSE_STATIC.call(null, noteId, json));
+    } catch (InvocationTargetException e) {
+      throw e.getCause() instanceof IOException
+          ? (IOException) e.getCause()
+          : NoteLoads.unloadable(noteId, e.getCause());
+    }
   }
 
   /** Writes Zeppelin's file of permissions. */

@@ -25,11 +25,13 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.ConcurrentModificationException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import org.apache.zeppelin.clustering.health.Operations;
+import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
 import org.apache.zeppelin.clustering.notes.LocalNotes;
@@ -41,6 +43,7 @@ import org.apache.zeppelin.clustering.rpc.wire.RestCall;
 import org.apache.zeppelin.clustering.storage.OwnStorage;
 import org.apache.zeppelin.clustering.zeppelin.notes.FileImport;
 import org.apache.zeppelin.clustering.zeppelin.notes.OwnNotebookRepo;
+import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinNotes;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.apache.zeppelin.notebook.Note;
@@ -376,10 +379,11 @@ public class RequestContextTest {
     Note former = new Note();
     former.setPath("/name");
     NoteManager known = mock(NoteManager.class);
-    ZeppelinRelease zeppelin = mock(ZeppelinRelease.class);
-    doReturn(former).when(zeppelin).withNote(eq(known), eq(NOTE), eq(false), any());
+    when(known.getNotesInfo()).thenReturn(Map.of(NOTE, "/name"));
     FileImport.Member member = mock(FileImport.Member.class, RETURNS_DEEP_STUBS);
     doReturn(saver).when(member).saver();
+    ZeppelinNotes local = member.localNotes();
+    doReturn(Optional.of(former)).when(local).inMemory(NOTE);
     OpenNotes open = member.openNotes();
     doAnswer(answerVoid((String id, OwnerAction action) -> action.run()))
         .when(open)
@@ -387,7 +391,7 @@ public class RequestContextTest {
     InMemoryMetadata metadata = new InMemoryMetadata(Format.UNDERSTOOD);
     ZeppelinConfiguration configuration = mock(ZeppelinConfiguration.class);
     FileImport imports =
-        new FileImport(metadata, zeppelin, configuration, known, ownRepo(writer), member);
+        new FileImport(metadata, null, configuration, known, ownRepo(writer), member);
     ByteBuffer file = ByteBuffer.wrap("{}".getBytes(UTF_8));
     RestCall call = new RestCall(NOTE, "ann", "POST", FileImport.CALL, file, "");
 
@@ -399,7 +403,7 @@ public class RequestContextTest {
 
   private OwnNotebookRepo ownRepo(NoteWriter writer) throws IOException {
     OwnStorage storage = mock(OwnStorage.class);
-    when(storage.read(NOTE, "revision")).thenReturn("{}".getBytes(UTF_8));
+    when(storage.stream(NOTE, "revision")).thenReturn(Streamed.of("{}".getBytes(UTF_8)));
     Note parsed = new Note();
     ZeppelinRelease zeppelin = mock(ZeppelinRelease.class);
     when(zeppelin.parse(null, NOTE, "{}")).thenReturn(parsed);

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
 
 /** Writes the Git repository of a backup with the note n1, for tests in other packages. */
@@ -21,7 +22,7 @@ public final class BackupHistory {
       throws IOException {
     GitExport git = new GitExport(notebook, 0);
     for (int i = 0; i < names.size(); i++) {
-      git.add(FILE, names.get(i), NoteFiles.ascii(texts[i].getBytes(UTF_8)));
+      git.add(FILE, names.get(i), Streamed.of(NoteFiles.ascii(texts[i].getBytes(UTF_8))));
     }
     git.finish(true);
   }

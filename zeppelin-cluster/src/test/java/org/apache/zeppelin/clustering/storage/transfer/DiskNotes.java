@@ -87,7 +87,7 @@ final class DiskNotes {
 
   /** Brings the plain copy up to date, as a server does when it stops. */
   void writeCopy() {
-    NoteExport.Texts texts = (noteId, pointer) -> export().text(noteId, pointer);
+    NoteExport.Texts texts = (noteId, pointer) -> export().stream(noteId, pointer);
     try (NoteExport export =
         new NoteExport(
             entries.metadata,

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.apache.zeppelin.clustering.files.DurableFiles;
+import org.apache.zeppelin.clustering.heap.Streamed;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
@@ -23,7 +24,7 @@ public class ExportDirectoryTest {
 
   private static void write(ExportDirectory files, String noteId) throws IOException {
     files.open("store");
-    files.write(noteId, "/" + noteId, noteId.getBytes(StandardCharsets.UTF_8), 1_000);
+    files.write(noteId, "/" + noteId, Streamed.of(noteId.getBytes(StandardCharsets.UTF_8)), 1_000);
   }
 
   @Test
@@ -59,7 +60,7 @@ public class ExportDirectoryTest {
     DurableFiles disk = spy(new DurableFiles());
     ExportDirectory copy = new ExportDirectory(top.resolve("a/copy"), 0, FileNames.PORTABLE, disk);
     copy.open("store");
-    copy.write("n", "/b/c/note", new byte[1], 1_000);
+    copy.write("n", "/b/c/note", Streamed.of(new byte[1]), 1_000);
     for (String parent : List.of("", "a", "a/copy", "a/copy/b")) {
       verify(disk).flushNames(top.resolve(parent));
     }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
@@ -62,6 +63,10 @@ public final class FakeNotes {
       throw new IOException("the former text was deleted");
     }
     return texts.get(noteId).getBytes(StandardCharsets.UTF_8);
+  }
+
+  Streamed stream(String noteId, ContentEntry pointer) throws IOException {
+    return Streamed.of(read(noteId, pointer));
   }
 
   public void put(String key, EntryValue value) {

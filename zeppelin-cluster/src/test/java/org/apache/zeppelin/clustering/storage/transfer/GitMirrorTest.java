@@ -38,6 +38,7 @@ import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.content.Patch;
+import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.state.Codec;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
@@ -91,6 +92,8 @@ public class GitMirrorTest {
               return notes.metadata.local();
             });
     when(source.text(any(), any())).thenCallRealMethod();
+    when(source.stream(any(), any())).thenCallRealMethod();
+    when(source.inParts(any(), any())).thenReturn(Streamed.of(new byte[0]));
     when(source.read(any(), any()))
         .thenAnswer(
             call -> {

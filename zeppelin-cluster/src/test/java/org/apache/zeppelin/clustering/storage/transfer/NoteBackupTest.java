@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.state.RecoveryMark;
@@ -50,6 +51,9 @@ public class NoteBackupTest {
   @Before
   public void up() throws IOException {
     when(source.latest()).thenAnswer(call -> notes.metadata.local());
+    when(source.text(any(), any())).thenCallRealMethod();
+    when(source.stream(any(), any())).thenCallRealMethod();
+    when(source.inParts(any(), any())).thenReturn(Streamed.of(new byte[0]));
     when(source.read(any(), any()))
         .thenAnswer(
             call ->

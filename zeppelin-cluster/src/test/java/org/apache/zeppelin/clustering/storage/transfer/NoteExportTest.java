@@ -46,7 +46,7 @@ public class NoteExportTest {
   }
 
   private void restart() {
-    restart(notes::read);
+    restart(notes::stream);
   }
 
   private void restart(NoteExport.Texts texts) {
@@ -113,7 +113,7 @@ public class NoteExportTest {
           if (noteId.equals("large")) {
             throw new OutOfMemoryError("of the test");
           }
-          return notes.read(noteId, pointer);
+          return notes.stream(noteId, pointer);
         });
     notes.save("large", "/large", "one");
     notes.save("small", "/small", "two");
@@ -159,11 +159,11 @@ public class NoteExportTest {
           public void flush(FileChannel file) {}
         };
     ExportDirectory real = new ExportDirectory(directory, 0, FileNames.PORTABLE, unflushed);
-    NoteExport first = new NoteExport(notes.metadata, real, notes::read, nanos::get, () -> 0);
+    NoteExport first = new NoteExport(notes.metadata, real, notes::stream, nanos::get, () -> 0);
     first.run();
     first.close();
     ExportDirectory files = Mockito.spy(real);
-    copies = new NoteExport(notes.metadata, files, notes::read, nanos::get, () -> 0);
+    copies = new NoteExport(notes.metadata, files, notes::stream, nanos::get, () -> 0);
     copies.run();
     Mockito.clearInvocations(files);
 

@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.real;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.apache.zeppelin.clustering.real.Texts.assertHas;
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
+
+import com.google.gson.Gson;
+import com.google.gson.JsonObject;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Map;
+import org.junit.ClassRule;
+import org.junit.Test;
+
+/** Fills a note up to its limit. Server 1 then comes back with a heap that is too small for it. */
+public class NoteSizeCases {
+
+  @ClassRule public static final SharedServers SHARED = TwoServersIT.SHARED;
+
+  /** 15.5 MB as JSON. A heap of 512 MB allows five of them. */
+  private static final String TABLE = "<td>42</td>".repeat(500_000);
+
+  private static final int STORED = 5;
+  private static final String TYPED = "%md typed";
+
+  private final RealCluster cluster = SHARED.cluster();
+  private String note;
+  private String code;
+
+  @Test
+  public void aFullNoteSurvivesItsOwnerAndIsNoTrap() throws Exception {
+    note = cluster.note(1, "full");
+    code =
+        "%sample cat " + Files.writeString(SHARED.dir().resolve("table"), "%html " + TABLE + "\n");
+    fill();
+    cluster.script("kill", "1");
+    cluster.script("start", "1", "--env", "_JAVA_OPTIONS=-Xmx256m");
+    cluster.awaitOnline(2);
+    assertWhole(cluster.get(2, "/notebook/" + note).toString());
+    try (Browser page = Browser.open(cluster, 2, note)) {
+      assertWhole(page.heard("NOTE").get(0).get("note").toString());
+    }
+    cluster.script("drain", "2");
+    String refusal = cluster.call(1, "GET", "/notebook/" + note, null).body();
+    assertHas(refusal, "the heap of this server allows 51");
+    cluster.script("undrain", "2");
+    assertEquals(cluster.id(1), cluster.owner(2, note));
+    assertWhole(cluster.get(2, "/notebook/export/" + note).getAsString());
+    assertWhole(Files.readString(cluster.storedNotes(1).resolve("full_" + note + ".zpln")));
+    replace();
+    Object file =
+        LargeNotesCases.exported("copy", List.of(LargeNotesCases.text("<".repeat(8_000_000))));
+
+    assertHas(
+        cluster.callText(2, "POST", "/notebook/import", file.toString()).body(), "The limit is 43");
+    assertEquals(Map.of(note, "/full"), cluster.notePaths(2));
+    assertFalse((cluster.log(1) + cluster.log(2)).contains("OutOfMemoryError"));
+  }
+
+  private void fill() throws Exception {
+    for (int i = 0; i < STORED; i++) {
+      cluster.runIn(1, note, code).success();
+    }
+    String last = cluster.paragraph(1, note, "%sample echo former");
+    cluster.run(1, note, last).success();
+    cluster.put(1, "/notebook/" + note + "/paragraph/" + last, Map.of("text", code));
+    assertHas(
+        cluster.call(2, "POST", "/notebook/run/" + note + "/" + last, null).body(), "\"ERROR\"");
+    JsonObject refused = cluster.paragraphOf(2, note, last);
+    assertEquals("ERROR", refused.get("status").getAsString());
+    assertHas(refused.get("results").toString(), "The result is not stored");
+    assertFalse(refused.toString().contains("former"));
+    cluster.paragraph(2, note, TYPED);
+  }
+
+  /** The former text becomes a revision, which a backup has too. */
+  private void replace() throws Exception {
+    Object file = LargeNotesCases.exported("full", List.of(LargeNotesCases.text("%md mended")));
+    Object answer =
+        cluster.post(
+            1, "/cluster/import", Map.of("id", note, "path", "/full", "text", file.toString()));
+    assertHas(answer.toString(), "The former note cannot be loaded");
+    assertHas(cluster.get(2, "/notebook/" + note).toString(), "%md mended");
+    String backup = cluster.storedNotes(1).toString();
+    Process git =
+        new ProcessBuilder("git", "-C", backup, "show", "HEAD~1:full_" + note + ".zpln").start();
+    assertWhole(new String(git.getInputStream().readAllBytes(), UTF_8));
+  }
+
+  private static void assertWhole(String json) {
+    List<JsonObject> paragraphs =
+        ZeppelinClient.objects(new Gson().fromJson(json, JsonObject.class).get("paragraphs"));
+    assertEquals(
+        STORED, paragraphs.stream().filter(each -> each.toString().contains(TABLE)).count());
+    assertEquals(TYPED, paragraphs.get(paragraphs.size() - 1).get("text").getAsString());
+    assertFalse(json.contains("clusterJobs"));
+  }
+}

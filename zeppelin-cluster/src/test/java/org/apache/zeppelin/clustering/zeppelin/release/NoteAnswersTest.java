@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.zeppelin.release;
+
+import static org.junit.Assert.assertEquals;
+
+import com.google.gson.Gson;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import org.apache.zeppelin.notebook.Note;
+import org.junit.Test;
+
+public class NoteAnswersTest {
+
+  @Test
+  public void theTextIsThatOfGson() throws IOException {
+    Note note = Note.fromJson("n", "{\"paragraphs\":[{\"id\":\"1\"}]}");
+    for (String text : List.of("", "<a>\n".repeat(30_000), "x😀".repeat(50_000))) {
+      note.getParagraph(0).setText(text);
+      Object answer = Map.of("body", note);
+      assertEquals(new Gson().toJson(answer), NoteAnswers.json(null, answer));
+    }
+  }
+}
