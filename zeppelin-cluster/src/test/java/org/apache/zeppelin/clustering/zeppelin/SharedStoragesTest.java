@@ -9,6 +9,7 @@ import static org.mockito.Mockito.mockConstruction;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.verifyNoInteractions;
 import static org.mockito.Mockito.when;
+import static org.mockito.Mockito.withSettings;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -144,7 +145,8 @@ public class SharedStoragesTest {
     OwnNotes own = new OwnNotes(servicesWith(disks), zeppelin, new ThreadFlag(), () -> member);
     List<NotebookRepo> repos = new ArrayList<>(List.of(storage));
     // A real import would outlive the test.
-    try (MockedConstruction<NoteImport> imports = mockConstruction(NoteImport.class)) {
+    try (MockedConstruction<NoteImport> imports =
+        mockConstruction(NoteImport.class, withSettings().defaultAnswer(RETURNS_DEEP_STUBS))) {
       own.replace(repos);
       own.joined();
       assertEquals(1, imports.constructed().size());
