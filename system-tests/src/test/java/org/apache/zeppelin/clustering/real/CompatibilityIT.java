@@ -99,4 +99,9 @@ public class CompatibilityIT {
   public void programsOfRelease020() throws Exception {
     compareWith("69ab17c2");
   }
+
+  @Test
+  public void programsOfRelease030() throws Exception {
+    compareWith("a36a02f4");
+  }
 }
