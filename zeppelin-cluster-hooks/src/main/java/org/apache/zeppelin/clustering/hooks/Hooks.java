@@ -161,7 +161,7 @@ public final class Hooks {
             .method("serializeMessage", "org.apache.zeppelin.common.Message")
             .advice("SocketHooks$Broadcast"));
     hooks.add(
-        Hook.forPurpose("answer a REST call with few copies of a large note")
+        Hook.forPurpose("answer from the records of jobs, and with few copies of a large note")
             .in("server.JsonResponse")
             .method("toString")
             .advice("NotebookHooks$RestAnswer"));
@@ -491,11 +491,7 @@ public final class Hooks {
             .in("notebook.Note")
             .method("runAll", SUBJECT, "boolean", "boolean", "java.util.Map")
             .advice("NotebookHooks$RunAll"));
-    hooks.add(
-        Hook.forPurpose("answer from the records of jobs (notes and paragraphs)")
-            .in("server.JsonResponse")
-            .method("toString", new String[0])
-            .advice("NotebookHooks$RestBody"));
+
     hooks.add(
         Hook.forPurpose("answer from the records of jobs (status)")
             .in("rest.message.ParagraphJobStatus")

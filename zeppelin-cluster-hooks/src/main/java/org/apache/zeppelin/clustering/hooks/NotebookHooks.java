@@ -152,8 +152,13 @@ final class NotebookHooks {
 
   static final class RestAnswer {
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
-    static String enter(@Advice.This Object answer, @Advice.FieldValue("body") Object body) {
+    static String enter(
+        @Advice.This Object answer,
+        @Advice.FieldValue(value = "body", readOnly = false) Object body) {
       Cluster cluster = ClusterHooks.cluster();
+      if (cluster != null && (body instanceof Note || body instanceof Paragraph)) {
+        body = cluster.runs().answer(body);
+      }
       return cluster != null && body instanceof Note ? cluster.notes().json(null, answer) : null;
     }
 
@@ -296,16 +301,6 @@ final class NotebookHooks {
         @Advice.Return(readOnly = false) boolean success) {
       if (cluster != null) {
         success = cluster.runs().execute(paragraph, session, blocking);
-      }
-    }
-  }
-
-  static final class RestBody {
-    @Advice.OnMethodEnter
-    static void enter(@Advice.FieldValue(value = "body", readOnly = false) Object body) {
-      Cluster cluster = ClusterHooks.cluster();
-      if (cluster != null && (body instanceof Note || body instanceof Paragraph)) {
-        body = cluster.runs().answer(body);
       }
     }
   }
