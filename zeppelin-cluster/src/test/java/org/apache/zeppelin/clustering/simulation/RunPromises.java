@@ -69,8 +69,9 @@ final class RunPromises {
       // A restart whose commit had no answer can take effect at any later time.
       boolean restarted = used.equals(python) && python.restarts > session;
       if (run.error().startsWith(LOST) && !(continued && restarted)) {
-        return first(used).filter(job -> restarted || job.epoch != used.process.epoch()).isPresent()
-            && (used.equals(python) || run.error().contains("with its server"));
+        return first(used)
+            .filter(job -> restarted || job.epoch != used.process.epoch())
+            .isPresent();
       }
       return inDoubt
           || restarted
@@ -139,11 +140,7 @@ final class RunPromises {
     story.jobs.add(job);
     story.journal.add(new Effect("0 start " + job.subject));
     check(run.id(), story.reported);
-    if (job.interpreter.equals(shell)) {
-      if (job.epoch != first.epoch) {
-        Covered.HARMLESS_NEW_PROCESS.count();
-      }
-    } else if (job.epoch != first.epoch || job.session != first.session) {
+    if (job.epoch != first.epoch || job.session != first.session) {
       scheduler.broken(
           "Step "
               + job.subject

@@ -221,7 +221,8 @@ public class SimulationTest {
 
   @Test
   public void findsAnOwnerThatAnswersAfterTheRemovalOfItsFolder() throws Exception {
-    assertFinds(" can be read on its owner", "ClusterTree.awaitOwners");
+    // As for a page, whose reads the leader does not confirm.
+    assertFinds(" can be read on its owner", "ClusterTree.awaitOwners", "NoteOwners.isConfirmed");
   }
 
   @Test
@@ -244,8 +245,8 @@ public class SimulationTest {
   @Category(Slow.class)
   @Test
   public void findsARunThatGoesOnInANewProcess() throws Exception {
-    // Only the loss of the manager then ends a run.
-    assertFinds(" without its variables in a new process", "Variables.areNone");
+    // No new process then ends a run.
+    assertFinds(" without its variables in a new process", "Variables.isDisplayOnly");
   }
 
   @Category(Slow.class)

@@ -164,7 +164,7 @@ public final class ClusterTree {
   }
 
   /**
-   * An owner answers reads without the leader, so it must know of a removal before the user does.
+   * An owner answers pages without the leader, so it must know of a removal before the user does.
    * One that is cut off loses its lease within the timeout of its session.
    */
   private void awaitOwners(Result removal) {
