@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.concurrent.FutureTask;
 import org.junit.Test;
 
+/** When a load gets room in the heap, waits for it, or is refused. */
 public class HeapRoomTest {
 
   private static final long MB = 1 << 20;

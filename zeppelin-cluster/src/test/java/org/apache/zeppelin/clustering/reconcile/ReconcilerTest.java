@@ -24,6 +24,7 @@ import org.apache.zeppelin.clustering.metadata.MetadataListener;
 import org.apache.zeppelin.clustering.metadata.Watch;
 import org.junit.Test;
 
+/** Wake-ups, retries and failures of background work. */
 public class ReconcilerTest {
 
   private final Metadata metadata = mock(Metadata.class);

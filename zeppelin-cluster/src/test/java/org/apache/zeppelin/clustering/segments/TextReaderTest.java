@@ -13,6 +13,7 @@ import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
 
+/** Reads of a stored text in parts. */
 public class TextReaderTest {
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();

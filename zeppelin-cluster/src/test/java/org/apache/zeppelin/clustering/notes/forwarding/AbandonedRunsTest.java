@@ -27,6 +27,7 @@ import org.apache.zeppelin.clustering.servers.Servers;
 import org.junit.Before;
 import org.junit.Test;
 
+/** How notes with unfinished work get their next owner. */
 public class AbandonedRunsTest {
 
   private final AppliedLog log = new AppliedLog();

@@ -16,6 +16,7 @@ import org.apache.zeppelin.user.UserCredentials;
 import org.apache.zeppelin.user.UsernamePassword;
 import org.junit.Test;
 
+/** The copy of the credentials in the file of Zeppelin. */
 public class ZeppelinCredentialsTest {
 
   @Test

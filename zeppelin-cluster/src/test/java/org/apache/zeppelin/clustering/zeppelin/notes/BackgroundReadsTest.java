@@ -9,6 +9,7 @@ import java.io.IOException;
 import org.apache.zeppelin.notebook.exception.CorruptedNoteException;
 import org.junit.Test;
 
+/** What background work reports about a note that it cannot read. */
 public class BackgroundReadsTest {
 
   @Test

@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.heap.Streamed;
 import org.junit.Test;
 
+/** The export of a note without a parser. */
 public class ExportBodyTest {
 
   private static final Gson PRETTY = new GsonBuilder().setPrettyPrinting().create();

@@ -20,6 +20,7 @@ import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.NoteManager;
 import org.junit.Test;
 
+/** What follows when a note cannot be loaded. */
 public class FailedLoadsTest {
 
   @Test

@@ -26,6 +26,7 @@ import org.apache.zeppelin.notebook.Paragraph;
 import org.junit.Before;
 import org.junit.Test;
 
+/** Which results fit into a note. */
 public class NoteLimitTest {
 
   private final Metadata metadata = new FakeNotes().metadata;

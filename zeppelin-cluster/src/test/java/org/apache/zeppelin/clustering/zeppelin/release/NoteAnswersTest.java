@@ -10,6 +10,7 @@ import java.util.Map;
 import org.apache.zeppelin.notebook.Note;
 import org.junit.Test;
 
+/** The JSON of answers that contain a whole note. */
 public class NoteAnswersTest {
 
   @Test
