@@ -174,7 +174,7 @@ public class DisturbedRunsIT {
   private void disturb(Pipelines pipelines, Fault fault, int victim) throws Exception {
     String id = text(ann.server(victim, victim), "id");
     String drain = "/cluster/servers/" + id + "/drain";
-    report(fault + " of " + ann.server(victim, victim));
+    report(fault + " of " + id);
     if (fault == Fault.DRAIN) {
       ann.post(victim, drain, Map.of("processes", "stay"));
     } else {

@@ -48,6 +48,7 @@ final class ServerSession implements AutoCloseable {
   private static final long NO_TERM = -1;
   private static final int TICKS_PER_HEARTBEAT = 5;
   private static final int MAX_UNANSWERED = 5;
+  private static final String ENDED = "its session has ended: ";
 
   private final Metadata metadata;
   private final ServerIdentity identity;
@@ -123,6 +124,11 @@ final class ServerSession implements AutoCloseable {
   /** Returns why there is no usable session, if the reason is known. */
   Optional<String> problem() {
     return problem;
+  }
+
+  /** True between the end of a session and the next one, unless something prevents that one. */
+  boolean isReopening() {
+    return state() == ServerLease.State.EXPIRED && problem.orElse(ENDED).startsWith(ENDED);
   }
 
   boolean lapsedWithin(long nanos) {
@@ -333,7 +339,7 @@ final class ServerSession implements AutoCloseable {
       return;
     }
     LOG.warn("Session lost session={} server={} reason={}", session, identity.id(), reason);
-    problem = Optional.of("its session has ended: " + reason);
+    problem = Optional.of(ENDED + reason);
     mourning = true;
     tell(
         listener -> listener.onSessionLost(session),

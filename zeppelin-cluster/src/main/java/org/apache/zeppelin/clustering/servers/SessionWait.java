@@ -6,6 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataStatus;
@@ -47,7 +48,7 @@ final class SessionWait implements SessionListener {
 
   /** See {@link Servers#requireSession()}. */
   String require() {
-    return requireRenewed(RENEWAL_NANOS);
+    return requireRenewed(RENEWAL_NANOS, this::isBeingRenewed);
   }
 
   /** See {@link Servers#requireSession(long)}. */
@@ -61,11 +62,12 @@ final class SessionWait implements SessionListener {
         Thread.currentThread().interrupt();
       }
     }
-    return requireRenewed(FIRST_RENEWAL_NANOS);
+    // After a pause, requests have waited in their connections. The next session can serve them.
+    return requireRenewed(FIRST_RENEWAL_NANOS, () -> isBeingRenewed() || session.isReopening());
   }
 
-  private String requireRenewed(long lapsedNanos) {
-    awaitRenewal(lapsedNanos);
+  private String requireRenewed(long lapsedNanos, BooleanSupplier comes) {
+    awaitRenewal(lapsedNanos, comes);
     return session
         .usable()
         .orElseThrow(
@@ -82,11 +84,11 @@ final class SessionWait implements SessionListener {
             });
   }
 
-  private void awaitRenewal(long lapsedNanos) {
+  private void awaitRenewal(long lapsedNanos, BooleanSupplier comes) {
     long startNanos = nanoTicker.getAsLong();
     try {
       while (session.lapsedWithin(lapsedNanos)
-          || (isBeingRenewed() && nanoTicker.getAsLong() - startNanos < lapsedNanos)) {
+          || (comes.getAsBoolean() && nanoTicker.getAsLong() - startNanos < lapsedNanos)) {
         TimeUnit.MILLISECONDS.sleep(RENEWAL_CHECK_MILLIS);
       }
     } catch (InterruptedException e) {

@@ -87,4 +87,12 @@ public class SessionWaitTest {
     when(session.problem()).thenReturn(Optional.of("the server was removed"));
     assertThrows(MetadataUnavailableException.class, waiting::require);
   }
+
+  @Test
+  public void aNewRequestWaitsForTheSessionAfterAPause() {
+    see(Optional.of(B));
+    when(session.problem()).thenReturn(Optional.of("its session has ended"));
+    when(session.isReopening()).thenAnswer(call -> !isRenewed());
+    assertEquals("session", waiting.require(0));
+  }
 }
