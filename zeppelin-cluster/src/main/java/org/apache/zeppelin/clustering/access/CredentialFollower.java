@@ -10,6 +10,8 @@ import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.reconcile.Task;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.servers.SessionListener;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Imports the credentials that this server's Zeppelin had when it started. Then copies committed
@@ -19,6 +21,8 @@ import org.apache.zeppelin.clustering.servers.SessionListener;
  * closed}.
  */
 public final class CredentialFollower implements AutoCloseable {
+
+  private static final Logger LOGGER = LoggerFactory.getLogger(CredentialFollower.class);
 
   private final Servers servers;
   private final SharedCredentials shared;
@@ -65,7 +69,15 @@ public final class CredentialFollower implements AutoCloseable {
   }
 
   private boolean copy(String user) throws IOException {
-    local.follow(user, shared.local(user));
+    Map<String, String> committed;
+    try {
+      committed = shared.local(user);
+    } catch (IOException e) {
+      // They have another key. No retry can help, and health has its own finding for that.
+      LOGGER.warn("Credentials not copied to Zeppelin's own store user={}", user, e);
+      return true;
+    }
+    local.follow(user, committed);
     return true;
   }
 
