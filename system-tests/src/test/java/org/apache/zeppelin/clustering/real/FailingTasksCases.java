@@ -46,6 +46,7 @@ public class FailingTasksCases {
       assertEquals("Keys without a report or a recovery", List.of(), loadAgent());
     }
     ann.await("the end of the report", health, text -> !text.contains("Background work"));
+    UserServers.endSampleProcesses(ann);
   }
 
   private List<String> loadAgent() throws Exception {

@@ -11,8 +11,9 @@ import org.junit.runners.Suite.SuiteClasses;
 @SuiteClasses({
   ImportAndMirrorCases.class,
   PrivateFoldersCases.class,
-  WarmCases.class,
-  FailingTasksCases.class
+  FailingTasksCases.class,
+  // Last, because it leaves a note that bob sees, but cannot remove.
+  WarmCases.class
 })
 public class ImportAndMirrorIT {
 
