@@ -488,7 +488,7 @@ public final class RunCoordinator implements Runs, MetadataListener, AutoCloseab
     }
     LocalRun execution =
         continued
-            ? local.reopen(run, plan.get(), state.isolation)
+            ? local.reopen(run, plan.get(), state.isolation, !state.savesOwnValues)
             : local.open(run, state.roles, state.parameters);
     RunDriver driver = driver(execution, continued ? plan.get() : execution.plan(), state);
     if (!driver.take(Optional.of(entry))) {

@@ -106,6 +106,7 @@ public final class RunDriver {
       state.isolation = local.isolation();
       state.roles = Set.of();
       state.parameters = null;
+      state.savesOwnValues = true;
     }
     state.takeOver(token, server);
 

@@ -59,6 +59,12 @@ final class RunState {
    */
   private final Map<String, Long> parts = new TreeMap<>();
 
+  /**
+   * False once release 0.3.0 has had the run. It drops this field, and saves the parameters of the
+   * run in the paragraph that runs.
+   */
+  boolean savesOwnValues;
+
   /** The groups and parts that the present step has added. It has nothing to lose there. */
   private final transient Set<String> added = new HashSet<>();
 

@@ -7,6 +7,7 @@ import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.anyBoolean;
 import static org.mockito.ArgumentMatchers.anyString;
 import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.mock;
@@ -71,6 +72,7 @@ public class RunCoordinatorTest {
   private final Set<String> removed = ConcurrentHashMap.newKeySet();
   private final Set<String> stopped = ConcurrentHashMap.newKeySet();
   private String isolation = "";
+  private volatile Boolean savedParameters;
   private volatile int restarts;
   private volatile Long timeoutMillis;
   private final AtomicInteger seconds = new AtomicInteger();
@@ -99,7 +101,8 @@ public class RunCoordinatorTest {
       when(local.listed(anyString())).then(call -> !removed.contains(call.<String>getArgument(0)));
       when(local.owns(anyString())).thenReturn(node == NODES.get(0));
       when(local.open(any(), any(), any())).then(call -> new Paragraphs(2));
-      when(local.reopen(any(), any(), any())).then(call -> reopen());
+      when(local.reopen(any(), any(), any(), anyBoolean()))
+          .then(call -> reopen(call.getArgument(3)));
       doAnswer(call -> stopped.add(call.getArgument(0) + " " + call.getArgument(1)))
           .when(local)
           .stopProcesses(any(), any());
@@ -121,7 +124,8 @@ public class RunCoordinatorTest {
     }
   }
 
-  private LocalRun reopen() throws IOException {
+  private LocalRun reopen(boolean saved) throws IOException {
+    savedParameters = saved;
     if (failingReads.getAndDecrement() > 0) {
       throw new IOException("unreadable");
     }
@@ -227,6 +231,29 @@ public class RunCoordinatorTest {
     assertEquals("away. again", stored.warning());
     assertEquals("away. again", RunJson.of(stored, false).get("warning").getAsString());
     assertFalse(RunJson.of(run(new Paragraphs(1)).orElseThrow(), false).has("warning"));
+  }
+
+  @Test
+  public void theNextOwnerKeepsTheSavedValuesOfForms() throws Exception {
+    abandon();
+    resumed();
+    assertEquals(Boolean.FALSE, savedParameters);
+  }
+
+  @Test
+  public void theNextOwnerTakesBackParametersIfRelease030HasContinuedTheRun() throws Exception {
+    abandon();
+    Entry entry = NODES.get(0).metadata.latest().get(RunEntries.STATE + note).orElseThrow();
+    RunState rewritten = RunEntries.state(entry);
+    rewritten.savesOwnValues = new RunState().savesOwnValues;
+    NODES
+        .get(0)
+        .metadata
+        .commit(List.of(RunEntries.set(entry.getVersion(), rewritten, false)))
+        .get();
+    NODES.get(0).metadata.latest();
+    resumed();
+    assertEquals(Boolean.TRUE, savedParameters);
   }
 
   /** Loses the owner after it has sent the first of three paragraphs. */

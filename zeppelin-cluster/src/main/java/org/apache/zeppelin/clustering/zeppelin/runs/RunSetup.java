@@ -39,9 +39,6 @@ final class RunSetup {
   boolean encrypted;
   boolean tooLarge;
 
-  /** False in runs of 0.3.0, whose owner saves the parameters in the paragraph that runs. */
-  boolean savesOwnValues = true;
-
   RunSetup(Mode mode) {
     this.mode = mode;
   }

@@ -140,11 +140,14 @@ public final class ZeppelinRun implements LocalRun {
    * Prepares a run that has begun on another server.
    *
    * @param reason why no further paragraph may run; null if there is none
+   * @param savedParameters see {@link org.apache.zeppelin.clustering.runs.LocalRuns#reopen}
    */
-  void continues(String reason) {
+  void continues(String reason, boolean savedParameters) {
     continued = true;
     obstacle = reason;
-    ZeppelinRuns.paragraphs(note).forEach(this::takeBackSavedParameters);
+    if (savedParameters) {
+      ZeppelinRuns.paragraphs(note).forEach(this::takeBackSavedParameters);
+    }
   }
 
   /** Prepares a run that a former owner has promised to a page. */
@@ -153,10 +156,8 @@ public final class ZeppelinRun implements LocalRun {
     saved.requested().forEach(this::add);
   }
 
-  /** See {@link RunSetup#savesOwnValues}. */
   private void takeBackSavedParameters(Paragraph paragraph) {
-    if (!setup.savesOwnValues
-        && !parameters.given.isEmpty()
+    if (!parameters.given.isEmpty()
         && paragraph.settings.getParams().entrySet().containsAll(parameters.given.entrySet())) {
       setValues(paragraph, parameters.former.getOrDefault(paragraph.getId(), new HashMap<>()));
     }

@@ -497,7 +497,8 @@ public final class ZeppelinRuns implements LocalRuns {
   }
 
   @Override
-  public LocalRun reopen(Run run, RunPlan plan, String isolation) throws IOException {
+  public LocalRun reopen(Run run, RunPlan plan, String isolation, boolean savedParameters)
+      throws IOException {
     Note note = note(run.noteId());
     RunSetup setup = GSON.fromJson(plan.setup(), RunSetup.class);
     AuthenticationInfo user = withPresentRoles(run.user());
@@ -518,7 +519,7 @@ public final class ZeppelinRuns implements LocalRuns {
     } catch (IOException e) {
       obstacle = e.getMessage();
     }
-    execution.continues(obstacle);
+    execution.continues(obstacle, savedParameters);
     return execution;
   }
 

@@ -148,7 +148,6 @@ public class ZeppelinRunTest {
 
   @Test
   public void pagesGetTheFormerValuesOfANoteThatRelease030HasSavedWithParameters() {
-    setup.savesOwnValues = new Gson().fromJson("{mode:NOTE}", RunSetup.class).savesOwnValues;
     Note real = new Note();
     ZeppelinRun run = personalRun(real);
     real.setPersonalizedMode(false);
@@ -156,7 +155,9 @@ public class ZeppelinRunTest {
     shared.settings.setParams(Map.of("day", "tue"));
     run.use(new RunSetup.Parameters(Map.of("day", "tue")));
 
-    run.continues(null);
+    run.continues(null, false);
+    assertEquals("a user has chosen it", Map.of("day", "tue"), shared.settings.getParams());
+    run.continues(null, true);
 
     assertEquals(Map.of(), shared.settings.getParams());
     verify(runs).showToScripts(shared);
