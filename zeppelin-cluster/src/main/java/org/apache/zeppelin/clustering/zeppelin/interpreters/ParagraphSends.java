@@ -131,8 +131,10 @@ public final class ParagraphSends {
     if (isUnknown(answer) && id.isPresent()) {
       answer = sendAgain(request, job);
     }
+    // Code can print the same sentence. The job cannot arrive any more, so the process can tell.
+    boolean missing = isUnknown(answer) && (id.isEmpty() || request.arrival(id.get()).isEmpty());
     if (life.isContinued()) {
-      return isUnknown(answer)
+      return missing
           ? request.fail(
               Answer.LOST,
               "The server that ran this paragraph was lost, and the process of interpreter group "
@@ -142,7 +144,7 @@ public final class ParagraphSends {
           : answer;
     }
     // Without an id, the answer can be that of the paragraph's last job.
-    boolean unknown = isUnknown(answer) || (id.isEmpty() && life.phase() != Phase.RUNNING);
+    boolean unknown = missing || (id.isEmpty() && life.phase() != Phase.RUNNING);
     return unknown ? request.fail(Answer.LOST, UNKNOWN_RESULT) : answer;
   }
 
@@ -319,16 +321,18 @@ public final class ParagraphSends {
       }
     }
 
-    /**
-     * Empty if the interpreter has opened, or the process has the jar of a release before 0.4.0.
-     */
+    /** Empty if the process does not have the job, or has the jar of a release before 0.4.0. */
+    Optional<RemoteInterpreterResult> arrival(String id) throws TException {
+      return Optional.of(ask(Optional.of(ReceivedParagraphs.Question.ARRIVAL.about(id))))
+          .filter(reply -> Code.SUCCESS.name().equals(reply.getCode()));
+    }
+
+    /** Empty if the interpreter has opened, or the process cannot tell. */
     Optional<String> openFailure(String id) {
       try {
-        RemoteInterpreterResult reply =
-            ask(Optional.of(ReceivedParagraphs.Question.OPENING.about(id)));
-        return Code.SUCCESS.name().equals(reply.getCode()) && reply.getMsgSize() == 1
-            ? reply.getMsg().get(0).getData().lines().findFirst()
-            : Optional.empty();
+        return arrival(id)
+            .filter(reply -> reply.getMsgSize() == 1)
+            .flatMap(reply -> reply.getMsg().get(0).getData().lines().findFirst());
       } catch (TException e) {
         // The job has its result, and the next one shows the failure again.
         LOGGER.debug("Opening of an interpreter unknown paragraph={}", context.getParagraphId(), e);

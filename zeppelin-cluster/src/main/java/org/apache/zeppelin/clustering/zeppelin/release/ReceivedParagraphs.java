@@ -55,8 +55,8 @@ public final class ReceivedParagraphs extends Application {
     LAST_CALL("last call for "),
     /** Cancel the job, also if it has yet to arrive. */
     CANCEL("cancel of "),
-    /** A success with a text says why the interpreter has not opened for the job. */
-    OPENING("opening for "),
+    /** A success if the process has the job. Its text says why the interpreter has not opened. */
+    ARRIVAL("arrival of "),
     RESULT("");
 
     private final String prefix;
@@ -349,8 +349,8 @@ public final class ReceivedParagraphs extends Application {
       if (question == Question.CANCEL) {
         return cancel(run);
       }
-      if (question == Question.OPENING) {
-        return opening(run);
+      if (question == Question.ARRIVAL) {
+        return arrival(run);
       }
       if (question == Question.LAST_CALL && accept(run)) {
         throw new IllegalStateException(Reply.TOO_LATE.text);
@@ -362,14 +362,17 @@ public final class ReceivedParagraphs extends Application {
       return byRun.containsKey(run) ? (Job<?>) byRun.get(run).get() : null;
     }
 
-    private Object opening(String run) {
+    private Object arrival(String run) {
       Job<?> job = find(run);
-      String failure = job == null ? null : ((Gate) job.getListener()).openFailure;
+      if (job == null) {
+        return null;
+      }
+      String failure = ((Gate) job.getListener()).openFailure;
       InterpreterResult reply = new InterpreterResult(InterpreterResult.Code.SUCCESS);
       if (failure != null) {
         reply.add(InterpreterResult.Type.TEXT, failure);
       }
-      return finished(run, Question.OPENING, reply);
+      return finished(run, Question.ARRIVAL, reply);
     }
 
     private Object cancel(String run) {
