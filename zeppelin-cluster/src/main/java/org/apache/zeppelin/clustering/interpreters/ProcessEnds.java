@@ -152,7 +152,7 @@ public final class ProcessEnds {
   }
 
   /**
-   * Records that a session has got a new child process. Blocks until that is committed.
+   * Call this before a session gets a new child process. Blocks until the end is committed.
    *
    * @param language as in {@link Variables}
    * @throws IOException if the thread is interrupted

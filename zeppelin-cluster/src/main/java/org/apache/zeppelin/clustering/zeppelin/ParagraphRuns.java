@@ -409,27 +409,35 @@ final class ParagraphRuns implements ClusterRuns {
     Consumer<RemoteInterpreterResult> warn = watchStarts(client);
     RemoteInterpreterResult answer = sends.interpret(client, sessionId, className, code, context);
     warn.accept(answer);
-    DeadPython.explain(
-            className,
-            answer,
-            () -> member.get().processCalls().replaceDeadPython(client, sessionId, className))
-        .ifPresent(sentence -> pythonEnded(sessionId, className, sentence));
+    replaceDeadPython(client, sessionId, className, answer);
     return answer;
   }
 
-  /** The run of another note can have had variables in the same Python. */
-  private void pythonEnded(String sessionId, String className, String sentence) {
+  /**
+   * The run of another note can have had variables in the same Python. The end is committed before
+   * a new Python exists, so that this run finds the record or the dead one, whatever crashes.
+   */
+  private void replaceDeadPython(
+      Client client, String sessionId, String className, RemoteInterpreterResult answer) {
+    Optional<String> end =
+        DeadPython.endOf(
+            className,
+            answer,
+            () -> member.get().processCalls().findDeadPython(client, sessionId, className));
+    if (end.isEmpty()) {
+      return;
+    }
     Optional<RunningProcess> process = paragraph.process();
     try {
       if (process.isPresent()) {
-        member
-            .get()
-            .interpreters()
-            .ends()
-            .childEnded(process.get().ref(), sessionId, DeadPython.languageOf(className), sentence);
+        ProcessEnds ends = member.get().interpreters().ends();
+        ends.childEnded(
+            process.get().ref(), sessionId, DeadPython.languageOf(className), end.get());
       }
+      member.get().processCalls().replaceDeadPython(client, sessionId, className);
+      DeadPython.explain(answer, end.get());
     } catch (IOException e) {
-      LOGGER.warn("End of Python not recorded process={}", process.get(), e);
+      LOGGER.warn("End of Python not recorded, the next job retries process={}", process.get(), e);
     }
   }
 

@@ -14,9 +14,11 @@ import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
+import static org.mockito.Mockito.times;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,12 +26,14 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.apache.zeppelin.clustering.interpreters.ProcessEnds;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.jobs.JobRecord;
 import org.apache.zeppelin.clustering.jobs.TestJob;
 import org.apache.zeppelin.clustering.zeppelin.browsers.ParagraphNotices;
 import org.apache.zeppelin.clustering.zeppelin.events.LostStarts;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.CurrentParagraph;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinProcesses;
 import org.apache.zeppelin.clustering.zeppelin.jobs.Jobs;
 import org.apache.zeppelin.clustering.zeppelin.jobs.ParagraphJob;
 import org.apache.zeppelin.clustering.zeppelin.release.ReceivedParagraphs.Reply;
@@ -140,6 +144,27 @@ public class ParagraphRunsTest {
     return runs.interpret(client, "session", "Shell", "", new RemoteInterpreterContext())
         .getMsg()
         .toString();
+  }
+
+  @Test
+  public void aDeadPythonIsReplacedOnlyAfterItsEndIsCommitted() throws Exception {
+    when(paragraph.process()).thenReturn(Optional.of(mock(RunningProcess.class)));
+    ZeppelinProcesses calls = member.processCalls();
+    when(calls.findDeadPython(any(), any(), any()))
+        .thenReturn("The Python process of this interpreter has exited.");
+    ProcessEnds ends = member.interpreters().ends();
+    doThrow(new IOException("stopping"))
+        .doNothing()
+        .when(ends)
+        .childEnded(any(), any(), any(), any());
+    Client client = mock(Client.class);
+    for (int replacements : List.of(0, 1)) {
+      RemoteInterpreterResult answer = new RemoteInterpreterResult().setCode("ERROR");
+      when(client.recv_interpret()).thenReturn(answer);
+      runs.interpret(client, "session", "a.python.Python", "", new RemoteInterpreterContext());
+      verify(calls, times(replacements)).replaceDeadPython(any(), any(), any());
+      assertEquals(replacements == 1, answer.toString().contains("starts a new one"));
+    }
   }
 
   @Test

@@ -227,14 +227,24 @@ public final class FormerProcesses {
     return reply;
   }
 
-  /** Returns the answer of {@link DeadPython}. */
-  String replaceDeadPython(
+  /** Returns the answer of {@link DeadPython}. Changes nothing in the process. */
+  String findDeadPython(
       RemoteInterpreterService.Client client, String sessionId, String className) {
+    return deadPython(client, sessionId, className, DeadPython.LOOK);
+  }
+
+  void replaceDeadPython(
+      RemoteInterpreterService.Client client, String sessionId, String className) {
+    deadPython(client, sessionId, className, "");
+  }
+
+  private String deadPython(
+      RemoteInterpreterService.Client client, String sessionId, String className, String mode) {
     StringBuilder answer = new StringBuilder();
     load(
         client,
         DeadPython.class,
-        APPLICATION + "-" + UUID.randomUUID(),
+        APPLICATION + "-" + UUID.randomUUID() + mode,
         sessionId,
         className,
         answer::append);

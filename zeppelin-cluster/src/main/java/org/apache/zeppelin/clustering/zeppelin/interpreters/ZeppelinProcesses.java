@@ -191,10 +191,15 @@ public final class ZeppelinProcesses implements LocalInterpreters {
     return former.prepare(client);
   }
 
-  /** See {@link FormerProcesses#replaceDeadPython}. */
-  public String replaceDeadPython(
+  /** See {@link FormerProcesses#findDeadPython}. */
+  public String findDeadPython(
       RemoteInterpreterService.Client client, String sessionId, String className) {
-    return former.replaceDeadPython(client, sessionId, className);
+    return former.findDeadPython(client, sessionId, className);
+  }
+
+  public void replaceDeadPython(
+      RemoteInterpreterService.Client client, String sessionId, String className) {
+    former.replaceDeadPython(client, sessionId, className);
   }
 
   private static void requireLoaded(Map<String, String> failures) throws IOException {

@@ -42,6 +42,9 @@ import org.apache.zeppelin.scheduler.Scheduler;
 @TouchesZeppelin("start Python again after it has ended")
 public final class DeadPython extends Application {
 
+  /** The id of this application ends with it if the process must only look. */
+  public static final String LOOK = "-look";
+
   private static final String ENDED = "The Python process of this interpreter ";
   private static final String LOST = " Its variables are lost. The next run starts a new one.";
   private static final Pattern PYTHON =
@@ -60,13 +63,13 @@ public final class DeadPython extends Application {
   }
 
   /**
-   * Called on a server with the answer to a run. Adds the reason if Python has ended. Blocks.
+   * Called on a server with the answer to a run. Blocks.
    *
-   * @param ask loads this class in the process, and returns the message with which it was unloaded
-   * @return a sentence on how Python has ended, if it was replaced
+   * @param look loads this class with {@link #LOOK}, and returns the message of its unloading
+   * @return a sentence on how Python has ended; empty if it lives
    */
-  public static Optional<String> explain(
-      String className, RemoteInterpreterResult answer, Supplier<String> ask) {
+  public static Optional<String> endOf(
+      String className, RemoteInterpreterResult answer, Supplier<String> look) {
     // A second start of PyFlink in one process is not known to work.
     if (!InterpreterResult.Code.ERROR.name().equals(answer.getCode())
         || className.contains("Flink")) {
@@ -77,18 +80,22 @@ public final class DeadPython extends Application {
     if (kernelEnded
         || says(answer, "is abnormally exited")
         || (PYTHON.matcher(className).matches() && !says(answer, "Traceback"))) {
-      String reason = ask.get();
+      String reason = look.get();
       for (int i = 0; kernelEnded && reason.isEmpty() && i < KERNEL_WAIT_SECONDS; i++) {
         LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
-        reason = ask.get();
+        reason = look.get();
       }
       if (reason.startsWith(ENDED)) {
-        answer.addToMsg(
-            new RemoteInterpreterResultMessage(InterpreterResult.Type.TEXT.name(), reason));
         return Optional.of(reason.replace(LOST, ""));
       }
     }
     return Optional.empty();
+  }
+
+  /** Adds the sentence of {@link #endOf} to the answer, after the replacement. */
+  public static void explain(RemoteInterpreterResult answer, String sentence) {
+    answer.addToMsg(
+        new RemoteInterpreterResultMessage(InterpreterResult.Type.TEXT.name(), sentence + LOST));
   }
 
   /**
@@ -116,7 +123,8 @@ public final class DeadPython extends Application {
       InterpreterGroup group = (InterpreterGroup) ProcessServer.GROUP.call(ProcessServer.find());
       // With the context of an earlier call, properties would have their placeholders filled in.
       InterpreterContext.remove();
-      reason = replace(group, context().getNoteId(), context().getParagraphId());
+      boolean look = context().getApplicationInstanceId().endsWith(LOOK);
+      reason = replace(group, context().getNoteId(), context().getParagraphId(), look);
     } catch (ReflectiveOperationException | InterpreterException e) {
       throw new ApplicationException("Cannot replace the Python interpreter: " + e, e);
     }
@@ -128,7 +136,8 @@ public final class DeadPython extends Application {
   /**
    * Returns the text for the user; empty if the Python of this class lives or has never started.
    */
-  static Optional<String> replace(InterpreterGroup group, String sessionId, String className)
+  private static Optional<String> replace(
+      InterpreterGroup group, String sessionId, String className, boolean look)
       throws ReflectiveOperationException, InterpreterException {
     Optional<String> reason = Optional.empty();
     Map<Integer, LazyOpenInterpreter> dead = new TreeMap<>();
@@ -145,7 +154,7 @@ public final class DeadPython extends Application {
           }
         }
       }
-      if (!reason.isPresent()) {
+      if (look || !reason.isPresent()) {
         return reason;
       }
       for (Map.Entry<Integer, LazyOpenInterpreter> old : dead.entrySet()) {

@@ -35,9 +35,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Scanner;
+import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.commons.exec.CommandLine;
 import org.apache.thrift.TException;
 import org.apache.thrift.protocol.TBinaryProtocol;
 import org.apache.thrift.server.TServer;
@@ -70,6 +73,7 @@ import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterContext;
 import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterEventService;
 import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterResult;
 import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterService;
+import org.apache.zeppelin.interpreter.util.ProcessLauncher;
 import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.resource.Resource;
 import org.apache.zeppelin.scheduler.Job;
@@ -697,6 +701,86 @@ public class FormerProcessesTest {
     }
     assertTrue(failures.toString(), failures.get(0).orElseThrow().endsWith(": No licence"));
     assertEquals(Optional.empty(), failures.get(1));
+  }
+
+  @Test
+  public void aJobThatPrintsZeppelinsReplyForAnUnknownJobHasItsOwnResult() throws Exception {
+    interpreter();
+    ParagraphSends sends = new ParagraphSends(current, former::prepare);
+    String type = Failing.class.getName();
+    Unreliable client = connect();
+    client.createInterpreter(
+        GROUP,
+        "session",
+        type,
+        Map.of("zeppelin.interpreter.localRepo", "r", "zeppelin.interpreter.result.cache", "3600"),
+        "user");
+    former.prepare(client);
+    String printed = "Job is finished, unable to recover it";
+    assertTrue(Reply.UNKNOWN.is(printed));
+    client.interpret("session", type, printed, ofJob(1));
+    // The former owner has sent only the first of these jobs.
+    for (int number : List.of(1, 2)) {
+      TestJob job = TestJob.started(new JobQueues(false), bound(number));
+      current.begin(job, mock(Paragraph.class));
+      job.reaches(1, true);
+      RemoteInterpreterResult answer =
+          sends.interpret(client, "session", type, printed, context("p"));
+      job.answer(Answer.ERROR);
+      assertEquals(printed, answer.getMsg().get(0).getData());
+    }
+  }
+
+  /** Fails with its code as the output. */
+  public static final class Failing extends Counting {
+    public Failing(Properties properties) {
+      super(properties);
+    }
+
+    @Override
+    public InterpreterResult interpret(String text, InterpreterContext context) {
+      return new InterpreterResult(InterpreterResult.Code.ERROR, text);
+    }
+  }
+
+  /** Has a child process that has ended, unless it replaces another instance. */
+  public static final class Bereaved extends Counting {
+    private static final AtomicInteger INSTANCES = new AtomicInteger();
+
+    private final int number = INSTANCES.incrementAndGet();
+    final ProcessLauncher child =
+        number > 1
+            ? null
+            : new ProcessLauncher(new CommandLine("true"), Map.of()) {
+              @Override
+              public void waitForReady(int timeout) {}
+            };
+
+    public Bereaved(Properties properties) {
+      super(properties);
+    }
+
+    @Override
+    public InterpreterResult interpret(String text, InterpreterContext context) {
+      return new InterpreterResult(InterpreterResult.Code.SUCCESS, "instance " + number);
+    }
+  }
+
+  @Test
+  public void aLookForADeadPythonDoesNotReplaceIt() throws Exception {
+    interpreter();
+    String type = Bereaved.class.getName();
+    Unreliable client = connect();
+    client.createInterpreter(
+        GROUP, "other", type, Map.of("zeppelin.interpreter.localRepo", "r"), "user");
+    Callable<String> instance =
+        () -> client.interpret("other", type, "", context("p")).getMsg().get(0).getData();
+    assertEquals("instance 1", instance.call());
+    assertTrue(former.findDeadPython(client, "other", type).contains("has exited"));
+    assertEquals("instance 1", instance.call());
+    former.replaceDeadPython(client, "other", type);
+    assertEquals("instance 2", instance.call());
+    assertEquals("", former.findDeadPython(client, "other", type));
   }
 
   private static Cancel cancel(Unreliable user, int number) throws TException {
