@@ -147,7 +147,8 @@ public final class DeadPython extends Application {
       for (int i = 0; i < session.size(); i++) {
         LazyOpenInterpreter lazy = (LazyOpenInterpreter) session.get(i);
         Optional<ProcessLauncher> ended = endedChild(lazy.getInnerInterpreter(), new HashSet<>());
-        if (ended.isPresent()) {
+        // The server has recorded the end of this language only.
+        if (ended.isPresent() && languageOf(lazy.getClassName()).equals(languageOf(className))) {
           dead.put(i, lazy);
           if (lazy.isOpen() && lazy.getClassName().equals(className)) {
             reason = ended.map(DeadPython::reason);
@@ -163,7 +164,10 @@ public final class DeadPython extends Application {
     }
     // Without the lock of the group, which an interpreter that is opening takes after its own.
     for (LazyOpenInterpreter old : dead.values()) {
-      old.close();
+      // It stays marked as open. A queued job would open it again, and leave its variables there.
+      if (old.isOpen()) {
+        old.getInnerInterpreter().close();
+      }
     }
     return reason;
   }

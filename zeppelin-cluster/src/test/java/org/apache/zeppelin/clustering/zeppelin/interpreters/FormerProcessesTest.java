@@ -35,9 +35,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Scanner;
-import java.util.concurrent.Callable;
+import java.util.UUID;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.exec.CommandLine;
@@ -743,44 +742,85 @@ public class FormerProcessesTest {
     }
   }
 
-  /** Has a child process that has ended, unless it replaces another instance. */
-  public static final class Bereaved extends Counting {
-    private static final AtomicInteger INSTANCES = new AtomicInteger();
-
-    private final int number = INSTANCES.incrementAndGet();
+  /** Has a child process that has ended. Answers with its identity, and how often it has opened. */
+  public static class Bereaved extends Counting {
     final ProcessLauncher child =
-        number > 1
-            ? null
-            : new ProcessLauncher(new CommandLine("true"), Map.of()) {
-              @Override
-              public void waitForReady(int timeout) {}
-            };
+        new ProcessLauncher(new CommandLine("true"), Map.of()) {
+          @Override
+          public void waitForReady(int timeout) {}
+        };
+
+    private final UUID id = UUID.randomUUID();
+    private int openings;
 
     public Bereaved(Properties properties) {
       super(properties);
     }
 
     @Override
+    public void open() {
+      openings++;
+    }
+
+    @Override
     public InterpreterResult interpret(String text, InterpreterContext context) {
-      return new InterpreterResult(InterpreterResult.Code.SUCCESS, "instance " + number);
+      super.interpret(text, context);
+      return new InterpreterResult(InterpreterResult.Code.SUCCESS, id + " " + openings);
     }
   }
 
-  @Test
-  public void aLookForADeadPythonDoesNotReplaceIt() throws Exception {
-    interpreter();
-    String type = Bereaved.class.getName();
-    Unreliable client = connect();
+  /** Stands for another language in the same session. */
+  public static final class AlsoBereaved extends Bereaved {
+    public AlsoBereaved(Properties properties) {
+      super(properties);
+    }
+  }
+
+  private static String instance(Unreliable client, String type) throws TException {
+    return client.interpret("other", type, "", context("p")).getMsg().get(0).getData();
+  }
+
+  private static void create(Unreliable client, String type) throws TException {
     client.createInterpreter(
         GROUP, "other", type, Map.of("zeppelin.interpreter.localRepo", "r"), "user");
-    Callable<String> instance =
-        () -> client.interpret("other", type, "", context("p")).getMsg().get(0).getData();
-    assertEquals("instance 1", instance.call());
-    assertTrue(former.findDeadPython(client, "other", type).contains("has exited"));
-    assertEquals("instance 1", instance.call());
-    former.replaceDeadPython(client, "other", type);
-    assertEquals("instance 2", instance.call());
-    assertEquals("", former.findDeadPython(client, "other", type));
+  }
+
+  @Test
+  public void aDeadChildIsReplacedOnlyOnRequestAndOnlyForItsLanguage() throws Exception {
+    interpreter();
+    String python = Bereaved.class.getName();
+    String other = AlsoBereaved.class.getName();
+    Unreliable client = connect();
+    create(client, python);
+    create(client, other);
+    String dead = instance(client, python);
+    String spared = instance(client, other);
+
+    assertTrue(former.findDeadPython(client, "other", python).contains("has exited"));
+    assertEquals(dead, instance(client, python));
+    former.replaceDeadPython(client, "other", python);
+    assertNotEquals(dead, instance(client, python));
+    assertEquals(spared, instance(client, other));
+  }
+
+  @Test
+  public void aQueuedJobDoesNotOpenAReplacedInterpreterAgain() throws Exception {
+    Process process = interpreter();
+    String type = Bereaved.class.getName();
+    Unreliable ahead = connect();
+    Unreliable queued = connect();
+    Unreliable user = connect();
+    create(user, type);
+    String dead = instance(user, type);
+    ahead.send_interpret("other", type, "wait", context("ahead"));
+    Await.until("the process is busy", () -> user.getStatus("other", "ahead").equals("RUNNING"));
+    queued.send_interpret("other", type, "", context("queued"));
+    Await.until("the job waits", () -> user.getStatus("other", "queued").equals("PENDING"));
+
+    former.replaceDeadPython(user, "other", type);
+    process.getOutputStream().write('\n');
+    process.getOutputStream().flush();
+    assertEquals(dead, queued.recv_interpret().getMsg().get(0).getData());
   }
 
   private static Cancel cancel(Unreliable user, int number) throws TException {
