@@ -234,7 +234,7 @@ public final class ProcessEnds {
   private static boolean isForOneUse(ProcessEntry process) {
     return process
         .getInterpreterGroupId()
-        .matches(Pattern.quote(process.getSettingName()) + "(-isolated-.*|_[0-9]+)");
+        .matches(Pattern.quote(process.getSettingName()) + "(-isolated-.*|_[0-9]+(_[0-9a-f]{8})?)");
   }
 
   private static boolean exists(MetadataView view, String noteId) {

@@ -154,6 +154,7 @@ public class ProcessEndsTest {
     assertFalse(isRecorded(process(GROUP, PYTHON).setExisting(true)));
     assertFalse(isRecorded(process("python-isolated-A-2026-03-01_02-00-00", PYTHON)));
     assertFalse(isRecorded(process("python_1772330584000", PYTHON)));
+    assertFalse(isRecorded(process("python_1772330584000_09afc3e1", PYTHON)));
     assertFalse("the note was removed", isRecorded(process("python-ann-A", PYTHON)));
     metadata.setOwners("A");
     assertTrue(isRecorded(process("python-ann-A", PYTHON)));
