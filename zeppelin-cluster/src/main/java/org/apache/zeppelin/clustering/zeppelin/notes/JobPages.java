@@ -136,7 +136,7 @@ public final class JobPages implements JobCalls, AutoCloseable {
                 false,
                 note -> json(new NoteJobInfo(new JobAnswers(null).of(note)))));
       } catch (IOException | RuntimeException | Error e) {
-        LOGGER.debug("Job of a note not listed note={}", noteId, e);
+        LOGGER.warn("Job of a note not listed note={}: {}", noteId, e.toString());
       }
     }
     return jobs;
@@ -176,7 +176,7 @@ public final class JobPages implements JobCalls, AutoCloseable {
       try {
         storage.storedWithJobs(noteId).ifPresent(note -> jobs.add(json(new NoteJobInfo(note))));
       } catch (IOException | RuntimeException | Error e) {
-        LOGGER.debug("Job of a note not listed note={}", noteId, e);
+        LOGGER.warn("Job of a note not listed note={}: {}", noteId, e.toString());
       }
     }
     return jobs;
