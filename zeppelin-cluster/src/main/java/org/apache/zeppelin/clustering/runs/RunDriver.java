@@ -54,9 +54,6 @@ public final class RunDriver {
   private final RunState state;
   private long version;
 
-  /** Those of the present step; null unless its job has reached a process. */
-  private Variables used;
-
   private volatile boolean cancelled;
   private volatile boolean left;
   private volatile boolean gaveUp;
@@ -183,11 +180,9 @@ public final class RunDriver {
   }
 
   private synchronized void stepEnded(Step step) {
-    if (used != null && step.kind() == Step.Kind.DONE) {
-      // Python can also be replaced while the job waits in the queue of its process.
-      replaced = loss(used).orElse(null);
+    if (step.kind() == Step.Kind.DONE) {
+      replaced = state.lossOfSent(new ProcessEnds(metadata)).orElse(null);
     }
-    used = null;
     state.stepEnded();
   }
 
@@ -285,7 +280,6 @@ public final class RunDriver {
       throw new IOException("The run was cancelled before this paragraph began");
     }
     require(variables);
-    used = variables;
   }
 
   /**
@@ -296,7 +290,6 @@ public final class RunDriver {
   public synchronized Optional<String> continues(Variables variables) {
     // If the run has left this server, the job has too.
     replaced = catchUp(variables, metadata::latest) ? loss(variables).orElse(null) : null;
-    used = variables;
     return Optional.ofNullable(replaced);
   }
 

@@ -53,11 +53,17 @@ final class RunState {
   /** The session of the manager of each of these processes. */
   Map<String, String> managers = new TreeMap<>();
 
+  /** The host of each of these processes. Release 0.3.0 drops it. */
+  private final Map<String, String> hosts = new TreeMap<>();
+
   /**
    * The log index since which the run uses each of the {@link Variables#parts}. Release 0.3.0 drops
    * it.
    */
   private final Map<String, Long> parts = new TreeMap<>();
+
+  /** The parts with variables of earlier steps that the sent paragraph uses, with their group. */
+  private final Map<String, String> needed = new TreeMap<>();
 
   /**
    * False once release 0.3.0 has had the run. It drops this field, and saves the parameters of the
@@ -103,11 +109,13 @@ final class RunState {
     sent = "";
     started = null;
     mark = null;
+    needed.clear();
   }
 
   /** Call this once for each step, whose job can make several attempts. */
   void stepEnded() {
     added.clear();
+    needed.clear();
   }
 
   /**
@@ -122,10 +130,13 @@ final class RunState {
       added.add(group);
     }
     managers.put(group, process.managerSession());
+    hosts.put(group, process.host());
     for (String part : variables.parts()) {
       if (!parts.containsKey(part) || added.contains(part)) {
         parts.put(part, index);
         added.add(part);
+      } else {
+        needed.put(part, group);
       }
     }
   }
@@ -134,13 +145,27 @@ final class RunState {
   Optional<String> loss(Variables variables, ProcessEnds ends, Predicate<String> sessionOpen) {
     return lossOfProcess(variables, ends, sessionOpen)
         .or(() -> lossOfPart(variables, ends))
-        .map(
-            cause ->
-                "The run was lost: "
-                    + variables.process().interpreterGroupId()
-                    + " no longer has the variables of earlier paragraphs. "
-                    + cause
-                    + " Run the note again.");
+        .map(cause -> lost(variables.process().interpreterGroupId(), cause));
+  }
+
+  /** The same for the sent paragraph. Python can be replaced while its job waits in the process. */
+  Optional<String> lossOfSent(ProcessEnds ends) {
+    return needed.keySet().stream()
+        .flatMap(
+            part ->
+                ends
+                    .endOfPart(part, parts.get(part))
+                    .map(cause -> lost(needed.get(part), cause))
+                    .stream())
+        .findFirst();
+  }
+
+  private static String lost(String group, String cause) {
+    return "The run was lost: "
+        + group
+        + " no longer has the variables of earlier paragraphs. "
+        + cause
+        + " Run the note again.";
   }
 
   private Optional<String> lossOfProcess(
@@ -153,7 +178,10 @@ final class RunState {
       return Optional.empty();
     }
     boolean withServer = !sessionOpen.test(managers.get(group));
-
+    // A shell leaves only files. Its process can end by Zeppelin's own timeout during a long step.
+    if (variables.areNone() && !withServer && variables.process().host().equals(hosts.get(group))) {
+      return Optional.empty();
+    }
     String guess = withServer ? "ended with its server." : "exited, or was killed or restarted.";
     return Optional.of(ends.endOfFormer(variables, former).orElse("Its process has " + guess));
   }

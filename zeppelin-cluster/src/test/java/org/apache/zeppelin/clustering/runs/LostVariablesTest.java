@@ -49,6 +49,7 @@ public class LostVariablesTest {
   private final List<String> sent = new ArrayList<>();
   private String language = "python";
   private String manager = InMemoryMetadata.SESSION;
+  private String host = "home";
   private long epoch = 1;
   private Optional<String> loss = Optional.empty();
   private Action<IOException> beforeFirst = () -> {};
@@ -72,7 +73,7 @@ public class LostVariablesTest {
   }
 
   private Variables variables() {
-    RunningProcess process = new RunningProcess(GROUP, epoch, "a", manager, "host", 1, null);
+    RunningProcess process = new RunningProcess(GROUP, epoch, "a", manager, host, 1, null);
     return new Variables(process, "ann", language, language.equals(MARKDOWN), former -> loss);
   }
 
@@ -147,6 +148,23 @@ public class LostVariablesTest {
   public void theSessionOfAShellMayBeRestarted() {
     language = SHELL;
     assertSucceeds(() -> ends.sessionEnds(FIRST, "ann"));
+  }
+
+  @Test
+  public void aShellMayBeReplacedOnTheMachineWithItsFiles() {
+    language = SHELL;
+    assertSucceeds(() -> epoch++);
+  }
+
+  @Test
+  public void aShellOnAnotherMachineLacksItsFiles() {
+    language = SHELL;
+    assertFails(
+        "has exited",
+        () -> {
+          epoch++;
+          host = "other";
+        });
   }
 
   @Test
@@ -232,10 +250,33 @@ public class LostVariablesTest {
     assertTrue(driver.continues(variables()).orElseThrow().contains("session was restarted"));
   }
 
-  @Test
-  public void aContinuedStepFailsIfPythonIsReplacedMeanwhile() throws IOException {
-    driver.sends(variables(), "p0");
+  /** The owner is lost in the second step. */
+  private void takeOverSecondStep() {
+    duringSecond = () -> when(local.lost()).thenReturn(true);
+    doAnswer(call -> step(call.getArgument(0), () -> {})).when(local).execute(any(), any());
+    assertEquals(Optional.empty(), driver.drive(() -> false));
+    when(local.lost()).thenReturn(false);
     driver = driver(RunEntries.state(entries.present("note").orElseThrow()));
+  }
+
+  @Test
+  public void aSavedSuccessDoesNotCountIfPythonWasReplacedBeforeIt() throws IOException {
+    takeOverSecondStep();
+    ends.childEnded(FIRST, "ann", "python", "Python was killed.");
+    when(local.recover(any(), any(), any())).thenReturn(Step.DONE);
+    assertEquals("p1", run(() -> {}).failedParagraph());
+  }
+
+  @Test
+  public void aSavedSuccessCountsIfNothingWasReplaced() {
+    takeOverSecondStep();
+    when(local.recover(any(), any(), any())).thenReturn(Step.DONE);
+    assertSucceeds(() -> {});
+  }
+
+  @Test
+  public void aContinuedStepFailsIfPythonIsReplacedMeanwhile() {
+    takeOverSecondStep();
     when(local.recover(any(), any(), any()))
         .then(
             call -> {
@@ -243,7 +284,7 @@ public class LostVariablesTest {
               ends.childEnded(FIRST, "ann", "python", "Python was killed.");
               return Step.DONE;
             });
-    assertEquals("p0", run(() -> {}).failedParagraph());
+    assertEquals("p1", run(() -> {}).failedParagraph());
   }
 
   @Test
