@@ -11,10 +11,15 @@ import org.junit.runners.Suite.SuiteClasses;
 
 /**
  * Runs the test classes that need two servers. The first one counts their processes, and the last
- * one shrinks a heap.
+ * two shrink the heaps.
  */
 @RunWith(Suite.class)
-@SuiteClasses({IdleProcessesCases.class, SecondServerCases.class, NoteSizeCases.class})
+@SuiteClasses({
+  IdleProcessesCases.class,
+  SecondServerCases.class,
+  NoteSizeCases.class,
+  FullHeapCases.class
+})
 public class TwoServersIT {
 
   @ClassRule

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.lang.ref.WeakReference;
 import java.util.concurrent.TimeUnit;
+import org.apache.zeppelin.clustering.threads.ThreadFlag;
 import org.apache.zeppelin.clustering.words.Words;
 
 /**
@@ -33,6 +34,7 @@ public final class HeapRoom {
   private final long heapBytes;
   private final Usage usage;
   private final long waitMillis;
+  private final ThreadFlag impatient = new ThreadFlag();
 
   /** What the loads in progress may still allocate. Guarded by this. */
   private long promised;
@@ -101,10 +103,21 @@ public final class HeapRoom {
     }
   }
 
+  /**
+   * Runs work that can do without a note. Its loads wait only for other loads, and throw a {@link
+   * NoRoomException} if there is no room.
+   */
+  public <T, E extends Exception> T withoutWaiting(ThreadFlag.Call<T, E> work) throws E {
+    return impatient.call(work);
+  }
+
   private synchronized void enter(long bytes) throws IOException {
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(waitMillis);
     while (!hasRoom(bytes) && !(promised == 0 && makesRoom(bytes))) {
       long left = end - System.nanoTime();
+      if (impatient.isSet() && (promised == 0 || left <= 0)) {
+        throw new NoRoomException(bytes);
+      }
       if (left <= 0) {
         throw new IOException(
             "The server has no memory for a note of "

@@ -156,9 +156,10 @@ final class NoteRevisions {
       throws IOException {
     try {
       return (!last.hasPatch() && revision.getNote().equals(last.pointer().getNote()))
-          || Arrays.equals(
-              texts.read(noteId, Pointers.target(revision.getNote())).bytes(), last.bytes());
-    } catch (NoCopyException | TooLargeException e) {
+          || (last.text() != StoredText.NONE
+              && Arrays.equals(
+                  texts.read(noteId, Pointers.target(revision.getNote())).bytes(), last.bytes()));
+    } catch (NoCopyException | TooLargeException | OutOfMemoryError e) {
       // A lost or huge revision must not prevent the next one.
       return false;
     }

@@ -99,6 +99,11 @@ public final class NoteRequests {
         && parts[1].equals("export");
   }
 
+  /** Returns whether a call about a note removes it. */
+  public static boolean removes(String method, String path) {
+    return method.equals("DELETE") && parts(path).length == 2;
+  }
+
   /** Returns whether the call creates or imports a note. */
   public static boolean addsNote(String method, String path) {
     String call = method + " " + String.join("/", parts(path));

@@ -55,6 +55,16 @@ public class HeapRoomTest {
     assertTrue(impatient.load(100 * MB, () -> true));
   }
 
+  @Test(timeout = 60_000)
+  public void workThatNeedsNoNoteDoesNotWaitForRoom() throws IOException {
+    HeapRoom room = new HeapRoom(1_000 * MB, usage, 600_000);
+    usage.garbage = 950 * MB;
+    assertTrue(room.withoutWaiting(() -> room.load(100 * MB, () -> true)));
+    usage.live = 950 * MB;
+    assertThrows(
+        NoRoomException.class, () -> room.withoutWaiting(() -> room.load(100 * MB, () -> true)));
+  }
+
   @Test
   public void garbageRefusesNoLoad() throws IOException {
     for (boolean collects : List.of(true, false, false)) {

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.audit.AuditLine.Outcome;
 import org.apache.zeppelin.clustering.audit.MessageAudit;
 import org.apache.zeppelin.clustering.health.Operations;
+import org.apache.zeppelin.clustering.heap.HeapRoom;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.forwarding.BrowserCall;
 import org.apache.zeppelin.clustering.notes.forwarding.UserRequests;
@@ -45,6 +46,9 @@ public final class MessageRouter {
 
   /** Pages send these without any input, so no failure can be the mistake of a user. */
   private static final Set<String> LISTS = Set.of("LIST_NOTES", "GET_INTERPRETER_SETTINGS");
+
+  /** These also work if the heap has no room for the note. */
+  private static final Set<String> REMOVALS = Set.of("MOVE_NOTE_TO_TRASH", "DEL_NOTE");
 
   private final Operations operations;
   private final ZeppelinConfiguration configuration;
@@ -167,7 +171,9 @@ public final class MessageRouter {
       if (subscriptions.spoke(socket, sender.get().getPrincipal())) {
         browsers.arrived(socket);
       }
-      return admit(message);
+      return REMOVALS.contains(head.operation())
+          ? HeapRoom.OWN.withoutWaiting(() -> admit(message))
+          : admit(message);
     } catch (IOException | RuntimeException e) {
       audit.end(e instanceof NotPermittedException ? Outcome.REFUSED : Outcome.FAILED);
       refuse(socket, e);

@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.apache.zeppelin.clustering.access.Permission;
+import org.apache.zeppelin.clustering.heap.HeapRoom;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.imports.ImportFacts;
 import org.apache.zeppelin.clustering.imports.NoteOrigin;
@@ -148,11 +149,11 @@ final class FileFacts implements ImportFacts {
     if (!stored.containsKey(noteId)) {
       String path = pathOf(noteId).orElse("/" + noteId);
       try {
-        stored.put(noteId, PersonalCopies.transfer(() -> storage.get(noteId, path, NOBODY)));
+        stored.put(
+            noteId,
+            HeapRoom.OWN.withoutWaiting(
+                () -> PersonalCopies.transfer(() -> storage.get(noteId, path, NOBODY))));
       } catch (UnloadableNoteException e) {
-        if (!e.isLasting()) {
-          throw e;
-        }
         // It counts as a note without paragraphs and schedule, so that a file can replace it.
         unloadable.add(noteId);
         stored.put(noteId, storage.parse(noteId, "{\"paragraphs\":[],\"config\":{},\"info\":{}}"));
@@ -227,7 +228,19 @@ final class FileFacts implements ImportFacts {
     if (recorded.isPresent()) {
       return recorded.get();
     }
-    // Up to 0.1.0, an import has left only its revisions.
+    try {
+      return originInRevisions(noteId, note);
+    } catch (IOException e) {
+      if (!isUnloadable(noteId)) {
+        throw e;
+      }
+      // Its revisions can be as large or as damaged.
+      return new NoteOrigin(FileFormat.NONE, NoteSchedule.NONE);
+    }
+  }
+
+  /** Up to 0.1.0, an import has left only its revisions. */
+  private NoteOrigin originInRevisions(String noteId, Note note) throws IOException {
     List<Revision> newestFirst = storage.revisionHistory(noteId, note.getPath(), NOBODY);
     for (Revision revision : newestFirst) {
       if (IMPORT.equals(revision.message)) {

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.access.Permission;
+import org.apache.zeppelin.clustering.heap.HeapRoom;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.imports.ImportRequest;
 import org.apache.zeppelin.clustering.imports.NoteOrigin;
@@ -249,7 +250,10 @@ public final class FileImport implements ClusterActions.Import {
   }
 
   private void update(RestCall call) throws IOException {
-    RestAnswer answer = member.openNotes().requests().forward(call).orElseGet(() -> handle(call));
+    RestAnswer answer =
+        HeapRoom.OWN
+            .withoutWaiting(() -> member.openNotes().requests().forward(call))
+            .orElseGet(() -> handle(call));
     if (answer.getStatus() != OK) {
       throw new IOException(new String(answer.getBody(), UTF_8));
     }

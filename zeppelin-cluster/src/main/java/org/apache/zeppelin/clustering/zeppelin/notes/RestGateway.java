@@ -13,6 +13,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.access.Right;
+import org.apache.zeppelin.clustering.heap.HeapRoom;
 import org.apache.zeppelin.clustering.hooks.BodyParts;
 import org.apache.zeppelin.clustering.hooks.Caller;
 import org.apache.zeppelin.clustering.hooks.ClusterRest;
@@ -215,6 +216,18 @@ public final class RestGateway implements ClusterRest {
 
   @Override
   public Answer refusal(Call call, Asker asker) {
+    return loadingAsNeeded(call, () -> admit(call, asker));
+  }
+
+  /** An export and a removal also work if the heap has no room for the note. */
+  private static Answer loadingAsNeeded(Call call, Supplier<Answer> step) {
+    return NoteRequests.exports(call.method(), call.path())
+            || NoteRequests.removes(call.method(), call.path())
+        ? HeapRoom.OWN.withoutWaiting(step::get)
+        : step.get();
+  }
+
+  private Answer admit(Call call, Asker asker) {
     Optional<String> noteId = NoteRequests.noteId(call.path(), call.body(), ids);
     if (noteId.isEmpty()) {
       return null;
@@ -293,6 +306,10 @@ public final class RestGateway implements ClusterRest {
 
   @Override
   public Answer forward(Call call) {
+    return loadingAsNeeded(call, () -> route(call));
+  }
+
+  private Answer route(Call call) {
     if (NoteRequests.namesNoteInBody(call.path())
         && JsonDepth.tooDeep(new String(call.body(), StandardCharsets.UTF_8))) {
       return answer(

@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.apache.zeppelin.clustering.heap.HeapRoom;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.LocalBrowser;
 import org.apache.zeppelin.clustering.notes.LocalNotes;
@@ -101,15 +102,18 @@ public final class ZeppelinNotes implements LocalNotes {
     Task task =
         reconciler.task(
             "note-load",
-            noteId -> {
-              if (owned.test(noteId) && listed(noteId)) {
-                retryLoad(noteId);
-                requireLoadable(noteId);
-              }
-              return true;
-            });
+            // A load that waits would hold up the export and the removal of its note.
+            noteId -> HeapRoom.OWN.withoutWaiting(() -> repeatLoad(noteId, owned)));
     retries = Optional.of(task);
     return task;
+  }
+
+  private boolean repeatLoad(String noteId, Predicate<String> owned) throws IOException {
+    if (owned.test(noteId) && listed(noteId)) {
+      retryLoad(noteId);
+      requireLoadable(noteId);
+    }
+    return true;
   }
 
   public ParagraphUsers users() {

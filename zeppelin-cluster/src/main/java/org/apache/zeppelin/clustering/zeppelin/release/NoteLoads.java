@@ -7,6 +7,7 @@ import com.google.common.base.Throwables;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import org.apache.zeppelin.clustering.heap.HeapRoom;
+import org.apache.zeppelin.clustering.heap.NoRoomException;
 import org.apache.zeppelin.clustering.heap.TooLargeException;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.storage.transfer.NoteFiles;
@@ -38,8 +39,8 @@ public final class NoteLoads {
     } catch (CorruptedNoteException e) {
       // Its message quotes the whole note.
       throw unloadable(noteId, e.getCause());
-    } catch (TooLargeException e) {
-      throw new UnloadableNoteException(noteId, e.getMessage(), true, e);
+    } catch (TooLargeException | NoRoomException e) {
+      throw new UnloadableNoteException(noteId, e.getMessage(), e instanceof TooLargeException, e);
     } catch (IOException | OutOfMemoryError | StackOverflowError e) {
       Throwable root = Throwables.getRootCause(e);
       if (root instanceof OutOfMemoryError || root instanceof StackOverflowError) {
