@@ -79,6 +79,9 @@ public final class Streamed {
             whole.put(part, offset, count);
           }
         });
+    if (whole.hasRemaining()) {
+      throw new IOException("the text has changed while it was read");
+    }
     return whole.array();
   }
 }

@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.segments.SegmentStore;
 
 /**
@@ -121,9 +122,9 @@ public final class NotebookDirectory {
     return "/" + name.substring(0, name.lastIndexOf('_'));
   }
 
-  /** The length of a file that {@link #find} has returned. */
-  public long length(String name) throws IOException {
-    return Files.size(directory.resolve(files.get(name)));
+  /** The content of a file that {@link #find} has returned. */
+  public Streamed stream(String name) {
+    return Streamed.of(directory.resolve(files.get(name)));
   }
 
   /** Reads a file that {@link #find} has returned. */

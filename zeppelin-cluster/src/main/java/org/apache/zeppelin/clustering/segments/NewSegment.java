@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.segments;
 
-import com.google.common.hash.Hashing;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +13,7 @@ public final class NewSegment {
   private final byte[] content;
   private final StoredText text;
 
-  private NewSegment(SegmentRef ref, byte[] content, StoredText text) {
+  NewSegment(SegmentRef ref, byte[] content, StoredText text) {
     this.ref = ref;
     this.content = content;
     this.text = text;
@@ -42,14 +40,8 @@ public final class NewSegment {
     }
     List<StoredSegment> older = Compaction.kept(last.segments(), new HashSet<>(chunked.sums()));
     try (SegmentBuilder builder = new SegmentBuilder(older)) {
-      builder.add(chunked);
-      Manifest manifest = builder.manifest(noteId, id, text.length);
-      byte[] content = builder.file(manifest);
-      SegmentRef ref = new SegmentRef(id, content.length, Hashing.sha256().hashBytes(content));
-      List<StoredSegment> segments = new ArrayList<>();
-      segments.add(new StoredSegment(ref, manifest.chunks()));
-      segments.addAll(older);
-      return Optional.of(new NewSegment(ref, content, new StoredText(chunked, segments)));
+      builder.add(chunked, chunked.count());
+      return Optional.of(builder.build(noteId, id, text.length, chunked));
     }
   }
 

@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.segments;
 
 import com.google.common.hash.HashCode;
+import com.google.common.hash.Hashing;
 import java.io.Closeable;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -40,8 +41,14 @@ final class SegmentBuilder implements Closeable {
     }
   }
 
-  void add(ChunkedText text) {
-    for (int i = 0; i < text.count(); i++) {
+  /** Adds chunks that the older segments have. */
+  void addStored(List<HashCode> sums) {
+    sums.forEach(sum -> append(places.get(sum)));
+  }
+
+  /** Adds the first chunks of a text. */
+  void add(ChunkedText text, int count) {
+    for (int i = 0; i < count; i++) {
       int start = text.start(i);
       int length = text.length(i);
       append(places.computeIfAbsent(text.sum(i), sum -> store(text.bytes(), start, length, sum)));
@@ -75,7 +82,21 @@ final class SegmentBuilder implements Closeable {
     return new Run(0, chunks.size() - 1, 1, length);
   }
 
-  Manifest manifest(String noteId, SegmentId id, int length) {
+  /**
+   * @param length of all chunks that were added
+   * @param text for {@link NewSegment#text}
+   */
+  NewSegment build(String noteId, SegmentId id, int length, ChunkedText text) {
+    Manifest manifest = manifest(noteId, id, length);
+    byte[] content = file(manifest);
+    SegmentRef ref = new SegmentRef(id, content.length, Hashing.sha256().hashBytes(content));
+    List<StoredSegment> segments = new ArrayList<>();
+    segments.add(new StoredSegment(ref, manifest.chunks()));
+    segments.addAll(older);
+    return new NewSegment(ref, content, new StoredText(text, segments));
+  }
+
+  private Manifest manifest(String noteId, SegmentId id, int length) {
     return new Manifest(
         noteId,
         id,
@@ -85,7 +106,7 @@ final class SegmentBuilder implements Closeable {
         chunks);
   }
 
-  byte[] file(Manifest manifest) {
+  private byte[] file(Manifest manifest) {
     ByteBuffer head = SegmentFile.head(manifest);
     int length = head.remaining() + stored.stream().mapToInt(ByteBuffer::remaining).sum();
     ByteBuffer file = ByteBuffer.allocate(length).put(head);

@@ -181,7 +181,7 @@ final class NoteCommitter {
     }
     lastIndex.accumulateAndGet(result.getIndex(), Math::max);
     if (result.getCode() == ResultCode.OK && next.text() == StoredText.NONE) {
-      // A revision was added to a note that is too large to be read.
+      // The text is too large to be in memory.
       recent.remove(noteId);
     } else if (result.getCode() == ResultCode.OK) {
       recent.put(noteId, new CommittedNote(result.getIndex(), next.pointer(), next.text()));

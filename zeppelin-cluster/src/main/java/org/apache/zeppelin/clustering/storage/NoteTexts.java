@@ -10,6 +10,8 @@ import org.apache.zeppelin.clustering.content.NoteSave;
 import org.apache.zeppelin.clustering.content.Patch;
 import org.apache.zeppelin.clustering.content.Pointers;
 import org.apache.zeppelin.clustering.heap.HeapRoom;
+import org.apache.zeppelin.clustering.heap.NoRoomException;
+import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.heap.TooLargeException;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
@@ -22,6 +24,7 @@ import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.segments.NewSegment;
 import org.apache.zeppelin.clustering.segments.SegmentId;
 import org.apache.zeppelin.clustering.segments.SegmentRef;
+import org.apache.zeppelin.clustering.segments.SegmentSeries;
 import org.apache.zeppelin.clustering.segments.StoredText;
 import org.apache.zeppelin.clustering.segments.TextReader;
 import org.slf4j.Logger;
@@ -109,6 +112,61 @@ final class NoteTexts {
   }
 
   /**
+   * As {@link #save}, for a text of any length. After a failure, the note can have only the start
+   * of the text, so no user may see the note yet.
+   */
+  void saveImported(String noteId, long claim, List<Command> with, Streamed text)
+      throws IOException {
+    HeapRoom.Load<Void> whole =
+        () -> {
+          save(noteId, claim, with, text.whole(), false);
+          return null;
+        };
+    try {
+      if (text.isInMemory()) {
+        whole.run();
+      } else {
+        // This shares chunks with the last text, which is read too.
+        HeapRoom.OWN.withoutWaiting(() -> HeapRoom.OWN.load(2 * text.length(), whole));
+      }
+    } catch (TooLargeException | NoRoomException | OutOfMemoryError e) {
+      SegmentSeries.save(
+          noteId,
+          text,
+          () -> committer.next(claim),
+          (segment, last) -> savePart(noteId, claim, last ? with : List.of(), segment));
+      // A revision of this text needs its pointer, and a follower applies its own save later.
+      awaitSaves();
+    }
+  }
+
+  private void savePart(String noteId, long claim, List<Command> with, NewSegment segment)
+      throws IOException {
+    try {
+      Optional<Entry> entry = Blocking.await(metadata.get(Keys.content(noteId)));
+      ContentEntry pointer =
+          pointer(segment, entry.map(last -> last.getValue().getContent()).orElse(null));
+      CommittedNote next =
+          new CommittedNote(EntryCommands.version(entry), pointer, StoredText.NONE);
+      if (!NoteCommitter.isSaved(committer.save(noteId, claim, next, segment, with))) {
+        throw new IOException("another save of the note came first");
+      }
+    } catch (MetadataException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+
+  /**
+   * @param last the pointer whose revisions stay; null if there is none
+   */
+  private static ContentEntry pointer(NewSegment segment, ContentEntry last) {
+    ContentEntry pointer = new ContentEntry(Pointers.to(segment.ref()));
+    return last != null && last.isSetRevisions()
+        ? pointer.setRevisions(last.getRevisions())
+        : pointer;
+  }
+
+  /**
    * Like {@link #last}. If the text cannot be read, the next save does not refer to its segments.
    */
   private CommittedNote replaced(String noteId, boolean latest) throws IOException {
@@ -122,8 +180,8 @@ final class NoteTexts {
   }
 
   /**
-   * Returns the text that the next save replaces. It can be outdated. Of a note that is too large
-   * for the heap, it has only the pointer.
+   * Returns the text that the next save replaces. It can be outdated. Of a note for which the heap
+   * has no room, it has only the pointer.
    *
    * @param latest true if this server's copy of the metadata is too old
    */
@@ -139,7 +197,7 @@ final class NoteTexts {
     }
     try {
       return entry.isPresent() ? read(noteId, entry.get()) : CommittedNote.NONE;
-    } catch (TooLargeException e) {
+    } catch (TooLargeException | OutOfMemoryError e) {
       ContentEntry pointer = entry.orElseThrow().getValue().getContent();
       if (pointer.isSetPatch()) {
         throw e;
@@ -196,10 +254,7 @@ final class NoteTexts {
     if (segment.isEmpty()) {
       return savePointer(noteId, claim, with, Pointers.segments(last.pointer()), last);
     }
-    ContentEntry pointer = new ContentEntry(Pointers.to(segment.get().ref()));
-    if (last.pointer() != null && last.pointer().isSetRevisions()) {
-      pointer.setRevisions(last.pointer().getRevisions());
-    }
+    ContentEntry pointer = pointer(segment.get(), last.pointer());
     CommittedNote next = new CommittedNote(last.version(), pointer, segment.get().text());
     return committer.save(noteId, claim, next, segment.get(), with);
   }
@@ -212,11 +267,7 @@ final class NoteTexts {
    * @throws IOException if there is no such note, or if a part of it is on no server that is online
    */
   byte[] read(String noteId) throws IOException {
-    try {
-      Blocking.await(metadata.applied(committer.lastIndex()));
-    } catch (MetadataException e) {
-      throw new IOException(e.getMessage(), e);
-    }
+    awaitSaves();
     String key = Keys.content(noteId);
     Optional<Entry> entry = metadata.local().get(key);
     while (true) {
@@ -233,6 +284,15 @@ final class NoteTexts {
         }
         entry = latest;
       }
+    }
+  }
+
+  /** Returns when this server has applied its own saves. */
+  private void awaitSaves() throws IOException {
+    try {
+      Blocking.await(metadata.applied(committer.lastIndex()));
+    } catch (MetadataException e) {
+      throw new IOException(e.getMessage(), e);
     }
   }
 

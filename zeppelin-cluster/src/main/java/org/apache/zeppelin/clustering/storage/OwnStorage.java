@@ -241,8 +241,8 @@ public final class OwnStorage implements AutoCloseable {
    * @param text in UTF-8
    * @throws IOException if it is not certain that the note was saved; the message is a clause
    */
-  public void importNote(String noteId, long claim, String path, byte[] text) throws IOException {
-    texts.save(noteId, claim, ofImported(noteId, path), text, false);
+  public void importNote(String noteId, long claim, String path, Streamed text) throws IOException {
+    texts.saveImported(noteId, claim, ofImported(noteId, path), text);
     texts.forget(noteId);
   }
 
@@ -362,10 +362,10 @@ public final class OwnStorage implements AutoCloseable {
    * @param text in UTF-8
    * @throws IOException if it is not certain that the revision was saved; the message is a clause
    */
-  public void importRevision(String noteId, long claim, StoredRevision name, byte[] text)
+  public void importRevision(String noteId, long claim, StoredRevision name, Streamed text)
       throws IOException {
     synchronized (writes.of(noteId)) {
-      texts.save(noteId, claim, List.of(), text, false);
+      texts.saveImported(noteId, claim, List.of(), text);
       revisions.add(noteId, claim, name, List.of());
     }
   }

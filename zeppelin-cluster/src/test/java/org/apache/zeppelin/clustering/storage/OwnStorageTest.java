@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +29,8 @@ import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.content.ImportOrder;
 import org.apache.zeppelin.clustering.content.Pointers;
 import org.apache.zeppelin.clustering.fixtures.TestFiles;
+import org.apache.zeppelin.clustering.heap.HeapRoom;
+import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.interpreters.FakeWorld;
 import org.apache.zeppelin.clustering.interpreters.NodesOfCase;
 import org.apache.zeppelin.clustering.interpreters.NodesOfCase.OnRaft;
@@ -517,12 +520,15 @@ public class OwnStorageTest {
     long claim = own(0);
     for (String text : List.of("first", "second")) {
       StoredRevision name = new StoredRevision().setId(text).setMessage("m").setTimeMillis(1);
-      storages.get(0).importRevision(NOTE, claim, name, text.getBytes(StandardCharsets.UTF_8));
+      storages
+          .get(0)
+          .importRevision(NOTE, claim, name, Streamed.of(text.getBytes(StandardCharsets.UTF_8)));
       assertEquals(Map.of(), storages.get(1).list());
     }
     storages
         .get(0)
-        .importNote(NOTE, claim, "/team/plan", "second".getBytes(StandardCharsets.UTF_8));
+        .importNote(
+            NOTE, claim, "/team/plan", Streamed.of("second".getBytes(StandardCharsets.UTF_8)));
     assertEquals(Map.of(NOTE, "/team/plan"), storages.get(1).list());
     assertEquals(
         List.of("first", "second"),
@@ -530,6 +536,31 @@ public class OwnStorageTest {
             .map(StoredRevision::getId)
             .collect(Collectors.toList()));
     assertEquals("first", new String(storages.get(1).read(NOTE, "first"), StandardCharsets.UTF_8));
+  }
+
+  /** The first attempt ends after a part, which must not pass for the note or the revision. */
+  @Test
+  public void textsThatNoHeapLoadsAreImportedInParts() throws Exception {
+    byte[] text = new byte[18 << 20];
+    new Random(1).nextBytes(text);
+    long huge = HeapRoom.OWN.maxLoadedBytes() + 1;
+    long claim = own(0);
+    Streamed broken =
+        Streamed.of(
+            huge,
+            out -> {
+              out.write(text);
+              throw new IOException("of the test");
+            });
+    assertThrows(IOException.class, () -> storages.get(0).importNote(NOTE, claim, "/a", broken));
+    assertEquals(Map.of(), storages.get(0).list());
+    StoredRevision name = new StoredRevision().setId("r").setMessage("m").setTimeMillis(1);
+    storages.get(0).importRevision(NOTE, claim, name, Streamed.of(huge, out -> out.write(text)));
+    storages.get(0).importNote(NOTE, claim, "/a", Streamed.of(huge, out -> out.write(text, 0, 9)));
+
+    assertArrayEquals(Arrays.copyOf(text, 9), storages.get(1).stream(NOTE).whole());
+    assertEquals(Map.of(NOTE, "/a"), storages.get(1).list());
+    assertArrayEquals(text, storages.get(1).read(NOTE, "r"));
   }
 
   @Test

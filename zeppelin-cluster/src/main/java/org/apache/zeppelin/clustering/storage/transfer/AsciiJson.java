@@ -8,6 +8,7 @@ import java.nio.CharBuffer;
 import java.nio.charset.Charset;
 import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CodingErrorAction;
+import java.nio.charset.StandardCharsets;
 import org.apache.zeppelin.clustering.heap.Streamed;
 
 /** Writes JSON with escapes for all characters outside ASCII. For one thread. */
@@ -40,6 +41,11 @@ public final class AsciiJson extends OutputStream {
       json.writeTo(ascii);
       ascii.drain(true);
     };
+  }
+
+  /** Returns the same JSON in UTF-8, of which ASCII is a part. */
+  public static Streamed.Producer inUtf8(Streamed json, Charset charset) {
+    return charset.equals(StandardCharsets.UTF_8) ? json::writeTo : of(json, charset);
   }
 
   @Override

@@ -16,6 +16,9 @@ public final class FieldFilter extends OutputStream {
   /** The receipts of pages, in the map {@code info}. */
   public static final String RECEIPTS = "    \"clusterReceipts\":";
 
+  /** The records of the jobs that have not ended. */
+  public static final String JOBS = "  \"clusterJobs\":";
+
   private static final int HEAD_CHARS = 64;
 
   private final List<String> fields;

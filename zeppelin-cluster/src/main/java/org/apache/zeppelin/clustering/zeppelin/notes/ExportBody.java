@@ -27,7 +27,7 @@ public final class ExportBody implements BodyParts {
 
   /** The fields that no user gets. */
   private static final List<String> PRIVATE =
-      List.of("  " + PERSONAL + ":", "  \"clusterJobs\":", FieldFilter.RECEIPTS);
+      List.of("  " + PERSONAL + ":", FieldFilter.JOBS, FieldFilter.RECEIPTS);
 
   private final RandomAccessFile file;
   private final long bytes;

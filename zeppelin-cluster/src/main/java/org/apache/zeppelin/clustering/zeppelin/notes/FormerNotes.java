@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.notes;
 
+import com.google.common.hash.Funnels;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import com.google.gson.Gson;
@@ -18,11 +19,18 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.heap.HeapRoom;
+import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.install.NotebookDirectory;
 import org.apache.zeppelin.clustering.segments.SegmentStore;
+import org.apache.zeppelin.clustering.segments.StoredText;
+import org.apache.zeppelin.clustering.storage.transfer.AsciiJson;
+import org.apache.zeppelin.clustering.storage.transfer.FieldFilter;
+import org.apache.zeppelin.clustering.words.Words;
 import org.apache.zeppelin.clustering.zeppelin.release.NoteLoads;
 import org.apache.zeppelin.clustering.zeppelin.release.PersonalCopies;
+import org.apache.zeppelin.clustering.zeppelin.release.UnloadableNoteException;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.NoteInfo;
 import org.apache.zeppelin.user.AuthenticationInfo;
@@ -53,18 +61,36 @@ public final class FormerNotes {
 
   private Optional<NotebookDirectory> directory = Optional.empty();
 
-  /** A note that was read. */
+  /** A note that was read. It has either an object or a text. */
   static final class Content {
-    final Note note;
-    final int bytes;
+    final String noteId;
+    final Optional<Note> note;
+
+    /** In UTF-8, of a note that is not parsed. */
+    final Optional<Streamed> text;
+
+    final long bytes;
 
     /** Equal for equal files. */
     final String sum;
 
-    private Content(Note note, int bytes, String sum) {
-      this.note = note;
+    private String path;
+
+    private Content(String noteId, Note note, Streamed text, long bytes, String sum) {
+      this.noteId = noteId;
+      this.note = Optional.ofNullable(note);
+      this.text = Optional.ofNullable(text);
       this.bytes = bytes;
       this.sum = sum;
+    }
+
+    String path() {
+      return path;
+    }
+
+    void setPath(String newPath) {
+      path = newPath;
+      note.ifPresent(parsed -> parsed.setPath(newPath));
     }
   }
 
@@ -133,8 +159,7 @@ public final class FormerNotes {
     String noteId = info.getId();
     Content content;
     if (files.containsKey(noteId)) {
-      long bytes = directory.orElseThrow().length(files.get(noteId));
-      content = NoteLoads.load(noteId, bytes, () -> readFile(noteId, users));
+      content = readFile(noteId, users);
     } else {
       NoteInfo file = listed.get(noteId);
       Note note =
@@ -142,15 +167,47 @@ public final class FormerNotes {
               () ->
                   storage.former().get(file.getId(), file.getPath(), AuthenticationInfo.ANONYMOUS));
       byte[] json = note.toJson().getBytes(StandardCharsets.UTF_8);
-      content = new Content(note, json.length, Hashing.sha256().hashBytes(json).toString());
+      String sum = Hashing.sha256().hashBytes(json).toString();
+      content = new Content(noteId, note, null, json.length, sum);
     }
     // A file that was copied by hand contains the id of its original.
-    content.note.setId(noteId);
-    content.note.setPath(storage.formerPath(noteId).orElse(info.getPath()));
+    content.note.ifPresent(note -> note.setId(noteId));
+    content.setPath(storage.formerPath(noteId).orElse(info.getPath()));
     return content;
   }
 
+  /** A large file is not parsed: the note and its next text could exhaust the heap. */
   private Content readFile(String noteId, List<String> users) throws IOException {
+    Streamed file = directory.orElseThrow().stream(files.get(noteId));
+    if (file.length() > HeapRoom.OWN.maxCopiedBytes()) {
+      return unparsed(noteId, file);
+    }
+    try {
+      return HeapRoom.OWN.withoutWaiting(
+          () -> NoteLoads.load(noteId, file.length(), () -> parsed(noteId, file.length(), users)));
+    } catch (UnloadableNoteException e) {
+      // A damaged file can be repaired where it is, but a backup must come back whole.
+      if (e.isLasting() && storage.formerPath(noteId).isEmpty()) {
+        throw e;
+      }
+      return unparsed(noteId, file);
+    }
+  }
+
+  private Content unparsed(String noteId, Streamed file) throws IOException {
+    Hasher sum = Hashing.sha256().newHasher();
+    file.writeTo(Funnels.asOutputStream(sum));
+    // A parsed note has no jobs either: they may have run since the file was written.
+    Streamed text =
+        Streamed.counted(
+            FieldFilter.without(List.of(FieldFilter.JOBS), AsciiJson.inUtf8(file, encoding)));
+    if (text.length() > StoredText.MAX_BYTES) {
+      throw new IOException("it has " + Words.size(text.length()) + ", and the limit is 1 GB");
+    }
+    return new Content(noteId, null, text, file.length(), sum.hash().toString());
+  }
+
+  private Content parsed(String noteId, long bytes, List<String> users) throws IOException {
     Hasher sum = Hashing.sha256().newHasher();
     String json = new String(bytes(noteId, sum), encoding);
     Note note = PersonalCopies.transfer(() -> storage.parse(noteId, json));
@@ -158,8 +215,7 @@ public final class FormerNotes {
     USER.matcher(json)
         .results()
         .forEach(user -> runners.add(new Gson().fromJson(user.group(1), String.class)));
-    int bytes = (int) directory.orElseThrow().length(files.get(noteId));
-    return new Content(note, bytes, sum.hash().toString());
+    return new Content(noteId, note, null, bytes, sum.hash().toString());
   }
 
   private byte[] bytes(String noteId, Hasher sum) throws IOException {

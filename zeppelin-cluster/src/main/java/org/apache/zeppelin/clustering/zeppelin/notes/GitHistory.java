@@ -26,12 +26,16 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.zeppelin.clustering.heap.HeapRoom;
+import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
 import org.apache.zeppelin.clustering.segments.StoredText;
+import org.apache.zeppelin.clustering.storage.transfer.AsciiJson;
 import org.apache.zeppelin.clustering.storage.transfer.NoteFiles;
 import org.apache.zeppelin.clustering.storage.transfer.RevisionHeader;
 import org.eclipse.jgit.errors.CorruptObjectException;
 import org.eclipse.jgit.errors.IncorrectObjectTypeException;
+import org.eclipse.jgit.errors.LargeObjectException;
 import org.eclipse.jgit.errors.MissingObjectException;
 import org.eclipse.jgit.lib.AbbreviatedObjectId;
 import org.eclipse.jgit.lib.Constants;
@@ -405,11 +409,20 @@ public final class GitHistory implements AutoCloseable {
     }
   }
 
-  /** Returns the text of a revision in UTF-8. */
-  byte[] text(Version version) throws IOException {
+  /** Returns the text of a revision in UTF-8. Reads it once, and so fails if it is damaged. */
+  Streamed text(Version version) throws IOException {
+    ObjectLoader blob = repository.open(version.text);
+    // Otherwise the import would repeat a save that cannot succeed.
+    if (blob.getSize() > StoredText.MAX_BYTES) {
+      throw new LargeObjectException.ExceedsLimit(StoredText.MAX_BYTES, blob.getSize());
+    }
+    if (blob.getSize() > HeapRoom.OWN.maxCopiedBytes()) {
+      return Streamed.counted(
+          AsciiJson.inUtf8(Streamed.of(blob.getSize(), blob::copyTo), encoding));
+    }
     // Without a limit, JGit refuses texts of more than 50 MiB.
-    byte[] text = repository.open(version.text).getCachedBytes(StoredText.MAX_BYTES);
-    return new String(text, encoding).getBytes(StandardCharsets.UTF_8);
+    byte[] text = blob.getCachedBytes(StoredText.MAX_BYTES);
+    return Streamed.of(new String(text, encoding).getBytes(StandardCharsets.UTF_8));
   }
 
   /** Frees the memory. */

@@ -151,7 +151,10 @@ final class ImportConflicts {
       return other.get().getOwnerSession().equals(own.sum);
     }
     // The import is complete, or a former release has imported the note.
-    Note present = storage.get(noteId, own.note.getPath(), AuthenticationInfo.ANONYMOUS);
-    return Objects.equals(own.note.toJson(), present.toJson());
+    if (own.note.isEmpty()) {
+      return false;
+    }
+    Note present = storage.get(noteId, own.path(), AuthenticationInfo.ANONYMOUS);
+    return Objects.equals(own.note.get().toJson(), present.toJson());
   }
 }

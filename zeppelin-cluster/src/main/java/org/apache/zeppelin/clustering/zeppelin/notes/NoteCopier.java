@@ -20,7 +20,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import org.apache.zeppelin.clustering.heap.TooLargeException;
+import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.install.InstallReport;
 import org.apache.zeppelin.clustering.install.NotebookDirectory;
@@ -32,7 +32,6 @@ import org.apache.zeppelin.clustering.notes.NoteClaimer;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.zeppelin.release.UnloadableNoteException;
-import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.NoteInfo;
 import org.apache.zeppelin.notebook.exception.CorruptedNoteException;
 import org.slf4j.Logger;
@@ -157,23 +156,23 @@ final class NoteCopier {
 
   private void copy(List<String> claimed, Map<String, FormerNotes.Content> read)
       throws IOException {
-    List<Note> small = new ArrayList<>();
-    Queue<Note> single = new ConcurrentLinkedQueue<>();
+    List<FormerNotes.Content> small = new ArrayList<>();
+    Queue<FormerNotes.Content> single = new ConcurrentLinkedQueue<>();
     for (String noteId : claimed) {
       // This server may have been removed from the cluster, and a user may have removed the note
       // since. It has applied both, because they were committed before its claim on the note.
       if (isNew(noteId)) {
         FormerNotes.Content content = read.get(noteId);
-        changedPath(noteId).ifPresent(path -> content.note.setPath(path.get(0)));
-        (content.bytes <= SMALL_BYTES && former.versions(noteId).isEmpty() ? small : single)
-            .add(content.note);
+        changedPath(noteId).ifPresent(path -> content.setPath(path.get(0)));
+        boolean plain = content.note.isPresent() && former.versions(noteId).isEmpty();
+        (plain && content.bytes <= SMALL_BYTES ? small : single).add(content);
       }
     }
     forAll(
         Lists.partition(small, SAVED_TOGETHER),
         notes -> {
           try {
-            storage.importNotes(notes);
+            storage.importNotes(Lists.transform(notes, each -> each.note.orElseThrow()));
           } catch (IOException | RuntimeException | Error e) {
             // One note can be the cause, or a disk that is too slow for so many files in one call.
             LOGGER.debug("Notes not imported together, trying each", e);
@@ -201,7 +200,7 @@ final class NoteCopier {
     if (failures == MAX_READS) {
       // The message for a damaged note contains its text.
       String reason = lasting ? NotebookDirectory.DAMAGED : NotebookDirectory.unreadable(failure);
-      if (root instanceof TooLargeException || root instanceof OutOfMemoryError) {
+      if (root instanceof OutOfMemoryError) {
         reason =
             "the note is too large ("
                 + root.getMessage()
@@ -218,14 +217,18 @@ final class NoteCopier {
     }
   }
 
-  private void copy(Note note) {
+  private void copy(FormerNotes.Content content) {
     try {
-      copyRevisions(note.getId());
-      storage.importNote(note);
+      copyRevisions(content.noteId);
+      if (content.note.isPresent()) {
+        storage.importNote(content.note.get());
+      } else {
+        storage.importText(content.noteId, content.path(), content.text.orElseThrow());
+      }
     } catch (IOException | RuntimeException e) {
-      report(note.getId(), note.getPath(), e);
+      report(content.noteId, content.path(), e);
     } catch (Error e) {
-      exhausted(note.getId(), note.getPath(), e);
+      exhausted(content.noteId, content.path(), e);
     }
   }
 
@@ -263,7 +266,7 @@ final class NoteCopier {
   private void copyRevision(String noteId, GitHistory.Version version) throws IOException {
     GitHistory history = former.history();
     StoredRevision name;
-    byte[] text;
+    Streamed text;
     try {
       name = history.revision(version);
       text = history.text(version);

@@ -360,12 +360,29 @@ public final class NoteImport {
     List<NoteInfo> rest = missing(toImport);
     reportConflicts(toCompare);
     Set<String> settled = arrived(notes.stream().map(NoteInfo::getId).collect(Collectors.toSet()));
-    if (!settled.isEmpty()) {
-      for (String noteId : settled) {
+    Optional<IOException> unscheduled = Optional.empty();
+    for (String noteId : List.copyOf(settled)) {
+      try {
         schedules.importedLater(noteId);
+      } catch (IOException e) {
+        // A note that cannot be loaded must not keep the others from their schedules.
+        settled.remove(noteId);
+        unscheduled =
+            Optional.of(
+                new IOException(
+                    "The schedule of the imported note "
+                        + noteId
+                        + " is not set: "
+                        + e.getMessage(),
+                    e));
       }
+    }
+    if (!settled.isEmpty()) {
       report.settle(settled);
       LOGGER.info("Notes that were left behind are imported or removed notes={}", settled);
+    }
+    if (unscheduled.isPresent()) {
+      throw unscheduled.get();
     }
     requireNone(rest);
   }

@@ -213,7 +213,7 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
   }
 
   /** Adds a revision from the former storage or a backup to a note that is not saved yet. */
-  void importRevision(String noteId, StoredRevision name, byte[] text) throws IOException {
+  void importRevision(String noteId, StoredRevision name, Streamed text) throws IOException {
     write(noteId, (session, claim) -> storage.importRevision(noteId, claim, name, text));
   }
 
@@ -264,9 +264,12 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
 
   /** Saves a note of the former storage, and adds it to the tree. */
   void importNote(Note note) throws IOException {
-    write(
-        note.getId(),
-        (session, claim) -> storage.importNote(note.getId(), claim, note.getPath(), text(note)));
+    importText(note.getId(), note.getPath(), Streamed.of(text(note)));
+  }
+
+  /** As {@link #importNote}, for a text in UTF-8 that is not parsed. */
+  void importText(String noteId, String path, Streamed text) throws IOException {
+    write(noteId, (session, claim) -> storage.importNote(noteId, claim, path, text));
   }
 
   /** As {@link #importNote}, for small notes without revisions that were claimed together. */

@@ -68,7 +68,7 @@ public class GitHistoryTest {
     history.open();
     List<String> revisions = new ArrayList<>();
     for (GitHistory.Version version : history.versions(noteId)) {
-      String text = new String(history.text(version), StandardCharsets.UTF_8);
+      String text = new String(history.text(version).whole(), StandardCharsets.UTF_8);
       revisions.add(history.revision(version).getMessage() + ": " + text);
     }
     return revisions;
@@ -251,7 +251,7 @@ public class GitHistoryTest {
     List<String> texts = new ArrayList<>();
     for (GitHistory.Version version : history.versions("n1")) {
       try {
-        texts.add(new String(history.text(version), StandardCharsets.UTF_8));
+        texts.add(new String(history.text(version).whole(), StandardCharsets.UTF_8));
       } catch (IOException e) {
         assertTrue(history.leaveOut("plan", version, e).contains(version.id()));
       }

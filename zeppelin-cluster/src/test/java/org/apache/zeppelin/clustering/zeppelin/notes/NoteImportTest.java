@@ -362,6 +362,17 @@ public class NoteImportTest {
   }
 
   @Test
+  public void aMendedFileThatCannotBeLoadedKeepsNoOtherFromItsSchedule() throws IOException {
+    damaged.add("n2");
+    importWithout("n1");
+    damaged.clear();
+    doThrow(new IOException("too large")).when(schedules).importedLater("n1");
+    assertFalse(succeeds(create(SERVER, storage, notes, 0)));
+    verify(schedules).importedLater("n2");
+    assertEquals(Set.of("n1"), report().leftBehind());
+  }
+
+  @Test
   public void aMendedFileIsImportedAlthoughTheReportWasRenamed() throws IOException {
     importWithout("n1");
     Files.move(report().file(), folder.getRoot().toPath().resolve("read.txt"));

@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.zeppelin.notes;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertThrows;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.never;
+import static org.mockito.Mockito.verify;
+import static org.mockito.Mockito.when;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.zeppelin.clustering.Slow;
+import org.apache.zeppelin.clustering.heap.HeapRoom;
+import org.apache.zeppelin.clustering.zeppelin.release.UnloadableNoteException;
+import org.apache.zeppelin.notebook.Note;
+import org.apache.zeppelin.notebook.NoteInfo;
+import org.junit.Before;
+import org.junit.Rule;
+import org.junit.Test;
+import org.junit.experimental.categories.Category;
+import org.junit.rules.TemporaryFolder;
+
+/** Which files the first import takes without parsing them. */
+public class FormerNotesTest {
+
+  @Rule public final TemporaryFolder folder = new TemporaryFolder();
+
+  private final OwnNotebookRepo storage = mock(OwnNotebookRepo.class, RETURNS_DEEP_STUBS);
+  private Path file;
+
+  @Before
+  public void up() throws IOException {
+    file = folder.newFile("a_n.zpln").toPath();
+    when(storage.former().list(any())).thenReturn(Map.of("n", new NoteInfo("n", "/a")));
+    when(storage.formerPath("n")).thenReturn(Optional.empty());
+  }
+
+  private FormerNotes.Content read() throws IOException {
+    FormerNotes former = new FormerNotes(storage, null, Optional.of(file.getParent()), ISO_8859_1);
+    return former.read(former.list().get(0));
+  }
+
+  private String unparsed() throws IOException {
+    return new String(read().text.orElseThrow().whole(), ISO_8859_1);
+  }
+
+  @Test
+  public void aDamagedFileArrivesOnlyFromABackup() throws IOException {
+    Files.writeString(file, "{\"paragraphs\":[{\"te");
+    when(storage.parse(any(), any())).thenAnswer(call -> Note.fromJson("n", call.getArgument(1)));
+    assertThrows(UnloadableNoteException.class, this::read);
+    when(storage.formerPath("n")).thenReturn(Optional.of("/real"));
+    assertEquals(Files.readString(file), unparsed());
+    assertEquals("/real", read().path());
+  }
+
+  @Test
+  public void aNoteThatExhaustsTheHeapArrivesWithoutItsJobs() throws IOException {
+    String kept = "{\n  \"name\": \"é\"";
+    Files.writeString(file, kept + ",\n  \"clusterJobs\": {\n    \"jobs\": []\n  }\n}", ISO_8859_1);
+    when(storage.parse(any(), any())).thenThrow(new OutOfMemoryError("of the test"));
+    assertEquals(kept.replace("é", "\\u" + "00e9") + "\n}", unparsed());
+  }
+
+  @Test
+  @Category(Slow.class)
+  public void aLargeFileIsNotParsed() throws IOException {
+    try (RandomAccessFile sparse = new RandomAccessFile(file.toFile(), "rw")) {
+      sparse.setLength(HeapRoom.OWN.maxCopiedBytes() + 1);
+    }
+    FormerNotes.Content content = read();
+    verify(storage, never()).parse(any(), any());
+    assertEquals(Files.size(file), content.text.orElseThrow().length());
+  }
+}
