@@ -17,9 +17,6 @@ import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import org.apache.zeppelin.clustering.content.ImportOrder;
 import org.apache.zeppelin.clustering.content.Pointers;
-import org.apache.zeppelin.clustering.heap.HeapRoom;
-import org.apache.zeppelin.clustering.heap.Streamed;
-import org.apache.zeppelin.clustering.heap.TooLargeException;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
@@ -455,8 +452,6 @@ public final class GitMirror {
                 new Revision(
                     noteId, each, store(noteId, new ContentEntry(each.getNote())), position));
           }
-        } catch (TooLargeException e) {
-          LOG.warn("Revision too large to be pushed note={} revision={}", noteId, each.getId());
         } catch (IOException e) {
           if (!source.isLost(e)) {
             throw e;
@@ -468,8 +463,7 @@ public final class GitMirror {
     }
 
     private ObjectId store(String noteId, ContentEntry pointer) throws IOException {
-      Streamed text = source.stream(noteId, pointer);
-      return HeapRoom.OWN.load(text.length(), () -> branch.store(NoteFiles.exported(text).whole()));
+      return branch.store(NoteFiles.exported(source, noteId, pointer));
     }
   }
 }

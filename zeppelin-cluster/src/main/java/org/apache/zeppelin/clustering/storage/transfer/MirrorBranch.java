@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.storage.transfer;
 
 import java.io.BufferedOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
@@ -23,6 +24,7 @@ import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.files.PrivateFiles;
 import org.apache.zeppelin.clustering.files.SavedText;
+import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
 import org.apache.zeppelin.clustering.words.Words;
 import org.eclipse.jgit.dircache.DirCache;
@@ -368,6 +370,27 @@ public final class MirrorBranch {
       ObjectId id = objects.insert(Constants.OBJ_BLOB, content);
       objects.flush();
       return id;
+    }
+  }
+
+  /** The same for any length. JGit reads a long content from a file. */
+  ObjectId store(Streamed content) throws IOException {
+    if (content.isInMemory()) {
+      return store(content.whole());
+    }
+    requireSpace(2 * content.length());
+    Path file = directory.resolve("next-file");
+    try (ObjectInserter objects = repository.newObjectInserter()) {
+      try (OutputStream out = output(file)) {
+        content.writeTo(out);
+      }
+      try (InputStream in = Files.newInputStream(file)) {
+        ObjectId id = objects.insert(Constants.OBJ_BLOB, Files.size(file), in);
+        objects.flush();
+        return id;
+      }
+    } finally {
+      Files.deleteIfExists(file);
     }
   }
 

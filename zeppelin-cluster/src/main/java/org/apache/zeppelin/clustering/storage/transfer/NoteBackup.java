@@ -273,7 +273,7 @@ public final class NoteBackup {
     /** Returns empty if the text is lost. */
     private Optional<Streamed> exported(String noteId, Entry content, ContentEntry text)
         throws IOException {
-      return unlessLost(content, () -> NoteFiles.exported(source.stream(noteId, text)));
+      return unlessLost(content, () -> NoteFiles.exported(source, noteId, text));
     }
 
     private <T> Optional<T> unlessLost(Entry content, HeapRoom.Load<T> read) throws IOException {

@@ -24,6 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.files.DurableFiles;
 import org.apache.zeppelin.clustering.heap.Streamed;
+import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 
 /**
  * Finds and encodes the files in a notebook directory so that each Zeppelin can read them.
@@ -66,6 +67,21 @@ public final class NoteFiles {
         ? Streamed.of(exported(json.whole()))
         : Streamed.counted(
             FieldFilter.without(List.of(FieldFilter.RECEIPTS), AsciiJson.of(json, UTF_8)));
+  }
+
+  /**
+   * The same for a stored text. If other work has filled the heap, a short one is read in parts.
+   */
+  static Streamed exported(NoteSource source, String noteId, ContentEntry pointer)
+      throws IOException {
+    try {
+      return exported(source.stream(noteId, pointer));
+    } catch (OutOfMemoryError e) {
+      if (pointer.isSetPatch()) {
+        throw e;
+      }
+      return exported(source.inParts(noteId, pointer.getNote()));
+    }
   }
 
   /**

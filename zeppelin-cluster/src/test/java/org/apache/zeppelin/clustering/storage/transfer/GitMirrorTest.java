@@ -6,6 +6,7 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.eq;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
@@ -38,6 +39,7 @@ import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.content.Patch;
+import org.apache.zeppelin.clustering.heap.HeapRoom;
 import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.state.Codec;
@@ -259,6 +261,22 @@ public class GitMirrorTest {
     push();
     assertEquals("{\"name\":\"one\",\"info\":{}}", git("show", "HEAD^:a_A.zpln"));
     assertEquals("{\"name\":\"two\",\"info\":{}}", git("show", "HEAD:a_A.zpln"));
+  }
+
+  @Test
+  public void notesAndRevisionsThatNoHeapLoadsArePushed() throws Exception {
+    when(source.inParts(eq("A"), any()))
+        .thenAnswer(
+            call ->
+                Streamed.of(
+                    HeapRoom.OWN.maxLoadedBytes() + 1,
+                    out -> out.write(segments.get(call.<SegmentPointer>getArgument(1)))));
+    save("A", "/a", "one");
+    checkpoint("A", "first", "ann");
+    save("A", "/a", "two");
+    push();
+    assertEquals("one", git("show", "HEAD^:a_A.zpln"));
+    assertEquals("two", git("show", "HEAD:a_A.zpln"));
   }
 
   @Test

@@ -148,11 +148,22 @@ public class NoteBackupTest {
   }
 
   @Test
+  public void aFullHeapLetsTheBackupReadANoteInParts() throws IOException {
+    write();
+    notes.save("n1", "/team/plan", "new");
+    doThrow(new OutOfMemoryError()).when(source).read(eq("n1"), any());
+    when(source.inParts(eq("n1"), any()))
+        .thenReturn(Streamed.of(3, out -> out.write(new byte[] {'n', 'e', 'w'})));
+    write();
+    assertEquals(Map.of("/team/plan", "new", "/other", "two"), stored());
+  }
+
+  @Test
   public void aNoteThatExceedsTheHeapIsNamedAndKeepsItsLastText() throws IOException {
     write();
     notes.save("n1", "/team/plan", "huge");
     notes.save("n2", "/other", "changed");
-    doThrow(new OutOfMemoryError()).when(source).read(eq("n1"), any());
+    doThrow(new OutOfMemoryError()).when(source).inParts(eq("n1"), any());
     List<String> lacks =
         new NoteBackup(source, FileNames.PORTABLE, 0, System::currentTimeMillis)
             .write(directory, new ZeppelinCredentialsFile(null), List.of());
