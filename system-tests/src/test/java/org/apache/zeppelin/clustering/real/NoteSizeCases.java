@@ -28,6 +28,7 @@ public class NoteSizeCases {
   private final RealCluster cluster = SHARED.cluster();
   private String note;
   private String code;
+  private String rerun;
 
   @Test
   public void aFullNoteSurvivesItsOwnerAndIsNoTrap() throws Exception {
@@ -39,6 +40,10 @@ public class NoteSizeCases {
     cluster.script("start", "1", "--env", "_JAVA_OPTIONS=-Xmx256m");
     cluster.awaitOnline(2);
     assertWhole(cluster.get(2, "/notebook/" + note).toString());
+    assertHas(
+        cluster.callText(2, "POST", "/notebook/import", tooLarge()).body(), "The limit is 43");
+    // The note is above the new limit, but this does not enlarge it.
+    cluster.run(2, note, rerun).success();
     try (Browser page = Browser.open(cluster, 2, note)) {
       assertWhole(page.heard("NOTE").get(0).get("note").toString());
     }
@@ -50,17 +55,19 @@ public class NoteSizeCases {
     assertWhole(cluster.get(2, "/notebook/export/" + note).getAsString());
     assertWhole(Files.readString(cluster.storedNotes(1).resolve("full_" + note + ".zpln")));
     replace();
-    Object file =
-        LargeNotesCases.exported("copy", List.of(LargeNotesCases.text("<".repeat(8_000_000))));
-
-    assertHas(
-        cluster.callText(2, "POST", "/notebook/import", file.toString()).body(), "The limit is 43");
     assertEquals(Map.of(note, "/full"), cluster.notePaths(2));
     assertFalse((cluster.log(1) + cluster.log(2)).contains("OutOfMemoryError"));
   }
 
+  private static String tooLarge() {
+    return LargeNotesCases.exported("copy", List.of(LargeNotesCases.text("<".repeat(8_000_000))))
+        .toString();
+  }
+
   private void fill() throws Exception {
-    for (int i = 0; i < STORED; i++) {
+    rerun = cluster.paragraph(1, note, code);
+    cluster.run(1, note, rerun).success();
+    for (int i = 1; i < STORED; i++) {
       cluster.runIn(1, note, code).success();
     }
     String last = cluster.paragraph(1, note, "%sample echo former");

@@ -179,6 +179,11 @@ final class MemberJobs implements JobServer {
   }
 
   @Override
+  public void keepRoom(Paragraph shown) {
+    member.get().noteLimit().keepRoom(shown);
+  }
+
+  @Override
   public Optional<String> reserveRoom(Paragraph shown, InterpreterResult result) {
     return member.get().noteLimit().reserve(shown, result);
   }

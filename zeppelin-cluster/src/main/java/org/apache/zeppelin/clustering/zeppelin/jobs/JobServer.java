@@ -39,6 +39,9 @@ public interface JobServer {
   /** Asks the leader for the log index of the user's latest credentials. Does not block. */
   CompletableFuture<Long> credentialsIndex(String user);
 
+  /** Call this before a start clears the result of the paragraph. */
+  void keepRoom(Paragraph shown);
+
   /** Reserves room in the note for a result. Returns the text of an error if there is none. */
   Optional<String> reserveRoom(Paragraph shown, InterpreterResult result);
 

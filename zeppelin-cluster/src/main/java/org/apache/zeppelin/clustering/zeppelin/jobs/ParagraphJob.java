@@ -184,6 +184,7 @@ public final class ParagraphJob extends JobRunner {
     shown.mergeConfig(Jobs.defaultConfig(interpreter));
     shown.setAuthenticationInfo(user);
     if (!life().isContinued() || !shown.isRunning()) {
+      server.keepRoom(shown);
       shown.setResult(null);
       shown.cleanOutputBuffer();
       shown.cleanRuntimeInfos();

@@ -34,6 +34,9 @@ public final class NoteLimit {
   private final Map<Note, Map<InterpreterResult, NoteSize>> reserved =
       new MapMaker().weakKeys().makeMap();
 
+  /** The result that the latest start of a paragraph has cleared. Keys count by identity. */
+  private final Map<Paragraph, NoteSize> cleared = new MapMaker().weakKeys().makeMap();
+
   /**
    * @param setBytes the setting; 0 if only the heaps count
    * @param ownBytes what the heap of this server allows
@@ -71,6 +74,40 @@ public final class NoteLimit {
   }
 
   /**
+   * Call this before a start clears the result of a paragraph. Its room is kept until the end of
+   * the job, so a result that is no larger is stored even above the limit.
+   */
+  public void keepRoom(Paragraph paragraph) {
+    if (!isUnfinished(paragraph)) {
+      NoteSize former = NoteSize.of(paragraph.getReturn());
+      cleared.compute(paragraph, (any, older) -> former.bytes() > SMALL_BYTES ? former : null);
+    }
+  }
+
+  private static boolean isUnfinished(Paragraph paragraph) {
+    return paragraph.getStatus().isPending() || paragraph.getStatus().isRunning();
+  }
+
+  /** The room that is kept for a paragraph, beyond the output that it has so far. */
+  private NoteSize kept(Paragraph paragraph) {
+    NoteSize former = cleared.get(paragraph);
+    if (former == null || !isUnfinished(paragraph)) {
+      return NoteSize.ZERO;
+    }
+    NoteSize present = NoteSize.of(paragraph.getReturn());
+    return former.bytes() > present.bytes() ? former.minus(present) : NoteSize.ZERO;
+  }
+
+  /** The room that is kept for all paragraphs of a note. */
+  @SuppressWarnings("ReferenceEquality") // A new claim loads another object.
+  private NoteSize kept(Note note) {
+    return cleared.keySet().stream()
+        .filter(paragraph -> paragraph.getNote() == note)
+        .map(this::kept)
+        .reduce(NoteSize.ZERO, NoteSize::plus);
+  }
+
+  /**
    * Reserves room for a result that replaces the one of a paragraph, until {@link #release}.
    *
    * @return the text of the error that the paragraph must get instead; empty if there is room
@@ -88,12 +125,11 @@ public final class NoteLimit {
     Map<InterpreterResult, NoteSize> others =
         reserved.computeIfAbsent(note, any -> new MapMaker().weakKeys().makeMap());
     synchronized (others) {
+      NoteSize before =
+          others.values().stream().reduce(NoteSize.of(note).plus(kept(note)), NoteSize::plus);
       NoteSize whole =
-          others.values().stream()
-              .reduce(added, NoteSize::plus)
-              .plus(NoteSize.of(note))
-              .minus(NoteSize.of(paragraph.getReturn()));
-      if (whole.bytes() > bytes()) {
+          before.minus(kept(paragraph)).minus(NoteSize.of(paragraph.getReturn())).plus(added);
+      if (whole.bytes() > Math.max(bytes(), before.bytes())) {
         return Optional.of(
             "The result is not stored: with it, the note "
                 + excess(whole)
@@ -132,7 +168,7 @@ public final class NoteLimit {
    */
   public Optional<String> refusalOfImport(Note note, long replacedBytes) {
     return Optional.of(NoteSize.of(note))
-        .filter(size -> size.bytes() > Math.max(bytes(), replacedBytes))
+        .filter(size -> size.bytes() > bytes() && size.storedBytes() > replacedBytes)
         .map(size -> "The note " + excess(size) + " Remove results from the file");
   }
 

@@ -97,6 +97,11 @@ public final class NoteSize {
     return new NoteSize(utf8 - part.utf8, chars - part.chars, wide - part.wide);
   }
 
+  /** The length in a storage. */
+  public long storedBytes() {
+    return utf8;
+  }
+
   public long bytes() {
     return Math.max(utf8, wide > 0 ? Character.BYTES * chars : chars);
   }

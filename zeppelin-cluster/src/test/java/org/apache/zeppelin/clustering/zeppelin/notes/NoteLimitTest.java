@@ -23,6 +23,7 @@ import org.apache.zeppelin.clustering.zeppelin.release.NoteSize;
 import org.apache.zeppelin.interpreter.InterpreterResult;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
+import org.apache.zeppelin.scheduler.Job;
 import org.junit.Before;
 import org.junit.Test;
 
@@ -84,6 +85,40 @@ public class NoteLimitTest {
     assertEquals(Optional.empty(), limit.reserve(second, result("done")));
     assertTrue(limit.refusalOfImport(note, 0).isPresent());
     assertEquals(Optional.empty(), limit.refusalOfImport(note, 300_000));
+  }
+
+  @Test
+  public void aFileThatShrinksANoteMayHaveWideCharacters() {
+    first.setText("€" + "x".repeat(200_000));
+    assertEquals(Optional.empty(), limit.refusalOfImport(note, 300_000));
+  }
+
+  @Test
+  public void aboveTheLimitAResultMayBeAsLargeAsTheOneThatItsStartHasCleared() {
+    first.setResult(result("x".repeat(150_000)));
+    start(first);
+    start(first);
+    assertEquals(Optional.empty(), refusal(first, 150_000));
+    assertTrue(refusal(first, 150_001).isPresent());
+    assertTrue("the room is kept", refusal(second, 60_000).isPresent());
+
+    first.setStatusWithoutNotification(Job.Status.ABORT);
+    assertEquals(Optional.empty(), refusal(second, 60_000));
+    start(first);
+    assertTrue(refusal(first, 150_000).isPresent());
+  }
+
+  private void start(Paragraph paragraph) {
+    limit.keepRoom(paragraph);
+    paragraph.setResult(null);
+    paragraph.setStatusWithoutNotification(Job.Status.PENDING);
+  }
+
+  private Optional<String> refusal(Paragraph paragraph, int chars) {
+    InterpreterResult result = result("x".repeat(chars));
+    Optional<String> refusal = limit.reserve(paragraph, result);
+    limit.release(note, result);
+    return refusal;
   }
 
   @Test
