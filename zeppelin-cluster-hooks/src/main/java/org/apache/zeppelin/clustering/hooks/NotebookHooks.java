@@ -84,6 +84,10 @@ final class NotebookHooks {
         // Zeppelin's message quotes the whole file to the user.
         Exception cause = (Exception) failure.getCause();
         failure = new CorruptedNoteException(noteId, "Fail to parse note json", cause);
+      } else if (failure instanceof RuntimeException && cluster != null && noteId != null) {
+        // Since 0.12, only wrong syntax counts as damage. An empty file could not be removed.
+        failure =
+            new CorruptedNoteException(noteId, "Fail to parse note json", (Exception) failure);
       }
     }
   }

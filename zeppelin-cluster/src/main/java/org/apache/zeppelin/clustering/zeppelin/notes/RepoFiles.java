@@ -21,6 +21,7 @@ import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.StorageFence;
 import org.apache.zeppelin.clustering.notes.tree.FileStore;
+import org.apache.zeppelin.clustering.zeppelin.release.NoteLoads;
 import org.apache.zeppelin.notebook.NoteInfo;
 import org.apache.zeppelin.notebook.exception.CorruptedNoteException;
 import org.apache.zeppelin.notebook.repo.GitNotebookRepo;
@@ -149,7 +150,8 @@ public final class RepoFiles implements FileStore {
     try {
       return directories.containsKey(storage)
           ? !Files.notExists(file(storage, noteId, path))
-          : storage.get(noteId, path, AuthenticationInfo.ANONYMOUS) != null;
+          : NoteLoads.load(noteId, 0, () -> storage.get(noteId, path, AuthenticationInfo.ANONYMOUS))
+              != null;
     } catch (IOException | RuntimeException e) {
       return e instanceof CorruptedNoteException;
     }

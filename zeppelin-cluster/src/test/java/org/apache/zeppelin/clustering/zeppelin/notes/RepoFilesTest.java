@@ -232,6 +232,15 @@ public class RepoFilesTest {
   }
 
   @Test
+  public void aRemoteFileThatExhaustsTheHeapIsMovedAndRemoved() throws IOException {
+    files.opened(List.of(remote));
+    when(remote.get(any(), any(), any())).thenThrow(new OutOfMemoryError("of the test"));
+    follow(move("1", "/~Trash/x", "/x"), move("1", null, "/~Trash/x"));
+    verify(remote).move("1", "/x", "/~Trash/x", USER);
+    verify(remote).remove("1", "/~Trash/x", USER);
+  }
+
+  @Test
   public void onlyTheFirstStorageMustWork() throws IOException {
     files.opened(List.of(storage, remote));
     remoteHas("/x");
