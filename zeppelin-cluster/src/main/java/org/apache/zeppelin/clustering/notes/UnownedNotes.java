@@ -21,6 +21,9 @@ public final class UnownedNotes {
   /** So many notes stay in memory after the requests that have read them. */
   private static final int KEPT = 20;
 
+  /** A larger note leaves at once. It would take the room of notes that users open. */
+  private static final long KEPT_BYTES = 4 << 20;
+
   private final Metadata metadata;
   private final LocalNotes notes;
   private final NoteClaims claims;
@@ -30,6 +33,7 @@ public final class UnownedNotes {
   /** The requests that read one note. Guarded by the monitor of the note. */
   private static final class Reading {
     private int requests;
+    private boolean large;
 
     /** The note in memory is at least as new as this. */
     private List<?> version = List.of();
@@ -68,6 +72,7 @@ public final class UnownedNotes {
           && notes.listed(noteId)
           && (version.equals(reading.version) || notes.readUnowned(noteId))) {
         reading.version = version;
+        reading.large = notes.bytes(noteId) > KEPT_BYTES;
         reading.requests++;
         readings.put(noteId, reading);
         return true;
@@ -92,8 +97,13 @@ public final class UnownedNotes {
 
   /** Call this once for each successful {@link #load}. */
   public void endRead(String noteId) {
+    boolean large;
     synchronized (claims.monitor(noteId)) {
+      large = isBeingRead(noteId) && readings.get(noteId).large;
       readings.computeIfPresent(noteId, (id, reading) -> --reading.requests == 0 ? null : reading);
+    }
+    if (large) {
+      forget(noteId);
     }
     forgetLater(noteId);
   }

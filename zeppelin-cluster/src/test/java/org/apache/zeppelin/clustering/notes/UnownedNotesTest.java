@@ -64,6 +64,16 @@ public class UnownedNotesTest {
     verify(notes).forget(NOTE);
   }
 
+  @Test
+  public void aLargeNoteLeavesAfterItsLastRead() {
+    when(notes.bytes(NOTE)).thenReturn(100L << 20);
+    assertTrue(unowned.load(NOTE));
+    unowned.endRead(NOTE);
+    verify(notes, never()).forget(NOTE);
+    unowned.endRead(NOTE);
+    verify(notes).forget(NOTE);
+  }
+
   private void loadOthers() {
     for (int i = 0; i < 30; i++) {
       unowned.load("other" + i);

@@ -8,9 +8,12 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.lucene.document.Document;
+import org.apache.lucene.document.Field;
 import org.apache.lucene.index.IndexWriter;
 import org.apache.lucene.index.IndexWriterConfig;
+import org.apache.lucene.index.IndexableField;
 import org.apache.lucene.index.Term;
+import org.apache.zeppelin.clustering.heap.HeapRoom;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.search.SearchService;
@@ -62,6 +65,7 @@ public final class IndexWrites {
     try {
       String id = (String) ID.call(null, noteId, paragraph);
       Document document = (Document) DOCUMENT.call(index, id, noteName, paragraph);
+      dropHugeTexts(document);
       ((IndexWriter) WRITER.read(index)).updateDocument(new Term("id", id), document);
     } catch (InvocationTargetException e) {
       throw new IOException("Note " + noteId + " was not indexed", e.getCause());
@@ -72,6 +76,17 @@ public final class IndexWrites {
             scheduled.set(false);
             commit();
           });
+    }
+  }
+
+  /** Lucene copies a text several times, and closes the index if the heap runs out. */
+  private static void dropHugeTexts(Document document) {
+    for (IndexableField field : document.getFields()) {
+      String text = field.stringValue();
+      if (text != null && text.length() > HeapRoom.OWN.maxCopiedBytes()) {
+        // Zeppelin's search fails on a hit without the field.
+        ((Field) field).setStringValue("");
+      }
     }
   }
 

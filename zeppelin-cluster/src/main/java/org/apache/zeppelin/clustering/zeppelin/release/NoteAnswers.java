@@ -2,6 +2,8 @@
 package org.apache.zeppelin.clustering.zeppelin.release;
 
 import com.google.gson.Gson;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -22,8 +24,20 @@ public final class NoteAnswers {
 
   /**
    * @param gson that of Zeppelin's websocket; null for an answer of the REST API
+   * @throws UncheckedIOException if the heap runs out, with a message for the user
    */
   public static String json(Object gson, Object answer) {
+    try {
+      return inPieces(gson, answer);
+    } catch (OutOfMemoryError e) {
+      String message =
+          "The note cannot be sent: the server has no memory for it now. Try again, download it from"
+              + " /api/notebook/export/ID, or raise -Xmx in ZEPPELIN_MEM";
+      throw new UncheckedIOException(message, new IOException(message, e));
+    }
+  }
+
+  private static String inPieces(Object gson, Object answer) {
     Pieces pieces = new Pieces();
     (gson == null ? REST : (Gson) gson).toJson(answer, pieces);
     pieces.flush();

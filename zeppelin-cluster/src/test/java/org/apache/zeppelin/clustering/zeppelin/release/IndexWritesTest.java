@@ -16,6 +16,7 @@ import org.apache.lucene.index.IndexWriterConfig;
 import org.apache.lucene.store.FilterDirectory;
 import org.apache.lucene.store.IOContext;
 import org.apache.lucene.store.IndexOutput;
+import org.apache.zeppelin.clustering.heap.HeapRoom;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.search.LuceneSearch;
@@ -64,6 +65,22 @@ public class IndexWritesTest {
       writes.update(index, "lost", "name", paragraph("okapi"));
       writes.commit();
       assertEquals(2, index.query("okapi").size());
+    } finally {
+      index.close();
+    }
+  }
+
+  @Test
+  public void aHugeTextIsLeftOutAndItsTitleIsFound() throws Exception {
+    LuceneSearch index = new LuceneSearch(mock(ZeppelinConfiguration.class));
+    IndexWrites writes = new IndexWrites(task -> {});
+    Paragraph huge = paragraph("okapi" + " ".repeat((int) HeapRoom.OWN.maxCopiedBytes()));
+    when(huge.getTitle()).thenReturn("zebra");
+    try {
+      writes.update(index, "note", "name", huge);
+      writes.commit();
+      assertEquals(0, index.query("okapi").size());
+      assertEquals(1, index.query("zebra").size());
     } finally {
       index.close();
     }

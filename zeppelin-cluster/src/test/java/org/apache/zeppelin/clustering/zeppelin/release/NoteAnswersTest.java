@@ -2,9 +2,14 @@
 package org.apache.zeppelin.clustering.zeppelin.release;
 
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertThrows;
+import static org.junit.Assert.assertTrue;
 
 import com.google.gson.Gson;
+import com.google.gson.GsonBuilder;
+import com.google.gson.JsonSerializer;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import org.apache.zeppelin.notebook.Note;
@@ -21,5 +26,16 @@ public class NoteAnswersTest {
       Object answer = Map.of("body", note);
       assertEquals(new Gson().toJson(answer), NoteAnswers.json(null, answer));
     }
+  }
+
+  @Test
+  public void aFullHeapGivesAnErrorForTheUser() {
+    JsonSerializer<String> exhausting =
+        (text, type, context) -> {
+          throw new OutOfMemoryError("of the test");
+        };
+    Gson gson = new GsonBuilder().registerTypeAdapter(String.class, exhausting).create();
+    Exception error = assertThrows(UncheckedIOException.class, () -> NoteAnswers.json(gson, ""));
+    assertTrue(error.getCause().getMessage().contains("raise -Xmx"));
   }
 }
