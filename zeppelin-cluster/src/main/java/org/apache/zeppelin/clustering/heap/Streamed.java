@@ -2,11 +2,13 @@
 package org.apache.zeppelin.clustering.heap;
 
 import com.google.common.io.CountingOutputStream;
+import com.google.common.primitives.Bytes;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 
 /** Bytes that need not fit into the heap. They can be written several times. */
 public final class Streamed {
@@ -55,6 +57,39 @@ public final class Streamed {
 
   public void writeTo(OutputStream out) throws IOException {
     producer.writeTo(out);
+  }
+
+  /** Searches one part at a time. */
+  public boolean contains(byte[] wanted) throws IOException {
+    Search search = new Search(wanted);
+    writeTo(search);
+    return search.found;
+  }
+
+  private static final class Search extends OutputStream {
+    private final byte[] wanted;
+
+    /** The end of the earlier parts, in which a match can have begun. */
+    private byte[] tail = new byte[0];
+
+    private boolean found;
+
+    private Search(byte[] wanted) {
+      this.wanted = wanted;
+    }
+
+    @Override
+    public void write(int one) {
+      write(new byte[] {(byte) one}, 0, 1);
+    }
+
+    @Override
+    public void write(byte[] part, int offset, int count) {
+      byte[] seen = Arrays.copyOf(tail, tail.length + count);
+      System.arraycopy(part, offset, seen, tail.length, count);
+      found |= Bytes.indexOf(seen, wanted) >= 0;
+      tail = Arrays.copyOfRange(seen, Math.max(0, seen.length - wanted.length), seen.length);
+    }
   }
 
   public boolean isInMemory() {

@@ -467,7 +467,11 @@ final class ZeppelinCron implements LocalCron, StoredSchedules.Notes {
 
   private static boolean mentionsCron(OwnStorage own, String noteId) throws IOException {
     byte[] key = "\"cron\"".getBytes(StandardCharsets.UTF_8);
-    return HeapRoom.OWN.load(own.length(noteId), () -> Bytes.indexOf(own.read(noteId), key) >= 0);
+    long bytes = own.length(noteId);
+    // All servers search after an import, when users also open the note.
+    return bytes > HeapRoom.OWN.maxCopiedBytes()
+        ? own.stream(noteId).contains(key)
+        : HeapRoom.OWN.load(bytes, () -> Bytes.indexOf(own.read(noteId), key) >= 0);
   }
 
   @Override

@@ -18,6 +18,10 @@ import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 public final class NoteAnswers {
 
   private static final int PIECE_CHARS = 32 << 10;
+
+  /** From this release of Java on, a join needs one large array, and a builder still needs two. */
+  private static final int JOINS_IN_PLACE = 17;
+
   private static final Gson REST = new Gson();
 
   private NoteAnswers() {}
@@ -41,6 +45,9 @@ public final class NoteAnswers {
     Pieces pieces = new Pieces();
     (gson == null ? REST : (Gson) gson).toJson(answer, pieces);
     pieces.flush();
+    if (Runtime.version().feature() >= JOINS_IN_PLACE) {
+      return String.join("", pieces.all);
+    }
     StringBuilder whole = new StringBuilder(pieces.all.stream().mapToInt(String::length).sum());
     while (!pieces.all.isEmpty()) {
       whole.append(pieces.all.remove());
