@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.hooks;
 
+import java.io.File;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Properties;
@@ -36,6 +37,9 @@ public interface ClusterProcesses {
 
   /** Called before Zeppelin runs the script that launches the process. */
   void launching(ExecRemoteInterpreterProcess process);
+
+  /** True if a launcher must not upload this file or folder, because it has secrets. */
+  boolean withholds(File file);
 
   /** Returns the part of the configured range in which a new process looks for a free port. */
   String portRange(ExecRemoteInterpreterProcess process, String configured);

@@ -21,6 +21,9 @@ public final class Hooks {
   private static final String LAUNCH_CONTEXT =
       "org.apache.zeppelin.interpreter.launcher.InterpreterLaunchContext";
 
+  /** In a plugin, so the check at the start does not see it. */
+  private static final String YARN_PROCESS = "interpreter.launcher.YarnRemoteInterpreterProcess";
+
   private static final List<Hook> ALL = list();
 
   private Hooks() {}
@@ -400,6 +403,12 @@ public final class Hooks {
             .in("interpreter.remote.RemoteInterpreterManagedProcess")
             .method("getInterpreterPortRange")
             .advice("LaunchHooks$Ports"));
+    hooks.add(
+        Hook.forPurpose("upload no secrets of the server to YARN")
+            .whereThere()
+            .in(YARN_PROCESS)
+            .methodFrom("addFileToZipStream", "java.util.zip.ZipOutputStream", "java.io.File")
+            .advice("LaunchHooks$Archive"));
   }
 
   private static void events(List<Hook> hooks) {

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.hooks;
 
+import java.io.File;
 import net.bytebuddy.asm.Advice;
 import org.apache.zeppelin.interpreter.remote.ExecRemoteInterpreterProcess;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreterManagedProcess;
 
-/** Advice for Zeppelin's launchers, which start further JVMs before an interpreter process. */
+/** Advice for Zeppelin's launchers of interpreter processes. */
 final class LaunchHooks {
 
   private LaunchHooks() {}
@@ -44,6 +45,14 @@ final class LaunchHooks {
       if (cluster != null && process instanceof ExecRemoteInterpreterProcess) {
         range = cluster.processes().portRange((ExecRemoteInterpreterProcess) process, range);
       }
+    }
+  }
+
+  static final class Archive {
+    @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
+    static boolean enter(@Advice.Argument(1) File file) {
+      Cluster cluster = ClusterHooks.cluster();
+      return cluster != null && file != null && cluster.processes().withholds(file);
     }
   }
 }

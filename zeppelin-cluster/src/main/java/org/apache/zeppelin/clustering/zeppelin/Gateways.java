@@ -46,6 +46,7 @@ import org.apache.zeppelin.clustering.zeppelin.cron.QuartzJobs;
 import org.apache.zeppelin.clustering.zeppelin.events.EventConnections;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.AnnouncedAddress;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.CurrentParagraph;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.WithheldFiles;
 import org.apache.zeppelin.clustering.zeppelin.jobs.Jobs;
 import org.apache.zeppelin.clustering.zeppelin.login.LoginGateway;
 import org.apache.zeppelin.clustering.zeppelin.notes.NoteLimit;
@@ -141,6 +142,7 @@ final class Gateways implements AutoCloseable {
             serverId,
             new AnnouncedAddress(settings.ownHost(), settings.servers()),
             settings.zeppelin(),
+            new WithheldFiles(settings.config()),
             connections,
             joined);
 

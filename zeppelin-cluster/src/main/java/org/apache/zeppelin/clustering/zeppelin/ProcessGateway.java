@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin;
 
+import java.io.File;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Properties;
@@ -13,6 +14,7 @@ import org.apache.zeppelin.clustering.zeppelin.interpreters.AnnouncedAddress;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.LaunchShortcuts;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ProcessIdentity;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ProcessPorts;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.WithheldFiles;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.apache.zeppelin.interpreter.ManagedInterpreterGroup;
 import org.apache.zeppelin.interpreter.remote.ExecRemoteInterpreterProcess;
@@ -26,6 +28,7 @@ final class ProcessGateway implements ClusterProcesses {
   private final String self;
   private final AnnouncedAddress address;
   private final ZeppelinConfiguration configuration;
+  private final WithheldFiles withheld;
   private final EventConnections connections;
   private final JoinedMember joined;
   private final ProcessPorts ports = new ProcessPorts();
@@ -37,11 +40,13 @@ final class ProcessGateway implements ClusterProcesses {
       String self,
       AnnouncedAddress address,
       ZeppelinConfiguration configuration,
+      WithheldFiles withheld,
       EventConnections connections,
       JoinedMember joined) {
     this.self = self;
     this.address = address;
     this.configuration = configuration;
+    this.withheld = withheld;
     this.connections = connections;
     this.joined = joined;
   }
@@ -66,6 +71,11 @@ final class ProcessGateway implements ClusterProcesses {
   public void launching(ExecRemoteInterpreterProcess process) {
     LaunchShortcuts.skipNeedlessDownload(process, configuration);
     address.addTo(process.getEnv());
+  }
+
+  @Override
+  public boolean withholds(File file) {
+    return withheld.contains(file.toPath());
   }
 
   @Override
