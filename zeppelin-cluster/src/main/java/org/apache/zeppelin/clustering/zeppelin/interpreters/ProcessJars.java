@@ -5,6 +5,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,16 +24,33 @@ final class ProcessJars {
   private ProcessJars() {}
 
   static List<String> present() {
-    String module =
-        ProcessJars.class.getProtectionDomain().getCodeSource().getLocation().toString();
-    return beside(Path.of(URI.create(module)));
+    return beside(module());
   }
 
-  /** Returns the paths, best first. The module itself has the classes too. */
+  /** The file that travels with a launch; empty if the installation lacks it. */
+  static Optional<Path> small() {
+    return small(module()).findFirst();
+  }
+
+  private static Stream<Path> small(Path module) {
+    return Stream.of(SMALL, ARCHIVE + SMALL)
+        .map(name -> module.resolveSibling(name).normalize())
+        .filter(Files::exists);
+  }
+
+  private static Path module() {
+    return Path.of(
+        URI.create(
+            ProcessJars.class.getProtectionDomain().getCodeSource().getLocation().toString()));
+  }
+
+  /**
+   * Returns the paths, best first. The module itself has the classes too. YARN puts the files of a
+   * launch into the working directory.
+   */
   static List<String> beside(Path module) {
     return Stream.concat(
-            Stream.of(SMALL, ARCHIVE + SMALL).map(module::resolveSibling).filter(Files::exists),
-            Stream.of(module, module.resolveSibling(FORMER)))
+            small(module), Stream.of(module, module.resolveSibling(FORMER), Path.of(SMALL)))
         .map(path -> path.normalize().toString())
         .distinct()
         .collect(Collectors.toList());

@@ -119,8 +119,16 @@ public final class ZeppelinProcesses implements LocalInterpreters {
       launches.end(launch);
     }
     try {
+      Map<String, String> overrides =
+          onYarn(setting, request)
+              .map(yarn -> yarn.overrides(request.properties(), ProcessJars.small()))
+              .orElse(Map.of());
+      properties.putAll(overrides);
       RemoteInterpreterProcess process =
           groups.createProcess(group, request.userName(), properties);
+      overrides
+          .keySet()
+          .forEach(name -> properties.compute(name, (key, used) -> request.properties().get(name)));
       if (process instanceof AttachedProcess) {
         // During this start, a user of this server has attached to a process of another server.
         throw new IOException("Another server has started the process of " + group.getId());
@@ -153,6 +161,15 @@ public final class ZeppelinProcesses implements LocalInterpreters {
     } finally {
       launches.end(launch);
     }
+  }
+
+  private static Optional<YarnLaunch> onYarn(InterpreterSetting setting, GroupRequest request) {
+    Properties properties = new Properties();
+    properties.putAll(request.properties());
+    return setting.getOption().isExistingProcess()
+        ? Optional.empty()
+        : YarnLaunch.of(
+            setting.getLauncherPlugin(properties), request.properties(), System.getenv());
   }
 
   @Override

@@ -20,12 +20,14 @@ public class ProcessJarsTest {
     Path lib = home.newFolder("lib").toPath();
     Path module = lib.resolve("zeppelin-cluster-0.3.0.jar");
     String former = lib.resolve("zeppelin-cluster-0.2.0.jar").toString();
-    assertEquals(List.of(module.toString(), former), ProcessJars.beside(module));
+    String shipped = "zeppelin-cluster.process";
+    assertEquals(List.of(module.toString(), former, shipped), ProcessJars.beside(module));
 
     for (Path folder : List.of(lib, home.newFolder("zeppelin-cluster", "lib").toPath())) {
       Path small = Files.createFile(folder.resolve("zeppelin-cluster.process"));
       assertEquals(
-          List.of(small.toString(), module.toString(), former), ProcessJars.beside(module));
+          List.of(small.toString(), module.toString(), former, shipped),
+          ProcessJars.beside(module));
       Files.delete(small);
     }
   }
