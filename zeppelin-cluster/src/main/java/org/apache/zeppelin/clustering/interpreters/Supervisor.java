@@ -417,14 +417,21 @@ public final class Supervisor {
 
   /** True if the process outlives a shutdown of this machine. */
   boolean isOfAnotherMachine(Entry entry) {
-    String launcher = entry.getValue().getProcess().getLauncher();
-    return launcher != null
-        && !Machine.same(Membership.host(launcher), Membership.host(servers.id()));
+    ProcessEntry process = entry.getValue().getProcess();
+    String ownHost = Membership.host(servers.id());
+    if (process.isSetLauncher()) {
+      return !Machine.same(Membership.host(process.getLauncher()), ownHost);
+    }
+    // On YARN or in a container. No server takes over a process that an administrator started.
+    return process.isSetHost()
+        && process.getPid() == 0
+        && !process.isExisting()
+        && !new Machine(ownHost).has(process.getHost());
   }
 
   /**
-   * Stops the processes, also without a majority, and waits for all stops. Those of other servers'
-   * machines get another manager instead.
+   * Stops the processes, also without a majority, and waits for all stops. Those of other machines
+   * get another manager instead.
    */
   void stopAll() {
     synchronized (this) {

@@ -169,6 +169,37 @@ public class DrainedProcessesTest extends ProcessServers {
     assertHasAnotherManager(process);
   }
 
+  /** A driver on YARN has no pid on any server's machine. */
+  private RunningProcess processWithoutAPid(String host) throws Exception {
+    world.runElsewhere();
+    RunningProcess process = find(0);
+    nodes.get(0).cluster.own().change(process.ref(), it -> it.setHost(host));
+    return process;
+  }
+
+  @Test
+  public void aShutdownSparesAProcessOnAMachineWithoutAServer() throws Exception {
+    RunningProcess process = processWithoutAPid("127.0.0.2");
+    drain(0, Drain.RESTART);
+    giveAllAway(Drain.RESTART, false);
+    assertHasAnotherManager(process);
+  }
+
+  @Test
+  public void aStopWithoutADrainSparesAProcessOnAMachineWithoutAServer() throws Exception {
+    RunningProcess process = processWithoutAPid("127.0.0.2");
+    nodes.get(0).cluster.stopAll();
+    nodes.get(0).crash();
+    assertHasAnotherManager(process);
+  }
+
+  @Test
+  public void aStopEndsAContainerOfItsOwnMachine() throws Exception {
+    processWithoutAPid("localhost");
+    nodes.get(0).cluster.stopAll();
+    assertEquals(List.of(), world.alive());
+  }
+
   @Test
   public void serverThatCannotReachTheProcessDoesNotTakeItOver() throws Exception {
     find(0);
