@@ -41,6 +41,13 @@ public interface ClusterProcesses {
   /** True if a launcher must not upload this file or folder, because it has secrets. */
   boolean withholds(File file);
 
+  /**
+   * Called before Zeppelin's YARN launcher submits an application.
+   *
+   * @param submission Hadoop's {@code ApplicationSubmissionContext}
+   */
+  void submitting(Object submission, Properties properties);
+
   /** Returns the part of the configured range in which a new process looks for a free port. */
   String portRange(ExecRemoteInterpreterProcess process, String configured);
 

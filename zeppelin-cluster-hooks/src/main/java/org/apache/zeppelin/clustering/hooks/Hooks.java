@@ -409,6 +409,14 @@ public final class Hooks {
             .in(YARN_PROCESS)
             .methodFrom("addFileToZipStream", "java.util.zip.ZipOutputStream", "java.io.File")
             .advice("LaunchHooks$Archive"));
+    hooks.add(
+        Hook.forPurpose("mark an application before it is submitted to YARN")
+            .whereThere()
+            .in(YARN_PROCESS)
+            .method(
+                "setApplicationName",
+                "org.apache.hadoop.yarn.api.records.ApplicationSubmissionContext")
+            .advice("LaunchHooks$Tags"));
   }
 
   private static void events(List<Hook> hooks) {

@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.hooks;
 
 import java.io.File;
+import java.util.Properties;
 import net.bytebuddy.asm.Advice;
 import org.apache.zeppelin.interpreter.remote.ExecRemoteInterpreterProcess;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreterManagedProcess;
@@ -53,6 +54,18 @@ final class LaunchHooks {
     static boolean enter(@Advice.Argument(1) File file) {
       Cluster cluster = ClusterHooks.cluster();
       return cluster != null && file != null && cluster.processes().withholds(file);
+    }
+  }
+
+  static final class Tags {
+    @Advice.OnMethodEnter
+    static void enter(
+        @Advice.Argument(0) Object submission,
+        @Advice.FieldValue("properties") Properties properties) {
+      Cluster cluster = ClusterHooks.cluster();
+      if (cluster != null) {
+        cluster.processes().submitting(submission, properties);
+      }
     }
   }
 }

@@ -50,11 +50,26 @@ final class ProcessesCommand extends ReadCommand {
         err()
             .println(Words.printable(name + " and its PID are on the machine of " + machine + "."));
       }
+      if (!process.get("application").isAbsent()) {
+        err().println(Words.printable(application(process)));
+      }
     }
     // Scripts read each line of the standard output as a process.
     err().print(sums());
     err().flush();
     return table.toString();
+  }
+
+  private static String application(Json process) {
+    Json application = process.get("application");
+    return String.format(
+            "%s is %s in queue %s: %s %s",
+            process.get("interpreterGroupId").text(),
+            application.get("id").text(),
+            application.get("queue").text(),
+            application.get("link").text(),
+            application.get("diagnosis").text())
+        .strip();
   }
 
   private static String state(Json process, Instant now) {

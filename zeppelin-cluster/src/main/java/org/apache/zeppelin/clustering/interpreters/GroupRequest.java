@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.interpreters;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -20,6 +21,7 @@ public final class GroupRequest {
   private final long settingVersion;
   private final Scopes scopes;
   private final String runner;
+  private final List<String> tags;
 
   /**
    * Creates a request without a setting version. The server that requests the start has checked the
@@ -58,10 +60,15 @@ public final class GroupRequest {
     this.settingVersion = settingVersion;
     this.scopes = Scopes.NONE;
     this.runner = userName;
+    this.tags = List.of();
   }
 
   private GroupRequest(
-      GroupRequest other, Map<String, String> properties, Scopes scopes, String runner) {
+      GroupRequest other,
+      Map<String, String> properties,
+      Scopes scopes,
+      String runner,
+      List<String> tags) {
     this.interpreterGroupId = other.interpreterGroupId;
     this.settingId = other.settingId;
     this.settingName = other.settingName;
@@ -72,16 +79,26 @@ public final class GroupRequest {
     this.settingVersion = other.settingVersion;
     this.scopes = scopes;
     this.runner = runner;
+    this.tags = List.copyOf(tags);
   }
 
   /** Returns a copy for a process with the home of these scopes. */
   public GroupRequest within(Scopes value) {
-    return new GroupRequest(this, properties, value, runner);
+    return new GroupRequest(this, properties, value, runner, tags);
   }
 
   /** Returns a copy for a run of this user. In a shared session, {@link #userName} can differ. */
   public GroupRequest runBy(String user) {
-    return new GroupRequest(this, properties, scopes, user);
+    return new GroupRequest(this, properties, scopes, user, tags);
+  }
+
+  GroupRequest tagged(List<String> value) {
+    return new GroupRequest(this, properties, scopes, runner, value);
+  }
+
+  /** What the launcher must add to the tags of the process's application. */
+  public List<String> tags() {
+    return tags;
   }
 
   String runner() {
@@ -96,7 +113,7 @@ public final class GroupRequest {
   GroupRequest with(PropertyDiff diff) {
     Map<String, String> changed = new HashMap<>(properties);
     PropertyDiffs.apply(diff, changed);
-    return new GroupRequest(this, changed, scopes, runner);
+    return new GroupRequest(this, changed, scopes, runner, tags);
   }
 
   public String interpreterGroupId() {

@@ -42,6 +42,7 @@ public final class InterpreterCluster implements AutoCloseable {
   private static final int REMEMBERED_GROUPS = 1_000;
   private static final int REMEMBERED_RUNS_OF_GROUP = 10_000;
   private static final long TICK_MILLIS = 2_000;
+  private static final long ORPHANS_MILLIS = 10_000;
   private static final long HEAD_START_MILLIS = 50;
 
   private final Metadata metadata;
@@ -51,6 +52,8 @@ public final class InterpreterCluster implements AutoCloseable {
   private final PendingConf conf;
   private final Supervisor supervisor;
   private final ProcessStarts starts;
+  private final Applications applications;
+  private final ApplicationLaunches submitted;
   private final Homecoming homecoming;
   private final MachineWatch machine;
   private final OlderProcesses older;
@@ -69,6 +72,7 @@ public final class InterpreterCluster implements AutoCloseable {
   private final RemovedNotes removedNotes;
   private final ProcessChanges listener;
   private final Task checks;
+  private final Task orphans;
   private final ExecutorService executor = DaemonThreads.cached("cluster-processes");
   private volatile UseCheck useCheck;
 
@@ -112,7 +116,10 @@ public final class InterpreterCluster implements AutoCloseable {
     Effects effects = new Effects(metadata, local, terminations, recent, () -> useCheck);
     this.supervisor =
         new Supervisor(metadata, servers, effects, executor, settings, metrics, nanoTicker);
-    ProcessLauncher launcher = new ProcessLauncher(metadata, local, supervisor, metrics.starts());
+    this.applications = new Applications(metadata, local, nanoTicker);
+    this.submitted = new ApplicationLaunches(metadata, local, applications, retryingWriter);
+    ProcessLauncher launcher =
+        new ProcessLauncher(metadata, local, submitted, supervisor, metrics.starts());
     this.older =
         new OlderProcesses(
             metadata,
@@ -146,7 +153,16 @@ public final class InterpreterCluster implements AutoCloseable {
             retryingWriter);
     this.finder =
         new ProcessFinder(
-            metadata, servers, peers, supervisor, starts, local, changes, settings, nanoTicker);
+            metadata,
+            servers,
+            peers,
+            supervisor,
+            starts,
+            local,
+            changes,
+            executor,
+            settings,
+            nanoTicker);
     this.losses =
         new LossDiagnosis(metadata, finder, REMEMBERED_LOSSES, changes, callMillis, nanoTicker);
     this.use =
@@ -189,6 +205,7 @@ public final class InterpreterCluster implements AutoCloseable {
             local.groups(),
             surroundings);
     this.checks = servers.reconciler().action("process-checks", this::tick);
+    this.orphans = servers.reconciler().action("orphaned-applications", applications::endOrphans);
     this.removedNotes = new RemovedNotes(metadata, id, use, executor);
     this.listener = new ProcessChanges(metadata, supervisor, local.groups(), changes, losses, conf);
   }
@@ -209,12 +226,14 @@ public final class InterpreterCluster implements AutoCloseable {
           }
         });
     checks.every(TICK_MILLIS);
+    orphans.every(ORPHANS_MILLIS);
     machine.start();
   }
 
   private void tick() {
     supervisor.tick();
     starts.deleteUnusedClaims();
+    finder.withdrawAbandoned();
     warm().deleteVoid();
     DaemonThreads.offer(executor, homecoming::check);
     DaemonThreads.offer(executor, choice::reviewFailures);
@@ -429,6 +448,11 @@ public final class InterpreterCluster implements AutoCloseable {
     return supervisor.isStopping(interpreterGroupId);
   }
 
+  /** Why this server must refuse a process that registers for the group now. Blocks. */
+  public Optional<String> registrationRefusal(String interpreterGroupId) {
+    return submitted.refusal(interpreterGroupId);
+  }
+
   /** Records that the group's process ends by itself, if this server manages it. */
   public void exits(String interpreterGroupId) {
     supervisor.exits(interpreterGroupId);
@@ -469,6 +493,7 @@ public final class InterpreterCluster implements AutoCloseable {
   public void close() {
     events.close();
     checks.close();
+    orphans.close();
     machine.close();
     if (registered != null) {
       registered.close();

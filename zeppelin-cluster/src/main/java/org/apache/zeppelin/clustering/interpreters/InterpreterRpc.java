@@ -76,6 +76,9 @@ final class InterpreterRpc implements ClusterManagerService.Iface {
       return true;
     } catch (MetadataException e) {
       throw new UnavailableException(e.getMessage());
+    } catch (ApplicationFailedException e) {
+      // No server has failed. See ProcessStarts.isOfApplication.
+      throw new LaunchFailedException(e.getMessage(), List.of());
     } catch (IOException | RuntimeException e) {
       String cause = e.getMessage() == null ? e.toString() : e.getMessage();
       throw new LaunchFailedException(cause, List.of(new LaunchFailure(serverId, cause)));

@@ -3,6 +3,8 @@ package org.apache.zeppelin.clustering.interpreters;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
+import org.apache.zeppelin.clustering.interpreters.applications.ResourceManager;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.probe.Probe;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
@@ -67,6 +69,19 @@ public interface LocalInterpreters {
    * @throws IOException with the reason when the process may still run
    */
   void retire(ProcessEntry process) throws IOException;
+
+  /**
+   * True if the process would be an application of a resource manager. Its {@link #start} must then
+   * end at an interrupt.
+   */
+  default boolean isApplication(GroupRequest request) {
+    return false;
+  }
+
+  /** Empty if this server has no client for it. */
+  default Optional<ResourceManager> resourceManager() {
+    return Optional.empty();
+  }
 
   /** True if this server has started the process, and a local dependency has changed since. */
   default boolean hasOldLibraries(ProcessRef process) {

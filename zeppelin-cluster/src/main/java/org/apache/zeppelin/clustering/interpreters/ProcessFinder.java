@@ -11,6 +11,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
@@ -18,9 +19,11 @@ import java.util.function.LongSupplier;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.health.Operations;
+import org.apache.zeppelin.clustering.interpreters.applications.Application;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.KeyChanges;
 import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
@@ -43,6 +46,7 @@ final class ProcessFinder {
   private static final Logger LOGGER = LoggerFactory.getLogger(ProcessFinder.class);
   private static final long RECHECK_MILLIS = 1_000;
   private static final long SESSION_RECHECK_MILLIS = 50;
+  private static final long CANCEL_RECHECK_MILLIS = 250;
 
   enum Verdict {
     ALIVE,
@@ -59,6 +63,7 @@ final class ProcessFinder {
   private final ProcessStarts starts;
   private final LocalInterpreters local;
   private final KeyChanges changes;
+  private final Executor executor;
   private final long startTimeoutMillis;
   private final long callTimeoutMillis;
   private final LongSupplier nanoTicker;
@@ -72,6 +77,7 @@ final class ProcessFinder {
       ProcessStarts starts,
       LocalInterpreters local,
       KeyChanges changes,
+      Executor executor,
       Config settings,
       LongSupplier nanoTicker) {
     this.metadata = metadata;
@@ -81,6 +87,7 @@ final class ProcessFinder {
     this.starts = starts;
     this.local = local;
     this.changes = changes;
+    this.executor = executor;
     this.startTimeoutMillis = settings.get(Settings.START_TIMEOUT_MS);
     this.callTimeoutMillis = settings.get(Settings.CALL_TIMEOUT_MS);
     this.nanoTicker = nanoTicker;
@@ -88,28 +95,114 @@ final class ProcessFinder {
 
   /**
    * Shares one {@link #search} among the threads of this server that need the same process. The
-   * first thread searches; the others get its result or its error.
+   * first thread searches; the others get its result or its error. An application can wait in a
+   * queue for minutes, so its search has a thread of its own, and each caller can leave.
    */
   RunningProcess find(GroupRequest request, WaitListener listener) throws IOException {
-    Flight mine = new Flight(false);
-    Flight flight = byGroup.putIfAbsent(request.interpreterGroupId(), mine);
-    if (flight != null && flight.warm) {
-      flight.process.join();
-      return find(request, listener);
-    }
-    if (flight != null) {
-      flight.join(listener);
-      return result(flight);
-    }
+    Flight mine = new Flight(false, local.isApplication(request));
     mine.join(listener);
-    try {
-      mine.process.complete(search(request, WaitListener.of(mine::tell, listener::isCancelled)));
-    } catch (IOException | RuntimeException | Error e) {
-      mine.process.completeExceptionally(e);
-    } finally {
-      byGroup.remove(request.interpreterGroupId(), mine);
+    Flight flight = byGroup.putIfAbsent(request.interpreterGroupId(), mine);
+    if (flight != null) {
+      return follow(flight, request, listener);
+    }
+    if (mine.application) {
+      try {
+        executor.execute(() -> fly(mine, request, () -> mine.abandoned));
+      } catch (RuntimeException | Error e) {
+        byGroup.remove(request.interpreterGroupId(), mine);
+        mine.process.completeExceptionally(e);
+      }
+      awaitApplication(mine, request, listener);
+    } else {
+      fly(mine, request, listener::isCancelled);
     }
     return result(mine);
+  }
+
+  private void fly(Flight flight, GroupRequest request, BooleanSupplier cancelled) {
+    try {
+      flight.process.complete(search(request, flight, WaitListener.of(flight::tell, cancelled)));
+    } catch (IOException | RuntimeException | Error e) {
+      flight.process.completeExceptionally(e);
+    } finally {
+      byGroup.remove(request.interpreterGroupId(), flight);
+    }
+  }
+
+  /** A cancellation that is older than this call is not its error. */
+  private RunningProcess follow(Flight flight, GroupRequest request, WaitListener listener)
+      throws IOException {
+    boolean late = flight.application && !hasPresentClaim(request);
+    flight.join(listener);
+    if (flight.application) {
+      awaitApplication(flight, request, listener);
+    }
+    try {
+      RunningProcess process = result(flight);
+      if (!flight.warm) {
+        return process;
+      }
+    } catch (LaunchException e) {
+      if (!e.isByUser() || !(late || flight.abandoned)) {
+        throw e;
+      }
+      byGroup.remove(request.interpreterGroupId(), flight);
+    }
+    return find(request, listener);
+  }
+
+  private boolean hasPresentClaim(GroupRequest request) {
+    return Blocking.await(metadata.get(ProcessCommands.key(request.interpreterGroupId())))
+        .filter(claim -> claim.getEpoch() > request.settingVersion())
+        .isPresent();
+  }
+
+  /** Shows the state of the application until the search ends, or the caller is cancelled. */
+  private void awaitApplication(Flight flight, GroupRequest request, WaitListener listener)
+      throws IOException {
+    CompletableFuture<Void> ended = flight.process.handle((process, failure) -> null);
+    String told = "";
+    try {
+      while (!ended.isDone()) {
+        if (listener.isCancelled()) {
+          throw ProcessStarts.cancelled(request, List.of());
+        }
+        MetadataView view = metadata.local();
+        String reason =
+            view.get(ProcessCommands.key(request.interpreterGroupId()))
+                .filter(claim -> ApplicationRecords.isAwaited(view, claim))
+                .flatMap(claim -> ApplicationRecords.of(view, claim))
+                .map(Application::describe)
+                .orElse(told);
+        if (!reason.equals(told)) {
+          told = reason;
+          Flight.tell(listener, reason);
+        }
+        await(ended, CANCEL_RECHECK_MILLIS);
+      }
+    } finally {
+      flight.listeners.remove(listener);
+    }
+  }
+
+  /**
+   * Deletes the claims of applications for which nobody waits here. Call this at intervals, so that
+   * the next job of a queue can join before. Does not block.
+   */
+  @SuppressWarnings("FutureReturnValueIgnored") // After a failure, the next call repeats it.
+  void withdrawAbandoned() {
+    MetadataView view = metadata.local();
+    byGroup.forEach(
+        (group, flight) -> {
+          if (flight.application && !flight.warm && flight.listeners.isEmpty()) {
+            flight.abandoned = true;
+          }
+          if (flight.abandoned) {
+            view.get(ProcessCommands.key(group))
+                .filter(starts::isOwnClaim)
+                .ifPresent(claim -> metadata.commit(ProcessCommands.remove(claim)));
+          }
+        });
   }
 
   /**
@@ -118,7 +211,7 @@ final class ProcessFinder {
    */
   Optional<RunningProcess> startWarm(GroupRequest request, String server, long keepMillis)
       throws IOException {
-    Flight mine = new Flight(true);
+    Flight mine = new Flight(true, local.isApplication(request));
     if (byGroup.putIfAbsent(request.interpreterGroupId(), mine) != null) {
       return Optional.empty();
     }
@@ -146,11 +239,15 @@ final class ProcessFinder {
    * @throws LaunchException when no server could start it; contains the cause of each server
    * @throws IOException when it neither runs nor fails within the start timeout
    */
-  private RunningProcess search(GroupRequest request, WaitListener listener) throws IOException {
+  private RunningProcess search(GroupRequest request, Flight flight, WaitListener listener)
+      throws IOException {
     String key = ProcessCommands.key(request.interpreterGroupId());
     long deadline = nanoTicker.getAsLong() + TimeUnit.MILLISECONDS.toNanos(startTimeoutMillis);
     String lastObstacle = "";
     while (deadline - nanoTicker.getAsLong() > 0) {
+      if (flight.abandoned) {
+        throw ProcessStarts.cancelled(request, List.of());
+      }
       String session = session();
       CompletableFuture<Void> change = changes.next(key);
       Optional<Entry> entry = Blocking.await(metadata.get(key));
@@ -430,10 +527,15 @@ final class ProcessFinder {
     private final CompletableFuture<RunningProcess> process = new CompletableFuture<>();
     private final List<WaitListener> listeners = new CopyOnWriteArrayList<>();
     private final boolean warm;
+    private final boolean application;
     private volatile String reason;
 
-    Flight(boolean warm) {
+    /** All callers have left, so the search ends. */
+    private volatile boolean abandoned;
+
+    Flight(boolean warm, boolean application) {
       this.warm = warm;
+      this.application = application;
     }
 
     void join(WaitListener listener) {

@@ -19,14 +19,20 @@ final class ProcessLauncher {
 
   private final Metadata metadata;
   private final LocalInterpreters local;
+  private final ApplicationLaunches applications;
   private final Supervisor supervisor;
   private final OperationMetrics metrics;
   private final StartLocks turns = new StartLocks();
 
   ProcessLauncher(
-      Metadata metadata, LocalInterpreters local, Supervisor supervisor, OperationMetrics metrics) {
+      Metadata metadata,
+      LocalInterpreters local,
+      ApplicationLaunches applications,
+      Supervisor supervisor,
+      OperationMetrics metrics) {
     this.metadata = metadata;
     this.local = local;
+    this.applications = applications;
     this.supervisor = supervisor;
     this.metrics = metrics;
   }
@@ -88,7 +94,7 @@ final class ProcessLauncher {
       throws IOException, StaleException {
     Entry claim = presentClaim(request.interpreterGroupId(), epoch);
     supervisor.awaitPredecessors(ProcessCommands.ref(claim));
-    return supervisor.launched(claim, local.start(request, epoch));
+    return supervisor.launched(claim, applications.start(request, claim));
   }
 
   private Entry presentClaim(String interpreterGroupId, long epoch) throws StaleException {

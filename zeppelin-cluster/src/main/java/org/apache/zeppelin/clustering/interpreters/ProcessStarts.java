@@ -160,6 +160,7 @@ final class ProcessStarts {
       tried.add(server);
       Operations.Attempt attempt =
           servers.operations().begin(Operations.Kind.START, request.settingName());
+      boolean ofApplication = false;
       try {
         RunningProcess process = startOn(server, request, epoch);
         countPlacement(request, server, unable);
@@ -167,6 +168,7 @@ final class ProcessStarts {
       } catch (StaleException e) {
         return settled(request, failures, server, e.getMessage());
       } catch (LaunchFailedException | IOException e) {
+        ofApplication = isOfApplication(e);
         failures.add(new LaunchFailure(server, message(e)));
         if (!conf.isKnown(request.interpreterGroupId())) {
           unable.add(new LaunchFailure(server, message(e)));
@@ -184,6 +186,10 @@ final class ProcessStarts {
         attempt.failed(server + ": " + failures.get(failures.size() - 1).getCause());
       }
       choice.failed(request, server, firstEpoch);
+      if (ofApplication) {
+        throw new LaunchException(
+            "Interpreter " + request.settingName() + " did not start:", failures);
+      }
       // The start may have succeeded although the answer was lost, so fence off that server.
       Optional<RunningProcess> late = running(request);
       if (late.isPresent()) {
@@ -195,6 +201,13 @@ final class ProcessStarts {
     }
     throw new LaunchException(
         "No server could start interpreter " + request.settingName() + ":", failures);
+  }
+
+  /** True if the application has failed, and not the server that has submitted it. */
+  private static boolean isOfApplication(Exception failure) {
+    return failure instanceof ApplicationFailedException
+        || (failure instanceof LaunchFailedException
+            && List.of().equals(((LaunchFailedException) failure).getFailures()));
   }
 
   /** The same request has succeeded on one server, so the others have a fault of their own. */
@@ -218,7 +231,11 @@ final class ProcessStarts {
       return running.get();
     }
     failures.add(new LaunchFailure(server, cause));
-    throw new LaunchException(
+    throw cancelled(request, failures);
+  }
+
+  static LaunchException cancelled(GroupRequest request, List<LaunchFailure> failures) {
+    return new LaunchException(
         "The start of interpreter "
             + request.settingName()
             + " was cancelled. Run the paragraph again.",
@@ -354,7 +371,7 @@ final class ProcessStarts {
     }
   }
 
-  private boolean isOwnClaim(Entry entry) {
+  boolean isOwnClaim(Entry entry) {
     ProcessEntry process = entry.getValue().getProcess();
     return servers.id().equals(process.getManager()) && !process.isSetHost();
   }

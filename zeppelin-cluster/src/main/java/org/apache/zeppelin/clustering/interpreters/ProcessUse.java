@@ -216,6 +216,10 @@ public final class ProcessUse {
               stop(RunningProcess.of(entry));
               return null;
             });
+      } else if (process.getSettingId().equals(settingId)
+          && ApplicationRecords.isAwaited(metadata.local(), entry)) {
+        // The launching server then kills the application.
+        Blocking.await(metadata.commit(ProcessCommands.remove(entry)));
       }
     }
     ExecutorService threads = DaemonThreads.pool("cluster-setting-stop", STOPS_TOGETHER);

@@ -112,7 +112,7 @@ public final class ClusterApi {
     List<ServerLoad> loads = servers.loads().getServers();
     return Blocking.await(metadata.list(Keys.PROCESS_PREFIX)).stream()
         .filter(entry -> shown.test(entry.getValue().getProcess()))
-        .map(entry -> new ProcessJson(entry, loads))
+        .map(entry -> new ProcessJson(entry, metadata.local(), loads))
         .collect(Collectors.toList());
   }
 

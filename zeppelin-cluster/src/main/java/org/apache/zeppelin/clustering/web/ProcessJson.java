@@ -1,11 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.web;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeSet;
+import org.apache.zeppelin.clustering.interpreters.ApplicationRecords;
 import org.apache.zeppelin.clustering.interpreters.ProcessDirectory;
+import org.apache.zeppelin.clustering.interpreters.applications.Application;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.servers.wire.ProcessLiveness;
 import org.apache.zeppelin.clustering.servers.wire.ServerLoad;
 
@@ -43,7 +49,10 @@ final class ProcessJson {
   /** Web page of the process, such as the Spark UI; null if it has none. */
   final String webUrl;
 
-  ProcessJson(Entry entry, List<ServerLoad> loads) {
+  /** Null unless the process is an application on YARN. */
+  final Map<String, String> application;
+
+  ProcessJson(Entry entry, MetadataView view, List<ServerLoad> loads) {
     ProcessEntry process = entry.getValue().getProcess();
     ProcessLiveness liveness =
         new ProcessLiveness(process.getInterpreterGroupId(), entry.getEpoch());
@@ -70,5 +79,17 @@ final class ProcessJson {
     this.heartbeat = ClusterApi.time(heard);
     this.attached = List.copyOf(using);
     this.webUrl = process.getWebUrl();
+    this.application = ApplicationRecords.of(view, entry).map(it -> json(it, process)).orElse(null);
+  }
+
+  private static Map<String, String> json(Application application, ProcessEntry process) {
+    Map<String, String> json = new LinkedHashMap<>();
+    json.put("id", application.id());
+    json.put("queue", application.queue());
+    json.put("link", application.link());
+    if (process.getState() == ProcessState.STARTING) {
+      json.put("diagnosis", application.diagnosis());
+    }
+    return json;
   }
 }

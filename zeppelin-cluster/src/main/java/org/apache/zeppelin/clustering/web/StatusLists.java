@@ -125,7 +125,9 @@ final class StatusLists {
   }
 
   private JsonObject json(Entry entry, ProcessEntry process) {
-    JsonObject json = GSON.toJsonTree(new ProcessJson(entry, status.loads())).getAsJsonObject();
+    JsonObject json =
+        GSON.toJsonTree(new ProcessJson(entry, status.metadata(), status.loads()))
+            .getAsJsonObject();
     reports.machine(entry).ifPresent(server -> json.addProperty("machine", server));
     if (!viewer.admin()) {
       ADDRESSES.forEach(json::remove);

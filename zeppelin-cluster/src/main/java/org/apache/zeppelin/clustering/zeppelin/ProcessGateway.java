@@ -15,6 +15,7 @@ import org.apache.zeppelin.clustering.zeppelin.interpreters.LaunchShortcuts;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ProcessIdentity;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ProcessPorts;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.WithheldFiles;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.YarnClient;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.apache.zeppelin.interpreter.ManagedInterpreterGroup;
 import org.apache.zeppelin.interpreter.remote.ExecRemoteInterpreterProcess;
@@ -76,6 +77,11 @@ final class ProcessGateway implements ClusterProcesses {
   @Override
   public boolean withholds(File file) {
     return withheld.contains(file.toPath());
+  }
+
+  @Override
+  public void submitting(Object submission, Properties properties) {
+    YarnClient.tag(submission, properties);
   }
 
   @Override

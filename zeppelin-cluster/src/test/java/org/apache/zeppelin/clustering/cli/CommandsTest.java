@@ -155,6 +155,16 @@ public class CommandsTest extends Terminal {
   }
 
   @Test
+  public void theApplicationOfAProcessIsNamed() {
+    String status =
+        "{'processes':[{'interpreterGroupId':'spark','application':"
+            + "{'id':'application_1_2','queue':'etl','link':'http://rm','diagnosis':'full'}}]}";
+    server.on("GET status", status.replace('\'', '"'));
+    assertEquals(0, run("processes"));
+    assertEquals("spark is application_1_2 in queue etl: http://rm full", err.toString().strip());
+  }
+
+  @Test
   public void userWithoutTheRoleDoesNotSeeServers() {
     server.on("GET status", "{\"user\":\"bob\",\"admin\":false,\"adminRole\":\"boss\"}");
     assertEquals(ExitStatus.NOT_PERMITTED, run("servers"));

@@ -12,6 +12,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.idle.LocalIdle;
+import org.apache.zeppelin.clustering.interpreters.applications.ResourceManager;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.PropertyDiff;
 import org.apache.zeppelin.clustering.probe.Probe;
@@ -25,6 +26,7 @@ public final class FakeWorld {
   private final AtomicInteger ports = new AtomicInteger(1);
   private volatile boolean elsewhere;
   private volatile boolean hung;
+  private volatile Optional<FakeYarn> yarn = Optional.empty();
   private volatile Runnable beforeStart = () -> {};
   private volatile Runnable whileStopping = () -> {};
 
@@ -38,6 +40,12 @@ public final class FakeWorld {
    */
   void runElsewhere() {
     elsewhere = true;
+  }
+
+  /** Makes later processes applications of this resource manager. */
+  void runOn(FakeYarn manager) {
+    runElsewhere();
+    yarn = Optional.of(manager);
   }
 
   /** Sets whether all processes hang: they neither answer nor end. */
@@ -116,6 +124,9 @@ public final class FakeWorld {
         throw new IOException(failures.get(server));
       }
       beforeStart.run();
+      if (yarn.isPresent()) {
+        yarn.get().launch(request.tags());
+      }
       FakeProcess process =
           new FakeProcess(
               server,
@@ -126,6 +137,16 @@ public final class FakeWorld {
       process.properties = PropertyDiffs.between(Map.of(), request.properties());
       processes.add(process);
       return process;
+    }
+
+    @Override
+    public boolean isApplication(GroupRequest request) {
+      return yarn.isPresent();
+    }
+
+    @Override
+    public Optional<ResourceManager> resourceManager() {
+      return yarn.map(ResourceManager.class::cast);
     }
 
     @Override

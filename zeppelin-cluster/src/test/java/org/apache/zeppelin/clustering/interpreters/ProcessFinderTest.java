@@ -43,6 +43,7 @@ public class ProcessFinderTest {
           null,
           null,
           changes,
+          null,
           TestConfig.PROCESSES,
           () -> nanos.addAndGet(TimeUnit.SECONDS.toNanos(1)));
 

@@ -32,8 +32,7 @@ final class OwnIdentity {
 
   static final String FILE = "identity";
 
-  /** The entry locks nothing. Every format can store it, and earlier releases do not read it. */
-  private static final String KEY = Keys.LOCK_PREFIX + "identity";
+  private static final String KEY = Keys.IDENTITY;
 
   private static final Logger LOG = LoggerFactory.getLogger(OwnIdentity.class);
 

@@ -51,6 +51,15 @@ public final class Keys {
   /** Counts the commits of entries from a backup, and is part of each. It locks nothing. */
   public static final String RESTORED = LOCK_PREFIX + "restored";
 
+  /** The entry locks nothing. Every format can store it, and earlier releases do not read it. */
+  public static final String IDENTITY = LOCK_PREFIX + "identity";
+
+  /** What is known of an application on YARN, by the tag of its launch. It locks nothing. */
+  public static final String APPLICATION_PREFIX = LOCK_PREFIX + "application/";
+
+  /** Exists from the first launch of an application. It locks nothing. */
+  public static final String APPLICATIONS_USED = LOCK_PREFIX + "applications-used";
+
   /** Long enough for ids of interpreter groups, which contain names of users and settings. */
   public static final int MAX_KEY_BYTES = 1024;
 

@@ -79,6 +79,8 @@ final class BackupMetadata {
           Keys.PROCESS_PREFIX,
           Keys.PROCESS_END_PREFIX,
           Keys.PROCESS_USERS_PREFIX,
+          Keys.APPLICATION_PREFIX,
+          Keys.APPLICATIONS_USED,
           Keys.CONF_PREFIX,
           Keys.IDLE_NOTICE_PREFIX,
           Keys.WARM_PREFIX,

@@ -280,8 +280,14 @@ public final class EventGateway {
   private Object[] handle(String method, Object[] arguments, Optional<EventAddress> address)
       throws TException {
     if (method.equals(REGISTER)) {
-      // Zeppelin would drop the registration if it has removed the group during the launch.
       RegisterInfo process = (RegisterInfo) arguments[0];
+      Optional<String> refusal = cluster.registrationRefusal(process.getInterpreterGroupId());
+      if (refusal.isPresent()) {
+        LOGGER.warn(
+            "Registration refused group={}: {}", process.getInterpreterGroupId(), refusal.get());
+        throw new InterpreterRPCException("The server refuses this process: " + refusal.get());
+      }
+      // Zeppelin would drop the registration if it has removed the group during the launch.
       guard.launchOf(process).ifPresent(l -> l.register(process.getHost(), process.getPort()));
       return new Object[] {null};
     }

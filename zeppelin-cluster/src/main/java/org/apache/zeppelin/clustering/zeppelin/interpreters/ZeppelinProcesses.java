@@ -24,6 +24,7 @@ import org.apache.zeppelin.clustering.interpreters.LocalProcess;
 import org.apache.zeppelin.clustering.interpreters.Machine;
 import org.apache.zeppelin.clustering.interpreters.PropertyDiffs;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
+import org.apache.zeppelin.clustering.interpreters.applications.ResourceManager;
 import org.apache.zeppelin.clustering.jobs.JobLife.Cancel;
 import org.apache.zeppelin.clustering.jobs.JobRecord;
 import org.apache.zeppelin.clustering.metadata.Membership;
@@ -60,6 +61,7 @@ public final class ZeppelinProcesses implements LocalInterpreters {
   private final Launches launches;
   private final ProcessLinks links;
   private final LocalLibraries libraries = new LocalLibraries();
+  private final Optional<ResourceManager> yarn = YarnClient.ofClassPath();
   private final boolean confEnvironment;
 
   /**
@@ -119,10 +121,14 @@ public final class ZeppelinProcesses implements LocalInterpreters {
       launches.end(launch);
     }
     try {
+      Optional<YarnLaunch> onYarn = onYarn(setting, request);
       Map<String, String> overrides =
-          onYarn(setting, request)
-              .map(yarn -> yarn.overrides(request.properties(), ProcessJars.small()))
-              .orElse(Map.of());
+          onYarn.isEmpty()
+              ? Map.of()
+              : onYarn
+                  .get()
+                  .overrides(
+                      request.properties(), System.getenv(), ProcessJars.small(), request.tags());
       properties.putAll(overrides);
       RemoteInterpreterProcess process =
           groups.createProcess(group, request.userName(), properties);
@@ -161,6 +167,18 @@ public final class ZeppelinProcesses implements LocalInterpreters {
     } finally {
       launches.end(launch);
     }
+  }
+
+  @Override
+  public boolean isApplication(GroupRequest request) {
+    return Optional.ofNullable(settings.getByName(request.settingName()))
+        .flatMap(setting -> onYarn(setting, request))
+        .isPresent();
+  }
+
+  @Override
+  public Optional<ResourceManager> resourceManager() {
+    return yarn;
   }
 
   private static Optional<YarnLaunch> onYarn(InterpreterSetting setting, GroupRequest request) {

@@ -46,7 +46,14 @@ function processor(process, servers) {
   return server?.cpuCapacity ? percent(process.cpuUsed, server.cpuCapacity) : `${(process.cpuUsed / 1000).toFixed(1)} cores`;
 }
 
+function application({id, queue, link}) {
+  return [/^https?:/.test(link) ? h('a', {href: link}, id) : id, ` in queue ${queue}`];
+}
+
 function use(process) {
+  if (process.state === 'STARTING' && process.application) {
+    return ['Starting', h('br'), h('small', {title: process.application.diagnosis}, application(process.application))];
+  }
   if (process.state !== 'RUNNING') {
     return process.state === 'STARTING' ? 'Starting' : 'Stopping';
   }
@@ -67,6 +74,8 @@ function detail(process, {names, ask, mayAct}) {
     ['Process', process.pid > 0 && `${process.pid}, port ${process.port}`],
     ['Started', ago(process.startTime)],
     ['Group', process.interpreterGroupId],
+    ['Application', process.application && application(process.application)],
+    ['Diagnosis', process.application?.diagnosis],
     ['Used through', list((process.attached || []).map(names))],
     ['Web page', process.webUrl && /^https?:/.test(process.webUrl) && h('a', {href: process.webUrl}, process.webUrl)]
   ];

@@ -18,6 +18,7 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.times;
 import static org.mockito.Mockito.verify;
+import static org.mockito.Mockito.verifyNoInteractions;
 import static org.mockito.Mockito.when;
 
 import java.io.IOException;
@@ -423,5 +424,17 @@ public class EventGatewayTest {
     // The group is not in Zeppelin's settings, as after a restart of the interpreter.
     receiveRegistration();
     verify(container).processStarted(4000, "10.0.0.7");
+  }
+
+  @Test
+  public void theRegistrationOfAnotherApplicationDoesNotReachTheLauncher() throws Exception {
+    ManagedInterpreterGroup group = mock(ManagedInterpreterGroup.class);
+    RemoteInterpreterProcess container = mock(RemoteInterpreterProcess.class);
+    when(group.getId()).thenReturn("pod");
+    when(group.getRemoteInterpreterProcess()).thenReturn(container);
+    launches.begin(group, Set.of(), false);
+    when(cluster.registrationRefusal("pod")).thenReturn(Optional.of("it is of an earlier start"));
+    assertThrows(InterpreterRPCException.class, this::receiveRegistration);
+    verifyNoInteractions(container);
   }
 }

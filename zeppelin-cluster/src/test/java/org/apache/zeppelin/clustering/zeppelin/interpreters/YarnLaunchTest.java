@@ -3,10 +3,17 @@ package org.apache.zeppelin.clustering.zeppelin.interpreters;
 
 import static org.junit.Assert.assertEquals;
 
+import com.google.common.collect.Maps;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.zeppelin.clustering.interpreters.applications.Application.State;
+import org.junit.Rule;
 import org.junit.Test;
+import org.junit.rules.TemporaryFolder;
 
 /** Tests which launches go to YARN, and what they get. */
 public class YarnLaunchTest {
@@ -14,13 +21,51 @@ public class YarnLaunchTest {
   private static final String SPARK = "SparkInterpreterLauncher";
   private static final String MODE = "spark.submit.deployMode";
   private static final String JAR = "/lib/zeppelin-cluster.process";
+  private static final String TAGS = "spark.yarn.tags";
+  private static final List<String> OURS = List.of("a", "b");
+
+  @Rule public final TemporaryFolder spark = new TemporaryFolder();
 
   private static Optional<YarnLaunch> of(String launcher, Map<String, String> properties) {
     return YarnLaunch.of(launcher, properties, Map.of());
   }
 
-  private static Map<String, String> withJar(YarnLaunch launch, Map<String, String> properties) {
-    return launch.overrides(properties, Optional.of(Path.of(JAR)));
+  private static Map<String, String> withJar(YarnLaunch launch, Map<String, String> properties)
+      throws IOException {
+    return files(launch.overrides(properties, Map.of(), Optional.of(Path.of(JAR)), OURS));
+  }
+
+  private static Map<String, String> files(Map<String, String> overrides) {
+    return Maps.filterKeys(overrides, name -> name.endsWith(".files"));
+  }
+
+  private static String sparkTags(Map<String, String> properties, Map<String, String> environment)
+      throws IOException {
+    return YarnLaunch.SPARK.overrides(properties, environment, Optional.empty(), OURS).get(TAGS);
+  }
+
+  @Test
+  public void theTagsOfTheSiteStayWhereverTheyAreSet() throws IOException {
+    Map<String, String> server = Map.of("SPARK_HOME", spark.getRoot().toString());
+    assertEquals("a,b", sparkTags(Map.of(), server));
+    Path conf = spark.newFolder("conf").toPath();
+    Files.writeString(conf.resolve("spark-defaults.conf"), TAGS + "  file,site \n");
+    assertEquals("file,site,a,b", sparkTags(Map.of(TAGS, ""), server));
+    assertEquals("file,site,a,b", sparkTags(Map.of("SPARK_CONF_DIR", conf.toString()), Map.of()));
+    assertEquals(
+        "option,a,b",
+        sparkTags(Map.of("SPARK_SUBMIT_OPTIONS", "--conf " + TAGS + "=option --verbose"), server));
+    assertEquals("setting,a,b", sparkTags(Map.of(TAGS, "setting"), server));
+  }
+
+  @Test
+  public void onlyAnAcceptedApplicationThatMayHaveAContainerCanRegister() {
+    assertEquals(State.QUEUED, YarnClient.state("SUBMITTED", -1));
+    assertEquals(State.QUEUED, YarnClient.state("ACCEPTED", 0));
+    assertEquals(State.STARTING, YarnClient.state("ACCEPTED", 1));
+    assertEquals(State.STARTING, YarnClient.state("ACCEPTED", -1));
+    assertEquals(State.RUNNING, YarnClient.state("RUNNING", 1));
+    assertEquals(State.ENDED, YarnClient.state("KILLED", 1));
   }
 
   @Test
@@ -43,7 +88,7 @@ public class YarnLaunchTest {
   }
 
   @Test
-  public void theJarTravelsBesideTheFilesOfTheSite() {
+  public void theJarTravelsBesideTheFilesOfTheSite() throws IOException {
     assertEquals(
         Map.of("spark.files", "a.py," + JAR),
         withJar(YarnLaunch.SPARK, Map.of("spark.files", "a.py")));
@@ -52,8 +97,9 @@ public class YarnLaunchTest {
   }
 
   @Test
-  public void aJarThatIsMissingOrListedIsNotAdded() {
-    assertEquals(Map.of(), YarnLaunch.SPARK.overrides(Map.of(), Optional.empty()));
+  public void aJarThatIsMissingOrListedIsNotAdded() throws IOException {
+    assertEquals(
+        Map.of(), files(YarnLaunch.SPARK.overrides(Map.of(), Map.of(), Optional.empty(), OURS)));
     assertEquals(Map.of(), withJar(YarnLaunch.SPARK, Map.of("spark.files", "hdfs://" + JAR)));
   }
 }

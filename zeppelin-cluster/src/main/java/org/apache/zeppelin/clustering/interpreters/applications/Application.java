@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.interpreters.applications;
+
+import java.util.Set;
+
+/** What a resource manager has reported about one application. Immutable. */
+public final class Application {
+
+  /** In the order in which an application passes them. */
+  public enum State {
+    /** It has no container, and so no process. */
+    QUEUED,
+    /** It may have a process that has not registered at its server yet. */
+    STARTING,
+    /** Its process is past the registration. */
+    RUNNING,
+    ENDED
+  }
+
+  private static final int MOST_DIAGNOSIS_CHARS = 4_000;
+
+  private final String id;
+  private final Set<String> tags;
+  private final State state;
+  private final String queue;
+  private final String diagnosis;
+  private final String link;
+
+  /** Texts are empty if they are unknown. */
+  public Application(
+      String id, Set<String> tags, State state, String queue, String diagnosis, String link) {
+    this.id = id;
+    this.tags = Set.copyOf(tags);
+    this.state = state;
+    this.queue = queue;
+    this.diagnosis =
+        diagnosis.substring(0, Math.min(diagnosis.length(), MOST_DIAGNOSIS_CHARS)).strip();
+    this.link = link;
+  }
+
+  public String id() {
+    return id;
+  }
+
+  public Set<String> tags() {
+    return tags;
+  }
+
+  public State state() {
+    return state;
+  }
+
+  public String queue() {
+    return queue;
+  }
+
+  /** Why the application waits or has failed, in the words of the resource manager. */
+  public String diagnosis() {
+    return diagnosis;
+  }
+
+  public String link() {
+    return link;
+  }
+
+  /** Lines for the user who waits for the application. */
+  public String describe() {
+    String verb = state == State.QUEUED ? "waits" : state == State.ENDED ? "has ended" : "starts";
+    return String.join(
+            "\n", "Application " + id + " " + verb + " in queue " + queue + ": " + link, diagnosis)
+        .strip();
+  }
+}

@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.interpreters.applications;
+
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertTrue;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.zeppelin.clustering.interpreters.applications.Application.State;
+import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
+import org.junit.Test;
+
+/** Tests which applications belong to a claim, and which stand in its way. */
+public class LaunchMarkTest {
+
+  private static final ClusterIdentity CLUSTER = ClusterIdentity.NEW.completed(42);
+  private static final LaunchMark MARK = new LaunchMark(CLUSTER, "abc", 17);
+  private static final LaunchMark EARLIER = new LaunchMark(CLUSTER, "abc", 9);
+
+  private static Application of(LaunchMark mark, State state) {
+    return new Application(
+        mark.tag(), Set.of("site", mark.clusterTag(), mark.tag()), state, "", "", "");
+  }
+
+  /** With other tags, a server would end the processes that a former release has launched. */
+  @Test
+  public void theTagsNeverChange() {
+    assertEquals("zeppelin-cluster-800000000000002a", MARK.clusterTag());
+    assertEquals("zeppelin-cluster-800000000000002a-17-ba7816bf8f01cfea", MARK.tag());
+  }
+
+  @Test
+  public void onlyEarlierLaunchesOfTheGroupThatCanStillRegisterAreRivals() {
+    List<Application> rivals = List.of(of(EARLIER, State.QUEUED), of(EARLIER, State.STARTING));
+    assertEquals(rivals, MARK.rivals(rivals));
+    assertEquals(
+        List.of(),
+        MARK.rivals(
+            List.of(
+                of(EARLIER, State.RUNNING),
+                of(MARK, State.QUEUED),
+                of(new LaunchMark(CLUSTER, "abc", 100), State.QUEUED),
+                of(new LaunchMark(CLUSTER, "other", 9), State.QUEUED),
+                of(new LaunchMark(ClusterIdentity.NEW.completed(43), "abc", 9), State.QUEUED))));
+  }
+
+  @Test
+  public void aRegistrationThatCanBeOfAnotherApplicationIsRefused() {
+    Application own = of(MARK, State.STARTING);
+    assertTrue(MARK.refusal(List.of(of(MARK, State.QUEUED))).isPresent());
+    assertTrue(MARK.refusal(List.of(of(EARLIER, State.STARTING))).isPresent());
+    assertTrue(MARK.refusal(List.of(own, of(EARLIER, State.STARTING))).isPresent());
+    assertEquals(Optional.empty(), MARK.refusal(List.of(own, of(EARLIER, State.QUEUED))));
+    assertEquals(Optional.empty(), MARK.refusal(List.of()));
+  }
+}
