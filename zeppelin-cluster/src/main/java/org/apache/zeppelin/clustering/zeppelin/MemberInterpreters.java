@@ -48,6 +48,7 @@ import org.apache.zeppelin.clustering.zeppelin.interpreters.SettingVersions;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.SharedValues;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.SilentProcesses;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ThisMachine;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.YarnClient;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinGroups;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinIdle;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinProcesses;
@@ -121,6 +122,9 @@ final class MemberInterpreters implements AutoCloseable {
             versions,
             launches,
             links,
+            YarnClient.ofClassPath(
+                configured.zeppelin().getString(ConfVars.ZEPPELIN_SERVER_KERBEROS_PRINCIPAL),
+                configured.zeppelin().getString(ConfVars.ZEPPELIN_SERVER_KERBEROS_KEYTAB)),
             configured.config().get(Settings.INTERPRETER_CONF_ENVIRONMENT));
     this.cluster =
         parts.add(

@@ -3,6 +3,8 @@ package org.apache.zeppelin.clustering.zeppelin.interpreters;
 
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.security.PrivilegedExceptionAction;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumSet;
@@ -30,6 +32,9 @@ public final class YarnClient implements ResourceManager {
 
   private static final String CLIENT = "org.apache.hadoop.yarn.client.api.YarnClient";
   private static final String RECORDS = "org.apache.hadoop.yarn.api.records.";
+  private static final String ID = RECORDS + "ApplicationId";
+  private static final String USER = "org.apache.hadoop.security.UserGroupInformation";
+  private static final String HIDDEN = "N/A";
   private static final Set<String> ENDED = Set.of("FINISHED", "FAILED", "KILLED");
 
   /** By default, a call is repeated for 15 minutes. The callers repeat it themselves. */
@@ -44,17 +49,27 @@ public final class YarnClient implements ResourceManager {
           "ipc.client.rpc-timeout.ms", "10000",
           "yarn.timeline-service.enabled", "false");
 
+  private final String principal;
+  private final String keytab;
+  private Object user;
   private Object client;
 
-  private YarnClient() {}
+  private YarnClient(String principal, String keytab) {
+    this.principal = principal;
+    this.keytab = keytab;
+  }
 
-  /** Empty without Hadoop's client or {@code yarn-site.xml}. Loads no class of Hadoop. */
-  static Optional<ResourceManager> ofClassPath() {
+  /**
+   * Empty without Hadoop's client or {@code yarn-site.xml}. Loads no class of Hadoop.
+   *
+   * @param keytab empty to use Hadoop's login of this JVM
+   */
+  public static Optional<ResourceManager> ofClassPath(String principal, String keytab) {
     ClassLoader loader = YarnClient.class.getClassLoader();
     return loader.getResource(CLIENT.replace('.', '/') + ".class") == null
             || loader.getResource("yarn-site.xml") == null
         ? Optional.empty()
-        : Optional.of(new YarnClient());
+        : Optional.of(new YarnClient(principal, keytab));
   }
 
   /**
@@ -94,7 +109,7 @@ public final class YarnClient implements ResourceManager {
               .invoke(client(), null, statesExcept(exceptStates), Set.of(tag));
       List<Application> found = new ArrayList<>();
       for (Object report : (List<?>) reports) {
-        found.add(application(report));
+        found.add(application(revealed(report)));
       }
       // What this returns can be killed, so it does not rely on the filter of the server.
       found.removeIf(application -> !application.tags().contains(tag));
@@ -144,36 +159,91 @@ public final class YarnClient implements ResourceManager {
   @Override
   public void kill(Application application, String reason) throws IOException {
     try {
-      Class<?> id = Class.forName(RECORDS + "ApplicationId");
-      Class.forName(CLIENT)
-          .getMethod("killApplication", id, String.class)
-          .invoke(
-              client(),
-              id.getMethod("fromString", String.class).invoke(null, application.id()),
-              reason);
+      Class<?> type = Class.forName(ID);
+      Object id = type.getMethod("fromString", String.class).invoke(null, application.id());
+      Method kill = Class.forName(CLIENT).getMethod("killApplication", type, String.class);
+      try {
+        kill.invoke(client(), id, reason);
+      } catch (InvocationTargetException refused) {
+        LOGGER.debug("Kill as the server's user failed id={}", id, refused);
+        asOwner(reportOf().invoke(client(), id), kill, id, reason);
+      }
     } catch (ReflectiveOperationException | LinkageError e) {
       throw failure(e);
     }
   }
 
+  /** YARN's ACLs hide why the application of another user waits or has failed. */
+  private Object revealed(Object report) throws ReflectiveOperationException {
+    if (!text(report, "getDiagnostics").equals(HIDDEN)
+        || text(report, "getYarnApplicationState").equals("RUNNING")) {
+      return report;
+    }
+    try {
+      return asOwner(report, reportOf(), get(report, "getApplicationId"));
+    } catch (InvocationTargetException e) {
+      LOGGER.debug("Application not read as its owner", e);
+      return report;
+    }
+  }
+
+  private static Method reportOf() throws ReflectiveOperationException {
+    return Class.forName(CLIENT).getMethod("getApplicationReport", Class.forName(ID));
+  }
+
+  /** Needs the same right of the server's user as Spark's {@code --proxy-user}. */
+  private Object asOwner(Object report, Method call, Object... arguments)
+      throws ReflectiveOperationException {
+    Class<?> type = Class.forName(USER);
+    Object proxy =
+        connect(
+            type.getMethod("createProxyUser", String.class, type)
+                .invoke(null, text(report, "getUser"), user()));
+    try {
+      return call.invoke(proxy, arguments);
+    } finally {
+      get(proxy, "stop");
+    }
+  }
+
   private synchronized Object client() throws ReflectiveOperationException {
+    get(user(), "checkTGTAndReloginFromKeytab");
     if (client == null) {
-      Class<?> base = Class.forName("org.apache.hadoop.conf.Configuration");
-      Object conf =
-          Class.forName("org.apache.hadoop.yarn.conf.YarnConfiguration")
-              .getConstructor()
-              .newInstance();
-      for (Map.Entry<String, String> option : OPTIONS.entrySet()) {
-        base.getMethod("set", String.class, String.class)
-            .invoke(conf, option.getKey(), option.getValue());
-      }
-      Class<?> type = Class.forName(CLIENT);
-      Object created = type.getMethod("createYarnClient").invoke(null);
-      type.getMethod("init", base).invoke(created, conf);
-      type.getMethod("start").invoke(created);
-      client = created;
+      client = connect(user());
     }
     return client;
+  }
+
+  /** Zeppelin runs kinit only in a launch, so a server may have no ticket. */
+  private synchronized Object user() throws ReflectiveOperationException {
+    if (user == null) {
+      Class<?> type = Class.forName(USER);
+      user =
+          keytab.isBlank() || principal.isBlank()
+              ? type.getMethod("getLoginUser").invoke(null)
+              : type.getMethod("loginUserFromKeytabAndReturnUGI", String.class, String.class)
+                  .invoke(null, principal, keytab);
+    }
+    return user;
+  }
+
+  /** A client keeps the user that has started it. */
+  private static Object connect(Object as) throws ReflectiveOperationException {
+    Class<?> base = Class.forName("org.apache.hadoop.conf.Configuration");
+    Object conf =
+        Class.forName("org.apache.hadoop.yarn.conf.YarnConfiguration")
+            .getConstructor()
+            .newInstance();
+    for (Map.Entry<String, String> option : OPTIONS.entrySet()) {
+      base.getMethod("set", String.class, String.class)
+          .invoke(conf, option.getKey(), option.getValue());
+    }
+    Class<?> type = Class.forName(CLIENT);
+    Object created = type.getMethod("createYarnClient").invoke(null);
+    type.getMethod("init", base).invoke(created, conf);
+    PrivilegedExceptionAction<Object> start = () -> get(created, "start");
+    Class.forName(USER).getMethod("doAs", PrivilegedExceptionAction.class).invoke(as, start);
+    return created;
   }
 
   private static Object get(Object record, String getter) throws ReflectiveOperationException {

@@ -61,7 +61,7 @@ public final class ZeppelinProcesses implements LocalInterpreters {
   private final Launches launches;
   private final ProcessLinks links;
   private final LocalLibraries libraries = new LocalLibraries();
-  private final Optional<ResourceManager> yarn = YarnClient.ofClassPath();
+  private final Optional<ResourceManager> yarn;
   private final boolean confEnvironment;
 
   /**
@@ -76,6 +76,7 @@ public final class ZeppelinProcesses implements LocalInterpreters {
       SettingVersions versions,
       Launches launches,
       ProcessLinks links,
+      Optional<ResourceManager> yarn,
       boolean confEnvironment) {
     this.serverId = serverId;
     this.settings = settings;
@@ -84,6 +85,7 @@ public final class ZeppelinProcesses implements LocalInterpreters {
     this.versions = versions;
     this.launches = launches;
     this.links = links;
+    this.yarn = yarn;
     this.confEnvironment = confEnvironment;
   }
 
