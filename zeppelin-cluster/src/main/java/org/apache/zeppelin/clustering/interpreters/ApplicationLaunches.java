@@ -23,6 +23,8 @@ import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.rpc.wire.StaleException;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Marks and watches the launches that this server submits to a resource manager. Zeppelin's
@@ -30,6 +32,7 @@ import org.apache.zeppelin.clustering.threads.DaemonThreads;
  */
 final class ApplicationLaunches {
 
+  private static final Logger LOGGER = LoggerFactory.getLogger(ApplicationLaunches.class);
   private static final long POLL_MILLIS = 1_000;
 
   private final Metadata metadata;
@@ -98,6 +101,12 @@ final class ApplicationLaunches {
         write(Keys.APPLICATIONS_USED, ApplicationRecords.firstUse());
       }
       write(ApplicationRecords.key(mark), ApplicationRecords.record(mark, own));
+      if (local.resourceManager().isEmpty()) {
+        LOGGER.warn(
+            "Application not watched tag={}: this server has no client for YARN. Export"
+                + " HADOOP_CONF_DIR in zeppelin-env.sh, and put hadoop on the PATH",
+            mark.tag());
+      }
       Thread thread = DaemonThreads.start("cluster-launch", launcher);
       try {
         while (true) {
@@ -172,14 +181,12 @@ final class ApplicationLaunches {
       }
       // After the submission, the launcher's text is mostly the log of its client.
       String cause = String.valueOf(failure.getMessage()).lines().findFirst().orElse("");
+      String remedy =
+          own.get().state() == Application.State.QUEUED
+              ? "\nTry again when the queue has room, or raise zeppelin.interpreter.connect.timeout."
+              : "";
       return new ApplicationFailedException(
-          own.get().describe()
-              + (hasEnded()
-                  ? ""
-                  : "\nThe application was killed: "
-                      + cause
-                      + "\nzeppelin.interpreter.connect.timeout limits the wait."),
-          failure);
+          own.get().describe() + "\nThe start was given up: " + cause + remedy, failure);
     }
 
     /** The launcher first, so that it submits nothing afterwards. */

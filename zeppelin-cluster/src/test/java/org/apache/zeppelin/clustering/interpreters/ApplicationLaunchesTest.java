@@ -159,7 +159,7 @@ public class ApplicationLaunchesTest extends ProcessServers {
     drain(0, Drain.STAY);
     Waiter waiter = start(0).awaitReason(0);
     yarn.set(0, ENDED, "Unrecognized VM option");
-    assertTrue(waiter.error(), waiter.error().endsWith("Unrecognized VM option"));
+    assertTrue(waiter.error(), waiter.error().contains("Unrecognized VM option"));
     assertEquals(List.of(ENDED), yarn.states());
     awaitNoClaim();
   }
@@ -168,8 +168,7 @@ public class ApplicationLaunchesTest extends ProcessServers {
   public void aTimeoutEndsTheOnlyApplication() throws Exception {
     Waiter waiter = start(0).awaitReason(0);
     yarn.timeOut();
-    assertTrue(
-        waiter.error(), waiter.error().contains("full\nThe application was killed: no process"));
+    assertTrue(waiter.error(), waiter.error().contains("full\nThe start was given up: no process"));
     assertEquals(List.of(ENDED), yarn.states());
   }
 

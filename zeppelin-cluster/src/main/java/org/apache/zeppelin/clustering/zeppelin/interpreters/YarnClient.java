@@ -114,7 +114,7 @@ public final class YarnClient implements ResourceManager {
       // What this returns can be killed, so it does not rely on the filter of the server.
       found.removeIf(application -> !application.tags().contains(tag));
       return found;
-    } catch (ReflectiveOperationException | LinkageError e) {
+    } catch (ReflectiveOperationException | RuntimeException | LinkageError e) {
       throw failure(e);
     }
   }
@@ -168,7 +168,7 @@ public final class YarnClient implements ResourceManager {
         LOGGER.debug("Kill as the server's user failed id={}", id, refused);
         asOwner(reportOf().invoke(client(), id), kill, id, reason);
       }
-    } catch (ReflectiveOperationException | LinkageError e) {
+    } catch (ReflectiveOperationException | RuntimeException | LinkageError e) {
       throw failure(e);
     }
   }
