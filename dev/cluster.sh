@@ -34,6 +34,7 @@ after "up --machines":
   fsync N MILLIS|hang     delay each fsync on machine N, until 0 or the next boot; needs gcc
   memory N MIB|unlimited  limit the memory of machine N, also after a boot; needs cgroup v1
   run N TEXT    run TEXT with bash on machine N, as the user of the server
+With --hadoop, N can be "hadoop" for unplug, plug and run.
 
 for every command:
   --dir DIR        folder for all files of this cluster (default: target/cluster)
@@ -67,6 +68,9 @@ for up:
   --debian-hosts   with --machines: the servers are named machine1 and so on, /etc/hosts maps the own
                    name to 127.0.1.1, and each machine has a bridge with the same address, as with
                    Docker. zeppelin.cluster.bind and ZEPPELIN_LOCAL_IP are not set
+  --hadoop         with --machines: an empty HDFS and YARN run on the further machine "hadoop", which
+                   cannot see the files of the servers. Its disk is DIR/hadoop. All machines have
+                   Hadoop's client, and the Spark of SPARK_HOME. Needs --zeppelin with its plugins
   --subnet S       with --machines: 0 to 255 (default: that of the earlier cluster, or a free one)
   --fresh          first delete the files of an earlier cluster in DIR
 for up and start, --env also for boot (a later start does not remember them; both may be repeated):
@@ -96,6 +100,8 @@ source "$(dirname -- "${BASH_SOURCE[0]}")/common.sh"
 require_linux
 # shellcheck source=dev/machine/servers.sh
 source "$root/dev/machine/servers.sh"
+# shellcheck source=dev/machine/hadoop.sh
+source "$root/dev/machine/hadoop.sh"
 
 own_home=$root/dev/home/target/zeppelin
 
@@ -112,6 +118,7 @@ debian_hosts=false
 names=''
 netns=''
 machines=false
+hadoop=false
 subnet=''
 fresh=false
 json=false
@@ -126,7 +133,8 @@ start_seconds=180
 
 # ---- The files of a cluster: DIR/cluster (options of "up"), DIR/module, DIR/interpreter,
 # DIR/notebook (with --shared-storage or --plain) and DIR/nN (all other files of server N).
-# With --machines also DIR/machines (their state), DIR/archive and DIR/shared.
+# With --machines also DIR/machines (their state), DIR/archive and DIR/shared; with --hadoop also
+# DIR/hadoop.
 
 server_dir() {
   printf '%s/n%d' "$dir" "$1"
@@ -182,6 +190,7 @@ save_cluster() {
     "hosts=$hosts" "names=$names" "netns=$netns" >"$dir/cluster"
   ! $machines || printf 'subnet=%d\n' "$subnet" >>"$dir/cluster"
   ! $debian_hosts || printf 'debian_hosts=true\n' >>"$dir/cluster"
+  ! $hadoop || printf 'hadoop=true\n' >>"$dir/cluster"
 }
 
 load_cluster() {
@@ -198,6 +207,7 @@ load_cluster() {
       names) names=$value ;;
       netns) netns=$value ;;
       debian_hosts) debian_hosts=true ;;
+      hadoop) hadoop=true ;;
       subnet) machines=true subnet=$value ;;
       *) fail "$dir/cluster has an unknown entry '$key': delete $dir" ;;
     esac
@@ -423,7 +433,7 @@ prepare_server() {
   local n=$1 here file
   here=$(server_dir "$n")
   mkdir -p -- "$here"/{conf,logs,run,tmp,webapps,local-repo,recovery}
-  for file in "$zeppelin"/conf/{log4j.properties,log4j2.properties,interpreter-list}; do
+  for file in "$zeppelin"/conf/{log4j{,2,_yarn_cluster}.properties,interpreter-list}; do
     [[ ! -f $file ]] || cp -- "$file" "$here/conf/"
   done
   [[ -f $here/conf/log4j.properties ]] ||
@@ -562,6 +572,13 @@ up() {
     fail "--subnet $subnet: it needs --machines"
   elif $debian_hosts; then
     fail "--debian-hosts: it needs --machines"
+  elif $hadoop; then
+    fail "--hadoop: it needs --machines"
+  fi
+  if $hadoop; then
+    [[ -f $zeppelin/bin/zeppelin-daemon.sh ]] ||
+      fail "--hadoop needs a binary release of Zeppelin: give its folder with --zeppelin"
+    install_hadoop
   fi
   local named=()
   [[ -z $hosts ]] || IFS=, read -r -a named <<<"$hosts"
@@ -616,13 +633,14 @@ up() {
   say "Starting $servers servers in $dir"
   # set +e: otherwise bash would exit when one of the servers ends.
   trap 'set +e; down; exit 130' INT TERM
+  ! $hadoop || start_hadoop
   local all=()
   for ((n = 1; n <= servers; n++)); do
     prepare_server "$n"
     start_server "$n"
     all+=("$n")
   done
-  if ! await_servers "${all[@]}"; then
+  if ! await_servers "${all[@]}" || { $hadoop && ! await_hadoop; }; then
     down
     exit 1
   fi
@@ -682,7 +700,7 @@ prepare_dir() {
   [[ -z $had_subnet ]] || remove_machines "$had_subnet"
   if $fresh; then
     rm -rf -- "$dir"/n[0-9]* "$dir"/{notebook,interpreter,module,cluster,options}
-    [[ -z $had_subnet ]] || rm -rf -- "$dir"/{machines,archive}
+    [[ -z $had_subnet ]] || rm -rf -- "$dir"/{machines,archive,hadoop}
   else
     # The ids of the servers contain their addresses.
     ! $machines || subnet=${subnet:-${had_subnet:-new}}
@@ -891,6 +909,7 @@ main() {
       up:--names) names=$2 && shift ;;
       up:--netns) netns=$2 && shift ;;
       up:--machines) machines=true ;;
+      up:--hadoop) hadoop=true ;;
       up:--debian-hosts) debian_hosts=true ;;
       up:--subnet)
         [[ $2 == 0 ]] || is_number --subnet "$2" 0 255
@@ -913,12 +932,12 @@ main() {
         [[ $2 =~ ^[1-9][0-9]{0,5}$ ]] || fail "--wait is '$2': it must be a number of seconds"
         wait_seconds=$2 && shift
         ;;
-      fsync:[0-9]* | memory:[0-9]* | run:[0-9]*)
+      fsync:[0-9]* | memory:[0-9]* | run:[0-9]* | run:hadoop)
         [[ -z $n && $# -gt 1 && $2 != --* ]] ||
           fail "$command takes one server and one value: see 'dev/cluster.sh help'"
         n=$1 value=$2 && shift
         ;;
-      unplug:[0-9]* | plug:[0-9]* | power-off:[0-9]* | boot:[0-9]* | \
+      unplug:[0-9]* | plug:[0-9]* | power-off:[0-9]* | boot:[0-9]* | unplug:hadoop | plug:hadoop | \
         stop:[0-9]* | remove:[0-9]* | lead:[0-9]* | drain:[0-9]* | undrain:[0-9]* | start:[0-9]* | kill:[0-9]* | pause:[0-9]* | resume:[0-9]* | logs:[0-9]*)
         [[ -z $n ]] || fail "$command takes one server, but $n and $1 are given"
         n=$1
@@ -941,7 +960,7 @@ main() {
       ;&
     start | stop | drain | undrain | remove | lead | kill | pause | resume | logs)
       [[ -n $n ]] || fail "$command needs the number of a server"
-      is_number "the server" "$n" 1 "$servers"
+      [[ $n == hadoop && $hadoop == true ]] || is_number "the server" "$n" 1 "$servers"
       ;;
   esac
   case $command in

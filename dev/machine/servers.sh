@@ -23,6 +23,15 @@ machine_user() {
   fi
 }
 
+# Zeppelin's launcher for YARN uploads ZEPPELIN_HOME/conf, whatever ZEPPELIN_CONF_DIR says.
+machine_conf() {
+  if $hadoop; then
+    printf '%s/conf' "$machine_home"
+  else
+    printf '%s/conf' "$machine_disk"
+  fi
+}
+
 java_home() {
   local java
   java=$(command -v "${JAVA_HOME:+$JAVA_HOME/bin/}java") ||
@@ -33,9 +42,11 @@ java_home() {
 
 # on_machine N [NAME=VALUE]... COMMAND...: runs a command as the user, on the disk.
 on_machine() {
-  local java
+  local java disk=$machine_disk
   java=$(java_home)
-  machine run "$1" env -i -C "$machine_disk" \
+  [[ $1 != hadoop ]] || disk=$hadoop_disk
+  ! $hadoop || set -- "$1" "${hadoop_variables[@]}" "${@:2}"
+  machine run "$1" env -i -C "$disk" \
     "PATH=$java/bin:/usr/local/bin:/usr/bin:/bin:/usr/sbin:/opt/bin" \
     "JAVA_HOME=$java" HOME=/home/zeppelin USER=zeppelin LANG=C.UTF-8 "${@:2}"
 }
@@ -72,6 +83,10 @@ boot_machine() {
   done
   # Zeppelin calls "python", which Debian does not have.
   [[ ! -x /usr/bin/python3 ]] || mounts+=(--bind /usr/bin/python3 /opt/bin/python)
+  if $hadoop; then
+    find_hadoop_mounts
+    mounts+=("${hadoop_mounts[@]}" --bind "$here/conf" "$(machine_conf)")
+  fi
   [[ $(machine state "$n") == off ]] || fail "machine $n is already on: use 'start' or 'power-off'"
   rm -rf -- "$here/tmp"
   mkdir -m 1777 -- "$here/tmp"
@@ -82,6 +97,7 @@ boot_machine() {
   for ((i = 1; i <= servers; i++)); do
     ((i == n)) || printf '%s machine%d\n' "$(address "$i")" "$i"
   done | machine run-as-root "$n" tee -a /etc/hosts >/dev/null
+  ! $hadoop || machine run-as-root "$n" sh -c "echo $(hadoop_address) hadoop >>/etc/hosts"
   ! $debian_hosts || machine run-as-root "$n" sh -ec "
     sed -i 's/.* machine$n\$/127.0.1.1 machine$n/' /etc/hosts
     ip link add docker0 up type bridge
@@ -95,7 +111,7 @@ install_on_machine() {
   [[ ! -f $jar ]] || machine run-as-root "$1" rm -f "$machine_archive/lib/zeppelin-cluster.process"
   [[ -f $jar ]] || jar=$dir/module/zeppelin-cluster.jar
   said=$(machine run-as-root "$1" bash -ec "cat >$machine_archive/lib/zeppelin-cluster-*.jar
-    $machine_archive/bin/install.sh --no-verify --conf $machine_disk/conf $machine_home" \
+    $machine_archive/bin/install.sh --no-verify --conf $(machine_conf) $machine_home" \
     <"$jar" 2>&1) || fail "cannot install the module on machine $1: $said"
 }
 
@@ -116,7 +132,7 @@ start_on_machine() {
     start="$machine_home/bin/zeppelin.sh & echo \$! >run/$name.pid"
   $debian_hosts || local_ip=("ZEPPELIN_LOCAL_IP=$(address "$n")")
   # await_servers reports a failed start, with the log.
-  on_machine "$n" "ZEPPELIN_HOME=$machine_home" "ZEPPELIN_CONF_DIR=$machine_disk/conf" \
+  on_machine "$n" "ZEPPELIN_HOME=$machine_home" "ZEPPELIN_CONF_DIR=$(machine_conf)" \
     "ZEPPELIN_LOG_DIR=$machine_disk/logs" "ZEPPELIN_PID_DIR=$machine_disk/run" \
     "ZEPPELIN_IDENT_STRING=n$n" "${local_ip[@]}" \
     "ZEPPELIN_MEM=${ZEPPELIN_MEM:--Xmx512m}" \

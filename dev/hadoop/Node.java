@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+import java.util.concurrent.CompletableFuture;
+import org.apache.hadoop.fs.FileSystem;
+import org.apache.hadoop.fs.Path;
+import org.apache.hadoop.fs.permission.FsPermission;
+import org.apache.hadoop.hdfs.HdfsConfiguration;
+import org.apache.hadoop.hdfs.server.datanode.DataNode;
+import org.apache.hadoop.hdfs.server.namenode.NameNode;
+import org.apache.hadoop.metrics2.lib.DefaultMetricsSystem;
+import org.apache.hadoop.service.Service;
+import org.apache.hadoop.yarn.conf.YarnConfiguration;
+import org.apache.hadoop.yarn.server.nodemanager.NodeManager;
+import org.apache.hadoop.yarn.server.nodemanager.webapp.WebServer;
+import org.apache.hadoop.yarn.server.resourcemanager.ResourceManager;
+
+/** Runs an empty HDFS and YARN in one JVM, with the settings on the class path. */
+public final class Node {
+
+  private Node() {}
+
+  public static void main(String[] arguments) {
+    // Otherwise the services refuse to register the same metrics twice.
+    DefaultMetricsSystem.setMiniClusterMode(true);
+    try {
+      startHdfs();
+      startYarn();
+    } catch (Exception | LinkageError e) {
+      // The threads of the other services would keep the JVM alive.
+      Thread.currentThread().getThreadGroup().uncaughtException(Thread.currentThread(), e);
+      Runtime.getRuntime().halt(1);
+    }
+  }
+
+  private static void startHdfs() throws Exception {
+    NameNode.format(new HdfsConfiguration());
+    NameNode.createNameNode(new String[0], new HdfsConfiguration());
+    DataNode.createDataNode(new String[0], new HdfsConfiguration());
+    // Each user creates a home at the first launch.
+    FileSystem files = FileSystem.get(new HdfsConfiguration());
+    FileSystem.mkdirs(files, new Path("/user"), new FsPermission((short) 01777));
+  }
+
+  /**
+   * The web server that starts last gets the requests for both, and tests need the REST API of the
+   * ResourceManager. But the start of the NodeManager ends only when it has registered there.
+   */
+  private static void startYarn() throws Exception {
+    YarnConfiguration impatient = new YarnConfiguration();
+    impatient.setLong(YarnConfiguration.RESOURCEMANAGER_CONNECT_RETRY_INTERVAL_MS, 200);
+    NodeManager node = new NodeManager();
+    node.init(impatient);
+    ResourceManager manager = new ResourceManager();
+    manager.init(new YarnConfiguration());
+
+    CompletableFuture<Service> web = new CompletableFuture<>();
+    node.getServices().stream()
+        .filter(WebServer.class::isInstance)
+        .forEach(server -> server.registerServiceListener(web::complete));
+    CompletableFuture<Void> registered = CompletableFuture.runAsync(node::start);
+    CompletableFuture.anyOf(web, registered).get();
+    manager.start();
+    registered.get();
+  }
+}
