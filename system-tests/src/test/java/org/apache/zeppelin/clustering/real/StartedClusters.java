@@ -47,7 +47,7 @@ final class StartedClusters {
     }
   }
 
-  /** Reads the logs of servers and interpreter processes, under names like CLUSTER/n1/FILE. */
+  /** Reads the logs of servers, their processes and Hadoop, under names like CLUSTER/n1/FILE. */
   static Map<Path, byte[]> logs(Path dir) throws IOException {
     Map<Path, byte[]> logs = new HashMap<>();
     for (int server = 1; Files.isDirectory(dir.resolve("n" + server + "/logs")); server++) {
@@ -59,6 +59,15 @@ final class StartedClusters {
         logs.put(
             dir.getFileName().resolve("n" + server).resolve(file.getFileName()),
             Files.readAllBytes(file));
+      }
+    }
+    if (Files.isDirectory(dir.resolve("hadoop/logs"))) {
+      List<Path> files;
+      try (Stream<Path> all = Files.walk(dir.resolve("hadoop/logs"))) {
+        files = all.filter(Files::isRegularFile).collect(Collectors.toList());
+      }
+      for (Path file : files) {
+        logs.put(dir.getParent().relativize(file), Files.readAllBytes(file));
       }
     }
     return logs;

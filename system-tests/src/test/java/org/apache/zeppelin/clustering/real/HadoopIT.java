@@ -1,0 +1,462 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.real;
+
+import static org.apache.zeppelin.clustering.real.FileSearch.filesWith;
+import static org.apache.zeppelin.clustering.real.OnYarn.SAMPLE;
+import static org.apache.zeppelin.clustering.real.OnYarn.SPARK;
+import static org.apache.zeppelin.clustering.real.Texts.assertHas;
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertTrue;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.real.Hadoop.Application;
+import org.junit.BeforeClass;
+import org.junit.ClassRule;
+import org.junit.Rule;
+import org.junit.Test;
+import org.junit.rules.TestRule;
+import org.junit.runners.model.Statement;
+
+/**
+ * Tests interpreter processes on a real YARN, whose machine cannot see the files of the servers.
+ * After each case, YARN must have exactly the applications that the cluster lists, and a foreign
+ * one that looks like them.
+ */
+public class HadoopIT {
+  @ClassRule public static final HadoopServers SHARED = new HadoopServers();
+
+  private static final Pattern APPLICATION = Pattern.compile("application_\\d+_\\d+");
+
+  /** Less than Zeppelin's limit for the start of a process, which is 600 s. */
+  private static final long RUN_SECONDS = 120;
+
+  private static final long REACTION_SECONDS = 30;
+  private static final long POLL_MILLIS = 400;
+
+  private static RealCluster cluster;
+  private static Hadoop hadoop;
+
+  /** The name of the interpreter setting of this case. */
+  private String setting;
+
+  private boolean created;
+
+  @Rule
+  public final TestRule besideAForeignApplication =
+      (test, description) ->
+          new Statement() {
+            @Override
+            public void evaluate() throws Throwable {
+              setting = description.getMethodName().toLowerCase(Locale.ROOT);
+              cluster.awaitOnline(3);
+              String foreign =
+                  hadoop.submitSleeper(
+                      setting + "-shared_process", "SPARK", List.of("of-the-site"), 128);
+              try {
+                hadoop.awaitContainer(foreign);
+                test.evaluate();
+                awaitOnlyListedApplications();
+                removeSetting();
+                awaitOnlyListedApplications();
+                assertEquals("ACCEPTED", hadoop.application(foreign).state);
+              } finally {
+                removeSetting();
+                hadoop.killAll();
+              }
+            }
+          };
+
+  @BeforeClass
+  public static void up() {
+    cluster = SHARED.cluster();
+    hadoop = new Hadoop(cluster, SHARED.dir());
+  }
+
+  @Test
+  public void powerOffLosesNothingOfSpark() throws Exception {
+    powerOffWhileAParagraphPrints(SPARK);
+  }
+
+  @Test
+  public void powerOffLosesNothingOfSample() throws Exception {
+    powerOffWhileAParagraphPrints(SAMPLE);
+  }
+
+  private void powerOffWhileAParagraphPrints(OnYarn kind) throws Exception {
+    int manager = startWithVariable(kind);
+    int owner = next(manager);
+    Path runs = hadoop.disk().resolve("tmp/" + setting);
+    Run printing = new Run(owner, kind.printUntil("/tmp/" + setting, "/tmp/gate-" + setting));
+    cluster.await("the begin of the paragraph", () -> Files.exists(runs), begun -> begun);
+
+    cluster.script("power-off", String.valueOf(manager));
+    try {
+      Files.createFile(runs.resolveSibling("gate-" + setting));
+      String output = printing.awaitEnd("FINISHED");
+      assertHas(output, "line", "done");
+      assertVariableIsKept(kind, next(owner));
+      assertEquals(List.of("ran"), Files.readAllLines(runs));
+    } finally {
+      cluster.script("boot", String.valueOf(manager));
+    }
+    cluster.awaitOnline(3);
+    assertVariableIsKept(kind, manager);
+  }
+
+  @Test
+  public void changedSettingReplacesWaitingSpark() throws Exception {
+    changeWhileWaiting(
+        SPARK, "spark.driver.memory", "3g", "println(Runtime.getRuntime.maxMemory > (2L << 30))");
+  }
+
+  @Test
+  public void changedSettingReplacesWaitingSample() throws Exception {
+    changeWhileWaiting(SAMPLE, "CHANGED", "true", "sh echo $CHANGED");
+  }
+
+  /**
+   * @param probe prints "true" only in a JVM that was started with the changed property
+   */
+  private void changeWhileWaiting(OnYarn kind, String property, String value, String probe)
+      throws Exception {
+    createSetting(kind, Map.of());
+    String filler = hadoop.fillQueue();
+    Run before = new Run(1, kind.set);
+    String former = awaitWaiting(1).id;
+
+    cluster.changeProperty(2, setting, property, value);
+    Run after = new Run(2, probe);
+    awaitWaiting(2);
+    hadoop.kill(filler);
+
+    assertEquals("true", after.awaitEnd("FINISHED"));
+    before.awaitEnd("ERROR|ABORT");
+    assertEquals("KILLED", hadoop.application(former).state);
+    assertStates("KILLED", "RUNNING");
+  }
+
+  @Test
+  public void cancelEndsTheWaitOfSpark() throws Exception {
+    cancelInAFullQueue(SPARK);
+  }
+
+  @Test
+  public void cancelEndsTheWaitOfSample() throws Exception {
+    cancelInAFullQueue(SAMPLE);
+  }
+
+  private void cancelInAFullQueue(OnYarn kind) throws Exception {
+    createSetting(kind, Map.of());
+    hadoop.fillQueue();
+    Run waiting = new Run(1, kind.set);
+    String id = awaitWaiting(1).id;
+
+    cluster.delete(2, "/notebook/job/" + waiting.note + "/" + waiting.paragraph);
+
+    awaitKilled(id);
+    waiting.awaitEnd("ABORT");
+    assertStates("KILLED");
+  }
+
+  @Test
+  public void waitHasAReasonAndEndsAtARestart() throws Exception {
+    createSetting(SAMPLE, Map.of());
+    hadoop.fillQueue();
+    Run waiting = new Run(1, SAMPLE.set);
+    String id = awaitWaiting(1).id;
+
+    // Begins YARN's diagnosis for a queue whose application masters have taken all memory.
+    String diagnosis = "Application is added to the scheduler and is not yet activated";
+    assertHas(hadoop.application(id).diagnostics, diagnosis);
+    for (ZeppelinClient.Question<?> place :
+        List.<ZeppelinClient.Question<?>>of(waiting::read, () -> cluster.processes(3))) {
+      cluster.await(
+          "the reason of the wait",
+          REACTION_SECONDS,
+          POLL_MILLIS,
+          () -> place.ask().toString(),
+          shown -> List.of(id, "default", diagnosis, ":8088/").stream().allMatch(shown::contains));
+    }
+    cluster.put(3, "/interpreter/setting/restart/" + setting, null);
+
+    awaitKilled(id);
+    waiting.awaitEnd("ERROR|ABORT");
+    assertStates("KILLED");
+  }
+
+  @Test
+  public void timeoutOfAStartLeavesNoApplication() throws Exception {
+    // Must be enough for spark-submit.
+    createSetting(SPARK, Map.of("zeppelin.interpreter.connect.timeout", "25000"));
+    hadoop.fillQueue();
+
+    Run waiting = new Run(1, SPARK.set);
+    String id = awaitWaiting(1).id;
+
+    String error = waiting.awaitEnd("ERROR");
+    assertEquals(launched().toString(), 1, launched().size());
+    awaitKilled(id);
+    assertHas(error, id);
+  }
+
+  @Test
+  public void stopAndDrainKeepSparkAndItsQuery() throws Exception {
+    int manager = startWithVariable(SPARK);
+    new Run(
+            next(manager),
+            "val query = spark.readStream.format(\"rate\").load.writeStream"
+                + ".format(\"noop\").option(\"checkpointLocation\", \"checkpoint\")"
+                + ".trigger(org.apache.spark.sql.streaming.Trigger.ProcessingTime(\"1 hour\"))"
+                + ".start")
+        .awaitEnd("FINISHED");
+
+    drainAndStopTheManagers(SPARK);
+
+    assertEquals("true", new Run(1, "println(query.isActive)").awaitEnd("FINISHED"));
+  }
+
+  @Test
+  public void stopAndDrainKeepSample() throws Exception {
+    startWithVariable(SAMPLE);
+    drainAndStopTheManagers(SAMPLE);
+  }
+
+  private void drainAndStopTheManagers(OnYarn kind) throws Exception {
+    int drained = cluster.manager(1, setting);
+    try {
+      cluster.script("drain", String.valueOf(drained), "--restart-processes", "--wait", "60");
+      assertVariableIsKept(kind, next(drained));
+    } finally {
+      cluster.script("undrain", String.valueOf(drained));
+    }
+    cluster.awaitOnline(3);
+
+    int stopped = cluster.manager(1, setting);
+    cluster.script("stop", String.valueOf(stopped));
+    try {
+      assertVariableIsKept(kind, next(stopped));
+    } finally {
+      cluster.script("start", String.valueOf(stopped));
+    }
+    cluster.awaitOnline(3);
+  }
+
+  @Test
+  public void noSecretLeavesInALaunch() throws Exception {
+    String shipped = "function downloadInterpreterLibraries";
+    createSetting(SAMPLE, Map.of());
+    // The launcher deletes its staging directory when the application runs.
+    String filler = hadoop.fillQueue();
+    Run run = new Run(1, SAMPLE.set);
+    awaitWaiting(1);
+    Path blocks = hadoop.disk().resolve("data");
+    assertFalse(filesWith(blocks, shipped).isEmpty());
+    List<String> staged = filesWith(blocks, SHARED.secret, SHARED.password);
+
+    hadoop.kill(filler);
+    run.awaitEnd("FINISHED");
+
+    assertFalse(filesWith(hadoop.disk().resolve("local"), shipped).isEmpty());
+    assertEquals(
+        "in HDFS, and on the node",
+        List.of(List.of(), List.of()),
+        List.of(staged, filesWith(hadoop.disk(), SHARED.secret, SHARED.password)));
+  }
+
+  @Test
+  public void earlyFailureNamesItsCauseInSpark() throws Exception {
+    failBeforeTheRegistration(SPARK);
+  }
+
+  @Test
+  public void earlyFailureNamesItsCauseInSample() throws Exception {
+    failBeforeTheRegistration(SAMPLE);
+  }
+
+  private void failBeforeTheRegistration(OnYarn kind) throws Exception {
+    createSetting(kind, Map.of(kind.jvmOptions, "-XX:+NoSuchOption"));
+
+    Run run = new Run(1, kind.set);
+    cluster.await(
+        "the failure of the application",
+        RUN_SECONDS,
+        POLL_MILLIS,
+        this::launched,
+        all -> !all.isEmpty() && !all.get(0).isLive());
+
+    cluster.await(
+        "the failure of the paragraph",
+        REACTION_SECONDS,
+        POLL_MILLIS,
+        run::read,
+        paragraph -> paragraph.get("status").getAsString().equals("ERROR"));
+    assertHas(run.awaitEnd("ERROR"), "Unrecognized VM option", launched().get(0).id);
+    assertStates("FAILED");
+  }
+
+  /** The end of the application with our tags shows that the cluster has seen the other ones. */
+  @Test
+  public void onlyApplicationsWithOurTagsAreEnded() throws Exception {
+    startWithVariable(SAMPLE);
+    Application ours = launched().get(0);
+    assertFalse("no tags: " + ours, ours.tags.isEmpty());
+    cluster.put(1, "/interpreter/setting/restart/" + setting, null);
+    cluster.await("the end of " + ours, () -> hadoop.application(ours.id), it -> !it.isLive());
+    List<String> ofAnotherCluster =
+        ours.tags.stream()
+            .map(tag -> tag.replaceFirst("[0-9a-f]{16}", "0123456789abcdef"))
+            .collect(Collectors.toList());
+
+    String untagged = hadoop.submitSleeper(ours.name, ours.type, List.of(), 128);
+    String other = hadoop.submitSleeper(ours.name, ours.type, ofAnotherCluster, 128);
+    String orphan = hadoop.submitSleeper(ours.name, ours.type, ours.tags, 128);
+
+    cluster.await(
+        "the end of the orphan", () -> hadoop.application(orphan), it -> it.state.equals("KILLED"));
+    assertEquals("ACCEPTED", hadoop.application(untagged).state);
+    assertEquals("ACCEPTED", hadoop.application(other).state);
+  }
+
+  private static int next(int server) {
+    return server % 3 + 1;
+  }
+
+  private void createSetting(OnYarn kind, Map<String, String> more) throws Exception {
+    JsonObject copy = cluster.setting(1, kind.template);
+    copy.addProperty("name", setting);
+    copy.add("dependencies", new JsonArray());
+    kind.properties.forEach((name, value) -> ZeppelinClient.setProperty(copy, name, value));
+    more.forEach((name, value) -> ZeppelinClient.setProperty(copy, name, value));
+    cluster.post(1, "/interpreter/setting", copy);
+    created = true;
+  }
+
+  private void removeSetting() throws Exception {
+    if (created) {
+      created = false;
+      cluster.delete(1, "/interpreter/setting/" + setting);
+    }
+  }
+
+  /** Returns the manager of the new process. */
+  private int startWithVariable(OnYarn kind) throws Exception {
+    createSetting(kind, Map.of());
+    new Run(1, kind.set).awaitEnd("FINISHED");
+    return cluster.manager(1, setting);
+  }
+
+  private void assertVariableIsKept(OnYarn kind, int server) throws Exception {
+    assertStates("RUNNING");
+    assertEquals("42", new Run(server, kind.get).awaitEnd("FINISHED"));
+    assertStates("RUNNING");
+  }
+
+  /** The applications of this case, the oldest first. Their names contain that of the setting. */
+  private List<Application> launched() throws IOException, InterruptedException {
+    return hadoop.launched().stream()
+        .filter(application -> application.name.contains(setting))
+        .collect(Collectors.toList());
+  }
+
+  private void assertStates(String... states) throws Exception {
+    List<Application> all = launched();
+    assertEquals(
+        all.toString(),
+        List.of(states),
+        all.stream().map(application -> application.state).collect(Collectors.toList()));
+  }
+
+  /** Waits until the application with this number is in the queue. The first has the number 1. */
+  private Application awaitWaiting(int number) throws Exception {
+    return cluster
+        .await(
+            "application " + number + " in the queue",
+            this::launched,
+            all -> all.size() >= number && all.get(number - 1).state.equals("ACCEPTED"))
+        .get(number - 1);
+  }
+
+  private static void awaitKilled(String id) throws Exception {
+    cluster.await(
+        "the end of " + id,
+        REACTION_SECONDS,
+        POLL_MILLIS,
+        () -> hadoop.application(id),
+        application -> application.state.equals("KILLED"));
+  }
+
+  private static void awaitOnlyListedApplications() throws Exception {
+    cluster.await(
+        "the same applications in YARN and in the list of processes",
+        REACTION_SECONDS,
+        POLL_MILLIS,
+        () -> List.of(liveApplications(), listedApplications()),
+        both -> both.get(0).equals(both.get(1)));
+  }
+
+  private static Set<String> liveApplications() throws IOException, InterruptedException {
+    return hadoop.launched().stream()
+        .filter(Application::isLive)
+        .map(application -> application.id)
+        .collect(Collectors.toSet());
+  }
+
+  private static Set<String> listedApplications() throws IOException, InterruptedException {
+    return APPLICATION
+        .matcher(CommandLine.run(cluster, 1, "processes"))
+        .results()
+        .map(MatchResult::group)
+        .collect(Collectors.toSet());
+  }
+
+  /** A paragraph of the setting of this case, started in a new note of a server. */
+  private final class Run {
+    private final int server;
+    private final String note;
+    private final String paragraph;
+
+    Run(int server, String code) throws Exception {
+      this.server = server;
+      // A new note is refused while the servers elect a leader.
+      note =
+          cluster.await(
+              "a new note", () -> cluster.note(server, setting + System.nanoTime()), any -> true);
+      paragraph = cluster.paragraph(server, note, "%" + setting + "\n" + code);
+      cluster.start(server, note, paragraph);
+    }
+
+    JsonObject read() throws IOException, InterruptedException {
+      return cluster.paragraphOf(server, note, paragraph);
+    }
+
+    /** Returns the trimmed output. Fails if the final status does not match the pattern. */
+    String awaitEnd(String status) throws Exception {
+      JsonObject ended =
+          cluster.await(
+              "the end of the run",
+              RUN_SECONDS,
+              POLL_MILLIS,
+              this::read,
+              it -> it.get("status").getAsString().matches("FINISHED|ERROR|ABORT"));
+      assertTrue(ended + " " + launched(), ended.get("status").getAsString().matches(status));
+      StringBuilder text = new StringBuilder();
+      if (ended.has("results")) {
+        ResultMessages.output(ended.getAsJsonObject("results"))
+            .forEach(message -> text.append(message.getAsJsonObject().get("data").getAsString()));
+      }
+      return text.toString().trim();
+    }
+  }
+}

@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.real;
+
+import static org.junit.Assume.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.UUID;
+import org.junit.rules.TemporaryFolder;
+
+/**
+ * Three machines with servers, and one with HDFS and YARN. Their tests are skipped without root,
+ * SPARK_HOME, and a release with Spark's interpreter and the launcher for YARN.
+ */
+final class HadoopServers extends SharedServers {
+
+  /** The secret of the cluster, in {@code ZEPPELIN_HOME/conf}. */
+  final String secret = UUID.randomUUID().toString();
+
+  /** A setting in the same folder, as {@code install.sh --set-from} stores it. */
+  final String password = UUID.randomUUID().toString();
+
+  HadoopServers() {
+    super(
+        // The starts of JVMs on the node take the processors of the servers.
+        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS),
+        "zeppelin.cluster.secret.file=/opt/zeppelin/conf/cluster-secret");
+  }
+
+  @Override
+  protected void before() throws Throwable {
+    LocalProgram.requireSpark();
+    assumeTrue(
+        "needs -Dcluster.zeppelin=DIR with the launcher for YARN",
+        Files.isDirectory(
+            Path.of(CommandLine.zeppelinHome(), "plugins/Launcher/YarnInterpreterLauncher")));
+    assumeTrue("this user may not create machines (root may)", RealCluster.hasMachines());
+    super.before();
+  }
+
+  @Override
+  String[] options(TemporaryFolder files) throws IOException {
+    for (int server = 1; server <= SERVERS; server++) {
+      Path conf = Files.createDirectories(dir().resolve("n" + server + "/conf"));
+      writePrivate(conf.resolve("cluster-secret"), secret);
+      writePrivate(
+          conf.resolve("zeppelin-cluster.options"),
+          "\"-Dzeppelin.ssl.keystore.password=" + password + "\"");
+    }
+    return settingsAnd("--machines", "--hadoop");
+  }
+
+  private static void writePrivate(Path file, String line) throws IOException {
+    Files.writeString(file, line + "\n");
+    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+  }
+}
