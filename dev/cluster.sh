@@ -71,6 +71,8 @@ for up:
   --hadoop         with --machines: an empty HDFS and YARN run on the further machine "hadoop", which
                    cannot see the files of the servers. Its disk is DIR/hadoop. All machines have
                    Hadoop's client, and the Spark of SPARK_HOME. Needs --zeppelin with its plugins
+  --kerberos       with --hadoop: that machine has a KDC, and YARN checks ACLs. The servers get the
+                   keytab of the principal zeppelin, which may impersonate all users
   --subnet S       with --machines: 0 to 255 (default: that of the earlier cluster, or a free one)
   --fresh          first delete the files of an earlier cluster in DIR
 for up and start, --env also for boot (a later start does not remember them; both may be repeated):
@@ -119,6 +121,7 @@ names=''
 netns=''
 machines=false
 hadoop=false
+kerberos=false
 subnet=''
 fresh=false
 json=false
@@ -191,6 +194,7 @@ save_cluster() {
   ! $machines || printf 'subnet=%d\n' "$subnet" >>"$dir/cluster"
   ! $debian_hosts || printf 'debian_hosts=true\n' >>"$dir/cluster"
   ! $hadoop || printf 'hadoop=true\n' >>"$dir/cluster"
+  ! $kerberos || printf 'kerberos=true\n' >>"$dir/cluster"
 }
 
 load_cluster() {
@@ -208,6 +212,7 @@ load_cluster() {
       netns) netns=$value ;;
       debian_hosts) debian_hosts=true ;;
       hadoop) hadoop=true ;;
+      kerberos) kerberos=true ;;
       subnet) machines=true subnet=$value ;;
       *) fail "$dir/cluster has an unknown entry '$key': delete $dir" ;;
     esac
@@ -386,6 +391,10 @@ write_site() {
     # Outside of loopback, a server does not start without authentication.
     $plain || [[ ${set_options[*]-} =~ zeppelin\.cluster\.(insecure|tls\.) ]] ||
       settings[zeppelin.cluster.secret.file]=$dir/shared/secret
+  fi
+  if $kerberos; then
+    settings[zeppelin.server.kerberos.principal]=zeppelin@ZEPPELIN.TEST
+    settings[zeppelin.server.kerberos.keytab]=$dir/shared/zeppelin.keytab
   fi
   if ! $plain; then
     for ((i = 1; i <= servers; i++)); do
@@ -579,6 +588,8 @@ up() {
     [[ -f $zeppelin/bin/zeppelin-daemon.sh ]] ||
       fail "--hadoop needs a binary release of Zeppelin: give its folder with --zeppelin"
     install_hadoop
+  elif $kerberos; then
+    fail "--kerberos: it needs --hadoop"
   fi
   local named=()
   [[ -z $hosts ]] || IFS=, read -r -a named <<<"$hosts"
@@ -910,6 +921,7 @@ main() {
       up:--netns) netns=$2 && shift ;;
       up:--machines) machines=true ;;
       up:--hadoop) hadoop=true ;;
+      up:--kerberos) kerberos=true ;;
       up:--debian-hosts) debian_hosts=true ;;
       up:--subnet)
         [[ $2 == 0 ]] || is_number --subnet "$2" 0 255

@@ -12,6 +12,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.client.Caller;
 
@@ -20,6 +22,7 @@ final class Hadoop {
 
   private static final int MACHINE = 100;
   private static final long SECONDS = 30;
+  private static final Pattern ID = Pattern.compile("application_\\d+_\\d+");
 
   private final Caller caller = Caller.http1();
   private final RealCluster cluster;
@@ -42,6 +45,28 @@ final class Hadoop {
   /** All applications that {@link #submitSleeper} has not submitted, the oldest first. */
   List<Application> launched() throws IOException, InterruptedException {
     return all().stream().filter(it -> !sleepers.contains(it.id)).collect(Collectors.toList());
+  }
+
+  /**
+   * Waits until a list of processes names all live {@link #launched} applications, and no other.
+   */
+  void awaitOnlyApplicationsIn(ZeppelinClient.Question<?> processes)
+      throws IOException, InterruptedException {
+    cluster.await(
+        "the same applications in YARN and in the list of processes",
+        SECONDS,
+        ZeppelinClient.LAST_POLL_MILLIS,
+        () ->
+            List.of(
+                launched().stream()
+                    .filter(Application::isLive)
+                    .map(application -> application.id)
+                    .collect(Collectors.toSet()),
+                ID.matcher(processes.ask().toString())
+                    .results()
+                    .map(MatchResult::group)
+                    .collect(Collectors.toSet())),
+        both -> both.get(0).equals(both.get(1)));
   }
 
   Application application(String id) throws IOException, InterruptedException {
@@ -126,8 +151,9 @@ final class Hadoop {
 
   private JsonObject call(String method, String path, Object body)
       throws IOException, InterruptedException {
-    String url =
-        "http://" + cluster.host(MACHINE) + ":8088/ws/v1/cluster" + path + "?user.name=zeppelin";
+    // The servers' user submits, and YARN's administrator does everything else.
+    String query = "?user.name=" + (method.equals("POST") ? "zeppelin" : "hadoop");
+    String url = "http://" + cluster.host(MACHINE) + ":8088/ws/v1/cluster" + path + query;
     HttpResponse<String> answer = caller.sendJson(method, url, body, SECONDS);
     if (answer.statusCode() / 100 != 2) {
       throw new IOException(answer + ": " + answer.body());

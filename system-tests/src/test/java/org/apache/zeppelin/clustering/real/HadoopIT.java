@@ -7,27 +7,24 @@ import static org.apache.zeppelin.clustering.real.OnYarn.SPARK;
 import static org.apache.zeppelin.clustering.real.Texts.assertHas;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
-import static org.junit.Assert.assertTrue;
 
-import com.google.gson.JsonArray;
-import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.real.Hadoop.Application;
+import org.junit.Before;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
 import org.junit.Rule;
 import org.junit.Test;
-import org.junit.rules.TestRule;
-import org.junit.runners.model.Statement;
+import org.junit.rules.ExternalResource;
+import org.junit.rules.RuleChain;
+import org.junit.rules.TestName;
+import org.junit.rules.Verifier;
 
 /**
  * Tests interpreter processes on a real YARN, whose machine cannot see the files of the servers.
@@ -36,11 +33,6 @@ import org.junit.runners.model.Statement;
  */
 public class HadoopIT {
   @ClassRule public static final HadoopServers SHARED = new HadoopServers();
-
-  private static final Pattern APPLICATION = Pattern.compile("application_\\d+_\\d+");
-
-  /** Less than Zeppelin's limit for the start of a process, which is 600 s. */
-  private static final long RUN_SECONDS = 120;
 
   private static final long REACTION_SECONDS = 30;
   private static final long POLL_MILLIS = 400;
@@ -53,35 +45,52 @@ public class HadoopIT {
 
   private boolean created;
 
-  @Rule
-  public final TestRule besideAForeignApplication =
-      (test, description) ->
-          new Statement() {
-            @Override
-            public void evaluate() throws Throwable {
-              setting = description.getMethodName().toLowerCase(Locale.ROOT);
-              cluster.awaitOnline(3);
-              String foreign =
-                  hadoop.submitSleeper(
-                      setting + "-shared_process", "SPARK", List.of("of-the-site"), 128);
-              try {
-                hadoop.awaitContainer(foreign);
-                test.evaluate();
-                awaitOnlyListedApplications();
-                removeSetting();
-                awaitOnlyListedApplications();
-                assertEquals("ACCEPTED", hadoop.application(foreign).state);
-              } finally {
-                removeSetting();
-                hadoop.killAll();
-              }
-            }
-          };
+  private String foreign;
+
+  private final TestName name = new TestName();
+
+  /** Runs only after a case that has passed. */
+  private final Verifier noTraces =
+      new Verifier() {
+        @Override
+        protected void verify() throws Exception {
+          awaitOnlyListedApplications();
+          removeSetting();
+          awaitOnlyListedApplications();
+          assertEquals("ACCEPTED", hadoop.application(foreign).state);
+        }
+      };
+
+  private final ExternalResource emptyNode =
+      new ExternalResource() {
+        @Override
+        protected void after() {
+          try {
+            // First, because the removal waits for a process that hangs.
+            hadoop.killAll();
+            removeSetting();
+          } catch (Exception e) {
+            throw new AssertionError("Cannot clean up after the case", e);
+          }
+        }
+      };
+
+  @Rule public final RuleChain rules = RuleChain.outerRule(name).around(emptyNode).around(noTraces);
 
   @BeforeClass
   public static void up() {
     cluster = SHARED.cluster();
     hadoop = new Hadoop(cluster, SHARED.dir());
+  }
+
+  @Before
+  public void submitAForeignApplication() throws Exception {
+    setting = name.getMethodName().toLowerCase(Locale.ROOT);
+    cluster.awaitOnline(3);
+    hadoop.killAll();
+    foreign =
+        hadoop.submitSleeper(setting + "-shared_process", "SPARK", List.of("of-the-site"), 128);
+    hadoop.awaitContainer(foreign);
   }
 
   @Test
@@ -98,7 +107,8 @@ public class HadoopIT {
     int manager = startWithVariable(kind);
     int owner = next(manager);
     Path runs = hadoop.disk().resolve("tmp/" + setting);
-    Run printing = new Run(owner, kind.printUntil("/tmp/" + setting, "/tmp/gate-" + setting));
+    StartedParagraph printing =
+        start(owner, kind.printUntil("/tmp/" + setting, "/tmp/gate-" + setting));
     cluster.await("the begin of the paragraph", () -> Files.exists(runs), begun -> begun);
 
     cluster.script("power-off", String.valueOf(manager));
@@ -133,11 +143,11 @@ public class HadoopIT {
       throws Exception {
     createSetting(kind, Map.of());
     String filler = hadoop.fillQueue();
-    Run before = new Run(1, kind.set);
+    StartedParagraph before = start(1, kind.set);
     String former = awaitWaiting(1).id;
 
     cluster.changeProperty(2, setting, property, value);
-    Run after = new Run(2, probe);
+    StartedParagraph after = start(2, probe);
     awaitWaiting(2);
     hadoop.kill(filler);
 
@@ -160,10 +170,10 @@ public class HadoopIT {
   private void cancelInAFullQueue(OnYarn kind) throws Exception {
     createSetting(kind, Map.of());
     hadoop.fillQueue();
-    Run waiting = new Run(1, kind.set);
+    StartedParagraph waiting = start(1, kind.set);
     String id = awaitWaiting(1).id;
 
-    cluster.delete(2, "/notebook/job/" + waiting.note + "/" + waiting.paragraph);
+    waiting.through(2).cancel();
 
     awaitKilled(id);
     waiting.awaitEnd("ABORT");
@@ -174,7 +184,7 @@ public class HadoopIT {
   public void waitHasAReasonAndEndsAtARestart() throws Exception {
     createSetting(SAMPLE, Map.of());
     hadoop.fillQueue();
-    Run waiting = new Run(1, SAMPLE.set);
+    StartedParagraph waiting = start(1, SAMPLE.set);
     String id = awaitWaiting(1).id;
 
     // Begins YARN's diagnosis for a queue whose application masters have taken all memory.
@@ -202,7 +212,7 @@ public class HadoopIT {
     createSetting(SPARK, Map.of("zeppelin.interpreter.connect.timeout", "25000"));
     hadoop.fillQueue();
 
-    Run waiting = new Run(1, SPARK.set);
+    StartedParagraph waiting = start(1, SPARK.set);
     String id = awaitWaiting(1).id;
 
     String error = waiting.awaitEnd("ERROR");
@@ -214,17 +224,11 @@ public class HadoopIT {
   @Test
   public void stopAndDrainKeepSparkAndItsQuery() throws Exception {
     int manager = startWithVariable(SPARK);
-    new Run(
-            next(manager),
-            "val query = spark.readStream.format(\"rate\").load.writeStream"
-                + ".format(\"noop\").option(\"checkpointLocation\", \"checkpoint\")"
-                + ".trigger(org.apache.spark.sql.streaming.Trigger.ProcessingTime(\"1 hour\"))"
-                + ".start")
-        .awaitEnd("FINISHED");
+    start(next(manager), OnYarn.START_QUERY).awaitEnd("FINISHED");
 
     drainAndStopTheManagers(SPARK);
 
-    assertEquals("true", new Run(1, "println(query.isActive)").awaitEnd("FINISHED"));
+    assertEquals("true", start(1, "println(query.isActive)").awaitEnd("FINISHED"));
   }
 
   @Test
@@ -259,7 +263,7 @@ public class HadoopIT {
     createSetting(SAMPLE, Map.of());
     // The launcher deletes its staging directory when the application runs.
     String filler = hadoop.fillQueue();
-    Run run = new Run(1, SAMPLE.set);
+    StartedParagraph run = start(1, SAMPLE.set);
     awaitWaiting(1);
     Path blocks = hadoop.disk().resolve("data");
     assertFalse(filesWith(blocks, shipped).isEmpty());
@@ -288,10 +292,10 @@ public class HadoopIT {
   private void failBeforeTheRegistration(OnYarn kind) throws Exception {
     createSetting(kind, Map.of(kind.jvmOptions, "-XX:+NoSuchOption"));
 
-    Run run = new Run(1, kind.set);
+    StartedParagraph run = start(1, kind.set);
     cluster.await(
         "the failure of the application",
-        RUN_SECONDS,
+        StartedParagraph.RUN_SECONDS,
         POLL_MILLIS,
         this::launched,
         all -> !all.isEmpty() && !all.get(0).isLive());
@@ -334,13 +338,12 @@ public class HadoopIT {
   }
 
   private void createSetting(OnYarn kind, Map<String, String> more) throws Exception {
-    JsonObject copy = cluster.setting(1, kind.template);
-    copy.addProperty("name", setting);
-    copy.add("dependencies", new JsonArray());
-    kind.properties.forEach((name, value) -> ZeppelinClient.setProperty(copy, name, value));
-    more.forEach((name, value) -> ZeppelinClient.setProperty(copy, name, value));
-    cluster.post(1, "/interpreter/setting", copy);
+    cluster.post(1, "/interpreter/setting", kind.setting(cluster, setting, more));
     created = true;
+  }
+
+  private StartedParagraph start(int server, String code) throws Exception {
+    return new StartedParagraph(cluster, server, "%" + setting + "\n" + code);
   }
 
   private void removeSetting() throws Exception {
@@ -353,13 +356,13 @@ public class HadoopIT {
   /** Returns the manager of the new process. */
   private int startWithVariable(OnYarn kind) throws Exception {
     createSetting(kind, Map.of());
-    new Run(1, kind.set).awaitEnd("FINISHED");
+    start(1, kind.set).awaitEnd("FINISHED");
     return cluster.manager(1, setting);
   }
 
   private void assertVariableIsKept(OnYarn kind, int server) throws Exception {
     assertStates("RUNNING");
-    assertEquals("42", new Run(server, kind.get).awaitEnd("FINISHED"));
+    assertEquals("42", start(server, kind.get).awaitEnd("FINISHED"));
     assertStates("RUNNING");
   }
 
@@ -398,65 +401,6 @@ public class HadoopIT {
   }
 
   private static void awaitOnlyListedApplications() throws Exception {
-    cluster.await(
-        "the same applications in YARN and in the list of processes",
-        REACTION_SECONDS,
-        POLL_MILLIS,
-        () -> List.of(liveApplications(), listedApplications()),
-        both -> both.get(0).equals(both.get(1)));
-  }
-
-  private static Set<String> liveApplications() throws IOException, InterruptedException {
-    return hadoop.launched().stream()
-        .filter(Application::isLive)
-        .map(application -> application.id)
-        .collect(Collectors.toSet());
-  }
-
-  private static Set<String> listedApplications() throws IOException, InterruptedException {
-    return APPLICATION
-        .matcher(CommandLine.run(cluster, 1, "processes"))
-        .results()
-        .map(MatchResult::group)
-        .collect(Collectors.toSet());
-  }
-
-  /** A paragraph of the setting of this case, started in a new note of a server. */
-  private final class Run {
-    private final int server;
-    private final String note;
-    private final String paragraph;
-
-    Run(int server, String code) throws Exception {
-      this.server = server;
-      // A new note is refused while the servers elect a leader.
-      note =
-          cluster.await(
-              "a new note", () -> cluster.note(server, setting + System.nanoTime()), any -> true);
-      paragraph = cluster.paragraph(server, note, "%" + setting + "\n" + code);
-      cluster.start(server, note, paragraph);
-    }
-
-    JsonObject read() throws IOException, InterruptedException {
-      return cluster.paragraphOf(server, note, paragraph);
-    }
-
-    /** Returns the trimmed output. Fails if the final status does not match the pattern. */
-    String awaitEnd(String status) throws Exception {
-      JsonObject ended =
-          cluster.await(
-              "the end of the run",
-              RUN_SECONDS,
-              POLL_MILLIS,
-              this::read,
-              it -> it.get("status").getAsString().matches("FINISHED|ERROR|ABORT"));
-      assertTrue(ended + " " + launched(), ended.get("status").getAsString().matches(status));
-      StringBuilder text = new StringBuilder();
-      if (ended.has("results")) {
-        ResultMessages.output(ended.getAsJsonObject("results"))
-            .forEach(message -> text.append(message.getAsJsonObject().get("data").getAsString()));
-      }
-      return text.toString().trim();
-    }
+    hadoop.awaitOnlyApplicationsIn(() -> CommandLine.run(cluster, 1, "processes"));
   }
 }

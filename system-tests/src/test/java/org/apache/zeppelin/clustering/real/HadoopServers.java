@@ -16,6 +16,10 @@ import org.junit.rules.TemporaryFolder;
  */
 final class HadoopServers extends SharedServers {
 
+  /** The starts of JVMs on the node take the processors of the servers. */
+  static final Launcher LAUNCHER =
+      Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS);
+
   /** The secret of the cluster, in {@code ZEPPELIN_HOME/conf}. */
   final String secret = UUID.randomUUID().toString();
 
@@ -23,21 +27,23 @@ final class HadoopServers extends SharedServers {
   final String password = UUID.randomUUID().toString();
 
   HadoopServers() {
-    super(
-        // The starts of JVMs on the node take the processors of the servers.
-        Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS),
-        "zeppelin.cluster.secret.file=/opt/zeppelin/conf/cluster-secret");
+    super(LAUNCHER, "zeppelin.cluster.secret.file=/opt/zeppelin/conf/cluster-secret");
   }
 
   @Override
   protected void before() throws Throwable {
+    assumePossible();
+    super.before();
+  }
+
+  /** Skips the test if it cannot use the option {@code --hadoop}. */
+  static void assumePossible() {
     LocalProgram.requireSpark();
     assumeTrue(
         "needs -Dcluster.zeppelin=DIR with the launcher for YARN",
         Files.isDirectory(
             Path.of(CommandLine.zeppelinHome(), "plugins/Launcher/YarnInterpreterLauncher")));
     assumeTrue("this user may not create machines (root may)", RealCluster.hasMachines());
-    super.before();
   }
 
   @Override

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.real;
 
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
+import java.io.IOException;
 import java.util.Map;
 
 /** The ways to run an interpreter process on YARN, with the same paragraphs in each language. */
@@ -39,10 +42,16 @@ enum OnYarn {
       "get x",
       "append RUNS ran\ntick 100 GATE\necho done");
 
-  /** The setting of Zeppelin that a test copies. */
-  final String template;
+  /** Starts a streaming query in the variable "query" of {@link #SPARK}. */
+  static final String START_QUERY =
+      "val query = spark.readStream.format(\"rate\").load.writeStream.format(\"noop\")"
+          + ".option(\"checkpointLocation\", sc.applicationId)"
+          + ".trigger(org.apache.spark.sql.streaming.Trigger.ProcessingTime(\"1 hour\")).start";
 
-  final Map<String, String> properties;
+  /** The setting of Zeppelin that a test copies. */
+  private final String template;
+
+  private final Map<String, String> properties;
 
   /** The property with the options of the JVM on the node. */
   final String jvmOptions;
@@ -68,6 +77,17 @@ enum OnYarn {
     this.set = set;
     this.get = get;
     this.print = print;
+  }
+
+  /** The body of the request that creates such a setting, with further properties. */
+  JsonObject setting(RealCluster cluster, String name, Map<String, String> more)
+      throws IOException, InterruptedException {
+    JsonObject copy = cluster.setting(1, template);
+    copy.addProperty("name", name);
+    copy.add("dependencies", new JsonArray());
+    properties.forEach((key, value) -> ZeppelinClient.setProperty(copy, key, value));
+    more.forEach((key, value) -> ZeppelinClient.setProperty(copy, key, value));
+    return copy;
   }
 
   /** Appends "ran" to one file, prints lines until the other exists, and then prints "done". */
