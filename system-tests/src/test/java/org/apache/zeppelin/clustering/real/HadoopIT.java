@@ -290,7 +290,8 @@ public class HadoopIT {
   }
 
   private void failBeforeTheRegistration(OnYarn kind) throws Exception {
-    createSetting(kind, Map.of(kind.jvmOptions, "-XX:+NoSuchOption"));
+    // Spark makes its JVMs ignore unknown options.
+    createSetting(kind, Map.of(kind.jvmOptions, "-javaagent:/missing.jar"));
 
     StartedParagraph run = start(1, kind.set);
     cluster.await(
@@ -306,7 +307,7 @@ public class HadoopIT {
         POLL_MILLIS,
         run::read,
         paragraph -> paragraph.get("status").getAsString().equals("ERROR"));
-    assertHas(run.awaitEnd("ERROR"), "Unrecognized VM option", launched().get(0).id);
+    assertHas(run.awaitEnd("ERROR"), "JAR manifest missing", launched().get(0).id);
     assertStates("FAILED");
   }
 
