@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.hooks;
 
+import java.io.File;
+import java.util.Properties;
 import net.bytebuddy.asm.Advice;
 import org.apache.zeppelin.interpreter.remote.ExecRemoteInterpreterProcess;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreterManagedProcess;
 
-/** Advice for Zeppelin's launchers, which start further JVMs before an interpreter process. */
+/** Advice for Zeppelin's launchers of interpreter processes. */
 final class LaunchHooks {
 
   private LaunchHooks() {}
@@ -43,6 +45,26 @@ final class LaunchHooks {
       Cluster cluster = ClusterHooks.cluster();
       if (cluster != null && process instanceof ExecRemoteInterpreterProcess) {
         range = cluster.processes().portRange((ExecRemoteInterpreterProcess) process, range);
+      }
+    }
+  }
+
+  static final class Archive {
+    @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
+    static boolean enter(@Advice.Argument(1) File file) {
+      Cluster cluster = ClusterHooks.cluster();
+      return cluster != null && file != null && cluster.processes().withholds(file);
+    }
+  }
+
+  static final class Tags {
+    @Advice.OnMethodEnter
+    static void enter(
+        @Advice.Argument(0) Object submission,
+        @Advice.FieldValue("properties") Properties properties) {
+      Cluster cluster = ClusterHooks.cluster();
+      if (cluster != null) {
+        cluster.processes().submitting(submission, properties);
       }
     }
   }

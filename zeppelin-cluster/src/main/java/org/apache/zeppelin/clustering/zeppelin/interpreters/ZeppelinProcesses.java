@@ -24,6 +24,7 @@ import org.apache.zeppelin.clustering.interpreters.LocalProcess;
 import org.apache.zeppelin.clustering.interpreters.Machine;
 import org.apache.zeppelin.clustering.interpreters.PropertyDiffs;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
+import org.apache.zeppelin.clustering.interpreters.applications.ResourceManager;
 import org.apache.zeppelin.clustering.jobs.JobLife.Cancel;
 import org.apache.zeppelin.clustering.jobs.JobRecord;
 import org.apache.zeppelin.clustering.metadata.Membership;
@@ -60,6 +61,7 @@ public final class ZeppelinProcesses implements LocalInterpreters {
   private final Launches launches;
   private final ProcessLinks links;
   private final LocalLibraries libraries = new LocalLibraries();
+  private final Optional<ResourceManager> yarn;
   private final boolean confEnvironment;
 
   /**
@@ -74,6 +76,7 @@ public final class ZeppelinProcesses implements LocalInterpreters {
       SettingVersions versions,
       Launches launches,
       ProcessLinks links,
+      Optional<ResourceManager> yarn,
       boolean confEnvironment) {
     this.serverId = serverId;
     this.settings = settings;
@@ -82,6 +85,7 @@ public final class ZeppelinProcesses implements LocalInterpreters {
     this.versions = versions;
     this.launches = launches;
     this.links = links;
+    this.yarn = yarn;
     this.confEnvironment = confEnvironment;
   }
 
@@ -119,8 +123,20 @@ public final class ZeppelinProcesses implements LocalInterpreters {
       launches.end(launch);
     }
     try {
+      Optional<YarnLaunch> onYarn = onYarn(setting, request);
+      Map<String, String> overrides =
+          onYarn.isEmpty()
+              ? Map.of()
+              : onYarn
+                  .get()
+                  .overrides(
+                      request.properties(), System.getenv(), ProcessJars.small(), request.tags());
+      properties.putAll(overrides);
       RemoteInterpreterProcess process =
           groups.createProcess(group, request.userName(), properties);
+      overrides
+          .keySet()
+          .forEach(name -> properties.compute(name, (key, used) -> request.properties().get(name)));
       if (process instanceof AttachedProcess) {
         // During this start, a user of this server has attached to a process of another server.
         throw new IOException("Another server has started the process of " + group.getId());
@@ -153,6 +169,27 @@ public final class ZeppelinProcesses implements LocalInterpreters {
     } finally {
       launches.end(launch);
     }
+  }
+
+  @Override
+  public boolean isApplication(GroupRequest request) {
+    return Optional.ofNullable(settings.getByName(request.settingName()))
+        .flatMap(setting -> onYarn(setting, request))
+        .isPresent();
+  }
+
+  @Override
+  public Optional<ResourceManager> resourceManager() {
+    return yarn;
+  }
+
+  private static Optional<YarnLaunch> onYarn(InterpreterSetting setting, GroupRequest request) {
+    Properties properties = new Properties();
+    properties.putAll(request.properties());
+    return setting.getOption().isExistingProcess()
+        ? Optional.empty()
+        : YarnLaunch.of(
+            setting.getLauncherPlugin(properties), request.properties(), System.getenv());
   }
 
   @Override

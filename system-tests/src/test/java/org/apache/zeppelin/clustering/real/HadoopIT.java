@@ -1,0 +1,407 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.real;
+
+import static org.apache.zeppelin.clustering.real.FileSearch.filesWith;
+import static org.apache.zeppelin.clustering.real.OnYarn.SAMPLE;
+import static org.apache.zeppelin.clustering.real.OnYarn.SPARK;
+import static org.apache.zeppelin.clustering.real.Texts.assertHas;
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.real.Hadoop.Application;
+import org.junit.Before;
+import org.junit.BeforeClass;
+import org.junit.ClassRule;
+import org.junit.Rule;
+import org.junit.Test;
+import org.junit.rules.ExternalResource;
+import org.junit.rules.RuleChain;
+import org.junit.rules.TestName;
+import org.junit.rules.Verifier;
+
+/**
+ * Tests interpreter processes on a real YARN, whose machine cannot see the files of the servers.
+ * After each case, YARN must have exactly the applications that the cluster lists, and a foreign
+ * one that looks like them.
+ */
+public class HadoopIT {
+  @ClassRule public static final HadoopServers SHARED = new HadoopServers();
+
+  private static final long REACTION_SECONDS = 30;
+  private static final long POLL_MILLIS = 400;
+
+  private static RealCluster cluster;
+  private static Hadoop hadoop;
+
+  /** The name of the interpreter setting of this case. */
+  private String setting;
+
+  private boolean created;
+
+  private String foreign;
+
+  private final TestName name = new TestName();
+
+  /** Runs only after a case that has passed. */
+  private final Verifier noTraces =
+      new Verifier() {
+        @Override
+        protected void verify() throws Exception {
+          awaitOnlyListedApplications();
+          removeSetting();
+          awaitOnlyListedApplications();
+          assertEquals("ACCEPTED", hadoop.application(foreign).state);
+        }
+      };
+
+  private final ExternalResource emptyNode =
+      new ExternalResource() {
+        @Override
+        protected void after() {
+          try {
+            // First, because the removal waits for a process that hangs.
+            hadoop.killAll();
+            removeSetting();
+          } catch (Exception e) {
+            throw new AssertionError("Cannot clean up after the case", e);
+          }
+        }
+      };
+
+  @Rule public final RuleChain rules = RuleChain.outerRule(name).around(emptyNode).around(noTraces);
+
+  @BeforeClass
+  public static void up() {
+    cluster = SHARED.cluster();
+    hadoop = new Hadoop(cluster, SHARED.dir());
+  }
+
+  @Before
+  public void submitAForeignApplication() throws Exception {
+    setting = name.getMethodName().toLowerCase(Locale.ROOT);
+    cluster.awaitOnline(3);
+    hadoop.killAll();
+    foreign =
+        hadoop.submitSleeper(setting + "-shared_process", "SPARK", List.of("of-the-site"), 128);
+    hadoop.awaitContainer(foreign);
+  }
+
+  @Test
+  public void powerOffLosesNothingOfSpark() throws Exception {
+    powerOffWhileAParagraphPrints(SPARK);
+  }
+
+  @Test
+  public void powerOffLosesNothingOfSample() throws Exception {
+    powerOffWhileAParagraphPrints(SAMPLE);
+  }
+
+  private void powerOffWhileAParagraphPrints(OnYarn kind) throws Exception {
+    int manager = startWithVariable(kind);
+    int owner = next(manager);
+    Path runs = hadoop.disk().resolve("tmp/" + setting);
+    StartedParagraph printing =
+        start(owner, kind.printUntil("/tmp/" + setting, "/tmp/gate-" + setting));
+    cluster.await("the begin of the paragraph", () -> Files.exists(runs), begun -> begun);
+
+    cluster.script("power-off", String.valueOf(manager));
+    try {
+      Files.createFile(runs.resolveSibling("gate-" + setting));
+      String output = printing.awaitEnd("FINISHED");
+      assertHas(output, "line", "done");
+      assertVariableIsKept(kind, next(owner));
+      assertEquals(List.of("ran"), Files.readAllLines(runs));
+    } finally {
+      cluster.script("boot", String.valueOf(manager));
+    }
+    cluster.awaitOnline(3);
+    assertVariableIsKept(kind, manager);
+  }
+
+  @Test
+  public void changedSettingReplacesWaitingSpark() throws Exception {
+    changeWhileWaiting(
+        SPARK, "spark.driver.memory", "3g", "println(Runtime.getRuntime.maxMemory > (2L << 30))");
+  }
+
+  @Test
+  public void changedSettingReplacesWaitingSample() throws Exception {
+    changeWhileWaiting(SAMPLE, "CHANGED", "true", "sh echo $CHANGED");
+  }
+
+  /**
+   * @param probe prints "true" only in a JVM that was started with the changed property
+   */
+  private void changeWhileWaiting(OnYarn kind, String property, String value, String probe)
+      throws Exception {
+    createSetting(kind, Map.of());
+    String filler = hadoop.fillQueue();
+    StartedParagraph before = start(1, kind.set);
+    String former = awaitWaiting(1).id;
+
+    cluster.changeProperty(2, setting, property, value);
+    StartedParagraph after = start(2, probe);
+    awaitWaiting(2);
+    hadoop.kill(filler);
+
+    assertEquals("true", after.awaitEnd("FINISHED"));
+    before.awaitEnd("ERROR|ABORT");
+    assertEquals("KILLED", hadoop.application(former).state);
+    assertStates("KILLED", "RUNNING");
+  }
+
+  @Test
+  public void cancelEndsTheWaitOfSpark() throws Exception {
+    cancelInAFullQueue(SPARK);
+  }
+
+  @Test
+  public void cancelEndsTheWaitOfSample() throws Exception {
+    cancelInAFullQueue(SAMPLE);
+  }
+
+  private void cancelInAFullQueue(OnYarn kind) throws Exception {
+    createSetting(kind, Map.of());
+    hadoop.fillQueue();
+    StartedParagraph waiting = start(1, kind.set);
+    String id = awaitWaiting(1).id;
+
+    waiting.through(2).cancel();
+
+    awaitKilled(id);
+    waiting.awaitEnd("ABORT");
+    assertStates("KILLED");
+  }
+
+  @Test
+  public void waitHasAReasonAndEndsAtARestart() throws Exception {
+    createSetting(SAMPLE, Map.of());
+    hadoop.fillQueue();
+    StartedParagraph waiting = start(1, SAMPLE.set);
+    String id = awaitWaiting(1).id;
+
+    // Begins YARN's diagnosis for a queue whose application masters have taken all memory.
+    String diagnosis = "Application is added to the scheduler and is not yet activated";
+    assertHas(hadoop.application(id).diagnostics, diagnosis);
+    for (ZeppelinClient.Question<?> place :
+        List.<ZeppelinClient.Question<?>>of(waiting::read, () -> cluster.processes(3))) {
+      cluster.await(
+          "the reason of the wait",
+          REACTION_SECONDS,
+          POLL_MILLIS,
+          () -> place.ask().toString(),
+          shown -> List.of(id, "default", diagnosis, ":8088/").stream().allMatch(shown::contains));
+    }
+    cluster.put(3, "/interpreter/setting/restart/" + setting, null);
+
+    awaitKilled(id);
+    waiting.awaitEnd("ERROR|ABORT");
+    assertStates("KILLED");
+  }
+
+  @Test
+  public void timeoutOfAStartLeavesNoApplication() throws Exception {
+    // Must be enough for spark-submit.
+    createSetting(SPARK, Map.of("zeppelin.interpreter.connect.timeout", "25000"));
+    hadoop.fillQueue();
+
+    StartedParagraph waiting = start(1, SPARK.set);
+    String id = awaitWaiting(1).id;
+
+    String error = waiting.awaitEnd("ERROR");
+    assertEquals(launched().toString(), 1, launched().size());
+    awaitKilled(id);
+    assertHas(error, id);
+  }
+
+  @Test
+  public void stopAndDrainKeepSparkAndItsQuery() throws Exception {
+    int manager = startWithVariable(SPARK);
+    start(next(manager), OnYarn.START_QUERY).awaitEnd("FINISHED");
+
+    drainAndStopTheManagers(SPARK);
+
+    assertEquals("true", start(1, "println(query.isActive)").awaitEnd("FINISHED"));
+  }
+
+  @Test
+  public void stopAndDrainKeepSample() throws Exception {
+    startWithVariable(SAMPLE);
+    drainAndStopTheManagers(SAMPLE);
+  }
+
+  private void drainAndStopTheManagers(OnYarn kind) throws Exception {
+    int drained = cluster.manager(1, setting);
+    try {
+      cluster.script("drain", String.valueOf(drained), "--restart-processes", "--wait", "60");
+      assertVariableIsKept(kind, next(drained));
+    } finally {
+      cluster.script("undrain", String.valueOf(drained));
+    }
+    cluster.awaitOnline(3);
+
+    int stopped = cluster.manager(1, setting);
+    cluster.script("stop", String.valueOf(stopped));
+    try {
+      assertVariableIsKept(kind, next(stopped));
+    } finally {
+      cluster.script("start", String.valueOf(stopped));
+    }
+    cluster.awaitOnline(3);
+  }
+
+  @Test
+  public void noSecretLeavesInALaunch() throws Exception {
+    String shipped = "function downloadInterpreterLibraries";
+    createSetting(SAMPLE, Map.of());
+    // The launcher deletes its staging directory when the application runs.
+    String filler = hadoop.fillQueue();
+    StartedParagraph run = start(1, SAMPLE.set);
+    awaitWaiting(1);
+    Path blocks = hadoop.disk().resolve("data");
+    assertFalse(filesWith(blocks, shipped).isEmpty());
+    List<String> staged = filesWith(blocks, SHARED.secret, SHARED.password);
+
+    hadoop.kill(filler);
+    run.awaitEnd("FINISHED");
+
+    assertFalse(filesWith(hadoop.disk().resolve("local"), shipped).isEmpty());
+    assertEquals(
+        "in HDFS, and on the node",
+        List.of(List.of(), List.of()),
+        List.of(staged, filesWith(hadoop.disk(), SHARED.secret, SHARED.password)));
+  }
+
+  @Test
+  public void earlyFailureNamesItsCauseInSpark() throws Exception {
+    failBeforeTheRegistration(SPARK);
+  }
+
+  @Test
+  public void earlyFailureNamesItsCauseInSample() throws Exception {
+    failBeforeTheRegistration(SAMPLE);
+  }
+
+  private void failBeforeTheRegistration(OnYarn kind) throws Exception {
+    // Spark makes its JVMs ignore unknown options.
+    createSetting(kind, Map.of(kind.jvmOptions, "-javaagent:/missing.jar"));
+
+    StartedParagraph run = start(1, kind.set);
+    cluster.await(
+        "the failure of the application",
+        StartedParagraph.RUN_SECONDS,
+        POLL_MILLIS,
+        this::launched,
+        all -> !all.isEmpty() && !all.get(0).isLive());
+
+    cluster.await(
+        "the failure of the paragraph",
+        REACTION_SECONDS,
+        POLL_MILLIS,
+        run::read,
+        paragraph -> paragraph.get("status").getAsString().equals("ERROR"));
+    assertHas(run.awaitEnd("ERROR"), "JAR manifest missing", launched().get(0).id);
+    assertStates("FAILED");
+  }
+
+  /** The end of the application with our tags shows that the cluster has seen the other ones. */
+  @Test
+  public void onlyApplicationsWithOurTagsAreEnded() throws Exception {
+    startWithVariable(SAMPLE);
+    Application ours = launched().get(0);
+    assertFalse("no tags: " + ours, ours.tags.isEmpty());
+    cluster.put(1, "/interpreter/setting/restart/" + setting, null);
+    cluster.await("the end of " + ours, () -> hadoop.application(ours.id), it -> !it.isLive());
+    List<String> ofAnotherCluster =
+        ours.tags.stream()
+            .map(tag -> tag.replaceFirst("[0-9a-f]{16}", "0123456789abcdef"))
+            .collect(Collectors.toList());
+
+    String untagged = hadoop.submitSleeper(ours.name, ours.type, List.of(), 128);
+    String other = hadoop.submitSleeper(ours.name, ours.type, ofAnotherCluster, 128);
+    String orphan = hadoop.submitSleeper(ours.name, ours.type, ours.tags, 128);
+
+    cluster.await(
+        "the end of the orphan", () -> hadoop.application(orphan), it -> it.state.equals("KILLED"));
+    assertEquals("ACCEPTED", hadoop.application(untagged).state);
+    assertEquals("ACCEPTED", hadoop.application(other).state);
+  }
+
+  private static int next(int server) {
+    return server % 3 + 1;
+  }
+
+  private void createSetting(OnYarn kind, Map<String, String> more) throws Exception {
+    cluster.post(1, "/interpreter/setting", kind.setting(cluster, setting, more));
+    created = true;
+  }
+
+  private StartedParagraph start(int server, String code) throws Exception {
+    return new StartedParagraph(cluster, server, "%" + setting + "\n" + code);
+  }
+
+  private void removeSetting() throws Exception {
+    if (created) {
+      created = false;
+      cluster.delete(1, "/interpreter/setting/" + setting);
+    }
+  }
+
+  /** Returns the manager of the new process. */
+  private int startWithVariable(OnYarn kind) throws Exception {
+    createSetting(kind, Map.of());
+    start(1, kind.set).awaitEnd("FINISHED");
+    return cluster.manager(1, setting);
+  }
+
+  private void assertVariableIsKept(OnYarn kind, int server) throws Exception {
+    assertStates("RUNNING");
+    assertEquals("42", start(server, kind.get).awaitEnd("FINISHED"));
+    assertStates("RUNNING");
+  }
+
+  /** The applications of this case, the oldest first. Their names contain that of the setting. */
+  private List<Application> launched() throws IOException, InterruptedException {
+    return hadoop.launched().stream()
+        .filter(application -> application.name.contains(setting))
+        .collect(Collectors.toList());
+  }
+
+  private void assertStates(String... states) throws Exception {
+    List<Application> all = launched();
+    assertEquals(
+        all.toString(),
+        List.of(states),
+        all.stream().map(application -> application.state).collect(Collectors.toList()));
+  }
+
+  /** Waits until the application with this number is in the queue. The first has the number 1. */
+  private Application awaitWaiting(int number) throws Exception {
+    return cluster
+        .await(
+            "application " + number + " in the queue",
+            this::launched,
+            all -> all.size() >= number && all.get(number - 1).state.equals("ACCEPTED"))
+        .get(number - 1);
+  }
+
+  private static void awaitKilled(String id) throws Exception {
+    cluster.await(
+        "the end of " + id,
+        REACTION_SECONDS,
+        POLL_MILLIS,
+        () -> hadoop.application(id),
+        application -> application.state.equals("KILLED"));
+  }
+
+  private static void awaitOnlyListedApplications() throws Exception {
+    hadoop.awaitOnlyApplicationsIn(() -> CommandLine.run(cluster, 1, "processes"));
+  }
+}
