@@ -29,9 +29,10 @@ import java.util.stream.IntStream;
  * Runs one note on every server of a cluster and compares the results. Then kills the server of a
  * running paragraph. Each server must have all notes on its own disk.
  *
- * <p>Arguments: the port of the first server, the number of servers, the path of cluster.sh, the
- * folder of the cluster, and {@code true} to also kill the server that manages a Spark driver.
- * If a result is wrong, the demo prints it and ends with status 1.
+ * <p>Arguments: the output of {@code cluster.sh status --json}, the path of cluster.sh, the folder
+ * of the cluster, and the kind of demo: {@code usual}; {@code spark} to also kill the server that
+ * manages a Spark driver; or {@code yarn} to only switch off the machine that manages a driver on
+ * YARN. If a result is wrong, the demo prints it and ends with status 1.
  */
 public final class Demo {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -49,19 +50,23 @@ public final class Demo {
   private final List<String> servers = new ArrayList<>();
   private final List<String> differences = new ArrayList<>();
 
-  private Demo(int port, int count) {
-    for (int i = 0; i < count; i++) {
-      servers.add("http://localhost:" + (port + i));
+  private Demo(String status) {
+    for (JsonElement server : JsonParser.parseString(status).getAsJsonArray()) {
+      servers.add(text(server.getAsJsonObject(), "url"));
     }
   }
 
   public static void main(String[] args) throws Exception {
-    Demo demo = new Demo(Integer.parseInt(args[0]), Integer.parseInt(args[1]));
+    Demo demo = new Demo(args[0]);
     try {
-      demo.run();
-      demo.loseServerOfParagraph(args[2], args[3]);
-      if (Boolean.parseBoolean(args[4])) {
-        demo.loseServerOfSpark(args[2], args[3]);
+      if (args[3].equals("yarn")) {
+        demo.loseMachineOfYarn(args[1], args[2]);
+      } else {
+        demo.run();
+        demo.loseServerOfParagraph(args[1], args[2]);
+      }
+      if (args[3].equals("spark")) {
+        demo.loseServerOfSpark(args[1], args[2]);
       }
     } catch (IOException e) {
       demo.differences.add(e.getMessage());
@@ -294,6 +299,78 @@ public final class Demo {
     String read = addParagraph(victim, note, "%sample\nget answer");
     System.out.println(
         "\nA paragraph on " + victim + " sets answer = 42, and prints " + LINES + " lines.");
+    int saved = watch(victim, other, note, count, () -> {
+      System.out.println("Killing " + victim + " with kill -9");
+      script(script, "kill", lost + 1, dir);
+      return null;
+    });
+    Row after = runParagraph(other, "get", note, read);
+    expect("the variable after the crash", "42", after.said);
+    expect("the pid after the crash", text(before, "pid"), text(after.process, "pid"));
+    System.out.println("The paragraph has finished with " + saved + " lines.");
+    System.out.println("The next paragraph reads the variable: answer = " + after.said + "\n");
+    restart(script, "start", lost, dir);
+  }
+
+  /** Switches off the machine that manages a driver on YARN, while a user watches a paragraph. */
+  private void loseMachineOfYarn(String script, String dir) throws Exception {
+    awaitServers();
+    String first = servers.get(0);
+    useYarn(first);
+    System.out.println("\nStarting a Spark driver on YARN, and setting answer = 42 ...");
+    String show = "println(sc.applicationId + \": answer = \" + answer)";
+    String setup = addNote(first, "driver");
+    runParagraph(first, "spark", setup, addParagraph(first, setup, "%spark\nval answer = 42"));
+    Row before = runParagraph(first, "spark", setup, addParagraph(first, setup, "%spark\n" + show));
+    expect("the status of the first run (" + before.said + ")", "SUCCESS", before.code);
+    System.out.println("The driver prints: " + before.said);
+
+    int lost = manager(first, process(first, "spark"));
+    String victim = servers.get(lost);
+    String other = servers.get((lost + 1) % servers.size());
+    String note = addNote(victim, "power");
+    String loop = "for (i <- 1 to " + LINES + ") { println(s\"line $i\"); Thread.sleep(1000) }";
+    String count = addParagraph(victim, note, "%spark\n" + loop);
+    String read = addParagraph(victim, note, "%spark\n" + show);
+    System.out.println("\nA paragraph on " + victim + " prints " + LINES + " lines.");
+    int saved = watch(victim, other, note, count, () -> {
+      System.out.println("Switching off the machine of " + victim + ", which manages the driver");
+      script(script, "power-off", lost + 1, dir);
+      return null;
+    });
+    String after = runParagraph(other, "spark", note, read).said;
+    expect("the application and the variable after the power-off", before.said, after);
+    System.out.println("The paragraph has finished with " + saved + " lines.");
+    System.out.println("The driver prints: " + after + "\n");
+    restart(script, "boot", lost, dir);
+  }
+
+  private void useYarn(String server) throws IOException, InterruptedException {
+    String url = server + "/api/interpreter/setting/spark";
+    JsonObject setting = get(url).getAsJsonObject();
+    Map.of(
+            "spark.master", "yarn",
+            "spark.submit.deployMode", "cluster",
+            "spark.executor.instances", "0",
+            "zeppelin.spark.useHiveContext", "false")
+        .forEach(
+            (name, value) ->
+                setting
+                    .getAsJsonObject("properties")
+                    .add(name, object("name", name, "value", value, "type", "string")));
+    send(
+        url,
+        HttpRequest.newBuilder(URI.create(url))
+            .header("Content-Type", "application/json")
+            .PUT(HttpRequest.BodyPublishers.ofString(setting.toString())));
+  }
+
+  /**
+   * Starts a paragraph that prints numbered lines, and shows them as a user of another server sees
+   * them. Causes the fault after the first lines. Returns the number of saved lines.
+   */
+  private int watch(String victim, String other, String note, String count, Callable<Void> fault)
+      throws Exception {
     System.out.println("A user on " + other + " sees:");
     Page page = new Page();
     WebSocket socket = page.open(other, note);
@@ -302,8 +379,7 @@ public final class Demo {
     await("the output begins", () -> page.lacks(LINES_BEFORE_KILL));
     String paragraph = other + "/api/notebook/" + note + "/paragraph/" + count;
     differences.addAll(differencesOfStatus(paragraph, "RUNNING"));
-    System.out.println("Killing " + victim + " with kill -9");
-    script(script, "kill", lost + 1, dir);
+    fault.call();
     await("the output continues", () -> page.lacks(LINES));
     await("the paragraph is FINISHED", () -> differencesOfStatus(paragraph, "FINISHED"));
     socket.abort();
@@ -312,12 +388,7 @@ public final class Demo {
         "the saved output",
         IntStream.rangeClosed(1, LINES).mapToObj(i -> "line " + i).collect(Collectors.toList()),
         saved);
-    Row after = runParagraph(other, "get", note, read);
-    expect("the variable after the crash", "42", after.said);
-    expect("the pid after the crash", text(before, "pid"), text(after.process, "pid"));
-    System.out.println("The paragraph has finished with " + saved.size() + " lines.");
-    System.out.println("The next paragraph reads the variable: answer = " + after.said + "\n");
-    restart(script, lost, dir);
+    return saved.size();
   }
 
   /** Has a note open as a browser has, and prints each new line of the output. */
@@ -413,11 +484,11 @@ public final class Demo {
             + text(after, "pid")
             + " after it. Its manager is "
             + text(after, "server"));
-    restart(script, lost, dir);
+    restart(script, "start", lost, dir);
   }
 
-  private void restart(String script, int lost, String dir) throws Exception {
-    script(script, "start", lost + 1, dir);
+  private void restart(String script, String command, int lost, String dir) throws Exception {
+    script(script, command, lost + 1, dir);
     awaitServers();
     System.out.println("After its restart, " + servers.get(lost) + " has all notes again.");
   }
@@ -444,7 +515,8 @@ public final class Demo {
     for (JsonElement each : get(asked + "/api/cluster/servers").getAsJsonArray()) {
       JsonObject server = each.getAsJsonObject();
       if (text(server, "id").equals(text(process, "server"))) {
-        return servers.indexOf("http://localhost:" + text(server, "port"));
+        // The servers have consecutive ports.
+        return server.get("port").getAsInt() - URI.create(servers.get(0)).getPort();
       }
     }
     throw new IOException(asked + " does not list server " + text(process, "server"));

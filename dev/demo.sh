@@ -16,6 +16,9 @@ and all keep running until Ctrl-C.
 
   --spark          then start a Spark driver, and kill the server that manages it during a query;
                    the query continues
+  --yarn           instead, run the servers on simulated machines, and a Spark driver on a real YARN.
+                   Switch off the machine that manages the driver: the output continues, and a
+                   variable keeps its value. Needs root, --zeppelin, and Spark 3.5 in SPARK_HOME
   --check          stop the servers at the end; exit with an error if a result is wrong
   --zeppelin VERSION|DIR
                    use a binary release of Zeppelin, which has the web interface for notes: download
@@ -31,7 +34,7 @@ USAGE
 source "$(dirname -- "${BASH_SOURCE[0]}")/common.sh"
 
 check=false
-spark=false
+kind=usual
 zeppelin=''
 dir=$root/target/demo
 port=18080
@@ -41,7 +44,10 @@ while (($#)); do
   esac
   case $1 in
     --check) check=true ;;
-    --spark) spark=true ;;
+    --spark | --yarn)
+      [[ $kind == usual || $1 == "--$kind" ]] || fail "--spark and --yarn are two demos: choose one"
+      kind=${1#--}
+      ;;
     --zeppelin) zeppelin=$2 && shift ;;
     --dir) dir=$2 && shift ;;
     --port) port=$2 && shift ;;
@@ -55,6 +61,11 @@ while (($#)); do
 done
 
 require_linux
+if [[ $kind == yarn ]]; then
+  [[ -n $zeppelin ]] || fail "--yarn needs a release of Zeppelin: add --zeppelin 0.12.1"
+  [[ -x ${SPARK_HOME:-}/bin/spark-submit ]] || fail "--yarn needs Spark: set SPARK_HOME"
+  "$root/dev/machine.sh" check
+fi
 if [[ -n $zeppelin && ! -d $zeppelin ]]; then
   [[ $zeppelin == [0-9]*.* ]] ||
     fail "--zeppelin $zeppelin: there is no such folder: give one, or a version such as 0.12.1"
@@ -70,34 +81,39 @@ maven 'Building'
 export ZEPPELIN_JAVA_OPTS=${ZEPPELIN_JAVA_OPTS--XX:TieredStopAtLevel=1}
 up=(up --fresh --servers 3 --dir "$dir" --port "$port")
 [[ -z $zeppelin ]] || up+=(--zeppelin "$zeppelin")
-$spark && up+=(--interpreter "$root/dev/spark/target/interpreter/spark")
+[[ $kind != spark ]] || up+=(--interpreter "$root/dev/spark/target/interpreter/spark")
+[[ $kind != yarn ]] || up+=(--machines --hadoop)
 "$root/dev/cluster.sh" "${up[@]}"
 trap '"$root/dev/cluster.sh" down --dir "$dir"' EXIT
 trap 'exit 130' INT
 trap 'exit 143' TERM
 
 # Zeppelin's libraries contain the JSON parser that the program needs.
-demo=("$java" -cp "$root/dev/home/target/zeppelin/lib/*" "$root/dev/Demo.java" "$port" 3)
-demo+=("$root/dev/cluster.sh" "$dir" "$spark")
+demo=("$java" -cp "$root/dev/home/target/zeppelin/lib/*" "$root/dev/Demo.java")
+servers=$("$root/dev/cluster.sh" status --json --dir "$dir")
+demo+=("$servers" "$root/dev/cluster.sh" "$dir" "$kind")
 if $check; then
   "${demo[@]}" || fail "some results are wrong: see above;" \
     "the logs are in $dir/n1/logs, n2/logs and n3/logs"
   exit 0
 fi
 "${demo[@]}" || say 'Some results are wrong: see above.'
-notes="http://localhost:$port (also on the ports $((port + 1)) and $((port + 2)))"
+mapfile -t urls < <(grep -o 'http://[^"]*' <<<"$servers")
+notes="${urls[0]} (also ${urls[1]} and ${urls[2]})"
+fault=(kill start)
+[[ $kind != yarn ]] || fault=(power-off boot)
 [[ -n $zeppelin ]] || notes='need a release of Zeppelin: dev/demo.sh --zeppelin 0.12.1'
 printf -v script %q "$root/dev/cluster.sh"
 printf -v folder %q "$(cd -- "$dir" && pwd)"
 cat <<NEXT
 
 Open in a browser:
-  the page "Cluster"  http://localhost:$port/api/cluster/console/
+  the page "Cluster"  ${urls[0]}/api/cluster/console/
   notes               $notes
 
 In another terminal, kill a server, watch the others take over, and start it again:
-  $script kill 2 --dir $folder
-  $script start 2 --dir $folder
+  $script ${fault[0]} 2 --dir $folder
+  $script ${fault[1]} 2 --dir $folder
 
 Ctrl-C stops all servers.
 NEXT
