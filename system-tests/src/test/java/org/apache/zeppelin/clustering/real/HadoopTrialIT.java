@@ -69,9 +69,24 @@ public class HadoopTrialIT {
     setting.getAsJsonObject("option").addProperty("perUser", "isolated");
     setting.getAsJsonObject("option").addProperty("isUserImpersonate", true);
     ann.post(1, "/interpreter/setting", setting);
+    cancelInAFullQueue();
     start(ann, 1, "var rounds = 0").awaitEnd("FINISHED");
     start(bob, 2, "var rounds = 0\n" + OnYarn.START_QUERY).awaitEnd("FINISHED");
     assertOneDriverForEachUser();
+  }
+
+  /** YARN's ACLs let only Ann see and kill her application. */
+  private void cancelInAFullQueue() throws Exception {
+    String filler = hadoop.fillQueue();
+    StartedParagraph waiting = start(ann, 1, "1");
+    ann.await(
+        "the reason of the wait",
+        () -> waiting.read().toString(),
+        shown -> shown.contains("waits in queue default") && shown.contains("not yet activated"));
+    waiting.cancel();
+    waiting.awaitEnd("ABORT");
+    ann.await("the kill", hadoop::launched, all -> all.get(0).state.equals("KILLED"));
+    hadoop.kill(filler);
   }
 
   /** Ann's note is on the machine that loses power, and Bob's is on another. */
@@ -112,7 +127,7 @@ public class HadoopTrialIT {
 
   private void assertOneDriverForEachUser() throws Exception {
     assertEquals(
-        List.of("ann RUNNING", "bob RUNNING"),
+        List.of("ann KILLED", "ann RUNNING", "bob RUNNING"),
         hadoop.launched().stream()
             .map(application -> application.user + " " + application.state)
             .collect(Collectors.toList()));
