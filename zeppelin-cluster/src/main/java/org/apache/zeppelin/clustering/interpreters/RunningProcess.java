@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.interpreters;
 
 import java.util.Objects;
+import java.util.Optional;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.PropertyDiff;
@@ -17,6 +18,7 @@ public final class RunningProcess {
   private final String host;
   private final int port;
   private final PropertyDiff properties;
+  private final boolean onMachine;
 
   public RunningProcess(
       String interpreterGroupId,
@@ -26,7 +28,20 @@ public final class RunningProcess {
       String host,
       int port,
       PropertyDiff properties) {
+    this(interpreterGroupId, epoch, manager, managerSession, host, port, properties, true);
+  }
+
+  private RunningProcess(
+      String interpreterGroupId,
+      long epoch,
+      String manager,
+      String managerSession,
+      String host,
+      int port,
+      PropertyDiff properties,
+      boolean onMachine) {
     this.properties = properties;
+    this.onMachine = onMachine;
     this.interpreterGroupId = Objects.requireNonNull(interpreterGroupId);
     this.epoch = epoch;
     this.manager = Objects.requireNonNull(manager);
@@ -45,7 +60,8 @@ public final class RunningProcess {
         process.getManagerSession(),
         process.getHost(),
         process.getPort(),
-        propertiesOf(process));
+        propertiesOf(process),
+        process.getPid() != 0);
   }
 
   /** Differences between the properties of the process and those of its setting. */
@@ -81,6 +97,11 @@ public final class RunningProcess {
   /** Differences between the properties of the process and those of its setting. Do not modify. */
   public PropertyDiff properties() {
     return properties;
+  }
+
+  /** The host on which its files outlive it. Empty for a container, whose files end with it. */
+  public Optional<String> hostOfFiles() {
+    return onMachine ? Optional.of(host) : Optional.empty();
   }
 
   public ProcessRef ref() {

@@ -53,7 +53,7 @@ final class RunState {
   /** The session of the manager of each of these processes. */
   Map<String, String> managers = new TreeMap<>();
 
-  /** The host of each of these processes. Release 0.3.0 drops it. */
+  /** The host that keeps the files of each process, or empty. Release 0.3.0 drops it. */
   private final Map<String, String> hosts = new TreeMap<>();
 
   /**
@@ -130,7 +130,7 @@ final class RunState {
       added.add(group);
     }
     managers.put(group, process.managerSession());
-    hosts.put(group, process.host());
+    hosts.put(group, process.hostOfFiles().orElse(""));
     for (String part : variables.parts()) {
       if (!parts.containsKey(part) || added.contains(part)) {
         parts.put(part, index);
@@ -179,7 +179,13 @@ final class RunState {
     }
     boolean withServer = !sessionOpen.test(managers.get(group));
     // A shell leaves only files. Its process can end by Zeppelin's own timeout during a long step.
-    if (variables.areNone() && !withServer && variables.process().host().equals(hosts.get(group))) {
+    if (variables.areNone()
+        && !withServer
+        && variables
+            .process()
+            .hostOfFiles()
+            .filter(host -> host.equals(hosts.get(group)))
+            .isPresent()) {
       return Optional.empty();
     }
     String guess = withServer ? "ended with its server." : "exited, or was killed or restarted.";

@@ -50,6 +50,7 @@ public class LostVariablesTest {
   private String language = "python";
   private String manager = InMemoryMetadata.SESSION;
   private String host = "home";
+  private long pid = 7;
   private long epoch = 1;
   private Optional<String> loss = Optional.empty();
   private Action<IOException> beforeFirst = () -> {};
@@ -73,7 +74,13 @@ public class LostVariablesTest {
   }
 
   private Variables variables() {
-    RunningProcess process = new RunningProcess(GROUP, epoch, "a", manager, host, 1, null);
+    ProcessEntry entry =
+        Sample.process(GROUP, "ann", ProcessState.RUNNING, "a")
+            .setManagerSession(manager)
+            .setHost(host)
+            .setPid(pid);
+    RunningProcess process =
+        RunningProcess.of(new Entry().setEpoch(epoch).setValue(EntryValue.process(entry)));
     return new Variables(process, "ann", language, language.equals(MARKDOWN), former -> loss);
   }
 
@@ -154,6 +161,13 @@ public class LostVariablesTest {
   public void aShellMayBeReplacedOnTheMachineWithItsFiles() {
     language = SHELL;
     assertSucceeds(() -> epoch++);
+  }
+
+  @Test
+  public void aShellInAContainerLosesItsFilesOnTheSameHostToo() {
+    language = SHELL;
+    pid = 0;
+    assertFails("has exited", () -> epoch++);
   }
 
   @Test
