@@ -3,9 +3,14 @@ package org.apache.zeppelin.clustering.install;
 
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
+import com.google.gson.stream.JsonReader;
+import com.google.gson.stream.JsonToken;
+import com.google.gson.stream.MalformedJsonException;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.Reader;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitOption;
 import java.nio.file.FileVisitResult;
@@ -125,6 +130,23 @@ public final class NotebookDirectory {
   /** The content of a file that {@link #find} has returned. */
   public Streamed stream(String name) {
     return Streamed.of(directory.resolve(files.get(name)));
+  }
+
+  /** Checks only the syntax of a file that {@link #find} has returned, with hardly any heap. */
+  public boolean isJson(String name, Charset encoding) throws IOException {
+    Path file = directory.resolve(files.get(name));
+    try (JsonReader json =
+        new JsonReader(new InputStreamReader(Files.newInputStream(file), encoding))) {
+      // As Zeppelin's parser.
+      json.setLenient(true);
+      boolean object = json.peek() == JsonToken.BEGIN_OBJECT;
+      if (object) {
+        json.skipValue();
+      }
+      return object && json.peek() == JsonToken.END_DOCUMENT;
+    } catch (MalformedJsonException | EOFException damaged) {
+      return false;
+    }
   }
 
   /** Reads a file that {@link #find} has returned. */

@@ -33,6 +33,7 @@ import org.apache.zeppelin.clustering.zeppelin.release.PersonalCopies;
 import org.apache.zeppelin.clustering.zeppelin.release.UnloadableNoteException;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.NoteInfo;
+import org.apache.zeppelin.notebook.exception.CorruptedNoteException;
 import org.apache.zeppelin.user.AuthenticationInfo;
 
 /**
@@ -195,6 +196,10 @@ public final class FormerNotes {
   }
 
   private Content unparsed(String noteId, Streamed file) throws IOException {
+    if (storage.formerPath(noteId).isEmpty()
+        && !directory.orElseThrow().isJson(files.get(noteId), encoding)) {
+      throw new CorruptedNoteException(noteId, NotebookDirectory.DAMAGED, null);
+    }
     Hasher sum = Hashing.sha256().newHasher();
     file.writeTo(Funnels.asOutputStream(sum));
     // A parsed note has no jobs either: they may have run since the file was written.

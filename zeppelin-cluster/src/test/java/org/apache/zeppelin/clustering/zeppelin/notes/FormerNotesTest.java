@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.Slow;
@@ -22,6 +23,7 @@ import org.apache.zeppelin.clustering.heap.HeapRoom;
 import org.apache.zeppelin.clustering.zeppelin.release.UnloadableNoteException;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.NoteInfo;
+import org.apache.zeppelin.notebook.exception.CorruptedNoteException;
 import org.junit.Before;
 import org.junit.Rule;
 import org.junit.Test;
@@ -71,11 +73,26 @@ public class FormerNotesTest {
   }
 
   @Test
+  public void aDamagedFileStaysBehindAlsoIfTheHeapIsFull() throws IOException {
+    when(storage.parse(any(), any())).thenThrow(new OutOfMemoryError("of the test"));
+    String whole = "{\"paragraphs\":[{\"text\":\"a\",\"progress\":10}]}";
+    for (int length = 0; length < whole.length(); length++) {
+      Files.writeString(file, whole.substring(0, length));
+      assertThrows(Files.readString(file), CorruptedNoteException.class, this::read);
+    }
+    Files.writeString(file, whole);
+    assertEquals(whole, unparsed());
+  }
+
+  @Test
   @Category(Slow.class)
   public void aLargeFileIsNotParsed() throws IOException {
+    Files.writeString(file, "{\"text\":\"");
     try (RandomAccessFile sparse = new RandomAccessFile(file.toFile(), "rw")) {
       sparse.setLength(HeapRoom.OWN.maxCopiedBytes() + 1);
     }
+    assertThrows("it is cut off", CorruptedNoteException.class, this::read);
+    Files.writeString(file, "\"}", StandardOpenOption.APPEND);
     FormerNotes.Content content = read();
     verify(storage, never()).parse(any(), any());
     assertEquals(Files.size(file), content.text.orElseThrow().length());
