@@ -154,6 +154,13 @@ final class FileFacts implements ImportFacts {
             HeapRoom.OWN.withoutWaiting(
                 () -> PersonalCopies.transfer(() -> storage.get(noteId, path, NOBODY))));
       } catch (UnloadableNoteException e) {
+        if (!e.isLasting() && storage.mayBeScheduled(noteId)) {
+          throw new IOException(
+              "The note is not replaced, because it would lose its schedule: "
+                  + e.reason()
+                  + ". Try again later",
+              e);
+        }
         // It counts as a note without paragraphs and schedule, so that a file can replace it.
         unloadable.add(noteId);
         stored.put(noteId, storage.parse(noteId, "{\"paragraphs\":[],\"config\":{},\"info\":{}}"));

@@ -150,6 +150,11 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
     return zeppelin.parse(former, noteId, json);
   }
 
+  /** False if the stored note certainly has no schedule. Does not load it. */
+  boolean mayBeScheduled(String noteId) throws IOException {
+    return storage.stream(noteId).contains("\"cron\"".getBytes(UTF_8));
+  }
+
   private Note parse(String noteId, String notePath, String json) throws IOException {
     Note note = parse(noteId, json);
     // The text of a copied note contains the id of its original.
