@@ -80,7 +80,12 @@ public final class ApplicationRecords {
   /** True if the entry is a claim whose process is submitted to a resource manager. */
   static boolean isAwaited(MetadataView view, Entry process) {
     return process.getValue().getProcess().getState() == ProcessState.STARTING
-        && text(view, process).isPresent();
+        && isRecorded(view, process);
+  }
+
+  /** True if the process was launched with the tags of this cluster. */
+  static boolean isRecorded(MetadataView view, Entry process) {
+    return text(view, process).isPresent();
   }
 
   /** The application as it was last seen during the start of the process. */

@@ -422,10 +422,9 @@ public final class Supervisor {
     if (process.isSetLauncher()) {
       return !Machine.same(Membership.host(process.getLauncher()), ownHost);
     }
-    // On YARN or in a container. No server takes over a process that an administrator started.
+    // Not a pod or a container: nothing would end it if no server took it over.
     return process.isSetHost()
-        && process.getPid() == 0
-        && !process.isExisting()
+        && ApplicationRecords.isRecorded(metadata.local(), entry)
         && !new Machine(ownHost).has(process.getHost());
   }
 

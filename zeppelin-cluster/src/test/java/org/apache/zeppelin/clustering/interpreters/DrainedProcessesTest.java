@@ -14,8 +14,16 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.interpreters.NodesOfCase.OnRaft;
+import org.apache.zeppelin.clustering.interpreters.applications.LaunchMark;
 import org.apache.zeppelin.clustering.metadata.Blocking;
+import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
+import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
+import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
 import org.apache.zeppelin.clustering.rpc.wire.StaleException;
 import org.apache.zeppelin.clustering.servers.Drain;
 import org.junit.Test;
@@ -177,9 +185,25 @@ public class DrainedProcessesTest extends ProcessServers {
     return process;
   }
 
+  private RunningProcess application(String host) throws Exception {
+    RunningProcess process = processWithoutAPid(host);
+    Metadata metadata = nodes.get(0).metadata;
+    ClusterIdentity identity =
+        ApplicationRecords.identity(metadata.latest()).orElse(ClusterIdentity.NEW.completed(42));
+    EntryValue value = EntryValue.lock(new LockEntry(identity.toString(), ""));
+    LaunchMark mark = new LaunchMark(identity, process.interpreterGroupId(), process.epoch());
+    Blocking.await(
+        metadata.commit(
+            List.of(
+                Command.put(new PutCommand(Keys.IDENTITY, value)),
+                ApplicationRecords.record(mark, Optional.empty()))));
+    metadata.latest();
+    return process;
+  }
+
   @Test
   public void aShutdownSparesAProcessOnAMachineWithoutAServer() throws Exception {
-    RunningProcess process = processWithoutAPid("127.0.0.2");
+    RunningProcess process = application("127.0.0.2");
     drain(0, Drain.RESTART);
     giveAllAway(Drain.RESTART, false);
     assertHasAnotherManager(process);
@@ -187,15 +211,22 @@ public class DrainedProcessesTest extends ProcessServers {
 
   @Test
   public void aStopWithoutADrainSparesAProcessOnAMachineWithoutAServer() throws Exception {
-    RunningProcess process = processWithoutAPid("127.0.0.2");
+    RunningProcess process = application("127.0.0.2");
     nodes.get(0).cluster.stopAll();
     nodes.get(0).crash();
     assertHasAnotherManager(process);
   }
 
   @Test
-  public void aStopEndsAContainerOfItsOwnMachine() throws Exception {
-    processWithoutAPid("localhost");
+  public void aStopEndsAProcessThatNoServerCouldFindLater() throws Exception {
+    processWithoutAPid("127.0.0.2");
+    nodes.get(0).cluster.stopAll();
+    assertEquals(List.of(), world.alive());
+  }
+
+  @Test
+  public void aStopEndsAnApplicationOnItsOwnMachine() throws Exception {
+    application("localhost");
     nodes.get(0).cluster.stopAll();
     assertEquals(List.of(), world.alive());
   }
