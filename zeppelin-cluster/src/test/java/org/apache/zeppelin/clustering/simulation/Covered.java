@@ -29,7 +29,7 @@ enum Covered {
   // With a shared storage.
   SUCCEEDED_RUN,
   STEP_OF_A_FORMER_OWNER,
-
+  HARMLESS_NEW_PROCESS,
   RUN_THAT_HAS_LOST_VARIABLES;
 
   static EnumSet<Covered> byRuns() {

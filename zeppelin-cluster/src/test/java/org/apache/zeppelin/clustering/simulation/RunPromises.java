@@ -71,6 +71,11 @@ final class RunPromises {
       if (run.error().startsWith(LOST) && !(continued && restarted)) {
         return first(used)
             .filter(job -> restarted || job.epoch != used.process.epoch())
+            .filter(
+                job ->
+                    used.equals(python)
+                        || !sharesFiles(used.process.epoch(), job)
+                        || run.error().contains("with its server"))
             .isPresent();
       }
       return inDoubt
@@ -140,13 +145,21 @@ final class RunPromises {
     story.jobs.add(job);
     story.journal.add(new Effect("0 start " + job.subject));
     check(run.id(), story.reported);
-    if (job.epoch != first.epoch || job.session != first.session) {
+    if (job.interpreter.equals(shell)
+        && job.epoch != first.epoch
+        && sharesFiles(job.epoch, first)) {
+      Covered.HARMLESS_NEW_PROCESS.count();
+    } else if (job.epoch != first.epoch || job.session != first.session) {
       scheduler.broken(
           "Step "
               + job.subject
               + " runs without its variables in a new "
               + (job.epoch == first.epoch ? "session" : "process"));
     }
+  }
+
+  private static boolean sharesFiles(long epoch, Job earlier) {
+    return SimulatedInterpreter.hostOf(epoch).equals(SimulatedInterpreter.hostOf(earlier.epoch));
   }
 
   void started(String runId) {

@@ -48,6 +48,11 @@ final class SimulatedInterpreter {
     return epoch % 4 != 0;
   }
 
+  /** Every second process starts on the machine of the one before. */
+  static String hostOf(long epoch) {
+    return "host" + epoch / 2;
+  }
+
   /** Waits for the end of a restart. The caller takes over from a lost manager. */
   Variables open(long epoch, Metadata metadata, String ownSession) {
     if (metadata.local().session(managerSession).isEmpty()) {
@@ -58,7 +63,7 @@ final class SimulatedInterpreter {
     }
     RunningProcess running =
         new RunningProcess(
-            group, epoch, "manager", managerSession, "host", 1, PropertyDiffs.none());
+            group, epoch, "manager", managerSession, hostOf(epoch), 1, PropertyDiffs.none());
     return new Variables(running, SESSION, className, false, any -> Optional.empty());
   }
 
