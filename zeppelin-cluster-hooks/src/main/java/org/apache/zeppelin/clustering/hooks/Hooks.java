@@ -512,7 +512,7 @@ public final class Hooks {
     hooks.add(
         Hook.forPurpose("answer from the records of jobs (status)")
             .in("rest.message.ParagraphJobStatus")
-            .method(Hook.CONSTRUCTOR, "org.apache.zeppelin.notebook.Paragraph")
+            .method(Hook.CONSTRUCTOR)
             .advice("NotebookHooks$JobStatus"));
     hooks.add(
         Hook.forPurpose("show the run of a personalised note")
