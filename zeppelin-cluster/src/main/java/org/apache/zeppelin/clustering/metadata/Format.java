@@ -23,12 +23,14 @@ import org.apache.zeppelin.clustering.config.Setting;
  *   <tr><td>7</td><td>5 and 6 together, with the patches of notes</td></tr>
  *   <tr><td>8</td><td>6 with the records of jobs</td></tr>
  *   <tr><td>9</td><td>7 and 8 together</td></tr>
+ *   <tr><td>10</td><td>8 with the records about what is outside the cluster</td></tr>
+ *   <tr><td>11</td><td>9 and 10 together</td></tr>
  * </table>
  */
 public final class Format {
 
   /** The highest format that this release supports. */
-  public static final int UNDERSTOOD = 9;
+  public static final int UNDERSTOOD = 11;
 
   /** The highest format to which a server agrees. A shared storage lowers it. */
   public static final Setting<Integer> ACCEPTED = Setting.fixed(UNDERSTOOD);
@@ -51,6 +53,9 @@ public final class Format {
    */
   public static final int JOBS = 8;
 
+  /** The first format of release 0.4.0, with records about what is outside the cluster. */
+  public static final int SITES = 10;
+
   /** The format of a log or snapshot that does not name one. */
   public static final Format FIRST = new Format(1, "0.1.0");
 
@@ -72,7 +77,7 @@ public final class Format {
 
   /** Returns whether the tree of notes in this format is that of a shared storage. */
   public static boolean hasSharedTree(int format) {
-    return format == TREE || format == RECORDS || format == JOBS;
+    return format == TREE || format == RECORDS || format == JOBS || format == SITES;
   }
 
   /** Returns the highest format that two servers both support. */

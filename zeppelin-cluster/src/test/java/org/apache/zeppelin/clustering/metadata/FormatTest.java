@@ -16,25 +16,18 @@ public class FormatTest {
 
   /** By the highest format of a server, all that it supports. */
   private static final Map<Integer, Set<Integer>> SUPPORTED =
-      Map.of(
-          1,
-          Set.of(1),
-          2,
-          Set.of(1, 2),
-          3,
-          Set.of(1, 2, 3),
-          4,
-          Set.of(1, 2, 4),
-          5,
-          Set.of(1, 2, 3, 4, 5),
-          6,
-          Set.of(1, 2, 4, 6),
-          7,
-          Set.of(1, 2, 3, 4, 5, 6, 7),
-          8,
-          Set.of(1, 2, 4, 6, 8),
-          9,
-          Set.of(1, 2, 3, 4, 5, 6, 7, 8, 9));
+      Map.ofEntries(
+          Map.entry(1, Set.of(1)),
+          Map.entry(2, Set.of(1, 2)),
+          Map.entry(3, Set.of(1, 2, 3)),
+          Map.entry(4, Set.of(1, 2, 4)),
+          Map.entry(5, Set.of(1, 2, 3, 4, 5)),
+          Map.entry(6, Set.of(1, 2, 4, 6)),
+          Map.entry(7, Set.of(1, 2, 3, 4, 5, 6, 7)),
+          Map.entry(8, Set.of(1, 2, 4, 6, 8)),
+          Map.entry(9, Set.of(1, 2, 3, 4, 5, 6, 7, 8, 9)),
+          Map.entry(10, Set.of(1, 2, 4, 6, 8, 10)),
+          Map.entry(11, Set.of(1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11)));
 
   @Test
   public void theCommonFormatIsTheHighestThatBothSupport() {
@@ -65,6 +58,6 @@ public class FormatTest {
 
   @Test
   public void theOddFormatsFrom3HaveOwnNotes() {
-    assertEquals(Set.of(3, 5, 7, 9), Sets.filter(SUPPORTED.keySet(), Format::hasOwnNotes));
+    assertEquals(Set.of(3, 5, 7, 9, 11), Sets.filter(SUPPORTED.keySet(), Format::hasOwnNotes));
   }
 }

@@ -51,9 +51,9 @@ public class ClusterSettingsTest {
 
   @Test
   public void aServerWithASharedStorageCannotJoinAClusterWithNotesOnTheDisksOfTheServers() {
-    assertEquals(9, (int) ClusterSettings.read(configuration).config().get(Format.ACCEPTED));
+    assertEquals(11, (int) ClusterSettings.read(configuration).config().get(Format.ACCEPTED));
     set("zeppelin.cluster.notes.storage", "shared");
-    assertEquals(8, (int) ClusterSettings.read(configuration).config().get(Format.ACCEPTED));
+    assertEquals(10, (int) ClusterSettings.read(configuration).config().get(Format.ACCEPTED));
   }
 
   @Test

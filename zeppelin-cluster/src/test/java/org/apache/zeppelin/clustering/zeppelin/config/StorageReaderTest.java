@@ -132,7 +132,7 @@ public class StorageReaderTest {
 
   @Test
   public void eachStorageHasItsOwnFormatOfTheMetadata() {
-    assertEquals(8, StorageChoice.format(false));
+    assertEquals(10, StorageChoice.format(false));
     assertEquals(Format.UNDERSTOOD, StorageChoice.format(true));
   }
 }

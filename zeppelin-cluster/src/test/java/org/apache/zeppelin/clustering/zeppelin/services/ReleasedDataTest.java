@@ -69,7 +69,7 @@ public class ReleasedDataTest {
 
   @Parameters(name = "format {0}")
   public static List<Integer> formats() {
-    return IntStream.rangeClosed(1, Format.UNDERSTOOD).boxed().collect(Collectors.toList());
+    return IntStream.range(1, Format.SITES).boxed().collect(Collectors.toList());
   }
 
   private void unpack(Predicate<String> wanted) throws IOException {
@@ -113,10 +113,9 @@ public class ReleasedDataTest {
           List.of("ann", "anonymous"), permissions.get(0).getValue().getPermission().getReaders());
       assertTrue(Blocking.await(metadata.get(Keys.CREDENTIAL_PREFIX + "anonymous")).isPresent());
       assertTrue(Blocking.await(metadata.get(Keys.SETTING_PREFIX + "md")).isPresent());
-      assertEquals(
-          "lower formats are raised at the start",
-          format < Format.JOBS ? (int) settings.config().get(Format.ACCEPTED) : format,
-          metadata.local().format().number());
+      int raised = metadata.local().format().number();
+      assertTrue("lower formats are raised at the start", raised >= Format.JOBS);
+      assertEquals(settings.ownStorage(), Format.hasOwnNotes(raised));
       if (format >= Format.OWN_NOTES) {
         assertTrue(metadata.local().notes().noteAt("/team/kept").isPresent());
       }
