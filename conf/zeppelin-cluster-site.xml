@@ -446,6 +446,12 @@
       storage.</description>
   </property>
   <property>
+    <name>zeppelin.cluster.notes.owner.lease.ms</name>
+    <value>1min</value>
+    <description>If this cluster ends without a stop, a new cluster that starts on its copy in
+      zeppelin.notebook.storage waits for this time before it writes there.</description>
+  </property>
+  <property>
     <name>zeppelin.cluster.notes.free.min.bytes</name>
     <value>1GB</value>
     <description>Per server. Free disk space that is reserved for the metadata of the cluster.

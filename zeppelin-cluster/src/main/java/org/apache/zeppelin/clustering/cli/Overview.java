@@ -54,7 +54,9 @@ final class Overview {
         RestoreCommand.class,
         ImportCommand.class,
         ExportCommand.class,
-        RecoverCommand.class);
+        RecoverCommand.class,
+        TakeOverCommand.class,
+        EndRehearsalCommand.class);
     overview.add(
         "Check an installation",
         DoctorCommand.class,

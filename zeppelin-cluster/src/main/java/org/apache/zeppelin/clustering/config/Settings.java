@@ -508,6 +508,13 @@ public final class Settings {
               "Time between two searches for new or changed files in zeppelin.notebook.dir"
                   + " after its import for each 1,000 files. Not used with a shared storage.");
 
+  public static final Setting<Long> NOTES_OWNER_LEASE_MS =
+      NOTES
+          .same("zeppelin.cluster.notes.owner.lease.ms", Types.millis(1_000), "1min")
+          .text(
+              "If this cluster ends without a stop, a new cluster that starts on its copy in"
+                  + " zeppelin.notebook.storage waits for this time before it writes there.");
+
   public static final Setting<Long> NOTES_FREE_MIN_BYTES =
       NOTES
           .perServer("zeppelin.cluster.notes.free.min.bytes", Types.bytes(0), "1GB")

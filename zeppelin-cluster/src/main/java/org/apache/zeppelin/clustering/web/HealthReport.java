@@ -16,7 +16,9 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.login.TokenRefusals;
 import org.apache.zeppelin.clustering.metadata.MetadataStatus;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.outside.Place;
 import org.apache.zeppelin.clustering.runs.Run;
 import org.apache.zeppelin.clustering.servers.ClusterStatus;
 import org.apache.zeppelin.clustering.servers.Servers;
@@ -107,13 +109,14 @@ public final class HealthReport {
       health.add(0, Health.foreign(names.get(servers.id()), foreign, status.majority()));
     }
     return admin
-        ? withBackups(health, names, now)
+        ? withBackups(health, status.metadata(), names, now)
         : health.stream().map(Statement::withoutSteps).collect(Collectors.toList());
   }
 
   /** Known causes come before their effects. */
   private List<Statement> further(ClusterStatus status, Map<String, String> members) {
     List<Statement> further = new ArrayList<>(install.of(status.metadata(), members));
+    OutsideHealth.rehearsal(status.metadata()).ifPresent(further::add);
     further.addAll(Health.accounts(TokenRefusals.usersByServer(status.metadata()), members));
     further.addAll(
         ClockHealth.of(status.loads(), members, servers.scheduleClock().now().isPresent()));
@@ -168,7 +171,8 @@ public final class HealthReport {
   }
 
   /** Heartbeats do not have the plain copy, so each server reports only its own. */
-  private List<Statement> withBackups(List<Statement> health, Map<String, String> names, long now) {
+  private List<Statement> withBackups(
+      List<Statement> health, MetadataView view, Map<String, String> names, long now) {
     String self = names.get(servers.id());
     List<Statement> all = new ArrayList<>(health);
     storage.ifPresent(
@@ -182,7 +186,8 @@ public final class HealthReport {
             mirror -> {
               GitMirror.State last = mirror.state();
               String server = names.getOrDefault(last.server(), last.server());
-              all.add(BackupHealth.mirror(mirror.delay(), server, last.failure()));
+              Statement usual = BackupHealth.mirror(mirror.delay(), server, last.failure());
+              all.addAll(OutsideHealth.of(view, Place.MIRROR, List.of(usual)));
             });
     if (all.stream().anyMatch(statement -> statement.level() == Level.WARNING)) {
       all.removeIf(statement -> statement.level() == Level.OK && health.contains(statement));

@@ -49,6 +49,7 @@ public final class RestAnswers {
       RunRequests runs,
       TokenRequests tokens,
       HomeRequests homes,
+      OutsideRequests outside,
       Rights rights,
       String warning) {
     this.actions = actions;
@@ -120,6 +121,8 @@ public final class RestAnswers {
     add("POST", "backup", ADMINS, r -> actions.backUp(r.body()));
     add("POST", "restore", ADMINS, r -> actions.restore(r.content, r.asker.name()));
     add("POST", "import", ADMINS, r -> actions.importNote(r.content, r.asker.name()));
+    add("POST", "take-over", ADMINS, r -> outside.takeOver(r.body().text("place", ""), r.who()));
+    add("DELETE", "rehearsal", ADMINS, r -> outside.endRehearsal(r.who()));
   }
 
   private void add(String method, String path, Route.Access access, Route.Handler handler) {

@@ -31,6 +31,7 @@ import org.apache.zeppelin.clustering.web.HealthReport;
 import org.apache.zeppelin.clustering.web.HomeRequests;
 import org.apache.zeppelin.clustering.web.LogRequests;
 import org.apache.zeppelin.clustering.web.Notices;
+import org.apache.zeppelin.clustering.web.OutsideRequests;
 import org.apache.zeppelin.clustering.web.ProcessActions;
 import org.apache.zeppelin.clustering.web.RestAnswers;
 import org.apache.zeppelin.clustering.web.Rights;
@@ -229,6 +230,7 @@ final class Gateways implements AutoCloseable {
                     path -> joined.await().tree().local().noteAt(path)),
                 new TokenRequests(() -> logins().tokens(), audit::tokenCreated),
                 homes,
+                new OutsideRequests(services.metadata()),
                 new Rights(settings.config().get(Settings.ADMIN_ROLE)),
                 settings.securityWarning().orElse("")),
             clientSessions,

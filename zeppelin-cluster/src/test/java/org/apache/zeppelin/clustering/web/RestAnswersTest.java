@@ -31,7 +31,18 @@ public class RestAnswersTest {
             1);
     RestAnswers answers =
         new RestAnswers(
-            null, null, processes, null, null, null, null, null, null, new Rights("admin"), "");
+            null,
+            null,
+            processes,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            null,
+            new Rights("admin"),
+            "");
     Answer answer = answers.answer("POST", "processes/md/stop", "", new byte[0], mock(Asker.class));
     assertEquals(503, answer.status());
     assertTrue(answer.json(), answer.json().contains("This server is still joining"));
@@ -94,6 +105,8 @@ public class RestAnswersTest {
           "GET backup",
           "POST backup",
           "POST restore",
+          "POST take-over",
+          "DELETE rehearsal",
           "POST import");
   private static final String BODY = "{'address':'a:1','server':'a:1'}";
 
@@ -120,6 +133,7 @@ public class RestAnswersTest {
         mock(RunRequests.class, answer),
         mock(TokenRequests.class, answer),
         mock(HomeRequests.class, answer),
+        mock(OutsideRequests.class, answer),
         new Rights("admin"),
         "");
   }

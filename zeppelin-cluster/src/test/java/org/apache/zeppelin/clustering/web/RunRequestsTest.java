@@ -53,6 +53,7 @@ public class RunRequestsTest {
               path -> paths.keySet().stream().filter(id -> paths.get(id).equals(path)).findFirst()),
           null,
           null,
+          null,
           new Rights("admin"),
           "");
 

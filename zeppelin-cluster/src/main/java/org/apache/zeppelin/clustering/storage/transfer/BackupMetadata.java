@@ -68,6 +68,8 @@ final class BackupMetadata {
           "lock/imported/",
           "lock/backup/",
           "lock/mirror",
+          "lock/place/",
+          "lock/rehearsal",
           // Their work in progress.
           Keys.NOTE_PREFIX,
           Keys.DRAFT_PREFIX,

@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.web;
+
+import java.util.List;
+import java.util.Optional;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.outside.Place;
+import org.apache.zeppelin.clustering.outside.Rehearsal;
+import org.apache.zeppelin.clustering.outside.Standings;
+import org.apache.zeppelin.clustering.web.Statement.Level;
+
+/** Says why the cluster does not act outside itself. Pure functions. */
+final class OutsideHealth {
+
+  private OutsideHealth() {}
+
+  static Optional<Statement> rehearsal(MetadataView view) {
+    return Rehearsal.isOn(view)
+        ? Optional.of(
+            Statement.of(
+                Level.INFO,
+                "This cluster is the rehearsal of a restore.",
+                "Schedules, the webhook, the Git mirror and the copy of the notes are paused.",
+                "To use this cluster in earnest, run 'zeppelin-cluster end-rehearsal'."))
+        : Optional.empty();
+  }
+
+  /**
+   * Returns the statements about a place that the settings name.
+   *
+   * @param usual those for a cluster that writes the place, such as its lag
+   */
+  static List<Statement> of(MetadataView view, Place place, List<Statement> usual) {
+    return Rehearsal.isOn(view)
+        ? List.of()
+        : Standings.otherOwner(view, place)
+            .map(other -> List.of(otherOwner(place, other)))
+            .orElse(usual);
+  }
+
+  private static Statement otherOwner(Place place, Standings.OtherOwner other) {
+    return Statement.of(
+        Level.WARNING,
+        "Another cluster owns " + place.phrase() + ".",
+        "This cluster writes nothing there. "
+            + (other.name().isEmpty()
+                ? "The owner has left no readable mark, as releases before 0.4.0 do."
+                : "The owner is " + other.name() + ".")
+            + (other.isWatched()
+                ? " If it does not renew its mark, this cluster takes over by itself."
+                : ""),
+        "If the other cluster is still in use, change "
+            + (place == Place.MIRROR ? "zeppelin.cluster.mirror.branch" : "the storage's settings")
+            + " on these servers.",
+        "If this cluster replaces it, import the newer notes that you need from there. Then run"
+            + " 'zeppelin-cluster take-over "
+            + place.word()
+            + "'.");
+  }
+}
