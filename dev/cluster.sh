@@ -54,6 +54,8 @@ for up:
                    (default: the build of this repository)
   --shared-storage the servers share one directory of notes (zeppelin.cluster.notes.storage=shared);
                    without it, each keeps the notes on its own disk
+  --storage DIR    the servers get the client and the keys for the S3 server or HDFS that
+                   dev/storage.sh has started in DIR; not with --machines
   --plain          without the module and its settings
   --hosts A,B,...  server 1 listens on and announces address A, server 2 address B, and so on
                    (default: 127.0.0.1 for all)
@@ -123,6 +125,7 @@ machines=false
 hadoop=false
 kerberos=false
 subnet=''
+storage=''
 fresh=false
 json=false
 kill=false
@@ -195,6 +198,7 @@ save_cluster() {
   ! $debian_hosts || printf 'debian_hosts=true\n' >>"$dir/cluster"
   ! $hadoop || printf 'hadoop=true\n' >>"$dir/cluster"
   ! $kerberos || printf 'kerberos=true\n' >>"$dir/cluster"
+  [[ -z $storage ]] || printf 'storage=%s\n' "$storage" >>"$dir/cluster"
 }
 
 load_cluster() {
@@ -213,6 +217,7 @@ load_cluster() {
       debian_hosts) debian_hosts=true ;;
       hadoop) hadoop=true ;;
       kerberos) kerberos=true ;;
+      storage) storage=$value ;;
       subnet) machines=true subnet=$value ;;
       *) fail "$dir/cluster has an unknown entry '$key': delete $dir" ;;
     esac
@@ -476,6 +481,7 @@ start_server() {
   class_path="$here/conf:$zeppelin/lib/*"
   [[ ! -d $zeppelin/lib/interpreter ]] || class_path+=":$zeppelin/lib/interpreter/*"
   class_path+=":$zeppelin/*"
+  [[ -z $storage || ! -d $storage/lib ]] || class_path+=":$storage/lib/*"
   read -r -a options <<<"${ZEPPELIN_MEM:--Xmx512m} ${ZEPPELIN_JAVA_OPTS:-}"
   options=("${options[@]//'{n}'/$n}")
   module=$dir/module/$n/zeppelin-cluster.jar
@@ -501,6 +507,14 @@ start_server() {
       unset "$variable"
     done
     unset CI CLASSPATH
+    if [[ -n $storage ]]; then
+      for variable in $(compgen -e AWS_ || true); do
+        unset "$variable"
+      done
+      while IFS= read -r variable; do
+        export "${variable//'{port}'/$(http_port "$n")}"
+      done <"$storage/environment"
+    fi
     export ZEPPELIN_HOME=$zeppelin ZEPPELIN_CONF_DIR=$here/conf ZEPPELIN_LOG_DIR=$here/logs
     export ZEPPELIN_PID_DIR=$here/run ZEPPELIN_IDENT_STRING=n$n
     ZEPPELIN_LOCAL_IP=$(process_host "$n")
@@ -584,6 +598,8 @@ up() {
   elif $hadoop; then
     fail "--hadoop: it needs --machines"
   fi
+  [[ -z $storage || ( -f $storage/environment && $machines == false ) ]] ||
+    fail "--storage $storage: it needs the folder of 'dev/storage.sh up', and no --machines"
   if $hadoop; then
     [[ -f $zeppelin/bin/zeppelin-daemon.sh ]] ||
       fail "--hadoop needs a binary release of Zeppelin: give its folder with --zeppelin"
@@ -900,7 +916,7 @@ main() {
       drain:--wait | *:--dir | up:--servers | up:--port | up:--zeppelin | up:--shiro | up:--set | \
         up:--hosts | up:--names | up:--netns | up:--interpreter | up:--module | \
         up:--subnet | boot:--env | up:--env | start:--env | up:--cgroup | start:--cgroup | \
-        start:--zeppelin)
+        start:--zeppelin | up:--storage)
         (($# > 1)) || fail "$1 needs a value"
         ;;
     esac
@@ -915,6 +931,7 @@ main() {
       up:--module) modules+=("$2") && shift ;;
       up:--set) set_options+=("$2") && shift ;;
       up:--shared-storage) set_options+=(zeppelin.cluster.notes.storage=shared) ;;
+      up:--storage) storage=$(realpath -m -- "$2") && shift ;;
       up:--plain) plain=true ;;
       up:--hosts) hosts=$2 && shift ;;
       up:--names) names=$2 && shift ;;

@@ -13,7 +13,10 @@ import org.apache.hadoop.yarn.server.nodemanager.NodeManager;
 import org.apache.hadoop.yarn.server.nodemanager.webapp.WebServer;
 import org.apache.hadoop.yarn.server.resourcemanager.ResourceManager;
 
-/** Runs an empty HDFS and YARN in one JVM, with the settings on the class path. */
+/**
+ * Runs an empty HDFS and YARN in one JVM, with the settings on the class path. The argument {@code
+ * hdfs} leaves out YARN.
+ */
 public final class Node {
 
   private Node() {}
@@ -23,7 +26,9 @@ public final class Node {
     DefaultMetricsSystem.setMiniClusterMode(true);
     try {
       startHdfs();
-      startYarn();
+      if (arguments.length == 0) {
+        startYarn();
+      }
     } catch (Exception | LinkageError e) {
       // The threads of the other services would keep the JVM alive.
       Thread.currentThread().getThreadGroup().uncaughtException(Thread.currentThread(), e);
