@@ -10,6 +10,7 @@ import org.junit.runners.Suite.SuiteClasses;
 @RunWith(Suite.class)
 @SuiteClasses({
   ImportAndMirrorCases.class,
+  RestoredClusterCases.class,
   PrivateFoldersCases.class,
   FailingTasksCases.class,
   // Last, because it leaves a note that bob sees, but cannot remove.

@@ -64,6 +64,11 @@ final class RestoreCommand extends Subcommand {
       description = "also restore logins and API tokens, even those that were ended since")
   private boolean logins;
 
+  @Option(
+      names = "--rehearsal",
+      description = "for a test: pause schedules, webhook, mirror and copy until 'end-rehearsal'")
+  private boolean rehearsal;
+
   @Mixin private ConnectionOptions connection;
 
   @Override
@@ -71,8 +76,9 @@ final class RestoreCommand extends Subcommand {
     if (empty == (backup != null)) {
       throw new CommandException(ExitStatus.USAGE, "Specify either BACKUP or --empty");
     }
-    if (logins && (empty || only != null)) {
-      throw new CommandException(ExitStatus.USAGE, "Use --logins without --empty and --only");
+    if ((logins || rehearsal) && (empty || only != null)) {
+      String option = logins ? "--logins" : "--rehearsal";
+      throw new CommandException(ExitStatus.USAGE, "Use " + option + " without --empty and --only");
     }
     if (only != null) {
       return restorePart();
@@ -90,7 +96,8 @@ final class RestoreCommand extends Subcommand {
                 main,
                 force ? StoppedServer.FORCE : StoppedServer.RESTORE,
                 backup.toAbsolutePath().normalize().toString(),
-                String.valueOf(logins));
+                String.valueOf(logins),
+                String.valueOf(rehearsal));
     int status = new ZeppelinJvm(home).run(command, "", out());
     if (status == ExitStatus.OK && !empty && !logins) {
       PrintWriter err = err();

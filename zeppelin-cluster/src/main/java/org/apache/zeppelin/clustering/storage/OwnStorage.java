@@ -481,7 +481,8 @@ public final class OwnStorage implements AutoCloseable {
   public void startMirror(Supplier<Optional<String>> session) {
     Path clone = directory.resolveSibling(".mirror-clone");
     MirrorBranch branch = new MirrorBranch(settings, clone, this::freeBytes);
-    GitMirror started = new GitMirror(metadata, source, branch, System::currentTimeMillis);
+    GitMirror started =
+        new GitMirror(metadata, settings, source, branch, System::currentTimeMillis);
     mirror = Optional.of(started);
     export(
         reconciler

@@ -12,6 +12,8 @@ import org.apache.zeppelin.clustering.notes.forwarding.BackupSaves;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
 import org.apache.zeppelin.clustering.notes.saves.NoteSaver;
 import org.apache.zeppelin.clustering.notes.saves.RequestContexts;
+import org.apache.zeppelin.clustering.outside.Rehearsal;
+import org.apache.zeppelin.clustering.runs.Run;
 import org.apache.zeppelin.clustering.runs.RunCoordinator;
 import org.apache.zeppelin.clustering.runs.Runs;
 import org.apache.zeppelin.clustering.runs.report.RunCounts;
@@ -96,8 +98,8 @@ final class ClusterMember {
     cleanup = parts.add(new NoteCleanup(), NoteCleanup::close);
     parts.add(noteRuns.coordinator(), RunCoordinator::start, RunCoordinator::close);
     runCounts = new RunCounts(noteRuns.coordinator());
-    webhook.ifPresent(hook -> noteRuns.coordinator().addListener(hook::report));
-    webhook.ifPresent(hook -> noteRuns.coordinator().addLateListener(hook::report));
+    noteRuns.coordinator().addListener(this::report);
+    noteRuns.coordinator().addLateListener(this::report);
     cron = parts.add(make.cron(openNotes, noteRuns), ScheduledNotes::start, ScheduledNotes::close);
     jobs = parts.add(make.jobs(localNotes, openNotes, pages.subscriptions), JobPages::close);
     search = parts.add(make.search(openNotes, tree), SearchPages::start, SearchPages::close);
@@ -120,6 +122,12 @@ final class ClusterMember {
         parts.add(make.warming(interpreters, openNotes, noteRuns), Warming::start, Warming::close);
     messages = make.messages(interpreters, pages, openNotes, contexts, warming, lists);
     parts.onStart(() -> join(make));
+  }
+
+  private void report(Run run) {
+    if (!Rehearsal.isOn(services.metadata().local())) {
+      webhook.ifPresent(hook -> hook.report(run));
+    }
   }
 
   /** Handles the calls of other servers, then opens the session. */

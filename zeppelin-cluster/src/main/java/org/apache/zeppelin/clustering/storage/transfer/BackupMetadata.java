@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.storage.transfer;
 
+import com.google.common.collect.Maps;
+import com.google.common.primitives.Bytes;
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import java.io.ByteArrayOutputStream;
@@ -110,7 +112,7 @@ final class BackupMetadata {
       Map<String, String> values = new TreeMap<>();
       int bytes = 0;
       for (String key : round) {
-        String value = Base64.getEncoder().encodeToString(Codec.encode(value(view, key)));
+        String value = text(value(view, key));
         int size = key.getBytes(StandardCharsets.UTF_8).length + value.length();
         if (bytes > 0 && bytes + size > LINE_BYTES) {
           file.write(line(values, credentials));
@@ -194,6 +196,17 @@ final class BackupMetadata {
       rest.append(values).append('\n');
     }
     return rest.toString().getBytes(StandardCharsets.UTF_8);
+  }
+
+  /** Returns a result of {@link #decrypted} with a first line that has these entries. */
+  static byte[] withFirst(Map<String, EntryValue> entries, byte[] clear) {
+    byte[] line =
+        NoteFiles.json(new TreeMap<>(Maps.transformValues(entries, BackupMetadata::text)));
+    return Bytes.concat(line, new byte[] {'\n'}, clear);
+  }
+
+  private static String text(EntryValue value) {
+    return Base64.getEncoder().encodeToString(Codec.encode(value));
   }
 
   /** Returns the values in a decrypted line, by key. */

@@ -24,6 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.files.DurableFiles;
 import org.apache.zeppelin.clustering.heap.Streamed;
+import org.apache.zeppelin.clustering.outside.Rehearsal;
 
 /**
  * Puts a backup where a stopped server reads it at its next start. It deletes nothing: what is in
@@ -121,6 +122,19 @@ public final class BackupRestore {
    * @param logins true to bring back logins and API tokens, also those that were ended since
    */
   public void restore(Path backup, CredentialsFile credentials, boolean logins) throws IOException {
+    restore(backup, credentials, logins, false);
+  }
+
+  /**
+   * @param rehearsal true to let the new cluster begin as a {@link Rehearsal}
+   */
+  public void restore(Path backup, CredentialsFile credentials, boolean logins, boolean rehearsal)
+      throws IOException {
+    if (rehearsal && !places.imports()) {
+      throw new IOException(
+          "Nothing was changed. Only a cluster with own storage can pause for --rehearsal: set"
+              + " zeppelin.cluster.addr, and do not set zeppelin.cluster.notes.storage to shared");
+    }
     requireSeparate();
     Map<String, byte[]> conf = new LinkedHashMap<>();
     for (String name : BackupConf.FILES) {
@@ -142,6 +156,10 @@ public final class BackupRestore {
         content ->
             conf.put(
                 RestoredMetadata.FILE, logins ? content : BackupMetadata.withoutLogins(content)));
+    if (rehearsal) {
+      byte[] entries = conf.getOrDefault(RestoredMetadata.FILE, new byte[0]);
+      conf.put(RestoredMetadata.FILE, BackupMetadata.withFirst(Rehearsal.entries(), entries));
+    }
     // Before the notes, which would be public without their permissions.
     for (Map.Entry<String, byte[]> file : conf.entrySet()) {
       disk.flushPath(Files.createDirectories(confFile(file.getKey()).getParent()));

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
+import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.content.ImportOrder;
 import org.apache.zeppelin.clustering.content.Pointers;
 import org.apache.zeppelin.clustering.metadata.Blocking;
@@ -32,6 +33,9 @@ import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.metadata.wire.SegmentPointer;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
+import org.apache.zeppelin.clustering.outside.Place;
+import org.apache.zeppelin.clustering.outside.PlaceGuard;
+import org.apache.zeppelin.clustering.outside.Rehearsal;
 import org.apache.zeppelin.clustering.words.Words;
 import org.eclipse.jgit.lib.ObjectId;
 import org.slf4j.Logger;
@@ -44,7 +48,7 @@ import org.slf4j.LoggerFactory;
  * Another server takes over when that session has ended, or after a failure. A server that has
  * failed tries again when all others have, or when none has for an interval. The remote's history
  * says which revisions it has. After its first round, a server reads only the notes whose pointers
- * have changed.
+ * have changed. It pushes nothing unless the {@link PlaceGuard} allows it.
  *
  * <p>One thread calls {@link #run}; any thread may read.
  */
@@ -69,6 +73,7 @@ public final class GitMirror {
   private final Metadata metadata;
   private final NoteSource source;
   private final MirrorBranch branch;
+  private final PlaceGuard guard;
   private final LongSupplier wallMillis;
 
   /** The remote has the notes of this view; null if it can lack any. */
@@ -153,11 +158,21 @@ public final class GitMirror {
   }
 
   public GitMirror(
-      Metadata metadata, NoteSource source, MirrorBranch branch, LongSupplier wallMillis) {
+      Metadata metadata,
+      Config settings,
+      NoteSource source,
+      MirrorBranch branch,
+      LongSupplier wallMillis) {
     this.metadata = metadata;
     this.source = source;
     this.branch = branch;
+    this.guard = new PlaceGuard(metadata, settings, Place.MIRROR, new Marks(), System::nanoTime);
     this.wallMillis = wallMillis;
+  }
+
+  /** Returns the command for a recovery: the new cluster has pushed nothing. */
+  public static Command forget() {
+    return EntryCommands.remove(KEY);
   }
 
   /** Returns the command that records the author. Commit it together with the revision. */
@@ -192,7 +207,8 @@ public final class GitMirror {
     }
     MetadataView view = metadata.local();
     // The notes that are not imported yet would be removed from the branch.
-    if (view.get(Keys.NOTE_STORE).filter(entry -> new ImportOrder(entry).isComplete()).isEmpty()) {
+    if (view.get(Keys.NOTE_STORE).filter(entry -> new ImportOrder(entry).isComplete()).isEmpty()
+        || Rehearsal.isOn(view)) {
       return;
     }
     Optional<Entry> entry = view.get(KEY);
@@ -224,7 +240,7 @@ public final class GitMirror {
       String self = metadata.serverId();
       State next =
           failure.isEmpty()
-              ? new State(session, self, beginMillis, 0, "")
+              ? new State(session, self, round.keptOut ? last.goodMillis : beginMillis, 0, "")
               : new State("", self, last.goodMillis, last.failures + 1, failure);
       ownFailure = failure;
       failedAt = next.failures;
@@ -253,6 +269,27 @@ public final class GitMirror {
     return Blocking.await(metadata.commit(commands)).getCode() == ResultCode.OK;
   }
 
+  private final class Marks implements PlaceGuard.Store {
+    @Override
+    public Optional<String> readMark() {
+      return branch.mark();
+    }
+
+    @Override
+    public void writeMark(String mark) throws IOException {
+      branch.pushMark(mark);
+    }
+
+    @Override
+    public PlaceGuard.Notes notes() {
+      if (!branch.isMirror()) {
+        return PlaceGuard.Notes.NONE;
+      }
+      // Releases before 0.4.0 have left no mark. A backup does not have this entry.
+      return state().goodMillis > 0 ? PlaceGuard.Notes.OURS : PlaceGuard.Notes.OTHERS;
+    }
+  }
+
   /** Commits what the remote lacks, and pushes it. */
   private final class Round {
     private final List<Command> pushedAuthors = new ArrayList<>();
@@ -266,6 +303,9 @@ public final class GitMirror {
     private final Map<String, ObjectId> newest = new HashMap<>();
 
     private int refusals;
+
+    /** Another cluster owns the branch. No other server would do better, so this is no failure. */
+    private boolean keptOut;
 
     /** Returns why the remote lacks something; empty if it does not. */
     private String run() {
@@ -288,6 +328,10 @@ public final class GitMirror {
       MetadataView before = pushed;
       // A round that fails can have pushed a part of its changes.
       pushed = null;
+      keptOut = !guard.mayWrite();
+      if (keptOut) {
+        return "";
+      }
       MetadataView view = source.latest();
       Set<String> moved = view.changedSince(before, Keys.PATH_PREFIX);
       if (before == null || !moved.isEmpty()) {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -67,6 +68,11 @@ import org.eclipse.jgit.util.FileUtils;
  */
 public final class MirrorBranch {
 
+  /** Has the mark of the cluster that owns the branch. */
+  private static final String OWNER_FILE = ".cluster-owner.json";
+
+  private static final int OWNER_BYTES = 4_096;
+
   private static final String TRACKING = "refs/remotes/mirror/branch";
   private static final String TRAILER = "Zeppelin-Revision: ";
   private static final String NOBODY = "Zeppelin";
@@ -106,6 +112,7 @@ public final class MirrorBranch {
   private ObjectId head;
 
   private DirCache index;
+  private Optional<String> mark = Optional.empty();
 
   /** False if the index has changes of a commit that has failed. */
   private boolean intact;
@@ -169,7 +176,38 @@ public final class MirrorBranch {
     if (changed || !tip.equals(head) || !intact) {
       rewind();
     }
+    mark = readOwnerFile();
     return changed;
+  }
+
+  private Optional<String> readOwnerFile() throws IOException {
+    DirCacheEntry file = index.getEntry(OWNER_FILE);
+    if (file == null) {
+      return Optional.empty();
+    }
+    try (InputStream in = repository.open(file.getObjectId()).openStream()) {
+      return Optional.of(new String(in.readNBytes(OWNER_BYTES), StandardCharsets.UTF_8).strip());
+    }
+  }
+
+  /** The mark of the branch's owner, as of this round. */
+  Optional<String> mark() {
+    return mark;
+  }
+
+  /** Pushes a mark, unless the branch has changed since {@link #fetch}. */
+  void pushMark(String text) throws IOException {
+    byte[] content = (text + "\n").getBytes(StandardCharsets.UTF_8);
+    commit(Map.of(OWNER_FILE, store(content)), "Name the cluster that owns this branch");
+    push();
+    mark = Optional.of(text);
+  }
+
+  /**
+   * Whether a mirror of any release has written the branch, not only people or a plain Zeppelin.
+   */
+  boolean isMirror() {
+    return index.getEntry(NoteFiles.PATHS) != null;
   }
 
   /** Returns the remote's newest commit. */

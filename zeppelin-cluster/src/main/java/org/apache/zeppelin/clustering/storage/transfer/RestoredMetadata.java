@@ -52,7 +52,7 @@ public final class RestoredMetadata {
       throw new IOException(
           "Cannot restore runs, logins and tokens: "
               + e.getMessage()
-              + ". To go on without them, delete "
+              + ". To go on without them, and without the pause of a rehearsal, delete "
               + file,
           e);
     }

@@ -24,6 +24,7 @@ import org.apache.zeppelin.clustering.storage.transfer.BackupRestore;
 import org.apache.zeppelin.clustering.storage.transfer.CredentialsFile;
 import org.apache.zeppelin.clustering.storage.transfer.DiskExport;
 import org.apache.zeppelin.clustering.storage.transfer.FileNames;
+import org.apache.zeppelin.clustering.storage.transfer.GitMirror;
 import org.apache.zeppelin.clustering.storage.transfer.ProgressLines;
 import org.apache.zeppelin.clustering.words.Words;
 import org.apache.zeppelin.clustering.zeppelin.access.ZeppelinCredentialsFile;
@@ -38,7 +39,7 @@ public final class StoppedServer {
   /** Followed by the directory of the server and the target. */
   public static final String EXPORT = "export";
 
-  /** Followed by the backup, and {@code true} to restore logins and API tokens. */
+  /** Followed by the backup, and whether to restore logins and API tokens, and to rehearse. */
   public static final String RESTORE = "restore";
 
   /** As {@link #RESTORE}, also if the backup is unfinished or damaged. */
@@ -114,14 +115,31 @@ public final class StoppedServer {
       return INCOMPLETE;
     }
     lacks.addAll(BackupRestore.lacks(backup));
-    restore.restore(backup, credentials, Boolean.parseBoolean(arguments[2]));
+    boolean rehearsal = Boolean.parseBoolean(arguments[3]);
+    List<String> outside = OutsideActions.of(places, backup);
+    restore.restore(backup, credentials, Boolean.parseBoolean(arguments[2]), rehearsal);
     list(lacks.isEmpty() ? "The backup is restored." : "The backup is restored. It lacks:", lacks);
+    sayOutside(outside, rehearsal);
     say(
         places.imports()
             ? "On each other server that has run before, run 'zeppelin-cluster restore --empty'."
                 + " Then start all servers. They import the notes."
             : "Start Zeppelin.");
     return OK;
+  }
+
+  private void sayOutside(List<String> actions, boolean rehearsal) {
+    if (rehearsal) {
+      list(
+          "Schedules, webhook, mirror and copy are paused until 'zeppelin-cluster end-rehearsal'"
+              + (actions.isEmpty() ? "." : ":"),
+          actions);
+    } else if (!actions.isEmpty()) {
+      list("After the start, these will act outside:", actions);
+      if (places.imports()) {
+        say("For a test, repeat the command with --rehearsal, which pauses them.");
+      }
+    }
   }
 
   private int export(Path directory, Path target) throws IOException {
@@ -167,10 +185,10 @@ public final class StoppedServer {
     }
     List<String> lacks = new ArrayList<>(metadata.lacks());
     Path notes = directory.resolve("notes");
-    List<Command> changes = List.of();
+    List<Command> changes = new ArrayList<>(List.of(GitMirror.forget()));
     Optional<Entry> store = metadata.view().get(Keys.NOTE_STORE);
     if (store.isPresent()) {
-      changes = new Replicas(store.get()).alone(members.get(0), metadata.server());
+      changes.addAll(new Replicas(store.get()).alone(members.get(0), metadata.server()));
       lacks.addAll(
           new DiskExport(metadata.view(), notes, Optional.empty(), FileNames.PORTABLE)
               .incomplete());

@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.zeppelin.config;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.config.InvalidSettingException;
+import org.apache.zeppelin.clustering.config.Setting;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.storage.transfer.BackupRestore;
@@ -77,6 +78,15 @@ public final class DataPlaces implements BackupRestore.Places {
   @Override
   public FileNames fileNames() {
     return Releases.present().fileNames();
+  }
+
+  public boolean runsSchedules() {
+    return configuration.isZeppelinNotebookCronEnable();
+  }
+
+  /** Whether the server is part of a cluster, and has a value for this setting. */
+  public boolean uses(Setting<?> setting) {
+    return ClusterSettings.wanted(configuration) && !reader.text(setting.key(), "").isEmpty();
   }
 
   private InvalidSettingException notLocal(String name) {

@@ -14,11 +14,13 @@ import java.util.concurrent.TimeUnit;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.cron.CronCoordinator;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.notes.OwnerAction;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
 import org.apache.zeppelin.clustering.notes.saves.Change;
 import org.apache.zeppelin.clustering.notes.saves.Requester;
+import org.apache.zeppelin.clustering.outside.Rehearsal;
 import org.apache.zeppelin.clustering.reconcile.Task;
 import org.apache.zeppelin.clustering.rpc.CronCalls;
 import org.apache.zeppelin.clustering.runs.Schedule;
@@ -51,6 +53,7 @@ public final class ScheduledNotes implements NoteImport.Schedules, AutoCloseable
   private static final long PERMISSIONS_MILLIS = 2_000;
 
   private final Task exposure;
+  private final Metadata metadata;
   private final Servers servers;
   private final ZeppelinRelease zeppelin;
   private final NoteManager notes;
@@ -88,6 +91,7 @@ public final class ScheduledNotes implements NoteImport.Schedules, AutoCloseable
       OpenNotes open,
       QuartzJobs jobs,
       ZeppelinRuns runs) {
+    this.metadata = services.metadata();
     this.servers = services.servers();
     this.zeppelin = zeppelin;
     this.notes = notes;
@@ -173,9 +177,15 @@ public final class ScheduledNotes implements NoteImport.Schedules, AutoCloseable
   }
 
   private void fireUntil(long nowMillis) {
+    Instant now = Instant.ofEpochMilli(nowMillis);
+    if (Rehearsal.isOn(metadata.local())) {
+      // The time passes, so that these firings are neither run nor missed afterwards.
+      timetable.advance(jobs.expressions(), zone.present(), nowMillis, (noteId, time) -> {});
+      checked = now;
+      return;
+    }
     timetable.advance(jobs.expressions(), zone.present(), nowMillis, firings::onFiring);
     if (servers.session().isPresent()) {
-      Instant now = Instant.ofEpochMilli(nowMillis);
       local.recordOmitted(checked == null ? now : checked, now);
       checked = now;
     }

@@ -37,6 +37,7 @@ import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
 import org.apache.zeppelin.clustering.metadata.wire.LoginEntry;
 import org.apache.zeppelin.clustering.metadata.wire.StoreEntry;
 import org.apache.zeppelin.clustering.metadata.wire.TokenEntry;
+import org.apache.zeppelin.clustering.outside.Rehearsal;
 import org.apache.zeppelin.clustering.zeppelin.access.ZeppelinCredentialsFile;
 import org.apache.zeppelin.notebook.NoteInfo;
 import org.apache.zeppelin.notebook.repo.VFSNotebookRepo;
@@ -605,6 +606,35 @@ public class BackupRestoreTest {
     assertTrue(refusal(backup), refusal(backup).endsWith(" name " + backup.resolve("a/2")));
     assertTrue(refusal(backup.resolve("b")).endsWith(" name " + backup.resolve("b/1")));
     assertTrue(refusal(backup.resolve("c")).endsWith(BackupConf.PERMISSIONS));
+  }
+
+  @Test
+  public void aRehearsalIsTheFirstCommitAlsoWithoutEntriesAndNeedsACluster() throws IOException {
+    export();
+    Path restored = home.resolve("conf").resolve(RestoredMetadata.FILE);
+    assertThrows(IOException.class, () -> restore(false).restore(backup, CLEAR, false, true));
+    assertFalse(Files.exists(home.resolve("notebook")));
+    for (int round = 0; round < 2; round++) {
+      restore().restore(backup, CLEAR, false, true);
+      assertEquals(Rehearsal.entries(), BackupMetadata.parse(Files.readAllLines(restored).get(0)));
+      Files.deleteIfExists(backup.resolve("conf").resolve(BackupMetadata.FILE));
+    }
+    restore().restore(backup, CLEAR, false);
+    assertFalse(Files.exists(restored));
+  }
+
+  @Test
+  public void schedulesAreListedExceptThoseInTheTrash() throws IOException {
+    export();
+    Path notes = Files.createDirectories(backup.resolve("notebook/~Trash")).getParent();
+    String daily =
+        "{'paragraphs':[{'config':{'cron':'no'}}],'config':{'a':{},'cron':'0 0 3 * * ?'}}";
+    Files.writeString(notes.resolve("daily_A.zpln"), daily.replace('\'', '"'));
+    Files.writeString(notes.resolve("~Trash/old_B.zpln"), daily.replace('\'', '"'));
+    Files.writeString(notes.resolve("blank_C.zpln"), "{\"config\":{\"cron\":\" \"}}");
+    Files.writeString(notes.resolve("none_D.zpln"), "{\"config\":null}");
+    Files.writeString(notes.resolve("cut_E.zpln"), "{\"paragraphs\":[");
+    assertEquals(List.of("/daily: 0 0 3 * * ?"), NoteCrons.in(backup));
   }
 
   private static String refusal(Path directory) {

@@ -7,6 +7,7 @@ import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.eq;
+import static org.mockito.Mockito.doCallRealMethod;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
@@ -42,17 +43,21 @@ import org.apache.zeppelin.clustering.content.Patch;
 import org.apache.zeppelin.clustering.heap.HeapRoom;
 import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.metadata.Commands;
+import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.state.Codec;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.metadata.wire.SegmentPointer;
 import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ServerState;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevisions;
+import org.apache.zeppelin.clustering.outside.Place;
+import org.apache.zeppelin.clustering.outside.Standings;
 import org.eclipse.jgit.transport.PacketLineOut;
 import org.junit.After;
 import org.junit.Before;
@@ -67,7 +72,7 @@ public class GitMirrorTest {
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
 
-  private final FakeNotes notes = new FakeNotes();
+  private FakeNotes notes = new FakeNotes();
   private final NoteSource source = mock(NoteSource.class);
   private final Map<SegmentPointer, byte[]> segments = new HashMap<>();
   private final Map<String, ContentEntry> pointers = new HashMap<>();
@@ -183,7 +188,7 @@ public class GitMirrorTest {
             .with(Settings.MIRROR_TIMEOUT_MS, waitMillis);
     clone = folder.newFolder().toPath();
     branch = new MirrorBranch(settings, clone, () -> freeBytes.getAsLong());
-    return new GitMirror(notes.metadata, source, branch, () -> nowMillis);
+    return new GitMirror(notes.metadata, settings, source, branch, () -> nowMillis);
   }
 
   private void commit(Command command) {
@@ -588,6 +593,87 @@ public class GitMirrorTest {
     push();
     mirror(remote.toString(), Optional.empty()).run("b");
     assertFalse(Files.exists(clone));
+  }
+
+  /** Gives the cluster the format with marks. */
+  private void upgrade(String identity) {
+    when(notes.metadata.latest()).thenAnswer(call -> notes.metadata.local());
+    doCallRealMethod().when(notes.metadata).update(any(), any());
+    commit(Commands.raise(Format.UNDERSTOOD, "test"));
+    notes.put(Keys.IDENTITY, EntryValue.lock(new LockEntry(identity, "")));
+  }
+
+  /** From now on, the test has a cluster without notes. */
+  private void anotherCluster(String url) throws IOException {
+    notes = new FakeNotes();
+    commit(Commands.open("a", "a:1"));
+    upgrade("other");
+    mirror = mirror(url, Optional.empty());
+  }
+
+  private void assertKeptOut() throws Exception {
+    String before = history();
+    push();
+    assertEquals(before, history());
+    assertTrue(Standings.otherOwner(notes.metadata.local(), Place.MIRROR).isPresent());
+  }
+
+  @Test
+  public void aBranchOfAnEarlierReleaseGetsTheMarkOfItsWriterOnly() throws Exception {
+    save("A", "/a", "one");
+    push();
+    FakeNotes production = notes;
+    GitMirror writer = mirror;
+    anotherCluster(remote.toString());
+    assertKeptOut();
+    assertEquals(Optional.empty(), mirror.delay());
+
+    notes = production;
+    mirror = writer;
+    upgrade("production");
+    save("A", "/a", "two");
+    push();
+    push();
+    assertEquals("two", git("show", "HEAD:a_A.zpln"));
+    assertTrue(git("show", "HEAD:.cluster-owner.json").contains("production"));
+    assertEquals("3", git("rev-list", "--count", "HEAD"));
+  }
+
+  @Test
+  public void aRecoveryFromTheDiskOfAnEarlierReleaseLeavesItsBranchAlone() throws Exception {
+    save("A", "/a", "one");
+    push();
+    commit(GitMirror.forget());
+    upgrade("recovered");
+    notes.remove("A");
+    assertKeptOut();
+  }
+
+  @Test
+  public void aRevertOfATakeOverGivesTheBranchBack() throws Exception {
+    String url = serve();
+    upgrade("production");
+    save("A", "/a", "one");
+    push();
+    FakeNotes production = notes;
+    GitMirror writer = mirror;
+    MirrorBranch packed = branch;
+    String good = git("rev-parse", "HEAD");
+    anotherCluster(url);
+    assertKeptOut();
+    Standings.takeOver(notes.metadata, Place.MIRROR);
+    push();
+    assertFalse(git("ls-tree", "HEAD").contains("a_A.zpln"));
+
+    notes = production;
+    mirror = writer;
+    save("A", "/a", "two");
+    assertKeptOut();
+    packed.pack();
+    git("update-ref", "HEAD", git("commit-tree", good + ":", "-p", "HEAD", "-m", "revert"));
+    git("repack", "-adb");
+    push();
+    assertEquals("two", git("show", "HEAD:a_A.zpln"));
   }
 
   @Test
