@@ -268,6 +268,33 @@ public class WarmCases {
     }
   }
 
+  @Test
+  public void theRemovalOfTheNoteOfAWarmUpSparesTheRunsOfAnotherNote() throws Exception {
+    Path ran = FILES.newFile().toPath();
+    Path go = FILES.getRoot().toPath().resolve("removed");
+    String precode = "append " + ran + " begun\nwait " + go;
+    setting("left", "shared", "scoped", "zeppelin.SampleInterpreter.precode", precode);
+    String removed = ann.note(1, "removed", "%left echo a");
+    String kept = ann.note(1, "left", "%left echo a", "%left echo b");
+    try (Browser browser = Browser.open(ann, 1, removed)) {
+      cluster.await("the precode", () -> Files.readAllLines(ran), lines -> !lines.isEmpty());
+      assertEquals(List.of(), browser.heard("ERROR_INFO"));
+    }
+    String warm = pid("left");
+    startAll(kept);
+    ann.delete(2, "/notebook/" + removed);
+    awaitLogged("of a removed note process=left-shared_process/" + removed, 1);
+    Files.createFile(go);
+    assertEquals(List.of("FINISHED", "FINISHED"), endedAs(kept));
+    assertEquals(warm, pid("left"));
+
+    String running = ann.paragraph(1, kept, "%left append " + ran + " last\nsleep 600000");
+    ann.start(1, kept, running);
+    cluster.awaitText("the last run", () -> Files.readAllLines(ran), "last");
+    ann.delete(2, "/notebook/" + kept);
+    cluster.await("the end of the process", () -> processes("left"), List::isEmpty);
+  }
+
   private static void startAll(String noteId) throws Exception {
     for (String paragraphId : ann.paragraphIds(1, noteId)) {
       ann.start(1, noteId, paragraphId);

@@ -26,8 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Proves that no server uses a process, before it stops as idle or for a drain. Thread-safe;
- * methods block.
+ * Proves that no server uses a process, before it stops as idle, for a drain, or with its last
+ * note. Thread-safe; methods block.
  *
  * <p>Every server confirms that it has no run for the process, and holds new ones back. The manager
  * refuses all further runs, unless one has begun. Every server then forgets the process and
@@ -77,6 +77,9 @@ final class Quieting implements UseCheck {
     // First without a hold, which delays the runs of all servers.
     if (usersIfUnused(entry, false).isEmpty()) {
       return false;
+    }
+    if (veto == StopCause.Veto.RUNS) {
+      return usersIfUnused(entry, true).isPresent();
     }
     Optional<String> work = local.backgroundWork(process, veto == StopCause.Veto.POSSIBLE_WORK);
     String group = process.getInterpreterGroupId();

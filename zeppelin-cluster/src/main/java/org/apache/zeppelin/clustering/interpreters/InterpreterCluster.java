@@ -206,7 +206,7 @@ public final class InterpreterCluster implements AutoCloseable {
             surroundings);
     this.checks = servers.reconciler().action("process-checks", this::tick);
     this.orphans = servers.reconciler().action("orphaned-applications", applications::endOrphans);
-    this.removedNotes = new RemovedNotes(metadata, id, use, executor);
+    this.removedNotes = new RemovedNotes(metadata, id, use, runs, servers.reconciler());
     this.listener = new ProcessChanges(metadata, supervisor, local.groups(), changes, losses, conf);
   }
 
@@ -494,6 +494,7 @@ public final class InterpreterCluster implements AutoCloseable {
     events.close();
     checks.close();
     orphans.close();
+    removedNotes.close();
     machine.close();
     if (registered != null) {
       registered.close();

@@ -201,6 +201,18 @@ final class ManagedProcess {
    */
   boolean closeSession(String sessionId, Runnable cancelRuns, Record record)
       throws StaleException, UnavailableException {
+    return closeSession(sessionId, cancelRuns, record, false);
+  }
+
+  /** The same, but the last session stays known, for a stop that can be vetoed. */
+  boolean closeUnlessLast(String sessionId, Runnable cancelRuns, Record record)
+      throws StaleException, UnavailableException {
+    return closeSession(sessionId, cancelRuns, record, true);
+  }
+
+  private boolean closeSession(
+      String sessionId, Runnable cancelRuns, Record record, boolean keepsLast)
+      throws StaleException, UnavailableException {
     synchronized (sessionsLock) {
       awaitTurn(sessionId);
       withdrawOffer(record);
@@ -208,7 +220,7 @@ final class ManagedProcess {
     }
     try {
       cancelRuns.run();
-      return close(sessionId, record);
+      return close(sessionId, record, keepsLast);
     } finally {
       synchronized (sessionsLock) {
         closing.remove(sessionId);
@@ -236,12 +248,14 @@ final class ManagedProcess {
     }
   }
 
-  private boolean close(String sessionId, Record record)
+  private boolean close(String sessionId, Record record, boolean keepsLast)
       throws StaleException, UnavailableException {
     synchronized (sessionsLock) {
       withdrawOffer(record);
-      Set<String> classes = classesBySession.remove(sessionId);
-      boolean last = unused.containsAll(classesBySession.keySet());
+      boolean last =
+          classesBySession.keySet().stream()
+              .allMatch(id -> id.equals(sessionId) || unused.contains(id));
+      Set<String> classes = last && keepsLast ? null : classesBySession.remove(sessionId);
       // The interpreters of the last session are closed when the process stops.
       if (classes != null && (!last || process.existing())) {
         classes.forEach(className -> certain.remove(name(sessionId, className)));

@@ -146,6 +146,26 @@ public final class ProcessUse {
     stopHere(ref);
   }
 
+  /**
+   * Closes a session of a removed note. The last one stops the process, unless a run of another
+   * note is about to open its session there: nobody has asked for a restart.
+   *
+   * @return false if the session is still open; call again
+   */
+  boolean closeRemovedSessionHere(ProcessRef ref, String sessionId) {
+    long uses = supervisor.uses(ref);
+    try {
+      return !supervisor
+              .require(ref)
+              .closeUnlessLast(
+                  sessionId, () -> announceEnd(ref, sessionId), supervisor.sessionsOf(ref))
+          || supervisor.stopIfUnused(ref, StopCause.NOTE_REMOVED, "", uses).join();
+    } catch (TException e) {
+      LOGGER.debug("Session not closed yet process={} session={}", ref, sessionId, e);
+      return false;
+    }
+  }
+
   private void announceEnd(ProcessRef ref, String sessionId) {
     terminations.ofSession(ref, sessionId);
     new ProcessEnds(metadata).sessionEnds(ref, sessionId);

@@ -3,17 +3,18 @@ package org.apache.zeppelin.clustering.interpreters;
 
 import java.io.IOException;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.Metadata;
-import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
-import org.apache.zeppelin.clustering.threads.Action;
+import org.apache.zeppelin.clustering.reconcile.Reconciler;
+import org.apache.zeppelin.clustering.reconcile.Task;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,20 +29,24 @@ final class RemovedNotes implements MetadataListener {
   /** Removed notes are kept for processes that start, or change their manager, at the same time. */
   private static final int REMEMBERED = 10_000;
 
+  /** The stop of a process that hangs takes long, and a removed folder can have many. */
+  private static final int TOGETHER = 32;
+
   private final Metadata metadata;
   private final String serverId;
   private final ProcessUse use;
-  private final Executor executor;
-  private final Set<String> removed = Collections.newSetFromMap(BoundedMap.fifo(REMEMBERED));
+  private final RunRegistry runs;
+  private final Task ending;
+  private final Set<String> removed =
+      Collections.synchronizedSet(Collections.newSetFromMap(BoundedMap.fifo(REMEMBERED)));
 
-  /**
-   * @param executor runs calls that block
-   */
-  RemovedNotes(Metadata metadata, String serverId, ProcessUse use, Executor executor) {
+  RemovedNotes(
+      Metadata metadata, String serverId, ProcessUse use, RunRegistry runs, Reconciler reconciler) {
     this.metadata = metadata;
     this.serverId = serverId;
     this.use = use;
-    this.executor = executor;
+    this.runs = runs;
+    this.ending = reconciler.task("removed-note-processes", this::end).parallel(TOGETHER);
   }
 
   @Override
@@ -53,6 +58,7 @@ final class RemovedNotes implements MetadataListener {
         removed.remove(noteId);
       } else {
         removed.add(noteId);
+        runs.forgetNote(noteId);
         metadata.local().list(ProcessCommands.key("")).forEach(this::look);
         if (metadata.status().leading()) {
           new HomeEntries(metadata).forget(noteId);
@@ -65,17 +71,45 @@ final class RemovedNotes implements MetadataListener {
 
   private void look(Entry entry) {
     ProcessEntry process = entry.getValue().getProcess();
-    if (process.getState() != ProcessState.RUNNING || !process.getManager().equals(serverId)) {
-      return;
+    if (isManaged(process) && (isOfRemoved(process) || !removedSessions(process).isEmpty())) {
+      ending.wake(process.getInterpreterGroupId());
     }
-    String group = process.getInterpreterGroupId();
-    if (removed.contains(process.getNoteId()) && isOf(process.getNoteId(), group)) {
-      end(group, () -> use.stop(group));
-    } else if (process.isSetSessions()) {
-      process.getSessions().keySet().stream()
-          .filter(session -> removed.contains(noteOf(session)))
-          .forEach(session -> end(group + "/" + session, () -> use.closeSession(group, session)));
+  }
+
+  private boolean end(String group) throws IOException {
+    Optional<Entry> entry = metadata.local().get(ProcessCommands.key(group));
+    if (entry.isEmpty() || !isManaged(entry.get().getValue().getProcess())) {
+      return true;
     }
+    ProcessEntry process = entry.get().getValue().getProcess();
+    if (isOfRemoved(process)) {
+      LOGGER.info("Ending interpreters of a removed note process={}", group);
+      use.stop(group);
+      return true;
+    }
+    boolean closed = true;
+    for (String session : removedSessions(process)) {
+      LOGGER.info("Ending interpreters of a removed note process={}/{}", group, session);
+      closed &= use.closeRemovedSessionHere(ProcessCommands.ref(entry.get()), session);
+    }
+    return closed;
+  }
+
+  private boolean isManaged(ProcessEntry process) {
+    return process.getState() == ProcessState.RUNNING && process.getManager().equals(serverId);
+  }
+
+  private boolean isOfRemoved(ProcessEntry process) {
+    return removed.contains(process.getNoteId())
+        && isOf(process.getNoteId(), process.getInterpreterGroupId());
+  }
+
+  private List<String> removedSessions(ProcessEntry process) {
+    return process.isSetSessions()
+        ? process.getSessions().keySet().stream()
+            .filter(session -> removed.contains(noteOf(session)))
+            .collect(Collectors.toList())
+        : List.of();
   }
 
   /**
@@ -93,15 +127,7 @@ final class RemovedNotes implements MetadataListener {
     return session.substring(session.lastIndexOf(':') + 1);
   }
 
-  private void end(String what, Action<IOException> step) {
-    LOGGER.info("Ending interpreters of a removed note process={}", what);
-    executor.execute(
-        () -> {
-          try {
-            step.run();
-          } catch (IOException | MetadataException e) {
-            LOGGER.warn("Interpreters of a removed note not ended process={}", what, e);
-          }
-        });
+  void close() {
+    ending.close();
   }
 }

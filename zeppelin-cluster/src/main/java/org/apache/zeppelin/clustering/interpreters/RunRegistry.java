@@ -97,6 +97,11 @@ public final class RunRegistry {
     local.remove(Thread.currentThread());
   }
 
+  /** The runs of a removed note keep no process, also if they ignore their cancellation. */
+  void forgetNote(String noteId) {
+    local.values().removeIf(run -> run.getNoteId().equals(noteId));
+  }
+
   /** Registers a run in a process that this server manages. */
   void startedHere(RunParam run) throws TException {
     if (!existingElsewhere(run.getProcess())) {

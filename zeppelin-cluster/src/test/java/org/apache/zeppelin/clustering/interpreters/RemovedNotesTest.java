@@ -78,6 +78,24 @@ public class RemovedNotesTest extends ProcessServers {
   }
 
   @Test
+  public void aRunOfAnotherNoteKeepsTheProcessBeforeItHasASession() throws Exception {
+    RunningProcess process = find(0, GROUP, REMOVED);
+    create(0, process, REMOVED, "Sample");
+    FakeWorld.FakeProcess shared = world.all().get(0);
+    find(0, "sample-" + REMOVED, REMOVED);
+    nodes.get(1).cluster.runs().started(process, NOTE, "paragraph", "ann");
+    remove(REMOVED);
+    TestNodes.await("the note's own process ends", () -> !groups().contains("sample-" + REMOVED));
+    create(1, process, NOTE, "Sample");
+    TestNodes.await("its session is closed", () -> shared.closed.contains(REMOVED + "/Sample"));
+    assertEquals(Set.of(GROUP), groups());
+
+    // The run never ends, as one that ignores its cancellation.
+    remove(NOTE);
+    TestNodes.await("the process ends with its last note", () -> groups().isEmpty());
+  }
+
+  @Test
   @OnRaft
   public void processThatStartsWhileItsNoteIsRemovedEnds() throws Exception {
     world.beforeStart(() -> remove(REMOVED));

@@ -10,6 +10,8 @@ public enum StopCause {
   SHUTDOWN(Veto.NONE, Runs.CANCELLED, Close.YES, "server %s was stopped"),
   IDLE(Veto.POSSIBLE_WORK, Runs.UNTOUCHED, Close.YES, "it was stopped %s"),
   DRAIN(Veto.PROVEN_WORK, Runs.UNTOUCHED, Close.YES, "server %s was drained"),
+  /** What the removed note has left in the background ends with the process. */
+  NOTE_REMOVED(Veto.RUNS, Runs.UNTOUCHED, Close.YES, "its last note was removed"),
   /** At the time limit of a drain, for a process that no other server can manage. */
   DRAIN_LIMIT(Veto.NONE, Runs.CANCELLED, Close.YES, "server %s was drained"),
   /** Any server announces this stop, by the commit that also prevents a first use. */
@@ -25,7 +27,9 @@ public enum StopCause {
   /** What prevents the stop. */
   public enum Veto {
     NONE,
-    /** A run, a server or process that does not answer, or work in the background. */
+    /** A run, also one that waits, or a server that does not answer. */
+    RUNS,
+    /** The same, a process that does not answer, or work in the background. */
     PROVEN_WORK,
     /** The same, and also a process that cannot report its work in the background. */
     POSSIBLE_WORK
