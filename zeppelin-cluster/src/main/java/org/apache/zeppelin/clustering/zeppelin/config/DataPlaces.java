@@ -80,8 +80,9 @@ public final class DataPlaces implements BackupRestore.Places {
     return Releases.present().fileNames();
   }
 
+  /** Zeppelin 0.12 also requires shiro.ini, but that is often copied after a restore. */
   public boolean runsSchedules() {
-    return configuration.isZeppelinNotebookCronEnable();
+    return Boolean.parseBoolean(reader.text("zeppelin.notebook.cron.enable", "false"));
   }
 
   /** Whether the server is part of a cluster, and has a value for this setting. */
