@@ -49,9 +49,9 @@
     <value>auto</value>
     <description>Where the notes are. "own": on the disks of the servers, in the directory notes
       of zeppelin.cluster.dir. "shared": in zeppelin.notebook.storage, which all servers must reach.
-      "auto": a cluster keeps its storage; a new one gets "own" if Zeppelin's only storage is a
-      directory that no cluster shares yet, otherwise "shared". All servers must use the same
-      storage.</description>
+      "auto": a cluster keeps its storage; a new one gets "own" if Zeppelin's only storage is
+      remote, or a directory that no cluster shares yet, otherwise "shared". All servers must use
+      the same storage.</description>
   </property>
   <property>
     <name>zeppelin.cluster.backup.dir</name>
@@ -442,8 +442,15 @@
     <name>zeppelin.cluster.notes.former.check.ms</name>
     <value>1min</value>
     <description>Per server. Time between two searches for new or changed files in
-      zeppelin.notebook.dir after its import for each 1,000 files. Not used with a shared
-      storage.</description>
+      zeppelin.notebook.dir after its import, or in the copy in a remote storage, for each 1,000
+      files. Not used with a shared storage.</description>
+  </property>
+  <property>
+    <name>zeppelin.cluster.notes.remote.copy</name>
+    <value>auto</value>
+    <description>Whether own storage keeps a copy of the notes in a remote
+      zeppelin.notebook.storage, such as S3 or HDFS. "auto": yes, unless the cluster has imported
+      its notes without this copy, as before release 0.4.0.</description>
   </property>
   <property>
     <name>zeppelin.cluster.notes.owner.lease.ms</name>

@@ -79,6 +79,9 @@ public interface ClusterNotes {
   /** Returns the JSON to use instead of Zeppelin's. It differs only for a storage. */
   String serialized(Note note, String json);
 
+  /** Called before Zeppelin parses a note. Throws if the module needs only the text. */
+  void parses(String json);
+
   /** Called when Zeppelin has made a note from this JSON. */
   void parsed(Note note, String json);
 

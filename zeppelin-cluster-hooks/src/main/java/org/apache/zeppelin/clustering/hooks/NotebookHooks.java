@@ -64,6 +64,14 @@ final class NotebookHooks {
   }
 
   static final class Parse {
+    @Advice.OnMethodEnter
+    static void enter(@Advice.Argument(1) String json) {
+      Cluster cluster = ClusterHooks.cluster();
+      if (cluster != null) {
+        cluster.notes().parses(json);
+      }
+    }
+
     @Advice.OnMethodExit(onThrowable = Throwable.class)
     static void exit(
         @Advice.Argument(0) String noteId,

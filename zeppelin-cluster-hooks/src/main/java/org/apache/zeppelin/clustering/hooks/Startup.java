@@ -37,7 +37,10 @@ public final class Startup {
       Optional<Cluster> cluster = starter.create();
       if (cluster.isPresent()) {
         ClusterHooks.set(cluster.get());
-        starter.start();
+        if (!starter.start()) {
+          ClusterHooks.replace(starter.create().orElseThrow());
+          starter.start();
+        }
       }
     } catch (RuntimeException | LinkageError e) {
       refuse(e);

@@ -38,6 +38,7 @@ public final class PermissionFollower implements AutoCloseable {
   // Guarded by this, like Zeppelin's store.
   private int unsaved;
   private int savedNotes;
+  private MetadataView flushed;
 
   public PermissionFollower(Metadata metadata, Reconciler reconciler, LocalPermissions local) {
     this.metadata = metadata;
@@ -51,13 +52,26 @@ public final class PermissionFollower implements AutoCloseable {
     copies.onEntries(Keys.PERMISSION_PREFIX);
   }
 
+  /** Returns when Zeppelin's file has all permissions that this server has applied. */
+  public synchronized void flush() throws IOException {
+    MetadataView view = metadata.local();
+    for (String noteId : view.changedSince(flushed, Keys.PERMISSION_PREFIX)) {
+      copy(noteId);
+    }
+    flushed = view;
+    save();
+  }
+
   private synchronized boolean copy(String noteId) throws IOException {
+    MetadataView view = metadata.local();
+    if (view.version(Keys.permission(noteId)) == 0
+        && view.version(Keys.COPIED_PREFIX + noteId) != 0) {
+      // The remote storage still has the removed note. Without permissions, its file is public.
+      return false;
+    }
     local.follow(
         noteId,
-        metadata
-            .local()
-            .get(Keys.permission(noteId))
-            .map(e -> Permission.of(e.getValue().getPermission())));
+        view.get(Keys.permission(noteId)).map(e -> Permission.of(e.getValue().getPermission())));
     if (!isShownWithPath(noteId)) {
       lists.wakeAfter(SHOW_MILLIS);
     }

@@ -81,7 +81,7 @@ public final class Settings {
               "Where the notes are. \"own\": on the disks of the servers, in the directory"
                   + " notes of zeppelin.cluster.dir. \"shared\": in zeppelin.notebook.storage,"
                   + " which all servers must reach. \"auto\": a cluster keeps its storage; a new"
-                  + " one gets \"own\" if Zeppelin's only storage is a directory that no cluster"
+                  + " one gets \"own\" if Zeppelin's only storage is remote, or a directory that no cluster"
                   + " shares yet, otherwise \"shared\". All servers must use the same storage.");
 
   public static final Setting<Optional<Path>> BACKUP_DIR =
@@ -506,7 +506,15 @@ public final class Settings {
           .perServer("zeppelin.cluster.notes.former.check.ms", Types.millis(100), "1min")
           .text(
               "Time between two searches for new or changed files in zeppelin.notebook.dir"
-                  + " after its import for each 1,000 files. Not used with a shared storage.");
+                  + " after its import, or in the copy in a remote storage, for each 1,000 files. Not used with a shared storage.");
+
+  public static final Setting<String> NOTES_REMOTE_COPY =
+      NOTES
+          .same("zeppelin.cluster.notes.remote.copy", Types.oneOf("auto", "true", "false"), "auto")
+          .text(
+              "Whether own storage keeps a copy of the notes in a remote zeppelin.notebook.storage,"
+                  + " such as S3 or HDFS. \"auto\": yes, unless the cluster has imported its notes"
+                  + " without this copy, as before release 0.4.0.");
 
   public static final Setting<Long> NOTES_OWNER_LEASE_MS =
       NOTES

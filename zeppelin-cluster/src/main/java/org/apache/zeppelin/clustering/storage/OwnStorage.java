@@ -25,6 +25,7 @@ import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.state.RecoveryMark;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.SegmentPointer;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
@@ -35,6 +36,7 @@ import org.apache.zeppelin.clustering.search.OpenedNotes;
 import org.apache.zeppelin.clustering.segments.SegmentRef;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.servers.wire.NoteCopies;
+import org.apache.zeppelin.clustering.storage.remote.RemoteCopy;
 import org.apache.zeppelin.clustering.storage.transfer.BackupReport;
 import org.apache.zeppelin.clustering.storage.transfer.BackupSchedule;
 import org.apache.zeppelin.clustering.storage.transfer.CredentialsFile;
@@ -108,6 +110,7 @@ public final class OwnStorage implements AutoCloseable {
   private volatile Map<String, String> formerPaths = Map.of();
 
   private volatile Optional<GitMirror> mirror = Optional.empty();
+  private volatile Optional<RemoteCopy> remote = Optional.empty();
 
   /** Supplies the text of a note in UTF-8. */
   @FunctionalInterface
@@ -395,6 +398,11 @@ public final class OwnStorage implements AutoCloseable {
     return source.stream(noteId, content.getValue().getContent());
   }
 
+  /** The text to which a pointer refers. Needs no majority. */
+  public Streamed stream(String noteId, ContentEntry pointer) throws IOException {
+    return source.stream(noteId, pointer);
+  }
+
   /** About the length of what {@link #read(String)} returns; 0 if it is unknown. */
   public long length(String noteId) {
     return texts.length(noteId);
@@ -493,6 +501,16 @@ public final class OwnStorage implements AutoCloseable {
   /** Empty if this server has no Git mirror in its settings. */
   public Optional<GitMirror> mirror() {
     return mirror;
+  }
+
+  /** Call this when Zeppelin has opened its remote storage. The caller finishes the copy. */
+  public void keepsCopy(RemoteCopy copy) {
+    remote = Optional.of(copy);
+  }
+
+  /** Empty unless the settings allow a copy in a remote storage. */
+  public Optional<RemoteCopy> remoteCopy() {
+    return remote;
   }
 
   /** Why notes are missing in the plain copy, as a clause; empty if none are. */

@@ -26,6 +26,7 @@ import org.apache.zeppelin.clustering.servers.wire.FailingOperation;
 import org.apache.zeppelin.clustering.servers.wire.ServerDetails;
 import org.apache.zeppelin.clustering.servers.wire.ServerLoad;
 import org.apache.zeppelin.clustering.storage.OwnStorage;
+import org.apache.zeppelin.clustering.storage.remote.RemoteCopy;
 import org.apache.zeppelin.clustering.storage.transfer.GitMirror;
 import org.apache.zeppelin.clustering.web.Statement.Level;
 
@@ -189,6 +190,11 @@ public final class HealthReport {
               Statement usual = BackupHealth.mirror(mirror.delay(), server, last.failure());
               all.addAll(OutsideHealth.of(view, Place.MIRROR, List.of(usual)));
             });
+    storage
+        .flatMap(OwnStorage::remoteCopy)
+        .flatMap(RemoteCopy::status)
+        .ifPresent(
+            copy -> all.addAll(OutsideHealth.of(view, Place.COPY, CopyHealth.of(copy, names))));
     if (all.stream().anyMatch(statement -> statement.level() == Level.WARNING)) {
       all.removeIf(statement -> statement.level() == Level.OK && health.contains(statement));
     }

@@ -19,6 +19,8 @@ import org.apache.zeppelin.clustering.runs.Runs;
 import org.apache.zeppelin.clustering.runs.report.RunCounts;
 import org.apache.zeppelin.clustering.runs.report.Webhook;
 import org.apache.zeppelin.clustering.servers.ServerChangeException;
+import org.apache.zeppelin.clustering.storage.OwnStorage;
+import org.apache.zeppelin.clustering.storage.remote.RemoteCopy;
 import org.apache.zeppelin.clustering.threads.Parts;
 import org.apache.zeppelin.clustering.zeppelin.browsers.Browsers;
 import org.apache.zeppelin.clustering.zeppelin.browsers.MessageRouter;
@@ -112,6 +114,8 @@ final class ClusterMember {
     imports = make.imports();
     parts.onStart(
         () -> openNotes.followPages(new MemberMoves(services, localNotes, saver, contexts)));
+    make.remoteCopy(imports)
+        .ifPresent(copy -> parts.add(copy, RemoteCopy::start, RemoteCopy::finish));
     // For the notes that were not released in time.
     parts.onClose(() -> saver.flushAll(LAST_SAVES_MILLIS));
     parts.onClose(openNotes::leave);
@@ -165,6 +169,10 @@ final class ClusterMember {
         () ->
             new ServerChangeException(
                 "The notes are in a shared storage. Put the files there, and reload the notes"));
+  }
+
+  Optional<RemoteCopy> remoteCopy() {
+    return services.storage().flatMap(OwnStorage::remoteCopy);
   }
 
   boolean hasOwnStorage() {

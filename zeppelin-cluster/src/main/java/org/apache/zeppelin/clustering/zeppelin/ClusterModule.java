@@ -32,6 +32,7 @@ import org.apache.zeppelin.clustering.web.Timeline;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
+import org.apache.zeppelin.clustering.zeppelin.services.SharedClusterException;
 import org.apache.zeppelin.common.Message;
 import org.apache.zeppelin.helium.Helium;
 import org.apache.zeppelin.interpreter.InterpreterException;
@@ -101,10 +102,14 @@ public final class ClusterModule implements Cluster {
     } catch (LinkageError e) {
       LOGGER.info("Lines that repeat are not limited: Zeppelin does not use Log4j 1", e);
     }
-    Monitoring.publishReadiness(services);
     try {
       boolean first = services.start(ClusterModule::exit);
+      Monitoring.publishReadiness(services);
       new ConfigurationCopy(services).keepLocal(first);
+    } catch (SharedClusterException e) {
+      // The next module finds metadata, although this is the first start.
+      new ConfigurationCopy(services).keepLocal(true);
+      throw e;
     } catch (RestartNeededException e) {
       exit(e);
     }

@@ -158,6 +158,23 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
     adopted = true;
   }
 
+  /**
+   * Gives a file that has appeared in the remote storage permissions, as {@link #adoptAll} does.
+   */
+  void adoptNew(String noteId) throws IOException {
+    permitNew(noteId, former().of(noteId, Permission.PUBLIC));
+  }
+
+  /** Does nothing if the note has permissions. */
+  void permitNew(String noteId, Permission permission) throws IOException {
+    Permission first = hasLogins ? permission : Permission.PUBLIC;
+    permissionImport.run(services.metadata().local(), List.of(noteId), id -> first);
+  }
+
+  void savePermissions() throws IOException {
+    permissionFollower.flush();
+  }
+
   /** Applies a file that an administrator has supplied to the notes of this server. */
   private void unlockFormerNotes() throws IOException {
     Optional<Path> formerDirectory = services.settings().formerDirectory();

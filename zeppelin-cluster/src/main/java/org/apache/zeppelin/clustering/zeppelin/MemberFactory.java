@@ -12,6 +12,8 @@ import org.apache.zeppelin.clustering.notes.saves.NoteSaver;
 import org.apache.zeppelin.clustering.notes.saves.RequestContexts;
 import org.apache.zeppelin.clustering.runs.report.Webhook;
 import org.apache.zeppelin.clustering.servers.Peers;
+import org.apache.zeppelin.clustering.storage.OwnStorage;
+import org.apache.zeppelin.clustering.storage.remote.RemoteCopy;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.web.Notices;
 import org.apache.zeppelin.clustering.web.SessionEntries;
@@ -25,7 +27,10 @@ import org.apache.zeppelin.clustering.zeppelin.interpreters.ProcessLinks;
 import org.apache.zeppelin.clustering.zeppelin.notes.FileImport;
 import org.apache.zeppelin.clustering.zeppelin.notes.JobPages;
 import org.apache.zeppelin.clustering.zeppelin.notes.NoteLimit;
+import org.apache.zeppelin.clustering.zeppelin.notes.OutsideNotes;
+import org.apache.zeppelin.clustering.zeppelin.notes.OwnNotebookRepo;
 import org.apache.zeppelin.clustering.zeppelin.notes.ParagraphUsers;
+import org.apache.zeppelin.clustering.zeppelin.notes.PluginFiles;
 import org.apache.zeppelin.clustering.zeppelin.notes.Recovery;
 import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinNotes;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
@@ -238,6 +243,29 @@ final class MemberFactory {
                     known,
                     own,
                     new MemberImports(zeppelin, notebook, gateways.logins, this::member)));
+  }
+
+  Optional<RemoteCopy> remoteCopy(Optional<FileImport> imports) {
+    if (!settings.allowsRemoteCopy()) {
+      return Optional.empty();
+    }
+    OwnStorage disks = services.storage().orElseThrow();
+    OwnNotebookRepo own = gateways.own.repo().orElseThrow();
+    disks.keepsCopy(
+        new RemoteCopy(
+            services.metadata(),
+            services.servers().reconciler(),
+            services.servers()::session,
+            settings.config(),
+            new PluginFiles(own.former()),
+            new OutsideNotes(
+                services.metadata(),
+                disks,
+                own,
+                imports.orElseThrow(),
+                new MemberCopy(this::member)),
+            System::nanoTime));
+    return disks.remoteCopy();
   }
 
   Draining draining(MemberInterpreters interpreters, OpenNotes openNotes) {

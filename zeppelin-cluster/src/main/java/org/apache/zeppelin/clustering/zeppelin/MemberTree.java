@@ -30,6 +30,7 @@ import org.apache.zeppelin.clustering.notes.tree.TreeFollower;
 import org.apache.zeppelin.clustering.reconcile.Reconciler;
 import org.apache.zeppelin.clustering.reconcile.Task;
 import org.apache.zeppelin.clustering.servers.Peers;
+import org.apache.zeppelin.clustering.storage.remote.RemoteCopy;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.zeppelin.access.NoteRights;
 import org.apache.zeppelin.clustering.zeppelin.notes.NoteImport;
@@ -150,6 +151,11 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
   void reload() throws IOException {
     try {
       compare();
+      Optional<RemoteCopy> copy = member.get().remoteCopy();
+      if (copy.isPresent()) {
+        copy.get().reload();
+        follower.catchUp();
+      }
       // As in Zeppelin, all pages get the list, also if it is unchanged.
       PublishCommand reloaded = new PublishCommand().setTopic(RELOADED).setPayload(new byte[0]);
       Blocking.await(metadata.commit(List.of(Command.publish(reloaded))));

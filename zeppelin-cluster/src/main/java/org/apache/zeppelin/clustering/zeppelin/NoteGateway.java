@@ -16,6 +16,7 @@ import org.apache.zeppelin.clustering.notes.saves.RequestContext;
 import org.apache.zeppelin.clustering.notes.saves.Requester;
 import org.apache.zeppelin.clustering.storage.transfer.PageReceipts;
 import org.apache.zeppelin.clustering.threads.ThreadFlag;
+import org.apache.zeppelin.clustering.zeppelin.notes.PluginFiles;
 import org.apache.zeppelin.clustering.zeppelin.notes.TreeActions;
 import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinNote;
 import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinTree;
@@ -152,6 +153,11 @@ final class NoteGateway implements ClusterNotes {
   public String serialized(Note note, String json) {
     boolean stores = saving.isSet() || PersonalCopies.inTransfer();
     return stores ? StoredJobs.storedText(note).orElse(json) : PageReceipts.leaveOut(json);
+  }
+
+  @Override
+  public void parses(String json) {
+    PluginFiles.parses(json);
   }
 
   @Override

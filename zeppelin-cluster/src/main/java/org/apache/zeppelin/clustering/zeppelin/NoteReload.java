@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.saves.RefusalException;
+import org.apache.zeppelin.clustering.storage.remote.RemoteCopy;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.notebook.exception.CorruptedNoteException;
@@ -38,6 +39,9 @@ final class NoteReload {
   /** Returns what the user must know if the note may lack the code of its file. */
   Optional<RefusalException> run() {
     try {
+      if (!takesRemoteFile()) {
+        return Optional.of(RefusalException.reloadOfBothChanged());
+      }
       // Zeppelin itself reports a damaged note that is not in memory.
       return member.localNotes().inMemory(noteId).isPresent() && !replaces() && fileHasOtherCode()
           ? Optional.of(RefusalException.reloadDuringUse())
@@ -50,6 +54,11 @@ final class NoteReload {
       LOGGER.warn("Note not reloaded note={}", noteId, e);
       return Optional.of(RefusalException.unreadable());
     }
+  }
+
+  private boolean takesRemoteFile() throws IOException {
+    Optional<RemoteCopy> copy = member.remoteCopy();
+    return copy.isEmpty() || member.imports().inRequest(() -> copy.get().reload(noteId));
   }
 
   private boolean replaces() throws IOException {

@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.zeppelin;
 
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -10,17 +11,26 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.content.ImportOrder;
+import org.apache.zeppelin.clustering.hooks.StartRefusedException;
+import org.apache.zeppelin.clustering.hooks.Startup;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.install.FormerDirectory;
+import org.apache.zeppelin.clustering.metadata.Format;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.reconcile.Task;
+import org.apache.zeppelin.clustering.storage.remote.RemoteCopy;
 import org.apache.zeppelin.clustering.storage.transfer.ImportMarker;
 import org.apache.zeppelin.clustering.storage.transfer.RestoredMetadata;
 import org.apache.zeppelin.clustering.threads.ThreadFlag;
+import org.apache.zeppelin.clustering.words.Words;
+import org.apache.zeppelin.clustering.zeppelin.config.StorageChoice;
 import org.apache.zeppelin.clustering.zeppelin.notes.FormerNotes;
 import org.apache.zeppelin.clustering.zeppelin.notes.GitHistory;
 import org.apache.zeppelin.clustering.zeppelin.notes.NoteImport;
 import org.apache.zeppelin.clustering.zeppelin.notes.OwnNotebookRepo;
+import org.apache.zeppelin.clustering.zeppelin.notes.PluginFiles;
+import org.apache.zeppelin.clustering.zeppelin.notes.RemoteImport;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
 import org.apache.zeppelin.conf.ZeppelinConfiguration.ConfVars;
@@ -78,6 +88,57 @@ final class OwnNotes {
               () -> member.get().saver());
       storages.clear();
       storages.add(repo.forZeppelin());
+      remoteImport().ifPresent(this::requireRoom);
+    }
+  }
+
+  /** Empty if the cluster has imported its notes without a copy. */
+  private Optional<RemoteImport> remoteImport() {
+    MetadataView view = services.metadata().local();
+    return services.settings().allowsRemoteCopy()
+            && view.format().number() >= Format.SITES
+            && (RemoteCopy.hasBegun(view) || view.versions(Keys.CONTENT_PREFIX).isEmpty())
+            && (RemoteCopy.hasBegun(view) || !NoteImport.isComplete(services.metadata()))
+        ? Optional.of(new RemoteImport(services.metadata(), new PluginFiles(repo.former())))
+        : Optional.empty();
+  }
+
+  /** Ends the JVM of a new cluster's server if the notes do not fit on its disk. */
+  private void requireRoom(RemoteImport remote) {
+    if (NoteImport.isComplete(services.metadata())
+        || services.metadata().local().notes().size() > 0
+        || services.settings().formerDirectory().isPresent()) {
+      return;
+    }
+    Path directory = services.config().get(Settings.DIR);
+    long reserve = services.config().get(Settings.NOTES_FREE_MIN_BYTES);
+    long free = directory.toFile().getUsableSpace();
+    int copies =
+        services
+                .config()
+                .get(Settings.NOTES_COPY_DIR)
+                .filter(it -> it.startsWith(directory))
+                .isPresent()
+            ? 2
+            : 1;
+    long needed = reserve + copies * remote.measure((free - reserve) / copies);
+    if (needed > free) {
+      Startup.refuse(
+          new StartRefusedException(
+              "The notes in zeppelin.notebook.storage do not fit on this server: they need at least "
+                  + Words.size(needed)
+                  + " in "
+                  + directory
+                  + ", including "
+                  + Settings.NOTES_FREE_MIN_BYTES
+                  + ", and "
+                  + Words.size(free)
+                  + " are free. Use a larger disk. Or set "
+                  + Settings.NOTES_STORAGE
+                  + "=shared on all servers"
+                  + (StorageChoice.beganOwn(services.config())
+                      ? ", and move their " + Settings.DIR + " aside: it has no notes yet"
+                      : "")));
     }
   }
 
@@ -95,6 +156,16 @@ final class OwnNotes {
       Optional<Path> directory = services.settings().formerDirectory();
       String encoding = services.settings().zeppelin().getString(ConfVars.ZEPPELIN_ENCODING);
       Path conf = Path.of(services.settings().zeppelin().getConfigFSDir(true));
+      Optional<RemoteImport> remote = remoteImport();
+      if (remote.isPresent() && directory.isPresent()) {
+        // Zeppelin has not opened the directory of the backup.
+        history =
+            new GitHistory(
+                directory.filter(it -> Files.exists(it.resolve(".git"))),
+                Charset.forName(encoding));
+      }
+      FormerNotes former = new FormerNotes(repo, history, directory, Charset.forName(encoding));
+      remote.ifPresent(former::with);
       NoteImport imports =
           new NoteImport(
               services.metadata(),
@@ -102,7 +173,7 @@ final class OwnNotes {
               repo,
               joined.openNotes().claimer(),
               joined.access(),
-              new FormerNotes(repo, history, directory, Charset.forName(encoding)),
+              former,
               joined.cron(),
               services.report(),
               new RestoredMetadata(services.metadata(), conf));

@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.zeppelin;
 
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.hooks.Cluster;
 import org.apache.zeppelin.clustering.hooks.ClusterStarter;
@@ -12,6 +13,7 @@ import org.apache.zeppelin.clustering.zeppelin.config.IdleWebThreads;
 import org.apache.zeppelin.clustering.zeppelin.config.MenuEntry;
 import org.apache.zeppelin.clustering.zeppelin.release.Releases;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
+import org.apache.zeppelin.clustering.zeppelin.services.SharedClusterException;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 
 /** Creates and starts the module if Zeppelin's settings enable the cluster. */
@@ -21,6 +23,7 @@ public final class ZeppelinStarter implements ClusterStarter {
   private static volatile boolean begun;
 
   private ClusterModule module;
+  private ClusterSettings settings;
 
   /** True if this JVM runs the module, or is about to. */
   static boolean hasBegun() {
@@ -42,15 +45,35 @@ public final class ZeppelinStarter implements ClusterStarter {
     begun = true;
     StartCheck.require(Releases.presentVersion(), getClass().getClassLoader());
     IdleWebThreads.setDefaultTimeout(configuration);
-    ClusterSettings settings = ClusterSettings.read(configuration);
-    MenuEntry.add(configuration, settings.config().get(Settings.PAGE_FAILOVER));
+    settings = ClusterSettings.read(configuration);
+    if (module == null) {
+      MenuEntry.add(configuration, settings.config().get(Settings.PAGE_FAILOVER));
+    }
     module = ClusterModule.create(settings, zeppelin);
     return Optional.of(module);
   }
 
   @Override
-  public void start() {
-    module.start();
-    Runtime.getRuntime().addShutdownHook(new Thread(module::shutdown, "zeppelin-cluster-shutdown"));
+  public boolean start() {
+    try {
+      module.start();
+    } catch (SharedClusterException e) {
+      module.shutdown();
+      return false;
+    }
+    CompletableFuture<Void> end = new CompletableFuture<>();
+    Runnable shutdown =
+        () -> {
+          try {
+            module.shutdown();
+          } finally {
+            end.complete(null);
+          }
+        };
+    Runtime.getRuntime().addShutdownHook(new Thread(shutdown, "zeppelin-cluster-shutdown"));
+    if (settings.allowsRemoteCopy()) {
+      HadoopShutdown.awaits(end);
+    }
+    return true;
   }
 }

@@ -199,6 +199,29 @@ public class SimulationTest {
     assertFinds(StorageScenario.class, FEW_STEPS, " a disk is not repaired", "NoteRepair.settle");
   }
 
+  @Category(Slow.class)
+  @Test
+  public void copyHoldsDuringFaults() throws Exception {
+    List<Outcome> outcomes = assertHolds(CopyScenario.class, STEPS);
+    for (String each : List.of("late write", "failed move", "conflict", "reload")) {
+      long count = outcomes.stream().mapToLong(seed -> seed.counts.getOrDefault(each, 0L)).sum();
+      System.out.println(each + ": " + count);
+      assertTrue("Only " + count + " times " + each, count >= outcomes.size() / 4);
+    }
+  }
+
+  @Category(Slow.class)
+  @Test
+  public void copyShowsADestroyedFileOfAnotherProgram() throws Exception {
+    assertFinds(CopyScenario.class, " of another program is destroyed", "CopyRule.isKnown");
+  }
+
+  @Category(Slow.class)
+  @Test
+  public void copyShowsALateWriteThatLasts() throws Exception {
+    assertFinds(CopyScenario.class, " the copy differs", "CopyTerm.doubt", "RemoteCopy.checkFiles");
+  }
+
   @Test
   public void findsTwoNotesAtOnePath() throws Exception {
     assertFinds("Two notes have the path ", "TreeIndex.noteAt");

@@ -60,6 +60,9 @@ public final class Keys {
   /** Exists from the first launch of an application. It locks nothing. */
   public static final String APPLICATIONS_USED = LOCK_PREFIX + "applications-used";
 
+  /** What a note and its file in the remote storage had when they last agreed. It locks nothing. */
+  public static final String COPIED_PREFIX = LOCK_PREFIX + "copied/";
+
   /** Long enough for ids of interpreter groups, which contain names of users and settings. */
   public static final int MAX_KEY_BYTES = 1024;
 

@@ -36,6 +36,13 @@ public final class RefusalException extends IOException {
         Reason.CONFLICT);
   }
 
+  public static RefusalException reloadOfBothChanged() {
+    return new RefusalException(
+        "The note was not reloaded: it is in use, or has changed too. If both have changed, the"
+            + " text of the file becomes a second note in the same folder",
+        Reason.CONFLICT);
+  }
+
   public static RefusalException unreadable() {
     return new RefusalException(
         "The note was not reloaded: its file is damaged or cannot be read", Reason.FAILURE);

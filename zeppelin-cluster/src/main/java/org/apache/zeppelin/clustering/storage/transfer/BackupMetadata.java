@@ -70,6 +70,10 @@ final class BackupMetadata {
           "lock/imported/",
           "lock/backup/",
           "lock/mirror",
+          "lock/copy",
+          "lock/copy-writer",
+          "lock/copy-leaving/",
+          Keys.COPIED_PREFIX,
           "lock/place/",
           "lock/rehearsal",
           // Their work in progress.

@@ -33,6 +33,9 @@ final class OutsideActions {
     if (server.uses(Settings.MIRROR_URL)) {
       lines.add(line(Place.MIRROR));
     }
+    if (server.keepsRemoteCopy()) {
+      lines.add(line(Place.COPY));
+    }
     return lines;
   }
 

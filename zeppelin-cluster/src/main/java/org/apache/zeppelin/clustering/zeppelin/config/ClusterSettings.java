@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.zeppelin.config;
 
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,6 +48,7 @@ public final class ClusterSettings {
   private final SecuritySettings security;
   private final ListenAddress listen;
   private final boolean insecure;
+  private final boolean guessed;
   private final Optional<URI> webhookUrl;
   private final Config config;
 
@@ -62,7 +64,9 @@ public final class ClusterSettings {
         address.listen(given.get(Settings.BIND), security.kind() != SecuritySettings.Kind.NONE);
     this.insecure = securities.insecure(security, listen.address, address.resolved());
     this.webhookUrl = given.get(Settings.RUNS_WEBHOOK_URL_FILE).map(Webhook::readUrl);
-    boolean own = StorageChoice.isOwn(given, formerDirectory());
+    boolean remote = StorageChoice.isRemote(reader);
+    boolean own = StorageChoice.isOwn(given, StorageChoice.notebookDirectory(reader, home), remote);
+    this.guessed = own && remote && given.get(Settings.NOTES_STORAGE).equals("auto");
     SettingRules.check(given, own);
     int port = given.get(Settings.SERVICE_PORT);
     // Only the owner of a note has the fields that Zeppelin does not save.
@@ -148,6 +152,11 @@ public final class ClusterSettings {
           Settings.BACKUP_DIR
               + " has no effect, because the servers share a storage. Back up that storage, and remove the setting.");
     }
+    if (config.get(Settings.NOTES_REMOTE_COPY).equals("true") && !allowsRemoteCopy()) {
+      problems.add(
+          Settings.NOTES_REMOTE_COPY
+              + " has no effect. It needs own storage, and one remote storage in zeppelin.notebook.storage.");
+    }
     return problems;
   }
 
@@ -226,6 +235,18 @@ public final class ClusterSettings {
     return config.get(Settings.NOTES_STORAGE).equals("own");
   }
 
+  /** True if only the metadata can tell whether the cluster shares its remote storage after all. */
+  public boolean isStorageGuessed() {
+    return guessed;
+  }
+
+  /** True if own storage may keep a copy in Zeppelin's remote storage. */
+  public boolean allowsRemoteCopy() {
+    return ownStorage()
+        && StorageChoice.isRemote(reader)
+        && !config.get(Settings.NOTES_REMOTE_COPY).equals("false");
+  }
+
   /** The directory of own storage. */
   public Path notesDirectory() {
     return config.get(Settings.DIR).resolve("notes");
@@ -233,7 +254,9 @@ public final class ClusterSettings {
 
   /** Has the notes to import; empty if they are in another kind of storage. */
   public Optional<Path> formerDirectory() {
-    return StorageChoice.notebookDirectory(reader, home);
+    Path restored = StorageChoice.restoredDirectory(config.get(Settings.DIR));
+    return StorageChoice.notebookDirectory(reader, home)
+        .or(() -> Optional.of(restored).filter(it -> allowsRemoteCopy() && Files.isDirectory(it)));
   }
 
   /** The directory of notes that all servers must share; empty with any other kind of storage. */

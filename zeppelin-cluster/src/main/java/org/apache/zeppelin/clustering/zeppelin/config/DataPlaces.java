@@ -52,8 +52,19 @@ public final class DataPlaces implements BackupRestore.Places {
   @Override
   public Path notebook() {
     return StorageChoice.notebookDirectory(reader, home())
+        .or(
+            () ->
+                Optional.of(StorageChoice.restoredDirectory(cluster()))
+                    .filter(any -> keepsRemoteCopy()))
         .orElseThrow(() -> notLocal("zeppelin.notebook.storage"))
         .normalize();
+  }
+
+  /** Whether a new cluster would keep a copy in Zeppelin's remote storage. */
+  public boolean keepsRemoteCopy() {
+    return imports()
+        && StorageChoice.isRemote(reader)
+        && !reader.get(Settings.NOTES_REMOTE_COPY, home()).equals("false");
   }
 
   @Override

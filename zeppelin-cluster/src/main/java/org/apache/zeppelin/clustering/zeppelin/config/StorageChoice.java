@@ -37,16 +37,17 @@ public final class StorageChoice {
 
   /**
    * @param notebook the result of {@link #notebookDirectory}
+   * @param remote the result of {@link #isRemote}
    * @throws InvalidSettingException if the setting would bring back old notes
    */
-  static boolean isOwn(Config settings, Optional<Path> notebook) {
+  static boolean isOwn(Config settings, Optional<Path> notebook, boolean remote) {
     String storage = settings.get(Settings.NOTES_STORAGE);
     Optional<ImportMarker> imported = notebook.map(ImportMarker::new).filter(ImportMarker::exists);
     switch (storage) {
       case "own":
         return true;
       case "auto":
-        return imported.isPresent() || isOwnByDefault(settings.get(Settings.DIR), notebook);
+        return imported.isPresent() || isOwnByDefault(settings.get(Settings.DIR), notebook, remote);
       default:
         if (imported.isPresent()) {
           throw new InvalidSettingException(
@@ -62,15 +63,18 @@ public final class StorageChoice {
   }
 
   /** A cluster keeps the storage that it has. Only a new one gets own storage. */
-  private static boolean isOwnByDefault(Path cluster, Optional<Path> notebook) {
+  private static boolean isOwnByDefault(Path cluster, Optional<Path> notebook, boolean remote) {
     OptionalInt format = MetadataServer.storedFormat(cluster);
     if (Format.hasOwnNotes(format.orElse(0))) {
       return true;
     }
     // The first release had only shared storages, and left no file that says so.
     boolean isNew = format.isEmpty() || Files.exists(cluster.resolve(BEGAN_OWN));
-    // Other storages, such as S3 or two storages, are the choice of an administrator.
-    return isNew && notebook.filter(n -> !isShared(cluster, n)).isPresent();
+    // Two storages, or a directory behind a URL, are the choice of an administrator.
+    return isNew
+        && (remote
+            ? !Files.exists(cluster.resolve(WAS_SHARED))
+            : notebook.filter(n -> !isShared(cluster, n)).isPresent());
   }
 
   /** True if this server or another one has used the directory as a shared storage. */
@@ -116,6 +120,32 @@ public final class StorageChoice {
     } catch (IOException e) {
       throw unwritable(file, e);
     }
+  }
+
+  /** Corrects the choice of a new server, which has found that its cluster shares the storage. */
+  public static void recordShared(Config settings) {
+    Config shared = settings.with(Settings.NOTES_STORAGE, "shared");
+    record(shared);
+    begin(shared);
+  }
+
+  /** Whether the first start of this server was one with own storage. */
+  public static boolean beganOwn(Config settings) {
+    return Files.exists(settings.get(Settings.DIR).resolve(BEGAN_OWN));
+  }
+
+  /** Whether Zeppelin's only storage is a plugin such as that for S3 or HDFS. */
+  static boolean isRemote(SettingReader reader) {
+    return directoryPosition(reader) < 0
+        && !reader
+            .text("zeppelin.notebook.storage", GIT)
+            .replaceFirst("[,\\s]+$", "")
+            .contains(",");
+  }
+
+  /** Where "restore" puts the notes if Zeppelin's storage is remote. */
+  static Path restoredDirectory(Path cluster) {
+    return cluster.resolve("restored-notebook");
   }
 
   private static UncheckedIOException unwritable(Path file, IOException cause) {

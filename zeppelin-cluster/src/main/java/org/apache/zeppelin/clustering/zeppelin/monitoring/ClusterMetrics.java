@@ -30,6 +30,7 @@ import org.apache.zeppelin.clustering.runs.Run.Trigger;
 import org.apache.zeppelin.clustering.runs.report.RunCounts;
 import org.apache.zeppelin.clustering.runs.report.RunJson;
 import org.apache.zeppelin.clustering.servers.wire.NoteCopies;
+import org.apache.zeppelin.clustering.storage.remote.CopyStatus;
 import org.apache.zeppelin.clustering.storage.transfer.BackupReport;
 
 /**
@@ -262,6 +263,18 @@ public final class ClusterMetrics {
         "Time since the Git mirror was up to date, infinite before the first push",
         () -> seconds(delay.get()));
     gauge("mirror.failures", "Failed attempts since the last good one", failures::getAsLong);
+  }
+
+  /** The values are not a number while the cluster has no copy in its remote storage. */
+  public void copy(Supplier<Optional<CopyStatus>> status) {
+    gauge(
+        "copy.lag.seconds",
+        "Age of the oldest change that the copy in the remote storage lacks",
+        () -> status.get().map(copy -> copy.lag.toMillis() / 1_000.0).orElse(Double.NaN));
+    gauge(
+        "copy.waiting",
+        "Notes with changes that the copy in the remote storage lacks",
+        () -> status.get().map(copy -> (double) copy.waiting).orElse(Double.NaN));
   }
 
   private void flag(String name, String description, BooleanSupplier value) {

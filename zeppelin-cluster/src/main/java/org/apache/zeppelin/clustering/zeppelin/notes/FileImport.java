@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.access.Permission;
 import org.apache.zeppelin.clustering.heap.HeapRoom;
@@ -26,12 +27,14 @@ import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.notes.OwnerAction;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
 import org.apache.zeppelin.clustering.notes.saves.NoteSaver;
 import org.apache.zeppelin.clustering.rpc.wire.RestAnswer;
 import org.apache.zeppelin.clustering.rpc.wire.RestCall;
 import org.apache.zeppelin.clustering.servers.ServerChangeException;
 import org.apache.zeppelin.clustering.storage.transfer.BackupPart;
+import org.apache.zeppelin.clustering.threads.ThreadFlag;
 import org.apache.zeppelin.clustering.web.ClusterActions;
 import org.apache.zeppelin.clustering.words.Words;
 import org.apache.zeppelin.clustering.zeppelin.release.PersonalCopies;
@@ -56,6 +59,12 @@ public final class FileImport implements ClusterActions.Import {
   private static final Gson GSON = new Gson();
   private static final int OK = 200;
   private static final int FAILED = 503;
+  private static final int REFUSED = 409;
+
+  /** The method of a forwarded {@link #reload}. Its body is the digest, a space and the text. */
+  private static final String RELOAD = "PUT";
+
+  private static final long RELOAD_WAIT_MILLIS = 200;
 
   /** A field of the forwarded note that Zeppelin ignores: the schedule that the plan has seen. */
   private static final String FORMER_SCHEDULE = "clusterFormerSchedule";
@@ -66,6 +75,7 @@ public final class FileImport implements ClusterActions.Import {
   private final NoteManager notes;
   private final OwnNotebookRepo storage;
   private final Member member;
+  private final ThreadFlag inRequest = new ThreadFlag();
 
   /** The other parts of this server. */
   public interface Member {
@@ -223,7 +233,7 @@ public final class FileImport implements ClusterActions.Import {
     LOGGER.info("Note restored from a backup note={} user={}", noteId, Words.printable(user));
   }
 
-  private Note parse(String noteId, String path, String text) throws IOException {
+  Note parse(String noteId, String path, String text) throws IOException {
     Note note = PersonalCopies.transfer(() -> storage.parse(noteId, text));
     note.setId(noteId);
     note.setPath(path);
@@ -259,9 +269,66 @@ public final class FileImport implements ClusterActions.Import {
     }
   }
 
+  /** Runs work of a request that uses a note on its owner, and may {@link #reload} that note. */
+  public <T> T inRequest(ThreadFlag.Call<T, IOException> work) throws IOException {
+    return inRequest.call(work);
+  }
+
+  /** See {@link CopiedNotes#replace}. */
+  boolean reload(String noteId, String text, String digest) throws IOException {
+    ByteBuffer body = ByteBuffer.wrap((digest + " " + text).getBytes(UTF_8));
+    RestCall call =
+        new RestCall(noteId, AuthenticationInfo.ANONYMOUS.getUser(), RELOAD, CALL, body, "");
+    RestAnswer answer;
+    if (inRequest.isSet()) {
+      answer = handle(call);
+    } else {
+      try {
+        answer = member.openNotes().requests().forward(call).orElseGet(() -> handle(call));
+      } finally {
+        member.openNotes().requests().handled();
+      }
+    }
+    if (answer.getStatus() == FAILED) {
+      throw new IOException(new String(answer.getBody(), UTF_8));
+    }
+    return answer.getStatus() == OK;
+  }
+
+  /** Returns false if the note is in use, or has changed since the caller has read it. */
+  private boolean replaceUnchanged(RestCall call) throws IOException {
+    String noteId = call.getNoteId();
+    String[] words = new String(call.getBody(), UTF_8).split(" ", 2);
+    AtomicBoolean began = new AtomicBoolean();
+    OwnerAction replace =
+        () -> {
+          String path = notes.getNotesInfo().get(noteId);
+          if (path != null
+              && !member.saver().isUnsaved(noteId)
+              && storage.digest(noteId).equals(words[0])) {
+            began.set(true);
+            Note note = parse(noteId, path, words[1]);
+            store(note, member.localNotes().inMemory(noteId), "Before reload");
+            member.imported(noteId, false);
+          }
+        };
+    try {
+      member.openNotes().whileAlone(noteId, RELOAD_WAIT_MILLIS, replace);
+    } catch (IOException e) {
+      if (began.get()) {
+        throw e;
+      }
+      LOGGER.debug("Note in use is not reloaded note={}", noteId, e);
+    }
+    return began.get();
+  }
+
   /** Replaces a note on its owner. The call must be a use of the note. */
   public RestAnswer handle(RestCall call) {
     try {
+      if (call.getMethod().equals(RELOAD)) {
+        return new RestAnswer(replaceUnchanged(call) ? OK : REFUSED, ByteBuffer.allocate(0));
+      }
       member.openNotes().whileAlone(call.getNoteId(), () -> replace(call));
       return new RestAnswer(OK, ByteBuffer.allocate(0));
     } catch (IOException e) {
@@ -287,7 +354,13 @@ public final class FileImport implements ClusterActions.Import {
       throw new IOException("A user has just changed the schedule of the note. Try again");
     }
     Note note = parse(noteId, path, text);
-    storage.checkpoint(noteId, note.getPath(), "Before import", AuthenticationInfo.ANONYMOUS);
+    store(note, former, "Before import");
+    imported(note, call.getUser(), false);
+  }
+
+  private void store(Note note, Optional<Note> former, String revision) throws IOException {
+    String noteId = note.getId();
+    storage.checkpoint(noteId, note.getPath(), revision, AuthenticationInfo.ANONYMOUS);
     // Nothing may save the former object over the new text.
     former.ifPresent(old -> old.setRemoved(true));
     try {
@@ -295,7 +368,6 @@ public final class FileImport implements ClusterActions.Import {
     } finally {
       reload(noteId);
     }
-    imported(note, call.getUser(), false);
   }
 
   private void reload(String noteId) throws IOException {

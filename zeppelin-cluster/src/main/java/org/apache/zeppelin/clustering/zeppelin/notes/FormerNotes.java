@@ -23,11 +23,15 @@ import org.apache.zeppelin.clustering.heap.HeapRoom;
 import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.install.NotebookDirectory;
+import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.segments.SegmentStore;
 import org.apache.zeppelin.clustering.segments.StoredText;
+import org.apache.zeppelin.clustering.storage.remote.CopyRecord;
+import org.apache.zeppelin.clustering.storage.remote.Stamp;
 import org.apache.zeppelin.clustering.storage.transfer.AsciiJson;
 import org.apache.zeppelin.clustering.storage.transfer.FieldFilter;
 import org.apache.zeppelin.clustering.words.Words;
+import org.apache.zeppelin.clustering.zeppelin.release.NoteBytes;
 import org.apache.zeppelin.clustering.zeppelin.release.NoteLoads;
 import org.apache.zeppelin.clustering.zeppelin.release.PersonalCopies;
 import org.apache.zeppelin.clustering.zeppelin.release.UnloadableNoteException;
@@ -53,6 +57,7 @@ public final class FormerNotes {
   private final GitHistory history;
   private final Optional<Path> folder;
   private final Charset encoding;
+  private Optional<RemoteImport> remote = Optional.empty();
 
   /** The notes as the former storage lists them, by their ids in the cluster. */
   private final Map<String, NoteInfo> listed = new HashMap<>();
@@ -74,6 +79,9 @@ public final class FormerNotes {
 
     /** Equal for equal files. */
     final String sum;
+
+    /** To commit before the note is saved. */
+    final List<Command> records = new ArrayList<>();
 
     private String path;
 
@@ -108,16 +116,37 @@ public final class FormerNotes {
     this.encoding = encoding;
   }
 
+  /** Call this before the first use if the remote storage becomes the copy of the cluster. */
+  public FormerNotes with(RemoteImport copy) {
+    remote = Optional.of(copy);
+    return this;
+  }
+
+  /** True if all servers read the same files. */
+  boolean isRemote() {
+    return remote.isPresent() && folder.isEmpty();
+  }
+
+  /** Fails if a remote storage does not answer at all. */
+  void requireAnswer() throws IOException {
+    if (isRemote()) {
+      remote.get().requireAnswer();
+    }
+  }
+
   GitHistory history() {
     return history;
   }
 
   /** Lists the notes again. The other methods take notes of the last list. */
   List<NoteInfo> list() throws IOException {
-    Collection<NoteInfo> all = storage.former().list(AuthenticationInfo.ANONYMOUS).values();
     if (folder.isPresent()) {
       directory = Optional.of(new NotebookDirectory(folder.get()));
     }
+    Collection<NoteInfo> all =
+        remote.isPresent()
+            ? remote.get().list(directory)
+            : storage.former().list(AuthenticationInfo.ANONYMOUS).values();
     Set<String> taken =
         all.stream()
             .filter(note -> SegmentStore.isNoteId(note.getId()))
@@ -161,6 +190,8 @@ public final class FormerNotes {
     Content content;
     if (files.containsKey(noteId)) {
       content = readFile(noteId, users);
+    } else if (isRemote()) {
+      content = NoteLoads.load(noteId, 0, () -> readRemote(noteId, users));
     } else {
       NoteInfo file = listed.get(noteId);
       Note note =
@@ -174,6 +205,19 @@ public final class FormerNotes {
     // A file that was copied by hand contains the id of its original.
     content.note.ifPresent(note -> note.setId(noteId));
     content.setPath(storage.formerPath(noteId).orElse(info.getPath()));
+    return content;
+  }
+
+  private Content readRemote(String noteId, List<String> users) throws IOException {
+    NoteInfo file = listed.get(noteId);
+    String json = remote.orElseThrow().read(file);
+    Note note = PersonalCopies.transfer(() -> storage.parse(noteId, json));
+    ParagraphUsers.keep(note, json, users);
+    Content content = new Content(noteId, note, null, json.length(), Stamp.digest(json));
+    if (file.getId().equals(noteId)) {
+      byte[] text = NoteBytes.of(note, StandardCharsets.UTF_8);
+      content.records.add(CopyRecord.imported(noteId, file.getPath(), json, text));
+    }
     return content;
   }
 

@@ -66,6 +66,7 @@ final class ImportConflicts {
                 Command.put(
                     new PutCommand(
                         PREFIX + noteId, EntryValue.lock(new LockEntry(server, content.sum))))));
+    notes.values().forEach(content -> commands.addAll(content.records));
     commit(commands);
   }
 

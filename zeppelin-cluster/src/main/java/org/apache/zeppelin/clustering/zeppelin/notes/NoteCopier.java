@@ -196,6 +196,10 @@ final class NoteCopier {
         failure instanceof UnloadableNoteException
             ? ((UnloadableNoteException) failure).isLasting()
             : failure instanceof CorruptedNoteException;
+    if (!lasting) {
+      // An outage must not leave notes behind.
+      former.requireAnswer();
+    }
     int failures = lasting ? MAX_READS : failedReads.getOrDefault(noteId, 0) + 1;
     if (failures == MAX_READS) {
       // The message for a damaged note contains its text.

@@ -159,7 +159,8 @@ public final class NoteImport {
     }
   }
 
-  static boolean isComplete(Metadata metadata) {
+  /** Whether the notes of all servers are imported. */
+  public static boolean isComplete(Metadata metadata) {
     return order(metadata.local().get(Keys.NOTE_STORE)).filter(ImportOrder::isComplete).isPresent();
   }
 
@@ -279,7 +280,7 @@ public final class NoteImport {
     }
     // The examples of a new server can be those of another release, which nobody misses.
     boolean used = permitted || !paths.values().stream().allMatch(FormerPermissions::isExample);
-    List<NoteInfo> toCompare = used ? fromOthers(notes) : List.of();
+    List<NoteInfo> toCompare = used && !former.isRemote() ? fromOthers(notes) : List.of();
     if (!toImport.isEmpty() || !toCompare.isEmpty()) {
       former.history().open();
       report.add(former.history().damage());

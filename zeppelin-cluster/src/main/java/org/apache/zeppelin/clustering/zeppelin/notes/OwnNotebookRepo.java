@@ -29,6 +29,7 @@ import org.apache.zeppelin.clustering.notes.NoteWriter;
 import org.apache.zeppelin.clustering.notes.saves.NoteSaver;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
 import org.apache.zeppelin.clustering.storage.OwnStorage;
+import org.apache.zeppelin.clustering.storage.remote.Stamp;
 import org.apache.zeppelin.clustering.zeppelin.release.NoteBytes;
 import org.apache.zeppelin.clustering.zeppelin.release.NoteLoads;
 import org.apache.zeppelin.clustering.zeppelin.release.UnloadableNoteException;
@@ -144,6 +145,11 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
   /** About the bytes of the stored note; 0 if there is none. */
   long length(String noteId) {
     return storage.length(noteId);
+  }
+
+  /** Of the last committed text, see {@link Stamp#digest}. */
+  String digest(String noteId) throws IOException {
+    return Stamp.digest(storage.stream(noteId).whole());
   }
 
   Note parse(String noteId, String json) throws IOException {
@@ -328,7 +334,10 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
 
   @Override
   public void close() {
-    former.close();
+    // Zeppelin calls this at the begin of a stop, and the copy is completed at its end.
+    if (storage.remoteCopy().isEmpty()) {
+      former.close();
+    }
   }
 
   @Override

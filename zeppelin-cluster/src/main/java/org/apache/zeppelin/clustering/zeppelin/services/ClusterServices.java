@@ -296,6 +296,10 @@ public final class ClusterServices {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("This server was stopped before it joined the cluster", e);
     }
+    if (settings.isStorageGuessed() && Format.hasSharedTree(metadata.local().format().number())) {
+      StorageChoice.recordShared(config);
+      throw new SharedClusterException();
+    }
     joined = true;
     metadataServer.identify();
     metadataServer.watchDisks(storage.map(own -> settings.notesDirectory()), new DurableFiles());

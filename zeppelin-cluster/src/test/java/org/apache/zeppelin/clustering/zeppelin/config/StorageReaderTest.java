@@ -47,8 +47,16 @@ public class StorageReaderTest {
   }
 
   @Test
+  public void aRemoteStorageBecomesACopyUnlessTheClusterSharesIt() throws IOException {
+    Map<String, String> s3 = Map.of(ZEPPELIN, REPO + "S3NotebookRepo");
+    assertTrue(own(s3));
+    home.newFolder("cluster");
+    StorageChoice.recordShared(read(s3));
+    assertFalse(own(s3));
+  }
+
+  @Test
   public void notesOfOtherStoragesStayThereByDefault() {
-    assertFalse(own(Map.of(ZEPPELIN, REPO + "S3NotebookRepo")));
     assertFalse(own(Map.of(ZEPPELIN, REPO + "GitHubNotebookRepo")));
     assertFalse(own(Map.of(ZEPPELIN, REPO + "GitNotebookRepo," + REPO + "S3NotebookRepo")));
     assertFalse(own(Map.of(ZEPPELIN, REPO + "S3NotebookRepo," + REPO + "GitNotebookRepo")));

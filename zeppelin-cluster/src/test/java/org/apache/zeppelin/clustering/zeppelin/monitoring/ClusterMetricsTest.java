@@ -71,6 +71,7 @@ public class ClusterMetricsTest {
     metrics.processes(new ProcessMetrics(now::get));
     metrics.unused(new IdleMetrics(), mock(WarmProcesses.class));
     metrics.storage(() -> new NoteCopies(false, 4, 1, 0), () -> 1L << 30);
+    metrics.copy(Optional::empty);
     metrics.mirror(() -> Optional.of(Duration.ofSeconds(40)), () -> 3);
     List<BackupReport> backups =
         List.of(

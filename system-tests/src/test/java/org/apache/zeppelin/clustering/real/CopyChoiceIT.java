@@ -1,0 +1,123 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.real;
+
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertThrows;
+import static org.junit.Assert.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.zeppelin.clustering.real.StorageCall.Kind;
+import org.junit.AfterClass;
+import org.junit.Before;
+import org.junit.BeforeClass;
+import org.junit.ClassRule;
+import org.junit.Test;
+import org.junit.rules.TemporaryFolder;
+
+/** Which clusters get a copy in their remote storage. */
+@SuppressWarnings("try") // A rule of the relay applies while it is open.
+public class CopyChoiceIT {
+
+  private static final String OLD = "2EXISTING";
+  private static final String FILE = "/Old_" + OLD + ".zpln";
+
+  @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
+
+  private static RemoteStorage s3;
+
+  @BeforeClass
+  public static void start() throws Exception {
+    s3 = RemoteStorage.s3(FOLDER.newFolder().toPath());
+  }
+
+  @AfterClass
+  public static void stop() throws IOException {
+    if (s3 != null) {
+      s3.close();
+    }
+  }
+
+  @Before
+  public void hasOneNote() throws Exception {
+    for (String file : s3.files()) {
+      s3.delete(file);
+    }
+    s3.write(FILE, CopyServers.file(OLD, "%md old"));
+  }
+
+  private static RealCluster up(int servers, String... options) throws Exception {
+    return Launcher.with(Unusual.NO_WARMING)
+        .up(FOLDER.newFolder().toPath(), servers, s3.options(options));
+  }
+
+  @Test
+  public void nextClusterContinuesTheCopyAtOnce() throws Exception {
+    String id;
+    try (RealCluster evening = up(1)) {
+      evening.awaitHealth(1, "storage is up to date");
+      s3.write(FILE, CopyServers.file(OLD, "%md of a script"));
+      assertTrue(evening.get(1, "/notebook/" + OLD + "?reload=true").toString().contains("script"));
+      s3.write("/New_2OUTSIDE1.zpln", CopyServers.file("2OUTSIDE1", "%md new"));
+      evening.get(1, "/notebook-repositories/reload");
+      id = evening.note(1, "of today", "%md evening");
+      evening.put(1, "/notebook/" + OLD + "/rename", Map.of("name", "/Renamed"));
+      evening.script("stop", "1");
+    }
+    try (RealCluster morning = up(1, "--set", "zeppelin.cluster.notes.owner.lease.ms=1h")) {
+      assertEquals(
+          Map.of(id, "/of today", OLD, "/Renamed", "2OUTSIDE1", "/New"), morning.notePaths(1));
+      morning.paragraph(1, id, "%md morning");
+      morning.await(
+          "the copy", 20, 200, () -> s3.read(s3.fileOf(id)), text -> text.contains("%md morning"));
+      assertTrue(s3.read(s3.fileOf(id)).contains("%md evening"));
+      assertEquals(3, morning.notePaths(1).size());
+    }
+  }
+
+  @Test
+  public void ownStorageOfTheLastReleaseGetsNoCopy() throws Exception {
+    String own = "zeppelin.cluster.notes.storage=own";
+    try (StorageRelay.Rule changes =
+            s3.relay().watch(call -> call.kind == Kind.WRITE || call.kind == Kind.DELETE);
+        RealCluster cluster = up(1, "--set", own, "--module", "1:" + Released.jar(Released.LAST))) {
+      cluster.paragraph(1, OLD, "%md before");
+      cluster.close();
+      cluster.up(1, s3.options("--set", own));
+      cluster.paragraph(1, OLD, "%md after");
+      s3.write("/New_2OUTSIDE1.zpln", CopyServers.file("2OUTSIDE1", "%md new"));
+      cluster.get(1, "/notebook-repositories/reload");
+      assertEquals(Set.of(OLD), cluster.notePaths(1).keySet());
+      assertFalse(cluster.findings(1).contains("zeppelin.notebook.storage"));
+      // A stop would complete a copy.
+      cluster.script("stop", "1");
+      assertEquals(List.of(), changes.calls());
+    }
+  }
+
+  @Test
+  public void serverWithAutoJoinsAClusterThatSharesTheStorage() throws Exception {
+    try (RealCluster cluster = up(2, "--set", "1:" + RealCluster.SHARED_STORAGE)) {
+      String id = cluster.note(2, "shared", "%md at once");
+      assertTrue(s3.read(s3.fileOf(id)).contains("%md at once"));
+      assertTrue(cluster.get(1, "/notebook/" + id).toString().contains("%md at once"));
+      assertEquals(Set.of(FILE, s3.fileOf(id)), s3.files());
+    }
+  }
+
+  @Test
+  public void smallDiskRefusesTheStart() throws Exception {
+    Path dir = FOLDER.newFolder().toPath();
+    String reserve = "zeppelin.cluster.notes.free.min.bytes=" + dir.toFile().getTotalSpace();
+    try (RealCluster cluster = Launcher.USUAL.plan(dir, 1, Map.of())) {
+      assertThrows(IOException.class, () -> cluster.launch(1, s3.options("--set", reserve)));
+      String log = cluster.log(1);
+      assertTrue(log, log.contains("do not fit") && log.contains("notes.storage=shared"));
+      assertEquals(Set.of(FILE), s3.files());
+    }
+  }
+}

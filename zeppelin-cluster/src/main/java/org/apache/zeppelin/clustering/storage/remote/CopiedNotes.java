@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.storage.remote;
+
+import java.io.IOException;
+import java.util.Optional;
+import org.apache.zeppelin.clustering.heap.Streamed;
+import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
+
+/** The cluster's side of the copy. All texts are JSON. Thread-safe; methods block. */
+public interface CopiedNotes {
+
+  Streamed text(String noteId, ContentEntry pointer) throws IOException;
+
+  /** Returns the text that the cluster would store for a file; empty if the file is no note. */
+  Optional<String> asNote(String noteId, String path, String file) throws IOException;
+
+  /** Adds a note that another program has put into the storage. Does nothing if it exists. */
+  void add(String noteId, String path, String text) throws IOException;
+
+  /**
+   * Adds any text as a note without a schedule. Does nothing if it exists.
+   *
+   * @param original the note whose permissions it gets; without that note, it is locked
+   */
+  void keep(String noteId, String path, String file, String original) throws IOException;
+
+  /**
+   * Replaces the text of a note, and keeps the former one as a revision.
+   *
+   * @param digest of the former text, see {@link Stamp#digest}
+   * @return false if the note has another text, or is in use
+   */
+  boolean replace(String noteId, String text, String digest) throws IOException;
+
+  /** Returns when Zeppelin's file has all permissions that this server has applied. */
+  void savePermissions() throws IOException;
+}

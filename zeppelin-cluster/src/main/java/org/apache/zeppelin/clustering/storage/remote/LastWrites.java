@@ -1,0 +1,131 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.storage.remote;
+
+import com.google.common.base.Throwables;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.heap.HeapRoom;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.outside.PlaceGuard;
+import org.apache.zeppelin.clustering.reconcile.Reconciler;
+import org.apache.zeppelin.clustering.reconcile.Task;
+import org.apache.zeppelin.clustering.words.Words;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Completes the copy when the last server stops. It needs no majority: it commits nothing, and the
+ * stamps keep it from replacing newer texts. For one use.
+ */
+final class LastWrites {
+
+  private static final Logger LOG = LoggerFactory.getLogger(LastWrites.class);
+
+  /** Zeppelin's script kills a server that has not stopped after 40 s. */
+  private static final long SECONDS = 20;
+
+  private static final int NAMED = 20;
+
+  private final NoteSync.Sides sides;
+  private final Backlog backlog;
+  private final PlaceGuard guard;
+  private final MetadataView view;
+  private final Task copies;
+  private final Task rounds;
+  private final Set<String> left = ConcurrentHashMap.newKeySet();
+  private final CountDownLatch end = new CountDownLatch(1);
+
+  /** The files that a listing has shown as misplaced, and that were compared since. */
+  private final Map<String, String> listed = new HashMap<>();
+
+  private volatile boolean owner;
+  private volatile String cause = "the storage does not answer";
+
+  LastWrites(NoteSync.Sides sides, Backlog backlog, PlaceGuard guard, Reconciler reconciler) {
+    this.sides = sides;
+    this.backlog = backlog;
+    this.guard = guard;
+    this.view = sides.metadata.local();
+    this.copies =
+        reconciler
+            .task("copy-last", noteId -> attempt(() -> copy(noteId)))
+            .parallel(RemoteCopy.PARALLEL)
+            .backOff(CopyTerm.WRITE_PAUSE_MILLIS, CopyTerm.WRITE_PAUSE_MILLIS)
+            .uninterrupted();
+    this.rounds = reconciler.single("copy-end", () -> attempt(this::round)).uninterrupted();
+  }
+
+  /**
+   * Returns when the copy is complete, or after 20 s.
+   *
+   * @param doubted notes to compare although they agree with their records
+   */
+  void run(Set<String> doubted) throws InterruptedException {
+    left.addAll(doubted);
+    left.addAll(backlog.notes());
+    rounds.backOff(100, 1_000).wake();
+    if (!end.await(SECONDS, TimeUnit.SECONDS)) {
+      LOG.error(
+          "Copy in the storage not complete. Keep zeppelin.cluster.dir, and start the cluster again"
+              + " notes={} first={} reason={}",
+          left.size(),
+          left.stream().limit(NAMED).collect(Collectors.toList()),
+          Words.printable(cause));
+    }
+    rounds.close();
+    copies.close();
+  }
+
+  private boolean round() throws IOException {
+    if (!owner) {
+      owner = guard.mayWrite();
+      if (!owner) {
+        end.countDown();
+        return true;
+      }
+      left.forEach(copies::wake);
+    }
+    if (!left.isEmpty()) {
+      return false;
+    }
+    // A removal can uncover another file with the same id.
+    for (String noteId : sides.listing.differences(view)) {
+      String place = sides.listing.last().getOrDefault(noteId, "");
+      if (!place.equals(listed.put(noteId, place))) {
+        left.add(noteId);
+      }
+    }
+    if (!left.isEmpty()) {
+      List.copyOf(left).forEach(copies::wake);
+      return false;
+    }
+    sides.notes.savePermissions();
+    guard.release();
+    LOG.info("Copy in the storage is complete");
+    end.countDown();
+    return true;
+  }
+
+  private boolean copy(String noteId) throws IOException {
+    // If another server has written a newer state, that one counts.
+    new NoteSync(sides, view, noteId).write(backlog.places(noteId), () -> true, false);
+    left.remove(noteId);
+    return true;
+  }
+
+  private boolean attempt(HeapRoom.Load<Boolean> step) {
+    try {
+      return step.run();
+    } catch (IOException | RuntimeException e) {
+      cause = String.valueOf(Throwables.getRootCause(e).getMessage());
+      return false;
+    }
+  }
+}

@@ -1,0 +1,350 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.storage.remote;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.heap.HeapRoom;
+import org.apache.zeppelin.clustering.heap.Streamed;
+import org.apache.zeppelin.clustering.metadata.Blocking;
+import org.apache.zeppelin.clustering.metadata.EntryCommands;
+import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.wire.Result;
+import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One comparison of a note with its files. It reads both sides, and takes the steps of the {@link
+ * CopyRule}. It uses one state of the metadata, so a later change needs another comparison.
+ */
+final class NoteSync {
+
+  /** Follows the name of a note that has the other text of a conflict. */
+  static final String KEPT = " (changed in the storage)";
+
+  private static final Logger LOG = LoggerFactory.getLogger(NoteSync.class);
+  private static final int MAX_STEPS = 12;
+  private static final int KEPT_NAME_CHARS = 50;
+  private static final int KEPT_ID_CHARS = 12;
+
+  private final Sides sides;
+  private final MetadataView view;
+  private final String noteId;
+  private final Optional<String> path;
+  private final Optional<Entry> content;
+
+  /** Where files of the note can be, with those that were read and exist. */
+  private final Map<String, Optional<CopyRule.File>> files = new LinkedHashMap<>();
+
+  /** The texts of the files of other programs, by place. */
+  private final Map<String, String> outside = new HashMap<>();
+
+  private Optional<CopyRule.Wanted> wanted = Optional.empty();
+  private Optional<CopyRecord> record;
+  private Optional<String> left = Optional.empty();
+  private long recordVersion;
+  private byte[] text = new byte[0];
+  private boolean written;
+  private boolean touched;
+
+  /** What all comparisons of a server use. */
+  static final class Sides {
+    final Metadata metadata;
+    final RemoteFiles storage;
+    final CopiedNotes notes;
+    final Listing listing;
+
+    Sides(Metadata metadata, RemoteFiles storage, CopiedNotes notes, Listing listing) {
+      this.metadata = metadata;
+      this.storage = storage;
+      this.notes = notes;
+      this.listing = listing;
+    }
+  }
+
+  /** Is asked before each change of the storage. */
+  @FunctionalInterface
+  interface Permit {
+    boolean isValid() throws IOException;
+  }
+
+  /**
+   * @param view must be older than all reads of the storage
+   */
+  NoteSync(Sides sides, MetadataView view, String noteId) {
+    this.sides = sides;
+    this.view = view;
+    this.noteId = noteId;
+    this.path = path(view, noteId);
+    this.content = view.get(Keys.content(noteId));
+    this.record = CopyRecord.of(view, noteId);
+    this.recordVersion = view.version(CopyRecord.key(noteId));
+  }
+
+  static Optional<String> path(MetadataView view, String noteId) {
+    return view.read(Keys.path(noteId), entry -> entry.getValue().getPath().getPath());
+  }
+
+  /** True if this comparison has asked the storage for a change, with whatever result. */
+  boolean hasTouched() {
+    return touched;
+  }
+
+  /** The places that it has read. */
+  Set<String> places() {
+    return files.keySet();
+  }
+
+  /** The place of a file that it has left alone, because only another program has changed it. */
+  Optional<String> left() {
+    return left;
+  }
+
+  /**
+   * Brings the storage in order. Writes the note at most once.
+   *
+   * @param places further ones at which a file may be
+   * @param commits false if there may be no majority
+   * @return false if the state was out of date
+   */
+  boolean write(Collection<String> places, Permit permit, boolean commits) throws IOException {
+    if (!read(places)) {
+      return true;
+    }
+    for (int step = 0; step < MAX_STEPS; step++) {
+      CopyRule.Move move = decide();
+      switch (move.action) {
+        case WAIT:
+          return false;
+        case WRITE:
+        case REMOVE:
+          if (!change(move, permit)) {
+            return false;
+          }
+          break;
+        case KEEP:
+        case ACCEPT:
+          if (!accept(move, commits)) {
+            return false;
+          }
+          break;
+        default:
+          left = move.action == CopyRule.Action.LEAVE ? Optional.of(move.file.place) : left;
+          return !commits || commit(settled(move), List.of());
+      }
+    }
+    throw new IOException("the storage does not remove a former file of the note");
+  }
+
+  /**
+   * Gives the cluster what only another program has changed. Any server may do this.
+   *
+   * @return false if the file has a change that was not taken
+   */
+  boolean reload() throws IOException {
+    if (!read(List.of())) {
+      return true;
+    }
+    CopyRule.Move move = decide();
+    if (move.action != CopyRule.Action.LEAVE) {
+      return move.action != CopyRule.Action.KEEP;
+    }
+    CopyRule.File file = move.file;
+    boolean sameText = record.filter(last -> last.file.equals(file.digest)).isPresent();
+    String digest = sameText ? record.get().text : take(file);
+    if (digest.equals(CopyRecord.NO_TEXT)) {
+      return false;
+    }
+    boolean moved = wanted.filter(note -> !note.place.equals(file.place)).isPresent();
+    Command found = EntryCommands.found(noteId, view.version(Keys.path(noteId)), file.place);
+    CopyRecord next = new CopyRecord(file.place, file.digest, digest, CopyRecord.DOUBTED);
+    LOG.info("Change in the storage taken note={}", noteId);
+    // After a conflict, the writer finds that the note has the text of the file.
+    return commit(Optional.of(next), moved ? List.of(found) : List.of()) || !moved;
+  }
+
+  /** Returns the digest of the note's new text, or NO_TEXT if the note is in use. */
+  private String take(CopyRule.File file) throws IOException {
+    String note =
+        asNote(file.place, outside.getOrDefault(file.place, ""))
+            .orElseThrow(() -> new DamagedFileException(file.place));
+    if (wanted.isEmpty()) {
+      sides.notes.add(noteId, file.place, note);
+    } else if (!sides.notes.replace(noteId, note, wanted.get().digest)) {
+      return CopyRecord.NO_TEXT;
+    }
+    return Stamp.digest(note);
+  }
+
+  /** Returns false for a new note before its first save. */
+  private boolean read(Collection<String> places) throws IOException {
+    if (path.isPresent() && content.isPresent()) {
+      Streamed stored = sides.notes.text(noteId, content.get().getValue().getContent());
+      text = HeapRoom.OWN.load(stored.length(), stored::whole);
+      wanted =
+          Optional.of(new CopyRule.Wanted(sides.storage.place(path.get()), Stamp.digest(text)));
+    } else if (view.notes().path(noteId).isPresent()) {
+      return false;
+    } else if (view.version(Keys.permission(noteId)) != 0) {
+      // The import has left the note behind. A removal would have deleted its permissions.
+      record = Optional.empty();
+    }
+    Set<String> all = new LinkedHashSet<>();
+    record.ifPresent(last -> all.add(last.place));
+    wanted.ifPresent(note -> all.add(note.place));
+    for (String place : all) {
+      readFile(place);
+    }
+    boolean vanished = record.isPresent() && wanted.isPresent() && existing().isEmpty();
+    Optional.ofNullable((vanished ? sides.listing.recent() : sides.listing.last()).get(noteId))
+        .ifPresent(all::add);
+    all.addAll(places);
+    all.removeAll(files.keySet());
+    for (String place : all) {
+      readFile(place);
+    }
+    return true;
+  }
+
+  private void readFile(String place) throws IOException {
+    Optional<String> read = HeapRoom.OWN.load(text.length, () -> sides.storage.read(noteId, place));
+    files.put(place, read.isPresent() ? Optional.of(examine(place, read.get())) : Optional.empty());
+  }
+
+  private CopyRule.File examine(String place, String read) throws IOException {
+    CopyRule.File file = Stamp.examine(cluster(), view.index(), noteId, place, read);
+    if (file.origin != CopyRule.Origin.OUTSIDE
+        || record.filter(last -> last.file.equals(file.digest)).isPresent()) {
+      return file;
+    }
+    outside.put(place, read);
+    Optional<String> note = wanted.isPresent() ? asNote(place, read) : Optional.empty();
+    return new CopyRule.File(
+        place, file.digest, file.origin, note.map(Stamp::digest).orElse(file.digest));
+  }
+
+  private Optional<String> asNote(String place, String file) throws IOException {
+    return sides.notes.asNote(noteId, place, file);
+  }
+
+  private String cluster() {
+    return view.read(Keys.IDENTITY, entry -> entry.getValue().getLock().getOwner()).orElse("");
+  }
+
+  private List<CopyRule.File> existing() {
+    return files.values().stream().flatMap(Optional::stream).collect(Collectors.toList());
+  }
+
+  private CopyRule.Move decide() {
+    return CopyRule.next(wanted, record, existing());
+  }
+
+  private boolean change(CopyRule.Move move, Permit permit) throws IOException {
+    boolean writes = move.action == CopyRule.Action.WRITE;
+    if (writes && written) {
+      throw new IOException("the storage has not kept the file that was written");
+    }
+    if (writes && record.isEmpty()) {
+      // Zeppelin makes a file without permissions public.
+      sides.notes.savePermissions();
+    }
+    if (!permit.isValid()) {
+      return false;
+    }
+    touched = true;
+    if (writes) {
+      written = true;
+      HeapRoom.OWN.load(text.length, this::writeFile);
+    } else {
+      sides.storage.remove(noteId, move.file.place);
+      readFile(move.file.place);
+    }
+    if (wanted.isPresent()) {
+      // Also after a removal: MongoDB's plugin removes by the id alone.
+      readFile(wanted.get().place);
+    }
+    return true;
+  }
+
+  private Void writeFile() throws IOException {
+    String place = wanted.orElseThrow().place;
+    sides.storage.write(noteId, place, Stamp.stamped(cluster(), view.index(), noteId, place, text));
+    return null;
+  }
+
+  private boolean accept(CopyRule.Move move, boolean commits) throws IOException {
+    CopyRule.File file = move.file;
+    if (move.action == CopyRule.Action.KEEP) {
+      if (!commits) {
+        throw new IOException("another program has changed its file too");
+      }
+      keep(file);
+    }
+    Optional<CopyRecord> next =
+        Optional.of(
+            new CopyRecord(file.place, file.digest, CopyRecord.NO_TEXT, CopyRecord.DOUBTED));
+    record = next;
+    return !commits || commit(next, List.of());
+  }
+
+  /** The id follows from the text, so that a repetition adds no further note. */
+  private void keep(CopyRule.File file) throws IOException {
+    String id =
+        Stamp.hash(noteId + file.digest).substring(0, KEPT_ID_CHARS).toUpperCase(Locale.ROOT);
+    String original = path.orElse(file.place);
+    int name = original.lastIndexOf('/') + 1;
+    // The longest name that a storage accepts must not grow.
+    int chars = Math.min(KEPT_NAME_CHARS, original.codePointCount(name, original.length()));
+    String kept = original.substring(0, original.offsetByCodePoints(name, chars)) + KEPT;
+    sides.notes.keep(id, kept, outside.get(file.place), noteId);
+    LOG.warn("Note changed here and in the storage, both texts kept note={} other={}", noteId, id);
+  }
+
+  private Optional<CopyRecord> settled(CopyRule.Move move) {
+    if (wanted.isEmpty()) {
+      return Optional.empty();
+    }
+    Entry saved = content.orElseThrow();
+    long version =
+        record
+            .filter(last -> last.isOf(saved))
+            .map(last -> last.version)
+            .orElse(saved.getVersion());
+    return move.action == CopyRule.Action.LEAVE
+        ? record.map(last -> last.at(version))
+        : Optional.of(
+            new CopyRecord(move.file.place, move.file.digest, wanted.get().digest, version));
+  }
+
+  /** Returns false if another server has changed the record. */
+  private boolean commit(Optional<CopyRecord> next, List<Command> with) {
+    String key = CopyRecord.key(noteId);
+    Optional<EntryValue> value = next.map(CopyRecord::value);
+    if (recordVersion == view.version(key) && value.equals(view.get(key).map(Entry::getValue))) {
+      return true;
+    }
+    List<Command> commands = new ArrayList<>(with);
+    commands.add(
+        value
+            .map(present -> EntryCommands.set(key, recordVersion, present))
+            .orElseGet(() -> EntryCommands.remove(key, recordVersion)));
+    Result result = Blocking.await(sides.metadata.commit(commands));
+    recordVersion = result.getIndex();
+    return result.getCode() == ResultCode.OK;
+  }
+}

@@ -1,0 +1,454 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.storage.remote;
+
+import com.google.common.base.Ascii;
+import com.google.common.base.Throwables;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.content.ImportOrder;
+import org.apache.zeppelin.clustering.metadata.EntryCommands;
+import org.apache.zeppelin.clustering.metadata.Format;
+import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
+import org.apache.zeppelin.clustering.outside.Place;
+import org.apache.zeppelin.clustering.outside.PlaceGuard;
+import org.apache.zeppelin.clustering.outside.Rehearsal;
+import org.apache.zeppelin.clustering.outside.Standings;
+import org.apache.zeppelin.clustering.reconcile.Reconciler;
+import org.apache.zeppelin.clustering.reconcile.Task;
+import org.apache.zeppelin.clustering.words.Words;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the remote storage current, and takes the changes of other programs at a reload. No request
+ * of a user waits for the storage, except a reload.
+ *
+ * <p>Life cycle: new, {@link #start started}, {@link #finish finished} at an orderly stop. Any
+ * thread may call.
+ */
+public final class RemoteCopy {
+
+  private static final Logger LOG = LoggerFactory.getLogger(RemoteCopy.class);
+
+  /** Exists if the cluster has a copy. Its first text says where the first notes came from. */
+  private static final String KEY = Keys.LOCK_PREFIX + "copy";
+
+  private static final String FROM_STORAGE = "storage";
+  private static final long FOLLOW_MILLIS = 500;
+  private static final long CHECK_MILLIS = 1_000;
+  private static final long PERMISSIONS_MILLIS = 5_000;
+  private static final long LONGEST_RETRY_MILLIS = 4_000;
+  private static final long RELOAD_SECONDS = 10;
+  static final int PARALLEL = 8;
+  private static final int NOTES_PER_LISTING = 1_000;
+  private static final int CAUSE_CHARS = 300;
+
+  private final Metadata metadata;
+  private final Reconciler reconciler;
+  private final Config settings;
+  private final LongSupplier millis;
+  private final NoteSync.Sides sides;
+  private final PlaceGuard guard;
+  private final Backlog backlog;
+  private final CopyWriter writer;
+  private final Task follows;
+  private final Task checks;
+  private final Task copies;
+  private final Task reloads;
+
+  /** The notes of reloads that have not ended. */
+  private final Map<String, CompletableFuture<Void>> reloading = new ConcurrentHashMap<>();
+
+  /** Present while this server is the writer. */
+  private volatile Optional<CopyTerm> term = Optional.empty();
+
+  /** False while the mark cannot be read, or is that of another cluster. */
+  private volatile boolean open;
+
+  /** True until this server has seen another writer, or has taken the changes in the storage. */
+  private volatile boolean first = true;
+
+  // Only the checks use these.
+  private CopyTerm checked;
+  private long nextListingMillis;
+  private long nextSweepMillis;
+  private long nextPermissionsMillis;
+
+  /**
+   * @param session of this server, if it has one
+   * @param nanoTime a monotonic clock
+   */
+  public RemoteCopy(
+      Metadata metadata,
+      Reconciler reconciler,
+      Supplier<Optional<String>> session,
+      Config settings,
+      RemoteFiles storage,
+      CopiedNotes notes,
+      LongSupplier nanoTime) {
+    this.metadata = metadata;
+    this.reconciler = reconciler;
+    this.settings = settings;
+    this.millis = () -> TimeUnit.NANOSECONDS.toMillis(nanoTime.getAsLong());
+    this.sides = new NoteSync.Sides(metadata, storage, notes, new Listing(storage, millis));
+    CopyMark mark = new CopyMark(metadata, storage, sides.listing);
+    this.guard = new PlaceGuard(metadata, settings, Place.COPY, mark, nanoTime);
+    this.backlog = new Backlog(storage::place);
+    this.writer = new CopyWriter(metadata, session);
+    this.follows = reconciler.action("copy-writer", this::follow);
+    this.checks = reconciler.action("copy-check", this::check).uninterrupted();
+    this.copies = keyed("copy", this::copy).backOff(CHECK_MILLIS, LONGEST_RETRY_MILLIS);
+    this.reloads = keyed("copy-reload", this::reloadInBackground);
+  }
+
+  private Task keyed(String name, Reconciler.Step step) {
+    return reconciler.task(name, step).parallel(PARALLEL).uninterrupted();
+  }
+
+  /**
+   * Gives a cluster its copy. Call this before the import, so that a cluster which has imported its
+   * notes with an earlier release gets none. Blocks.
+   *
+   * @param fromStorage false if this server has a backup, which then counts for the cluster
+   */
+  public static void begin(Metadata metadata, boolean fromStorage) {
+    EntryValue value = EntryValue.lock(new LockEntry(fromStorage ? FROM_STORAGE : "backup", ""));
+    metadata.update(
+        metadata.local().get(KEY),
+        entry ->
+            entry.filter(present -> fromStorage || present.getValue().equals(value)).isPresent()
+                ? List.of()
+                : List.of(EntryCommands.set(KEY, EntryCommands.version(entry), value)));
+  }
+
+  /** Whether the cluster takes its first notes from the storage, not from a backup. */
+  public static boolean isImported(MetadataView view) {
+    return view.read(KEY, entry -> entry.getValue().getLock().getOwner())
+        .equals(Optional.of(FROM_STORAGE));
+  }
+
+  /** Whether {@link #begin} was called. */
+  public static boolean hasBegun(MetadataView view) {
+    return view.version(KEY) != 0;
+  }
+
+  /** False during the import: the files of the notes that have not arrived would be removed. */
+  private boolean isOn(MetadataView view) {
+    return (hasBegun(view) || settings.get(Settings.NOTES_REMOTE_COPY).equals("true"))
+        && view.format().number() >= Format.SITES
+        && view.read(Keys.NOTE_STORE, store -> new ImportOrder(store).isComplete()).orElse(false);
+  }
+
+  public void start() {
+    follows.every(FOLLOW_MILLIS).wake();
+    checks.every(CHECK_MILLIS);
+  }
+
+  /** Empty if the cluster has no copy, or not yet. Does not block. */
+  public Optional<CopyStatus> status() {
+    MetadataView view = metadata.local();
+    long now = millis.getAsLong();
+    return isOn(view)
+        ? Optional.of(
+            new CopyStatus(
+                Duration.ofMillis(Math.max(0, now - backlog.oldestMillis().orElse(now))),
+                backlog.notes().size(),
+                CopyWriter.state(view),
+                backlog.kept()))
+        : Optional.empty();
+  }
+
+  /** Runs on every server, and never calls the storage, which can hang. */
+  private void follow() {
+    MetadataView view = metadata.local();
+    if (!isOn(view)) {
+      return;
+    }
+    long now = millis.getAsLong();
+    Set<String> changed = backlog.follow(view, now);
+    try {
+      if (!writer.isSelf(view)) {
+        term = Optional.empty();
+        first &= !CopyWriter.exists(view);
+        writer.elect(view, now);
+      } else if (term.isEmpty()) {
+        beginTerm(now);
+      } else {
+        changed.forEach(copies::wake);
+        CopyTerm own = term.get();
+        OptionalLong oldest = backlog.oldestMillis();
+        List<String> problems = own.problems(oldest, settings.get(Settings.DISK_TIMEOUT_MS), now);
+        writer.report(view, problems, own.isProven(oldest), own.outside(), now);
+      }
+    } catch (MetadataException e) {
+      LOG.debug("Writer of the copy not committed", e);
+    }
+  }
+
+  private void beginTerm(long now) {
+    CopyTerm own = new CopyTerm(now);
+    // The former writer can have begun to write any of these notes.
+    backlog.notes().forEach(noteId -> own.doubt(noteId, backlog.places(noteId), now));
+    open = true;
+    term = Optional.of(own);
+    own.doubted().forEach(copies::wake);
+    checks.wake();
+  }
+
+  private boolean copy(String noteId) {
+    CopyTerm own = term.orElse(null);
+    if (own == null) {
+      return true;
+    }
+    long pause = own.pause(noteId, millis.getAsLong());
+    if (pause > 0) {
+      copies.wakeAfter(noteId, pause);
+      return true;
+    }
+    try {
+      return open && guard.mayWrite() && compare(own, noteId);
+    } catch (MetadataException e) {
+      LOG.debug("No majority, note not copied note={}", noteId, e);
+    } catch (IOException | RuntimeException | Error e) {
+      failed(own, noteId, "Note " + name(noteId), e);
+    }
+    return false;
+  }
+
+  private boolean compare(CopyTerm own, String noteId) throws IOException {
+    Set<String> places = backlog.places(noteId);
+    places.addAll(own.doubtedPlaces(noteId));
+    MetadataView view = metadata.latest();
+    NoteSync sync = new NoteSync(sides, view, noteId);
+    boolean done = false;
+    try {
+      done = sync.write(places, () -> writer.isSelf(metadata.local()), true);
+    } finally {
+      if (sync.hasTouched()) {
+        own.touched(noteId, millis.getAsLong());
+        if (!done) {
+          own.doubt(noteId, sync.places(), millis.getAsLong());
+        }
+        if (!writer.isSelf(metadata.local())) {
+          tellNextWriter(noteId);
+        }
+      }
+    }
+    if (!done) {
+      return false;
+    }
+    own.compared(noteId, sync.left(), millis.getAsLong())
+        .ifPresent(pause -> copies.wakeAfter(noteId, pause));
+    return true;
+  }
+
+  /** The write of this server can have arrived after that of its successor. */
+  private void tellNextWriter(String noteId) {
+    String key = CopyRecord.key(noteId);
+    metadata.update(
+        metadata.latest().get(key),
+        entry ->
+            entry.stream()
+                .map(
+                    last ->
+                        EntryCommands.set(
+                            key,
+                            last.getVersion(),
+                            CopyRecord.of(last).at(CopyRecord.DOUBTED).value()))
+                .collect(Collectors.toList()));
+  }
+
+  /** Renews the mark, and finds the files that may be wrong. */
+  @SuppressWarnings("ReferenceEquality") // Each election has its own object.
+  private void check() {
+    CopyTerm own = term.orElse(null);
+    if (own == null) {
+      return;
+    }
+    long now = millis.getAsLong();
+    if (own != checked) {
+      checked = own;
+      nextListingMillis = now;
+      nextSweepMillis = now;
+      nextPermissionsMillis = now;
+    }
+    try {
+      open = mayWrite();
+      if (open) {
+        checkFiles(own, now);
+      }
+      own.checked(!open, millis.getAsLong());
+    } catch (MetadataException e) {
+      LOG.debug("No majority, copy not checked", e);
+    } catch (IOException | RuntimeException | Error e) {
+      failed(own, CopyTerm.ALL, "The storage", e);
+    }
+  }
+
+  private boolean mayWrite() throws IOException {
+    try {
+      return guard.mayWrite();
+    } catch (IOException e) {
+      // Otherwise each waiting note would ask the storage for the mark.
+      open = false;
+      throw e;
+    }
+  }
+
+  private void checkFiles(CopyTerm own, long now) throws IOException {
+    MetadataView view = metadata.local();
+    long interval = settings.get(Settings.NOTES_FORMER_CHECK_MS);
+    if (first) {
+      // The whole cluster has started. A plain Zeppelin would now show what the storage has.
+      // Before the first report of a writer, the import has just read all files.
+      if (!CopyWriter.state(view).server.isEmpty()) {
+        beginReload();
+      }
+      first = false;
+    }
+    if (now >= nextListingMillis) {
+      sides.listing.differences(view).stream()
+          .filter(noteId -> !own.isOutside(noteId, sides.listing.last().get(noteId)))
+          .forEach(copies::wake);
+      nextListingMillis = now + interval * (1 + view.notes().size() / NOTES_PER_LISTING);
+    }
+    if (now >= nextSweepMillis) {
+      own.sweep(view).forEach(copies::wake);
+      nextSweepMillis = now + interval;
+    }
+    if (now >= nextPermissionsMillis) {
+      sides.notes.savePermissions();
+      nextPermissionsMillis = now + PERMISSIONS_MILLIS;
+    }
+  }
+
+  private void failed(CopyTerm own, String key, String subject, Throwable failure) {
+    Throwable root = Throwables.getRootCause(failure);
+    String cause =
+        Objects.toString(root.getMessage(), root.toString()).lines().findFirst().orElse("");
+    String sentence = Words.printable(subject + ": " + Ascii.truncate(cause, CAUSE_CHARS, "..."));
+    if (own.failed(key, sentence, millis.getAsLong())) {
+      LOG.warn("Copy in the storage not written, retrying reason={}", sentence);
+      LOG.debug("Cause", failure);
+    }
+  }
+
+  private String name(String noteId) {
+    MetadataView view = metadata.local();
+    return NoteSync.path(view, noteId)
+        .or(() -> CopyRecord.of(view, noteId).map(last -> last.place))
+        .orElse(noteId);
+  }
+
+  /** A rehearsal, or a cluster that is kept out, would take the notes of another cluster. */
+  private boolean takesChanges() {
+    MetadataView view = metadata.local();
+    return isOn(view) && !Rehearsal.isOn(view) && Standings.otherOwner(view, Place.COPY).isEmpty();
+  }
+
+  /**
+   * Takes the text that another program has given the file of a note. Blocks.
+   *
+   * @return false if the note stays as it is, because it is in use or has changed too
+   * @throws IOException if the file is damaged or cannot be read
+   */
+  public boolean reload(String noteId) throws IOException {
+    return !takesChanges() || new NoteSync(sides, metadata.latest(), noteId).reload();
+  }
+
+  /**
+   * Takes all files that other programs have added, moved or changed. That reads every file, so it
+   * continues in the background after 10 s.
+   *
+   * @throws IOException if the storage cannot be listed
+   */
+  public void reload() throws IOException {
+    if (!takesChanges()) {
+      return;
+    }
+    try {
+      CompletableFuture.allOf(beginReload()).get(RELOAD_SECONDS, TimeUnit.SECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } catch (ExecutionException e) {
+      throw new IOException(e.getCause());
+    } catch (TimeoutException e) {
+      LOG.info("Reload of the notes continues left={}", reloading.size());
+    }
+  }
+
+  private CompletableFuture<?>[] beginReload() throws IOException {
+    MetadataView view = metadata.latest();
+    Set<String> ids = new LinkedHashSet<>(sides.listing.differences(view));
+    ids.addAll(new TreeSet<>(sides.listing.last().keySet()));
+    List<CompletableFuture<Void>> ends = new ArrayList<>();
+    for (String noteId : ids) {
+      ends.add(reloading.computeIfAbsent(noteId, id -> new CompletableFuture<>()));
+      reloads.wake(noteId);
+    }
+    return ends.toArray(new CompletableFuture<?>[0]);
+  }
+
+  private boolean reloadInBackground(String noteId) {
+    CompletableFuture<Void> end =
+        Objects.requireNonNullElseGet(reloading.remove(noteId), CompletableFuture::new);
+    try {
+      if (!reload(noteId)) {
+        LOG.info("Note not reloaded, it is in use or has changed too note={}", noteId);
+      }
+    } catch (DamagedFileException e) {
+      LOG.warn("Note not reloaded note={} reason={}", noteId, e.getMessage());
+    } catch (IOException | RuntimeException | Error e) {
+      LOG.warn("Note not reloaded note={}", noteId, e);
+      end.completeExceptionally(e);
+    }
+    end.complete(null);
+    return true;
+  }
+
+  /**
+   * Ends the work of this server. Call this after its last save. The last server completes the
+   * copy, also without a majority, and then releases it for the next cluster.
+   */
+  public void finish() {
+    Set<String> doubted = term.map(CopyTerm::doubted).orElse(Set.of());
+    List.of(follows, checks, copies, reloads).forEach(Task::close);
+    // A server that has never had a session can have any old state.
+    if (!takesChanges() || !writer.hasJoined()) {
+      return;
+    }
+    try {
+      if (writer.leave()) {
+        copies.awaitEnd();
+        backlog.follow(metadata.local(), millis.getAsLong());
+        new LastWrites(sides, backlog, guard, reconciler).run(doubted);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.zeppelin.notes;
+
+import com.google.common.base.Throwables;
+import java.io.FileNotFoundException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.storage.remote.RemoteFiles;
+import org.apache.zeppelin.notebook.Note;
+import org.apache.zeppelin.notebook.repo.NotebookRepo;
+import org.apache.zeppelin.user.AuthenticationInfo;
+
+/**
+ * Reads and writes the texts of files through Zeppelin's plugin for a remote storage. The plugin's
+ * interface has only parsed notes, which lack the fields of this module. So a write passes a note
+ * that consists of its text, and a read ends when the plugin calls the parser. Thread-safe.
+ */
+@TouchesZeppelin("keep a copy of the notes in a remote storage")
+public final class PluginFiles implements RemoteFiles {
+
+  private static final String HADOOP = "FileSystemNotebookRepo";
+
+  /** Their errors tell a missing file from a failure. */
+  private static final Set<String> EXACT = Set.of(HADOOP, "S3NotebookRepo");
+
+  /** Has a value while the thread is in {@link #read}. */
+  private static final ThreadLocal<List<String>> READ = new ThreadLocal<>();
+
+  private final NotebookRepo plugin;
+
+  private static final class Text extends Note {
+    private final transient String json;
+
+    private Text(String noteId, String place, String json) {
+      this.json = json;
+      setId(noteId);
+      setPath(place);
+    }
+
+    @Override
+    public String toJson() {
+      return json;
+    }
+  }
+
+  public PluginFiles(NotebookRepo plugin) {
+    this.plugin = plugin;
+  }
+
+  /** Call this before Zeppelin parses a note. */
+  public static void parses(String json) {
+    if (READ.get() != null) {
+      READ.get().add(json);
+      throw new CancellationException("Only the text is needed");
+    }
+  }
+
+  @Override
+  public Map<String, String> list() throws IOException {
+    Map<String, String> places = new HashMap<>();
+    plugin.list(AuthenticationInfo.ANONYMOUS).forEach((id, note) -> places.put(id, note.getPath()));
+    return places;
+  }
+
+  @Override
+  public Optional<String> read(String noteId, String place) throws IOException {
+    List<String> texts = new ArrayList<>();
+    READ.set(texts);
+    try {
+      return Optional.ofNullable(plugin.get(noteId, place, AuthenticationInfo.ANONYMOUS))
+          .map(Note::toJson);
+    } catch (IOException | RuntimeException e) {
+      READ.remove();
+      if (texts.isEmpty() && !isMissing(noteId, place, e)) {
+        throw e;
+      }
+      return texts.stream().findFirst();
+    } finally {
+      READ.remove();
+    }
+  }
+
+  private boolean isMissing(String noteId, String place, Exception failure) throws IOException {
+    if (!EXACT.contains(plugin.getClass().getSimpleName())) {
+      return !place.equals(list().get(noteId));
+    }
+    Throwable root = Throwables.getRootCause(failure);
+    return Throwables.getCausalChain(failure).stream()
+            .anyMatch(FileNotFoundException.class::isInstance)
+        || String.valueOf(root.getMessage()).contains("Error Code: NoSuchKey;");
+  }
+
+  @Override
+  public void write(String noteId, String place, String text) throws IOException {
+    plugin.save(new Text(noteId, place, text), AuthenticationInfo.ANONYMOUS);
+  }
+
+  @Override
+  public void remove(String noteId, String place) throws IOException {
+    plugin.remove(noteId, place, AuthenticationInfo.ANONYMOUS);
+  }
+
+  /** Zeppelin itself puts colons into the names of folders in the trash. */
+  @Override
+  public String place(String path) {
+    return plugin.getClass().getSimpleName().equals(HADOOP) ? path.replace(":", "(colon)") : path;
+  }
+}

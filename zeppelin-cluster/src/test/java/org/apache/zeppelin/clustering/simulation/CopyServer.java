@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.simulation;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.gson.Gson;
+import com.google.gson.JsonObject;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.heap.Streamed;
+import org.apache.zeppelin.clustering.metadata.Blocking;
+import org.apache.zeppelin.clustering.metadata.EntryCommands;
+import org.apache.zeppelin.clustering.metadata.Format;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.raft.SimulatedLog;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
+import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
+import org.apache.zeppelin.clustering.metadata.wire.SegmentPointer;
+import org.apache.zeppelin.clustering.simulation.schedule.Scheduler;
+import org.apache.zeppelin.clustering.storage.remote.CopiedNotes;
+import org.apache.zeppelin.clustering.storage.remote.RemoteCopy;
+import org.apache.zeppelin.clustering.storage.remote.Stamp;
+
+/**
+ * A server that keeps a copy in a remote storage. The pointer of a note contains its whole text.
+ */
+final class CopyServer extends Member implements CopiedNotes {
+
+  final RemoteCopy copy;
+
+  CopyServer(SimulatedLog log, SimulatedBucket bucket) {
+    super(log, Format.UNDERSTOOD, () -> Scheduler.current().broken("The metadata has stopped"));
+    Config settings = Config.DEFAULTS.with(Settings.NOTES_FORMER_CHECK_MS, 10_000L);
+    copy =
+        new RemoteCopy(
+            metadata,
+            servers.reconciler(),
+            servers::session,
+            settings,
+            bucket,
+            this,
+            System::nanoTime);
+    sessions.start(metadata);
+    serve(Map.of());
+    servers.start();
+    copy.start();
+  }
+
+  static String text(MetadataView view, String noteId) {
+    return new String(
+        view.get(Keys.content(noteId)).orElseThrow().getValue().getContent().getPatch(), UTF_8);
+  }
+
+  @Override
+  public Streamed text(String noteId, ContentEntry pointer) {
+    return Streamed.of(pointer.getPatch());
+  }
+
+  private static Command save(MetadataView view, String noteId, String text) {
+    SegmentPointer none = new SegmentPointer(1, 1, 1, ByteBuffer.allocate(0));
+    EntryValue value = EntryValue.content(new ContentEntry(none).setPatch(text.getBytes(UTF_8)));
+    return EntryCommands.set(Keys.content(noteId), view.version(Keys.content(noteId)), value);
+  }
+
+  boolean commit(Command... commands) {
+    return Blocking.await(metadata.commit(List.of(commands))).getCode() == ResultCode.OK;
+  }
+
+  void edit(String noteId, String word) {
+    MetadataView view = metadata.latest();
+    if (view.get(Keys.content(noteId)).isPresent()) {
+      commit(save(view, noteId, text(view, noteId).replace("\"}", word + "\"}")));
+    }
+  }
+
+  @Override
+  public Optional<String> asNote(String noteId, String path, String file) {
+    return Optional.of(
+        SimulatedBucket.note(
+            new Gson().fromJson(file, JsonObject.class).get("text").getAsString()));
+  }
+
+  @Override
+  public void add(String noteId, String path, String text) {
+    MetadataView view = metadata.latest();
+    if (view.notes().path(noteId).isEmpty()) {
+      commit(save(view, noteId, text), EntryCommands.found(noteId, 0, path));
+    }
+  }
+
+  @Override
+  public void keep(String noteId, String path, String file, String original) {
+    Scheduler.current().count("conflict");
+    add(noteId, path, asNote(noteId, path, file).orElseThrow());
+  }
+
+  @Override
+  public boolean replace(String noteId, String text, String digest) {
+    Scheduler.current().count("reload");
+    MetadataView view = metadata.latest();
+    return view.get(Keys.content(noteId)).isPresent()
+        && Stamp.digest(text(view, noteId)).equals(digest)
+        && commit(save(view, noteId, text));
+  }
+
+  @Override
+  public void savePermissions() {
+    // Simulated notes have none.
+  }
+
+  @Override
+  void giveAway() {
+    // No note has an owner.
+  }
+}
