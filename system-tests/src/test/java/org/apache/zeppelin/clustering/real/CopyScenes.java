@@ -205,7 +205,9 @@ public abstract class CopyScenes {
         typist.say("PATCH_PARAGRAPH", Map.of("id", paragraph, "noteId", id, "patch", patch));
         reader.awaitHeard("PATCH_PARAGRAPH", "+" + (100 + key));
       }
+      Stopwatch lag = Stopwatch.createStarted();
       servers.awaitFile(id, "/large", "150149148");
+      System.out.println("Lag after the last key: " + lag);
       long allowed = 1 + time.elapsed(TimeUnit.SECONDS) / 2;
       System.out.println("Uploads for 50 keys: " + uploads.calls().size() + " in " + time);
       assertTrue(uploads.calls() + " in " + time, uploads.calls().size() <= allowed);

@@ -88,6 +88,10 @@ final class OwnNotes {
               () -> member.get().saver());
       storages.clear();
       storages.add(repo.forZeppelin());
+      if (remoteImport().isPresent()
+          || services.config().get(Settings.NOTES_REMOTE_COPY).equals("true")) {
+        requirePlugin();
+      }
       remoteImport().ifPresent(this::requireRoom);
     }
   }
@@ -101,6 +105,19 @@ final class OwnNotes {
             && (RemoteCopy.hasBegun(view) || !NoteImport.isComplete(services.metadata()))
         ? Optional.of(new RemoteImport(services.metadata(), new PluginFiles(repo.former())))
         : Optional.empty();
+  }
+
+  /** Zeppelin 0.10 uses a directory if its plugin fails. That would be taken for the storage. */
+  private void requirePlugin() {
+    String wanted = services.settings().zeppelin().getNotebookStorageClass();
+    if (services.settings().allowsRemoteCopy()
+        && !wanted.contains(repo.former().getClass().getName())) {
+      Startup.refuse(
+          new StartRefusedException(
+              "Zeppelin has not opened "
+                  + wanted
+                  + " of zeppelin.notebook.storage. Its log has the reason"));
+    }
   }
 
   /** Ends the JVM of a new cluster's server if the notes do not fit on its disk. */

@@ -31,7 +31,8 @@ final class CopyTerm {
 
   private static final long LASTING_MILLIS = 2_500;
   private static final long DOUBT_MILLIS = TimeUnit.DAYS.toMillis(1);
-  private static final int SWEPT_TOGETHER = 100;
+  private static final int SWEPT_FIRST = 100;
+  private static final int SWEPT_LATER = 10;
 
   private final long beginMillis;
   private final Map<String, Long> touchedMillis = new TreeMap<>();
@@ -41,6 +42,7 @@ final class CopyTerm {
   private final Queue<String> unswept = new ArrayDeque<>();
   private long progressMillis;
   private boolean checked;
+  private int sweptTogether = SWEPT_FIRST;
 
   /** A write of the note can still arrive at these places. */
   private static final class Doubt {
@@ -166,9 +168,10 @@ final class CopyTerm {
           .forEach(unswept::add);
     }
     List<String> next = new ArrayList<>();
-    while (next.size() < SWEPT_TOGETHER && !unswept.isEmpty()) {
+    while (next.size() < sweptTogether && !unswept.isEmpty()) {
       next.add(unswept.remove());
     }
+    sweptTogether = SWEPT_LATER;
     return next;
   }
 }

@@ -43,7 +43,7 @@ final class CopyWriter {
   private static final long PATIENCE_MILLIS = 2_000;
 
   /** When all have failed, they try again after this time. */
-  private static final long ROUND_MILLIS = 30_000;
+  private static final long ROUND_MILLIS = 60_000;
 
   private static final long LEAVE_SECONDS = 3;
 

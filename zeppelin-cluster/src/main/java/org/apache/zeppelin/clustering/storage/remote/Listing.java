@@ -3,13 +3,18 @@ package org.apache.zeppelin.clustering.storage.remote;
 
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.segments.SegmentStore;
+import org.apache.zeppelin.clustering.words.Words;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The last listing of the storage, without what cannot be a note. Thread-safe. */
 final class Listing {
@@ -17,7 +22,10 @@ final class Listing {
   /** Many files can vanish at once, and each asks whether it was moved. */
   private static final long RECENT_MILLIS = 2_000;
 
+  private static final Logger LOG = LoggerFactory.getLogger(Listing.class);
+
   private final RemoteFiles storage;
+  private final Set<String> reported = ConcurrentHashMap.newKeySet();
   private final LongSupplier millis;
   private volatile Map<String, String> last = Map.of();
   private volatile long recentUntil = Long.MIN_VALUE;
@@ -40,10 +48,15 @@ final class Listing {
     Map<String, String> places = new HashMap<>(storage.list());
     places.remove(CopyMark.NOTE_ID);
     // The plugin for S3 also lists a folder such as "notebook-old", and cannot read it.
-    places
-        .entrySet()
-        .removeIf(
-            file -> !SegmentStore.isNoteId(file.getKey()) || !file.getValue().startsWith("/"));
+    places.values().removeIf(place -> !place.startsWith("/"));
+    for (String noteId : List.copyOf(places.keySet())) {
+      if (!SegmentStore.isNoteId(noteId)) {
+        String file = Words.printable(places.remove(noteId) + "_" + noteId);
+        if (reported.add(file)) {
+          LOG.warn("File in the storage is ignored, its name ends in no valid id file={}", file);
+        }
+      }
+    }
     last = places;
     recentUntil = millis.getAsLong() + RECENT_MILLIS;
     return places;

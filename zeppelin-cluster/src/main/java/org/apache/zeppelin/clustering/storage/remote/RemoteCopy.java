@@ -193,7 +193,8 @@ public final class RemoteCopy {
     try {
       if (!writer.isSelf(view)) {
         term = Optional.empty();
-        first &= !CopyWriter.exists(view);
+        // Before its first session, a server can still be applying old entries.
+        first &= !writer.hasJoined() || !CopyWriter.exists(view);
         writer.elect(view, now);
       } else if (term.isEmpty()) {
         beginTerm(now);

@@ -23,6 +23,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.files.DurableFiles;
+import org.apache.zeppelin.clustering.files.PrivateFiles;
 import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.outside.Rehearsal;
 
@@ -147,6 +148,9 @@ public final class BackupRestore {
     }
     Optional<byte[]> metadata = metadata(backup, credentials);
     Path staged = places.notebook().resolve(aside.replace(NoteFiles.ASIDE, ".restoring-"));
+    if (places.notebook().startsWith(places.cluster()) && !Files.exists(places.cluster())) {
+      PrivateFiles.make(Files.createDirectories(places.cluster()));
+    }
     disk.flushPath(Files.createDirectories(places.notebook()));
     disk.createDirectory(staged);
     int notes = copyNotes(backup, staged);

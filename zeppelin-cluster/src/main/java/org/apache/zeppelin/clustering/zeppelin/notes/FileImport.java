@@ -233,11 +233,16 @@ public final class FileImport implements ClusterActions.Import {
     LOGGER.info("Note restored from a backup note={} user={}", noteId, Words.printable(user));
   }
 
-  Note parse(String noteId, String path, String text) throws IOException {
+  private Note parse(String noteId, String path, String text) throws IOException {
+    return completed(parseAsItIs(noteId, path, text), configuration);
+  }
+
+  /** Like the first import, so that equal files give equal texts. */
+  Note parseAsItIs(String noteId, String path, String text) throws IOException {
     Note note = PersonalCopies.transfer(() -> storage.parse(noteId, text));
     note.setId(noteId);
     note.setPath(path);
-    return completed(note, configuration);
+    return note;
   }
 
   /** Adds what Zeppelin adds to a note in use. Without a group, no paragraph can be inserted. */
@@ -307,7 +312,7 @@ public final class FileImport implements ClusterActions.Import {
               && !member.saver().isUnsaved(noteId)
               && storage.digest(noteId).equals(words[0])) {
             began.set(true);
-            Note note = parse(noteId, path, words[1]);
+            Note note = parseAsItIs(noteId, path, words[1]);
             store(note, member.localNotes().inMemory(noteId), "Before reload");
             member.imported(noteId, false);
           }

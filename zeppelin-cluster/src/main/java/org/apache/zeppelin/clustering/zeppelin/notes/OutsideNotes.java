@@ -77,7 +77,7 @@ public final class OutsideNotes implements CopiedNotes {
   private Optional<Note> parse(String noteId, String path, String file) throws IOException {
     try {
       return Optional.of(
-          NoteLoads.load(noteId, file.length(), () -> imports.parse(noteId, path, file)));
+          NoteLoads.load(noteId, file.length(), () -> imports.parseAsItIs(noteId, path, file)));
     } catch (UnloadableNoteException e) {
       if (!e.isLasting()) {
         throw e;
@@ -96,7 +96,7 @@ public final class OutsideNotes implements CopiedNotes {
       throw new IOException("the note was removed");
     }
     member.adopt(noteId);
-    add(imports.parse(noteId, path, text));
+    add(imports.parseAsItIs(noteId, path, text));
     member.schedule(noteId);
   }
 
@@ -121,7 +121,9 @@ public final class OutsideNotes implements CopiedNotes {
     Optional<Note> parsed = parse(noteId, path, file);
     Map<String, Object> damaged = Map.of("paragraphs", List.of(Map.of("text", file)));
     Note note =
-        parsed.isPresent() ? parsed.get() : imports.parse(noteId, path, new Gson().toJson(damaged));
+        parsed.isPresent()
+            ? parsed.get()
+            : imports.parseAsItIs(noteId, path, new Gson().toJson(damaged));
     note.getConfig().remove("cron");
     member.permit(
         noteId,
