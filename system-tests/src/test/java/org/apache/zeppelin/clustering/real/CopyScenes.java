@@ -111,10 +111,18 @@ public abstract class CopyScenes {
         403, cluster.as(1, "bob", "autumn").call(1, "GET", "/notebook/" + kept, null).statusCode());
     servers.awaitFile(kept, "/out/both" + KEPT, "%md theirs");
 
+    String leftover = storage.read(storage.fileOf(kept));
     ann.delete(1, "/notebook/" + kept);
     ann.delete(1, "/notebook/" + byPath.get("/out/damaged" + KEPT));
     ann.await("the removal", () -> storage.filesOf(kept), List::isEmpty);
     ann.await("health", () -> ann.findings(1), all -> !all.contains("nother program"));
+
+    // A script has kept a copy of the private note, whose permissions are gone.
+    storage.write("/saved_" + kept + ".zpln", leftover);
+    reloadAll();
+    ann.awaitHealth(1, "locked");
+    assertEquals(
+        403, cluster.as(1, "bob", "autumn").call(1, "GET", "/notebook/" + kept, null).statusCode());
   }
 
   @Test

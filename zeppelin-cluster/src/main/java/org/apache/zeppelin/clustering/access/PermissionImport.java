@@ -135,6 +135,20 @@ public final class PermissionImport {
     }
   }
 
+  /** Locks a public note that is not in the tree yet. */
+  public void lock(String noteId) throws IOException {
+    MetadataView view = metadata.latest();
+    Optional<Entry> entry = view.get(Keys.permission(noteId));
+    if (view.notes().path(noteId).isEmpty()
+        && entry
+            .filter(e -> Permission.of(e.getValue().getPermission()).equals(Permission.PUBLIC))
+            .isPresent()) {
+      replace(
+          AccessCommands.permission(
+              servers.requireSession(), noteId, entry, FormerPermissions.LOCKED));
+    }
+  }
+
   private void replace(List<Command> batch) throws IOException {
     if (!batch.isEmpty()) {
       Result result = Blocking.await(metadata.commit(batch));

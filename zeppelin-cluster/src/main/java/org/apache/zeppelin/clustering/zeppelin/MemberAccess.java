@@ -32,6 +32,7 @@ import org.apache.zeppelin.clustering.zeppelin.access.ZeppelinPermissions;
 import org.apache.zeppelin.clustering.zeppelin.access.ZeppelinSeal;
 import org.apache.zeppelin.clustering.zeppelin.browsers.NoteListSender;
 import org.apache.zeppelin.clustering.zeppelin.browsers.Subscriptions;
+import org.apache.zeppelin.clustering.zeppelin.config.StorageChoice;
 import org.apache.zeppelin.clustering.zeppelin.notes.NoteImport;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
@@ -161,13 +162,24 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
   /**
    * Gives a file that has appeared in the remote storage permissions, as {@link #adoptAll} does.
    */
-  void adoptNew(String noteId) throws IOException {
-    permitNew(noteId, former().of(noteId, Permission.PUBLIC));
+  void adoptNew(String noteId, Permission otherwise) throws IOException {
+    permitNew(noteId, former().of(noteId, former().unlocked(noteId).orElse(otherwise)));
+  }
+
+  /** For a note of a former cluster: Zeppelin's file can be older than the note. */
+  void lockUnrecorded(String noteId) throws IOException {
+    // A cluster that has shared the storage has the permissions already.
+    if (hasLogins
+        && StorageChoice.beganOwn(services.config())
+        && former().unlocked(noteId).isEmpty()) {
+      permissionImport.lock(noteId);
+    }
   }
 
   /** Does nothing if the note has permissions. */
   void permitNew(String noteId, Permission permission) throws IOException {
-    Permission first = hasLogins ? permission : Permission.PUBLIC;
+    Permission first =
+        hasLogins || !permission.equals(FormerPermissions.LOCKED) ? permission : Permission.PUBLIC;
     permissionImport.run(services.metadata().local(), List.of(noteId), id -> first);
   }
 

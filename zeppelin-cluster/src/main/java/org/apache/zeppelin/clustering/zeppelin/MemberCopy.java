@@ -24,8 +24,8 @@ final class MemberCopy implements OutsideNotes.Member {
   }
 
   @Override
-  public void adopt(String noteId) throws IOException {
-    member.get().access().adoptNew(noteId);
+  public void adopt(String noteId, Permission otherwise) throws IOException {
+    member.get().access().adoptNew(noteId, otherwise);
   }
 
   @Override

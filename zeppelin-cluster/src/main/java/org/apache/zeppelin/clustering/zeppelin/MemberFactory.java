@@ -30,7 +30,6 @@ import org.apache.zeppelin.clustering.zeppelin.notes.NoteLimit;
 import org.apache.zeppelin.clustering.zeppelin.notes.OutsideNotes;
 import org.apache.zeppelin.clustering.zeppelin.notes.OwnNotebookRepo;
 import org.apache.zeppelin.clustering.zeppelin.notes.ParagraphUsers;
-import org.apache.zeppelin.clustering.zeppelin.notes.PluginFiles;
 import org.apache.zeppelin.clustering.zeppelin.notes.Recovery;
 import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinNotes;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
@@ -257,7 +256,7 @@ final class MemberFactory {
             services.servers().reconciler(),
             services.servers()::session,
             settings.config(),
-            new PluginFiles(own.former()),
+            gateways.own.files(),
             new OutsideNotes(
                 services.metadata(),
                 disks,

@@ -9,17 +9,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
+import org.apache.zeppelin.clustering.access.FormerPermissions;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.content.ImportOrder;
 import org.apache.zeppelin.clustering.hooks.StartRefusedException;
 import org.apache.zeppelin.clustering.hooks.Startup;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.install.FormerDirectory;
-import org.apache.zeppelin.clustering.metadata.Format;
-import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.reconcile.Task;
-import org.apache.zeppelin.clustering.storage.remote.RemoteCopy;
 import org.apache.zeppelin.clustering.storage.transfer.ImportMarker;
 import org.apache.zeppelin.clustering.storage.transfer.RestoredMetadata;
 import org.apache.zeppelin.clustering.threads.ThreadFlag;
@@ -88,45 +87,37 @@ final class OwnNotes {
               () -> member.get().saver());
       storages.clear();
       storages.add(repo.forZeppelin());
-      if (remoteImport().isPresent()
-          || services.config().get(Settings.NOTES_REMOTE_COPY).equals("true")) {
-        requirePlugin();
+      if (services.settings().allowsRemoteCopy() && importsNothingYet()) {
+        requireRoom(remoteImport());
       }
-      remoteImport().ifPresent(this::requireRoom);
     }
   }
 
-  /** Empty if the cluster has imported its notes without a copy. */
-  private Optional<RemoteImport> remoteImport() {
-    MetadataView view = services.metadata().local();
-    return services.settings().allowsRemoteCopy()
-            && view.format().number() >= Format.SITES
-            && (RemoteCopy.hasBegun(view) || view.versions(Keys.CONTENT_PREFIX).isEmpty())
-            && (RemoteCopy.hasBegun(view) || !NoteImport.isComplete(services.metadata()))
-        ? Optional.of(new RemoteImport(services.metadata(), new PluginFiles(repo.former())))
-        : Optional.empty();
+  /** The remote storage. Call this only if the settings allow a copy there. */
+  PluginFiles files() {
+    return new PluginFiles(repo.former(), services.settings().zeppelin().getNotebookStorageClass());
   }
 
-  /** Zeppelin 0.10 uses a directory if its plugin fails. That would be taken for the storage. */
-  private void requirePlugin() {
-    String wanted = services.settings().zeppelin().getNotebookStorageClass();
-    if (services.settings().allowsRemoteCopy()
-        && !wanted.contains(repo.former().getClass().getName())) {
-      Startup.refuse(
-          new StartRefusedException(
-              "Zeppelin has not opened "
-                  + wanted
-                  + " of zeppelin.notebook.storage. Its log has the reason"));
+  private RemoteImport remoteImport() {
+    return new RemoteImport(
+        services.metadata(), files(), noteId -> member.get().access().lockUnrecorded(noteId));
+  }
+
+  /** True before the import from the remote storage. */
+  private boolean importsNothingYet() {
+    try {
+      return !services.report().wasCompared(FormerPermissions.FILE)
+          && services.settings().formerDirectory().isEmpty()
+          && services.metadata().latest().versions(Keys.CONTENT_PREFIX).isEmpty()
+          && !NoteImport.isComplete(services.metadata());
+    } catch (MetadataException e) {
+      // A server without a majority must start, and tell its users so.
+      return false;
     }
   }
 
   /** Ends the JVM of a new cluster's server if the notes do not fit on its disk. */
   private void requireRoom(RemoteImport remote) {
-    if (NoteImport.isComplete(services.metadata())
-        || services.metadata().local().notes().size() > 0
-        || services.settings().formerDirectory().isPresent()) {
-      return;
-    }
     Path directory = services.config().get(Settings.DIR);
     long reserve = services.config().get(Settings.NOTES_FREE_MIN_BYTES);
     long free = directory.toFile().getUsableSpace();
@@ -173,8 +164,8 @@ final class OwnNotes {
       Optional<Path> directory = services.settings().formerDirectory();
       String encoding = services.settings().zeppelin().getString(ConfVars.ZEPPELIN_ENCODING);
       Path conf = Path.of(services.settings().zeppelin().getConfigFSDir(true));
-      Optional<RemoteImport> remote = remoteImport();
-      if (remote.isPresent() && directory.isPresent()) {
+      boolean remote = services.settings().allowsRemoteCopy();
+      if (remote && directory.isPresent()) {
         // Zeppelin has not opened the directory of the backup.
         history =
             new GitHistory(
@@ -182,7 +173,9 @@ final class OwnNotes {
                 Charset.forName(encoding));
       }
       FormerNotes former = new FormerNotes(repo, history, directory, Charset.forName(encoding));
-      remote.ifPresent(former::with);
+      if (remote) {
+        former.with(remoteImport());
+      }
       NoteImport imports =
           new NoteImport(
               services.metadata(),

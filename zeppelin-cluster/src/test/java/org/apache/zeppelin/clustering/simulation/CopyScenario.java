@@ -132,7 +132,7 @@ public final class CopyScenario implements LongConsumer, Faults.Target<CopyServe
     List<String> ids = new ArrayList<>(server.metadata.local().notes().in("/").keySet());
     String name = "n" + ++changes;
     if (ids.size() < 3) {
-      server.add(name, "/" + name, SimulatedBucket.note(name + ";"));
+      server.add(name, "/" + name, SimulatedBucket.note(name + ";"), false);
       return;
     }
     String noteId = ids.get(scheduler.random(ids.size()));

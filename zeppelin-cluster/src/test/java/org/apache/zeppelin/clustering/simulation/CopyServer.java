@@ -88,7 +88,7 @@ final class CopyServer extends Member implements CopiedNotes {
   }
 
   @Override
-  public void add(String noteId, String path, String text) {
+  public void add(String noteId, String path, String text, boolean hadPermissions) {
     MetadataView view = metadata.latest();
     if (view.notes().path(noteId).isEmpty()) {
       commit(save(view, noteId, text), EntryCommands.found(noteId, 0, path));
@@ -98,7 +98,7 @@ final class CopyServer extends Member implements CopiedNotes {
   @Override
   public void keep(String noteId, String path, String file, String original) {
     Scheduler.current().count("conflict");
-    add(noteId, path, asNote(noteId, path, file).orElseThrow());
+    add(noteId, path, asNote(noteId, path, file).orElseThrow(), true);
   }
 
   @Override

@@ -14,8 +14,12 @@ public interface CopiedNotes {
   /** Returns the text that the cluster would store for a file; empty if the file is no note. */
   Optional<String> asNote(String noteId, String path, String file) throws IOException;
 
-  /** Adds a note that another program has put into the storage. Does nothing if it exists. */
-  void add(String noteId, String path, String text) throws IOException;
+  /**
+   * Adds a note that another program has put into the storage. Does nothing if it exists.
+   *
+   * @param hadPermissions true if it must not become public for the lack of them
+   */
+  void add(String noteId, String path, String text, boolean hadPermissions) throws IOException;
 
   /**
    * Adds any text as a note without a schedule. Does nothing if it exists.

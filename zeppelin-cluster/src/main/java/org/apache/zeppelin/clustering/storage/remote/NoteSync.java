@@ -184,7 +184,8 @@ final class NoteSync {
         asNote(file.place, outside.getOrDefault(file.place, ""))
             .orElseThrow(() -> new DamagedFileException(file.place));
     if (wanted.isEmpty()) {
-      sides.notes.add(noteId, file.place, note);
+      sides.notes.add(
+          noteId, file.place, note, Stamp.isFromACluster(noteId, outside.get(file.place)));
     } else if (!sides.notes.replace(noteId, note, wanted.get().digest)) {
       return CopyRecord.NO_TEXT;
     }

@@ -41,7 +41,10 @@ public final class Stamp {
 
   private final String value;
 
-  private Stamp(Optional<String> digest, String value) {
+  private final String id;
+
+  private Stamp(Optional<String> digest, String value, String id) {
+    this.id = id;
     this.digest = digest;
     this.value = value;
   }
@@ -68,6 +71,15 @@ public final class Stamp {
         .writeTo(file);
     String value = value(cluster, index, noteId, place, digest(file.toByteArray()));
     return file.toString(UTF_8).replaceFirst("\\{", "{\n  \"" + FIELD + "\": \"" + value + "\",");
+  }
+
+  /**
+   * Whether any cluster has written this note, also if the file was changed or moved since. Such a
+   * note has had permissions. A file that was copied to another id is a new note.
+   */
+  public static boolean isFromACluster(String noteId, String text) {
+    Stamp stamp = of(text);
+    return !stamp.value.isEmpty() && stamp.id.equals(noteId);
   }
 
   /** Says who has written a file. */
@@ -103,6 +115,7 @@ public final class Stamp {
   private static Stamp of(Reader text) {
     Hasher hash = Hashing.sha256().newHasher();
     String value = "";
+    String id = "";
     try (JsonReader json = new JsonReader(text)) {
       // As in Zeppelin.
       json.setLenient(true);
@@ -111,6 +124,8 @@ public final class Stamp {
         String name = json.nextName();
         if (name.equals(FIELD) && value.isEmpty() && json.peek() == JsonToken.STRING) {
           value = json.nextString();
+        } else if (name.equals("id") && json.peek() == JsonToken.STRING) {
+          id = json.nextString();
         } else if (IGNORED.contains(name)) {
           json.skipValue();
         } else {
@@ -120,12 +135,12 @@ public final class Stamp {
       }
       json.endObject();
       if (json.peek() == JsonToken.END_DOCUMENT) {
-        return new Stamp(Optional.of(hash.hash().toString().substring(0, HASH_CHARS)), value);
+        return new Stamp(Optional.of(hash.hash().toString().substring(0, HASH_CHARS)), value, id);
       }
     } catch (IOException | IllegalStateException | NumberFormatException e) {
       // Each of them means that the text is damaged.
     }
-    return new Stamp(Optional.empty(), "");
+    return new Stamp(Optional.empty(), "", "");
   }
 
   /** Without recursion, because a file can nest to any depth. */

@@ -41,7 +41,7 @@ public final class NoteFiles {
   public static final String COPY_OF = ".copy-of";
 
   /** Prefix of the folders to which a restore moves what is in its way. */
-  static final String ASIDE = ".before-restore-";
+  public static final String ASIDE = ".before-restore-";
 
   /** True if the locale of this JVM does not store file names in UTF-8. */
   static final boolean ASCII_ONLY =

@@ -2,7 +2,6 @@
 package org.apache.zeppelin.clustering.zeppelin.config;
 
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -256,7 +255,10 @@ public final class ClusterSettings {
   public Optional<Path> formerDirectory() {
     Path restored = StorageChoice.restoredDirectory(config.get(Settings.DIR));
     return StorageChoice.notebookDirectory(reader, home)
-        .or(() -> Optional.of(restored).filter(it -> allowsRemoteCopy() && Files.isDirectory(it)));
+        .or(
+            () ->
+                Optional.of(restored)
+                    .filter(it -> allowsRemoteCopy() && StorageChoice.isFilled(it)));
   }
 
   /** The directory of notes that all servers must share; empty with any other kind of storage. */

@@ -19,6 +19,7 @@ import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.raft.MetadataServer;
 import org.apache.zeppelin.clustering.notes.StorageFence;
 import org.apache.zeppelin.clustering.storage.transfer.ImportMarker;
+import org.apache.zeppelin.clustering.storage.transfer.NoteFiles;
 
 /** Decides whether the servers keep the notes on their own disks or share a storage. */
 public final class StorageChoice {
@@ -146,6 +147,12 @@ public final class StorageChoice {
   /** Where "restore" puts the notes if Zeppelin's storage is remote. */
   static Path restoredDirectory(Path cluster) {
     return cluster.resolve("restored-notebook");
+  }
+
+  /** False after "restore --empty", which leaves only the folder with the former data. */
+  static boolean isFilled(Path restored) {
+    String[] names = restored.toFile().list((parent, name) -> !name.startsWith(NoteFiles.ASIDE));
+    return names != null && names.length > 0;
   }
 
   private static UncheckedIOException unwritable(Path file, IOException cause) {

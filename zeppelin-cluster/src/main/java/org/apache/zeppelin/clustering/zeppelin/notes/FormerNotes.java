@@ -116,10 +116,9 @@ public final class FormerNotes {
     this.encoding = encoding;
   }
 
-  /** Call this before the first use if the remote storage becomes the copy of the cluster. */
-  public FormerNotes with(RemoteImport copy) {
+  /** Call this before the first use if the settings allow a copy in the remote storage. */
+  public void with(RemoteImport copy) {
     remote = Optional.of(copy);
-    return this;
   }
 
   /** True if all servers read the same files. */
@@ -140,6 +139,7 @@ public final class FormerNotes {
 
   /** Lists the notes again. The other methods take notes of the last list. */
   List<NoteInfo> list() throws IOException {
+    remote = remote.filter(RemoteImport::applies);
     if (folder.isPresent()) {
       directory = Optional.of(new NotebookDirectory(folder.get()));
     }

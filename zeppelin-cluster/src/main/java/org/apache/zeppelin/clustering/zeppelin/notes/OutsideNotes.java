@@ -37,8 +37,8 @@ public final class OutsideNotes implements CopiedNotes {
   public interface Member {
     NoteClaimer claimer();
 
-    /** Commits the permissions that Zeppelin's file gives a file which appears in the storage. */
-    void adopt(String noteId) throws IOException;
+    /** Commits the permissions in Zeppelin's file, or else these, unless the note has some. */
+    void adopt(String noteId, Permission otherwise) throws IOException;
 
     /** Commits these permissions, unless the note has some. */
     void permit(String noteId, Permission permission) throws IOException;
@@ -87,7 +87,8 @@ public final class OutsideNotes implements CopiedNotes {
   }
 
   @Override
-  public void add(String noteId, String path, String text) throws IOException {
+  public void add(String noteId, String path, String text, boolean hadPermissions)
+      throws IOException {
     // A user has removed the note from a shared storage, whose file had not followed.
     if (metadata
         .local()
@@ -95,7 +96,7 @@ public final class OutsideNotes implements CopiedNotes {
         .orElse(false)) {
       throw new IOException("the note was removed");
     }
-    member.adopt(noteId);
+    member.adopt(noteId, hadPermissions ? FormerPermissions.LOCKED : Permission.PUBLIC);
     add(imports.parseAsItIs(noteId, path, text));
     member.schedule(noteId);
   }

@@ -34,6 +34,7 @@ public final class PluginFiles implements RemoteFiles {
   private static final ThreadLocal<List<String>> READ = new ThreadLocal<>();
 
   private final NotebookRepo plugin;
+  private final String setting;
 
   private static final class Text extends Note {
     private final transient String json;
@@ -50,8 +51,20 @@ public final class PluginFiles implements RemoteFiles {
     }
   }
 
-  public PluginFiles(NotebookRepo plugin) {
+  /**
+   * @param setting the value of zeppelin.notebook.storage
+   */
+  public PluginFiles(NotebookRepo plugin, String setting) {
     this.plugin = plugin;
+    this.setting = setting;
+  }
+
+  /** Zeppelin 0.10 uses a directory if its plugin fails. That must not be taken for the storage. */
+  private NotebookRepo opened() throws IOException {
+    if (!setting.contains(plugin.getClass().getName())) {
+      throw new IOException("Zeppelin has not opened " + setting + ". Restart this server");
+    }
+    return plugin;
   }
 
   /** Call this before Zeppelin parses a note. */
@@ -65,7 +78,9 @@ public final class PluginFiles implements RemoteFiles {
   @Override
   public Map<String, String> list() throws IOException {
     Map<String, String> places = new HashMap<>();
-    plugin.list(AuthenticationInfo.ANONYMOUS).forEach((id, note) -> places.put(id, note.getPath()));
+    opened()
+        .list(AuthenticationInfo.ANONYMOUS)
+        .forEach((id, note) -> places.put(id, note.getPath()));
     return places;
   }
 
@@ -74,7 +89,7 @@ public final class PluginFiles implements RemoteFiles {
     List<String> texts = new ArrayList<>();
     READ.set(texts);
     try {
-      return Optional.ofNullable(plugin.get(noteId, place, AuthenticationInfo.ANONYMOUS))
+      return Optional.ofNullable(opened().get(noteId, place, AuthenticationInfo.ANONYMOUS))
           .map(Note::toJson);
     } catch (IOException | RuntimeException e) {
       READ.remove();
@@ -99,12 +114,12 @@ public final class PluginFiles implements RemoteFiles {
 
   @Override
   public void write(String noteId, String place, String text) throws IOException {
-    plugin.save(new Text(noteId, place, text), AuthenticationInfo.ANONYMOUS);
+    opened().save(new Text(noteId, place, text), AuthenticationInfo.ANONYMOUS);
   }
 
   @Override
   public void remove(String noteId, String place) throws IOException {
-    plugin.remove(noteId, place, AuthenticationInfo.ANONYMOUS);
+    opened().remove(noteId, place, AuthenticationInfo.ANONYMOUS);
   }
 
   /** Zeppelin itself puts colons into the names of folders in the trash. */

@@ -13,9 +13,12 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.install.NotebookDirectory;
+import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.storage.remote.CopyMark;
 import org.apache.zeppelin.clustering.storage.remote.RemoteCopy;
+import org.apache.zeppelin.clustering.storage.remote.Stamp;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.notebook.NoteInfo;
 import org.slf4j.Logger;
@@ -30,10 +33,26 @@ public final class RemoteImport {
 
   private final Metadata metadata;
   private final PluginFiles files;
+  private final Lock lock;
 
-  public RemoteImport(Metadata metadata, PluginFiles files) {
+  /** Locks a note before its import, unless Zeppelin's file has its permissions. */
+  @FunctionalInterface
+  public interface Lock {
+    void unlessRecorded(String noteId) throws IOException;
+  }
+
+  public RemoteImport(Metadata metadata, PluginFiles files, Lock lock) {
+    this.lock = lock;
     this.metadata = metadata;
     this.files = files;
+  }
+
+  /** False if the cluster has imported its notes without a copy, or has an earlier release. */
+  boolean applies() {
+    MetadataView view = metadata.latest();
+    int format = view.format().number();
+    return (format >= Format.SITES || Format.hasSharedTree(format))
+        && (RemoteCopy.hasBegun(view) || !NoteImport.isComplete(metadata));
   }
 
   /**
@@ -64,9 +83,14 @@ public final class RemoteImport {
   }
 
   String read(NoteInfo file) throws IOException {
-    return files
-        .read(file.getId(), file.getPath())
-        .orElseThrow(() -> new NoSuchFileException(file.getPath()));
+    String text =
+        files
+            .read(file.getId(), file.getPath())
+            .orElseThrow(() -> new NoSuchFileException(file.getPath()));
+    if (Stamp.isFromACluster(file.getId(), text)) {
+      lock.unlessRecorded(file.getId());
+    }
+    return text;
   }
 
   /** Fails if the storage does not answer, which says nothing about a file. */
