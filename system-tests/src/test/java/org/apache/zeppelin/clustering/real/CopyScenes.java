@@ -80,6 +80,8 @@ public abstract class CopyScenes {
     ann.permit(1, ids.get(1), List.of("ann"));
     servers.awaitFile(ids.get(5), "/out/closed", "%md ours");
     servers.awaitUpToDate();
+    // A listing has the files before they change.
+    servers.writer();
     for (String id : List.of(ids.get(0), ids.get(1))) {
       String file = storage.fileOf(id);
       storage.write(file, storage.read(file).replace("%md ours", "%md theirs"));

@@ -190,13 +190,13 @@ final class CopyTrial {
     try {
       Optional<String> former =
           paths.keySet().stream()
-              .filter(id -> paths.getOrDefault(id, "").endsWith("+"))
+              .filter(id -> paths.getOrDefault(id, "").endsWith(" added"))
               .findFirst();
       if (former.isPresent() && name.contains("/1/") && paths.remove(former.get()) != null) {
         ann.delete(2, "/notebook/" + former.get());
         removed.add(former.get());
       } else {
-        paths.put(ann.note(3, name + "+"), "/" + name + "+");
+        paths.put(ann.note(3, name + " added"), "/" + name + " added");
       }
       acknowledged.incrementAndGet();
     } catch (IOException e) {

@@ -44,6 +44,11 @@ final class Listing {
     return millis.getAsLong() < recentUntil ? last : fresh();
   }
 
+  /** Returns a listing that is newer than the end of this file, and so shows where it has moved. */
+  Map<String, String> without(String noteId, String place) throws IOException {
+    return place.equals(last.get(noteId)) ? fresh() : recent();
+  }
+
   Map<String, String> fresh() throws IOException {
     Map<String, String> places = new HashMap<>(storage.list());
     places.remove(CopyMark.NOTE_ID);

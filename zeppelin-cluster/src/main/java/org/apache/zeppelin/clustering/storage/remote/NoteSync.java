@@ -212,7 +212,9 @@ final class NoteSync {
       readFile(place);
     }
     boolean vanished = record.isPresent() && wanted.isPresent() && existing().isEmpty();
-    Optional.ofNullable((vanished ? sides.listing.recent() : sides.listing.last()).get(noteId))
+    Optional.ofNullable(
+            (vanished ? sides.listing.without(noteId, record.get().place) : sides.listing.last())
+                .get(noteId))
         .ifPresent(all::add);
     all.addAll(places);
     all.removeAll(files.keySet());
