@@ -28,31 +28,31 @@ public class CopyChoiceIT {
 
   @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
 
-  private static RemoteStorage s3;
+  private static RemoteStorage hdfs;
 
   @BeforeClass
   public static void start() throws Exception {
-    s3 = RemoteStorage.s3(FOLDER.newFolder().toPath());
+    hdfs = RemoteStorage.hdfs(FOLDER.newFolder().toPath());
   }
 
   @AfterClass
   public static void stop() throws IOException {
-    if (s3 != null) {
-      s3.close();
+    if (hdfs != null) {
+      hdfs.close();
     }
   }
 
   @Before
   public void hasOneNote() throws Exception {
-    for (String file : s3.files()) {
-      s3.delete(file);
+    for (String file : hdfs.files()) {
+      hdfs.delete(file);
     }
-    s3.write(FILE, CopyServers.file(OLD, "%md old"));
+    hdfs.write(FILE, CopyServers.file(OLD, "%md old"));
   }
 
   private static RealCluster up(int servers, String... options) throws Exception {
     return Launcher.with(Unusual.NO_WARMING)
-        .up(FOLDER.newFolder().toPath(), servers, s3.options(options));
+        .up(FOLDER.newFolder().toPath(), servers, hdfs.options(options));
   }
 
   @Test
@@ -60,21 +60,29 @@ public class CopyChoiceIT {
     String id;
     try (RealCluster evening = up(1)) {
       evening.awaitHealth(1, "storage is up to date");
-      s3.write(FILE, CopyServers.file(OLD, "%md of a script"));
+      hdfs.write(FILE, CopyServers.file(OLD, "%md of a script"));
       assertTrue(evening.get(1, "/notebook/" + OLD + "?reload=true").toString().contains("script"));
-      s3.write("/New_2OUTSIDE1.zpln", CopyServers.file("2OUTSIDE1", "%md new"));
+      hdfs.write("/New_2OUTSIDE1.zpln", CopyServers.file("2OUTSIDE1", "%md new"));
       evening.get(1, "/notebook-repositories/reload");
       id = evening.note(1, "of today", "%md evening");
       evening.put(1, "/notebook/" + OLD + "/rename", Map.of("name", "/Renamed"));
-      evening.script("stop", "1");
+      // Meanwhile, the leader folds the patches of the released notes.
+      try (StorageRelay.Rule slow = hdfs.relay().delay(call -> call.kind == Kind.LIST, 1_000)) {
+        evening.script("stop", "1");
+      }
+      assertTrue(evening.log(1).contains("Copy in the storage is complete"));
     }
     try (RealCluster morning = up(1, "--set", "zeppelin.cluster.notes.owner.lease.ms=1h")) {
       assertEquals(
           Map.of(id, "/of today", OLD, "/Renamed", "2OUTSIDE1", "/New"), morning.notePaths(1));
       morning.paragraph(1, id, "%md morning");
       morning.await(
-          "the copy", 20, 200, () -> s3.read(s3.fileOf(id)), text -> text.contains("%md morning"));
-      assertTrue(s3.read(s3.fileOf(id)).contains("%md evening"));
+          "the copy",
+          20,
+          200,
+          () -> hdfs.read(hdfs.fileOf(id)),
+          text -> text.contains("%md morning"));
+      assertTrue(hdfs.read(hdfs.fileOf(id)).contains("%md evening"));
       assertEquals(3, morning.notePaths(1).size());
     }
   }
@@ -83,13 +91,13 @@ public class CopyChoiceIT {
   public void ownStorageOfTheLastReleaseGetsNoCopy() throws Exception {
     String own = "zeppelin.cluster.notes.storage=own";
     try (StorageRelay.Rule changes =
-            s3.relay().watch(call -> call.kind == Kind.WRITE || call.kind == Kind.DELETE);
+            hdfs.relay().watch(call -> call.kind == Kind.WRITE || call.kind == Kind.DELETE);
         RealCluster cluster = up(1, "--set", own, "--module", "1:" + Released.jar(Released.LAST))) {
       cluster.paragraph(1, OLD, "%md before");
       cluster.close();
-      cluster.up(1, s3.options("--set", own));
+      cluster.up(1, hdfs.options("--set", own));
       cluster.paragraph(1, OLD, "%md after");
-      s3.write("/New_2OUTSIDE1.zpln", CopyServers.file("2OUTSIDE1", "%md new"));
+      hdfs.write("/New_2OUTSIDE1.zpln", CopyServers.file("2OUTSIDE1", "%md new"));
       cluster.get(1, "/notebook-repositories/reload");
       assertEquals(Set.of(OLD), cluster.notePaths(1).keySet());
       assertFalse(cluster.findings(1).contains("zeppelin.notebook.storage"));
@@ -103,9 +111,9 @@ public class CopyChoiceIT {
   public void serverWithAutoJoinsAClusterThatSharesTheStorage() throws Exception {
     try (RealCluster cluster = up(2, "--set", "1:" + RealCluster.SHARED_STORAGE)) {
       String id = cluster.note(2, "shared", "%md at once");
-      assertTrue(s3.read(s3.fileOf(id)).contains("%md at once"));
+      assertTrue(hdfs.read(hdfs.fileOf(id)).contains("%md at once"));
       assertTrue(cluster.get(1, "/notebook/" + id).toString().contains("%md at once"));
-      assertEquals(Set.of(FILE, s3.fileOf(id)), s3.files());
+      assertEquals(Set.of(FILE, hdfs.fileOf(id)), hdfs.files());
     }
   }
 
@@ -114,10 +122,10 @@ public class CopyChoiceIT {
     Path dir = FOLDER.newFolder().toPath();
     String reserve = "zeppelin.cluster.notes.free.min.bytes=" + dir.toFile().getTotalSpace();
     try (RealCluster cluster = Launcher.USUAL.plan(dir, 1, Map.of())) {
-      assertThrows(IOException.class, () -> cluster.launch(1, s3.options("--set", reserve)));
+      assertThrows(IOException.class, () -> cluster.launch(1, hdfs.options("--set", reserve)));
       String log = cluster.log(1);
       assertTrue(log, log.contains("do not fit") && log.contains("notes.storage=shared"));
-      assertEquals(Set.of(FILE), s3.files());
+      assertEquals(Set.of(FILE), hdfs.files());
     }
   }
 }

@@ -12,7 +12,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.heap.HeapRoom;
-import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.outside.PlaceGuard;
 import org.apache.zeppelin.clustering.reconcile.Reconciler;
 import org.apache.zeppelin.clustering.reconcile.Task;
@@ -36,7 +35,7 @@ final class LastWrites {
   private final NoteSync.Sides sides;
   private final Backlog backlog;
   private final PlaceGuard guard;
-  private final MetadataView view;
+
   private final Task copies;
   private final Task rounds;
   private final Set<String> left = ConcurrentHashMap.newKeySet();
@@ -52,7 +51,7 @@ final class LastWrites {
     this.sides = sides;
     this.backlog = backlog;
     this.guard = guard;
-    this.view = sides.metadata.local();
+
     this.copies =
         reconciler
             .task("copy-last", noteId -> attempt(() -> copy(noteId)))
@@ -70,7 +69,7 @@ final class LastWrites {
   void run(Set<String> doubted) throws InterruptedException {
     left.addAll(doubted);
     left.addAll(backlog.notes());
-    rounds.backOff(100, 1_000).wake();
+    rounds.backOff(100, 400).wake();
     if (!end.await(SECONDS, TimeUnit.SECONDS)) {
       LOG.error(
           "Copy in the storage not complete. Keep zeppelin.cluster.dir, and start the cluster again"
@@ -96,7 +95,7 @@ final class LastWrites {
       return false;
     }
     // A removal can uncover another file with the same id.
-    for (String noteId : sides.listing.differences(view)) {
+    for (String noteId : sides.listing.differences(sides.metadata.local())) {
       String place = sides.listing.last().getOrDefault(noteId, "");
       if (!place.equals(listed.put(noteId, place))) {
         left.add(noteId);
@@ -115,7 +114,9 @@ final class LastWrites {
 
   private boolean copy(String noteId) throws IOException {
     // If another server has written a newer state, that one counts.
-    new NoteSync(sides, view, noteId).write(backlog.places(noteId), () -> true, false);
+    // The state is read anew, because a fold deletes the segments of a former pointer.
+    new NoteSync(sides, sides.metadata.local(), noteId)
+        .write(backlog.places(noteId), () -> true, false);
     left.remove(noteId);
     return true;
   }
