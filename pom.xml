@@ -52,7 +52,6 @@
     <slf4j.version>1.7.30</slf4j.version>
     <junit.version>4.13.2</junit.version>
     <mockito.version>5.24.0</mockito.version>
-    <unboundid.version>6.0.11</unboundid.version>
     <plugin.antrun>3.1.0</plugin.antrun>
     <plugin.assembly>3.7.1</plugin.assembly>
     <plugin.clean>3.4.0</plugin.clean>
@@ -216,12 +215,6 @@
         <groupId>org.mockito</groupId>
         <artifactId>mockito-core</artifactId>
         <version>${mockito.version}</version>
-      </dependency>
-      <dependency>
-        <!-- A directory server (LDAP) for tests. -->
-        <groupId>com.unboundid</groupId>
-        <artifactId>unboundid-ldapsdk</artifactId>
-        <version>${unboundid.version}</version>
       </dependency>
     </dependencies>
   </dependencyManagement>

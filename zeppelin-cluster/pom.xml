@@ -100,11 +100,6 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>com.unboundid</groupId>
-      <artifactId>unboundid-ldapsdk</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <!-- Zeppelin 0.11 uses this API for websockets. -->
       <groupId>javax.websocket</groupId>
       <artifactId>javax.websocket-api</artifactId>

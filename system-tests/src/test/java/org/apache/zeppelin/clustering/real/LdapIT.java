@@ -14,10 +14,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.apache.zeppelin.clustering.ports.FreePorts;
-import org.junit.Test;
 
 /** conf/shiro-ldap.ini with slapd and nginx. The servers have HTTPS and a context path. */
-public class LdapIT extends CompanyLogin {
+public class LdapIT extends DirectoryLogin {
 
   private static final String CONTEXT = "/team/zeppelin";
   private static final String BASE = "dc=example,dc=com";
@@ -25,49 +24,52 @@ public class LdapIT extends CompanyLogin {
   /** More than Zeppelin reads by default. */
   private static final int TEAMS_OF_JOE = 150;
 
+  private String address;
+
   @Override
   String url(int server) {
     return "https://localhost:" + port(server) + CONTEXT;
   }
 
-  @Test
-  public void usersOfTheDirectoryWorkOnAllServers() throws Exception {
-    start();
-    Visitor ann = new Visitor();
-    HttpResponse<String> begin = ann.get(front + "/api/security/ticket");
+  @Override
+  void beforeKill(int server) throws Exception {
+    Visitor joe = new Visitor();
+    HttpResponse<String> begin = joe.get(front + "/api/security/ticket");
     assertEquals(front + "/api/login", location(302, begin));
-    HttpResponse<String> login = expect(200, logIn(ann, "ann"));
+    HttpResponse<String> login = expect(200, logIn(joe, "joe"));
     assertNotEquals(server(begin), server(login));
-    assertCookie(login, ann.cookie(COOKIE), "Secure", "HttpOnly");
+    assertCookie(login, joe.cookie(COOKIE), "Secure", "HttpOnly");
+    String roles = ticket(joe, front).get("roles").getAsString();
+    assertEquals(roles, TEAMS_OF_JOE, roles.split(",", -1).length);
     expect(403, new Visitor().form(front + "/api/login", "userName=ann&password=wrong"));
-    Visitor bob = new Visitor();
-    Visitor eve = new Visitor();
-    expect(200, logIn(bob, "bob"));
-    expect(200, logIn(eve, "eve"));
+  }
 
-    String note = noteForAnalysts(ann, server(login));
-    assertRolesDecide(note, ann, bob, eve);
-    assertTokensWork(note, ann, bob);
-
-    kill(server(login), ann, note);
-    assertRolesDecide(note, ann, bob, eve);
-
-    assertCookie(assertLogoutCountsEverywhere(ann, bob, note), "deleteMe", "Max-Age=0");
+  @Override
+  void afterLogout(HttpResponse<String> logout) throws Exception {
+    assertCookie(logout, "deleteMe", "Max-Age=0");
+    // The command line has logged in too.
     assertAudited(
         List.of(
-            "ann login ok", "ann login refused", "ann logout ok", "bob login ok", "eve login ok"),
+            "ann login ok",
+            "ann login ok",
+            "ann login refused",
+            "ann logout ok",
+            "bob login ok",
+            "eve login ok",
+            "joe login ok"),
         "of-ann",
         bob.cookie(COOKIE),
         ticket(bob, front).get("ticket").getAsString());
-
-    Visitor joe = new Visitor();
-    expect(200, logIn(joe, "joe"));
-    String roles = ticket(joe, front).get("roles").getAsString();
-    assertEquals(roles, TEAMS_OF_JOE, roles.split(",", -1).length);
   }
 
-  private HttpResponse<String> logIn(Visitor visitor, String user) throws Exception {
-    return visitor.form(front + "/api/login", "userName=" + user + "&password=of-" + user);
+  @Override
+  void removeRolesOfMax() throws Exception {
+    removeMember(
+        address,
+        "cn=root," + BASE,
+        "uid=max,ou=people," + BASE,
+        "cn=zeppelin-admins,ou=groups," + BASE,
+        "cn=analysts,ou=groups," + BASE);
   }
 
   /** A browser keeps the last of several cookies with the same name and path. */
@@ -82,13 +84,18 @@ public class LdapIT extends CompanyLogin {
     assertTrue(last, parts.containsAll(List.of(flags)));
   }
 
-  private void start() throws Exception {
+  @Override
+  void start() throws Exception {
     Balancer nginx =
         started(
             Balancer.nginx(
                 program("nginx"), cluster, SERVERS, folder.newFolder().toPath(), this::withTls));
     front = nginx.url().replace("http:", "https:") + CONTEXT;
-    String shiro = shiro("shiro-ldap.ini", Map.of("ldaps://ldap.example.com:636", slapd()));
+    address = slapd();
+    String shiro =
+        shiro(
+            "shiro-ldap.ini",
+            Map.of("ldaps://ldap.example.com:636", address, LOGIN_URL, WITH_CACHE));
     Path keys = key.resolveSibling("keys.p12");
     openssl(
         "pkcs12 -export -inkey "
@@ -106,10 +113,9 @@ public class LdapIT extends CompanyLogin {
     for (int server = 1; server <= SERVERS; server++) {
       settings.add(server + ":zeppelin.server.ssl.port=" + port(server));
     }
-    List<String> options = new ArrayList<>(List.of("--shiro", shiro));
+    List<String> options = new ArrayList<>(List.of(SHORT_AGE));
     settings.forEach(setting -> options.addAll(List.of("--set", setting)));
-    started(cluster.launch(SERVERS, options.toArray(new String[0])));
-    awaitRoundRobin();
+    launch(SERVERS, shiro, options.toArray(new String[0]));
   }
 
   /** Changes the configuration of nginx as its comments say. */
@@ -137,6 +143,8 @@ public class LdapIT extends CompanyLogin {
                 "database mdb",
                 "directory " + home,
                 "suffix " + BASE,
+                "rootdn cn=root," + BASE,
+                "rootpw " + SECRET,
                 "access to attrs=userPassword by anonymous auth",
                 "access to * by dn.exact=cn=zeppelin," + BASE + " read"));
     List<String> entries = new ArrayList<>();
@@ -144,7 +152,7 @@ public class LdapIT extends CompanyLogin {
     entries.add(entry("cn=zeppelin", "person", "sn: zeppelin", "userPassword: " + SECRET));
     entries.add(entry("ou=people", "organizationalUnit"));
     entries.add(entry("ou=groups", "organizationalUnit"));
-    for (String user : List.of("ann", "bob", "eve", "joe")) {
+    for (String user : List.of("ann", "bob", "eve", "joe", "max", "kim", "lee")) {
       entries.add(
           entry(
               "uid=" + user + ",ou=people",
@@ -162,13 +170,23 @@ public class LdapIT extends CompanyLogin {
               "groupOfNames",
               member(team < TEAMS_OF_JOE ? "joe" : "other")));
     }
-    entries.add(entry("cn=zeppelin-admins,ou=groups", "groupOfNames", member("ann")));
-    entries.add(entry("cn=analysts,ou=groups", "groupOfNames", member("ann"), member("bob")));
+    entries.add(
+        entry("cn=zeppelin-admins,ou=groups", "groupOfNames", member("ann"), member("max")));
+    entries.add(
+        entry(
+            "cn=analysts,ou=groups",
+            "groupOfNames",
+            member("ann"),
+            member("bob"),
+            member("max"),
+            member("kim"),
+            member("lee")));
     Path ldif = Files.write(home.resolve("entries.ldif"), entries);
     cluster.execute(List.of(slapd, "-T", "add", "-f", conf.toString(), "-l", ldif.toString()));
     int port = FreePorts.one();
     String url = "ldap://127.0.0.1:" + port;
-    started(LocalProgram.start(home, port, slapd, "-d", "0", "-f", conf.toString(), "-h", url));
+    directory =
+        started(LocalProgram.start(home, port, slapd, "-d", "0", "-f", conf.toString(), "-h", url));
     return url;
   }
 

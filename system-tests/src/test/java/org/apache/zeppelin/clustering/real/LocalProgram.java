@@ -47,6 +47,12 @@ final class LocalProgram implements AutoCloseable {
   /** Starts a program in this directory, and waits until it listens on the port. */
   static LocalProgram start(Path dir, int port, String... command)
       throws IOException, InterruptedException {
+    return start(dir, "127.0.0.1", port, command);
+  }
+
+  /** For a program with a fixed port, which gets a loopback address of its own. */
+  static LocalProgram start(Path dir, String address, int port, String... command)
+      throws IOException, InterruptedException {
     Path output = dir.resolve("output");
     Process process =
         new ProcessBuilder(command)
@@ -55,7 +61,7 @@ final class LocalProgram implements AutoCloseable {
             .redirectOutput(output.toFile())
             .start();
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-    while (!listens(port)) {
+    while (!listens(address, port)) {
       if (!process.isAlive() || end - System.nanoTime() < 0) {
         process.destroy();
         throw new IOException(
@@ -66,12 +72,16 @@ final class LocalProgram implements AutoCloseable {
     return new LocalProgram(process, port);
   }
 
-  private static boolean listens(int port) {
-    try (Socket socket = new Socket("127.0.0.1", port)) {
+  private static boolean listens(String address, int port) {
+    try (Socket socket = new Socket(address, port)) {
       return socket.isConnected();
     } catch (IOException e) {
       return false;
     }
+  }
+
+  long pid() {
+    return process.pid();
   }
 
   String url() {

@@ -38,6 +38,12 @@ public class OidcIT extends CompanyLogin {
 
   private Glewlwyd provider;
   private String context = "";
+  private String origin;
+  private Visitor late;
+  private String begun;
+
+  /** What the logins have sent, and no log may contain. */
+  private final List<String> secrets = new ArrayList<>(List.of(TOKEN));
 
   /** Zeppelin serves it outside the context path. */
   private String otherInterface = "/classic";
@@ -47,8 +53,8 @@ public class OidcIT extends CompanyLogin {
     return cluster.url(server) + context;
   }
 
-  @Test
-  public void usersOfTheProviderWorkOnAllServers() throws Exception {
+  @Override
+  void start() throws Exception {
     context = "/team/zeppelin";
     Path both = key.resolveSibling("both.pem");
     Files.writeString(both, Files.readString(certificate) + Files.readString(key));
@@ -62,50 +68,71 @@ public class OidcIT extends CompanyLogin {
                 text ->
                     text.replaceFirst("bind 127.*", "$0 ssl crt " + both)
                         .replace("uri /health", "uri " + context + "/health")));
-    String origin = haproxy.url().replace("http:", "https:");
+    origin = haproxy.url().replace("http:", "https:");
     front = origin + context;
     start(
         SERVERS,
         "--set",
         "zeppelin.server.context.path=" + context,
         "--set",
-        "zeppelin.cluster.login.begun.writes.per.minute=40");
-    awaitRoundRobin();
+        "zeppelin.cluster.login.begun.writes.per.minute=80");
+  }
 
-    Visitor ann = new Visitor();
-    HttpResponse<String> begin = ann.get(front + FIRST_PAGE);
+  @Override
+  HttpResponse<String> logIn(Visitor visitor, String user) throws Exception {
+    HttpResponse<String> begin = visitor.get(front + FIRST_PAGE);
     String request = location(302, begin);
     assertTrue(request, request.contains("nonce=") && request.contains("code_challenge="));
-    HttpResponse<String> callback = ann.get(provider.logIn("ann", request));
+    HttpResponse<String> callback = visitor.get(provider.logIn(user, request));
     assertEquals(front + FIRST_PAGE, location(302, callback));
     assertNotEquals(server(begin), server(callback));
-    Visitor bob = logIn("bob", front, front);
-    Visitor eve = logIn("eve", origin + otherInterface, front);
+    secrets.add(visitor.cookie(COOKIE));
+    secrets.add(request.replaceAll(".*nonce=([^&]*).*", "$1"));
+    secrets.add(callback.uri().toString().replaceAll(".*[?&]code=([^&]*).*", "$1"));
+    return callback;
+  }
+
+  @Override
+  void logInCommand(ProcessBuilder command) throws Exception {
+    giveLoginFile(command, "Cookie: " + COOKIE + "=" + ann.cookie(COOKIE));
+  }
+
+  @Override
+  String wantedLogin() {
+    return "logged in at the login service";
+  }
+
+  @Override
+  void beforeKill(int server) throws Exception {
+    for (String page : List.of(front, origin + otherInterface)) {
+      expect(200, logInByPage("eve", page).get(front + FIRST_PAGE));
+    }
     assertACallbackNeedsItsOwnBrowser();
+    late = new Visitor();
+    begun = location(302, late.get(url(server) + FIRST_PAGE));
+  }
 
-    int lost = server(callback);
-    String note = noteForAnalysts(ann, lost);
-    assertRolesDecide(note, ann, bob, eve);
-    assertTokensWork(note, ann, bob);
-
-    Visitor late = new Visitor();
-    String begun = location(302, late.get(url(lost) + FIRST_PAGE));
-    kill(lost, ann, note);
-    assertRolesDecide(note, ann, bob, eve);
+  @Override
+  void afterLogout(HttpResponse<String> logout) throws Exception {
     expect(302, late.get(provider.logIn("bob", begun)));
     expect(200, late.get(front + "/api/notebook/" + note));
-
-    assertLogoutCountsEverywhere(ann, bob, note);
-    assertVisitorsAreLimited(url(lost % SERVERS + 1), bob);
-    String nonce = request.replaceAll(".*nonce=([^&]*).*", "$1");
-    assertNotOnDisk(TOKEN, bob.cookie(COOKIE), nonce);
-    // Bob has used two browsers. The logins that were only begun have no line.
+    // Bob has used two browsers, and eve three. The logins that were only begun have no line.
     assertAudited(
-        List.of("ann login ok", "ann logout ok", "bob login ok", "bob login ok", "eve login ok"),
-        TOKEN,
-        bob.cookie(COOKIE),
-        nonce,
-        callback.uri().toString().replaceAll(".*[?&]code=([^&]*).*", "$1"));
+        List.of(
+            "ann login ok",
+            "ann logout ok",
+            "bob login ok",
+            "bob login ok",
+            "eve login ok",
+            "eve login ok",
+            "eve login ok"),
+        secrets.toArray(new String[0]));
+  }
+
+  @Override
+  void atTheEnd() throws Exception {
+    assertVisitorsAreLimited(url(running.get(0)), ann);
+    assertNotOnDisk();
   }
 
   @Test
@@ -201,11 +228,11 @@ public class OidcIT extends CompanyLogin {
   }
 
   /** Logs in as Zeppelin's pages do, which ask for the ticket first. */
-  private Visitor logIn(String user, String begin, String end) throws Exception {
+  private Visitor logInByPage(String user, String begin) throws Exception {
     Visitor visitor = new Visitor();
     HttpResponse<String> refusal =
         visitor.get(begin + "/api/security/ticket", "X-Requested-With", "XMLHttpRequest");
-    String callback = provider.logIn(user, location(401, refusal)).replace(front, end);
+    String callback = provider.logIn(user, location(401, refusal));
     String cookie = refusal.headers().firstValue("Set-Cookie").orElseThrow();
     assertTrue(
         cookie,
@@ -233,7 +260,7 @@ public class OidcIT extends CompanyLogin {
     expect(200, user.get(url + FIRST_PAGE));
   }
 
-  private void assertNotOnDisk(String... secrets) throws IOException {
+  private void assertNotOnDisk() throws IOException {
     for (int server = 1; server <= SERVERS; server++) {
       StringBuilder text = new StringBuilder();
       for (Path file : files(Files.walk(dir.resolve("n" + server + "/raft")))) {
@@ -276,29 +303,18 @@ public class OidcIT extends CompanyLogin {
 
   private void start(int servers, Map<String, String> changes, String... more) throws Exception {
     List<String> options = new ArrayList<>(List.of(more));
-    options.addAll(List.of("--shiro", shiro("shiro-oidc.ini", changes)));
     options.addAll(List.of("--zeppelin", withLibraries().toString()));
-    started(cluster.launch(servers, options.toArray(new String[0])));
+    launch(servers, shiro("shiro-oidc.ini", changes), options.toArray(new String[0]));
   }
 
   /** Links to the files of Zeppelin, and adds the libraries as oidc-libraries.xml says. */
   private Path withLibraries() throws Exception {
-    Path original = Path.of(CommandLine.zeppelinHome()).toRealPath();
-    Path home = folder.newFolder("zeppelin").toPath();
-    Path lib = Files.createDirectory(home.resolve("lib"));
-    for (Path file : files(Files.list(original))) {
-      if (!file.endsWith("lib")) {
-        Files.createSymbolicLink(home.resolve(file.getFileName()), file);
-      }
-    }
+    Path home = linkedZeppelin("(nimbus-jose-jwt|json-smart|accessors-smart)-.*");
+    Path lib = home.resolve("lib");
     List<String> maven = new ArrayList<>(List.of("mvn", "-B", "-q", "-Dlib=" + lib, "-f"));
     maven.add(Balancer.conf("oidc-libraries.xml").toString());
-    for (Path file : files(Files.list(original.resolve("lib")))) {
-      String name = file.getFileName().toString();
-      if (!name.matches("(nimbus-jose-jwt|json-smart|accessors-smart)-.*")) {
-        Files.createSymbolicLink(lib.resolve(name), file);
-      }
-      if (name.startsWith("jetty-server-9.")) {
+    for (Path file : files(Files.list(lib))) {
+      if (file.getFileName().toString().startsWith("jetty-server-9.")) {
         maven.add("-Pjavax");
         otherInterface = "/next";
       }

@@ -39,6 +39,12 @@ final class Visitor {
     return copy;
   }
 
+  /** Adds a cookie that another service has set. */
+  Visitor with(String name, String value) {
+    cookies.put(name, value);
+    return this;
+  }
+
   String cookie(String name) {
     return cookies.get(name);
   }

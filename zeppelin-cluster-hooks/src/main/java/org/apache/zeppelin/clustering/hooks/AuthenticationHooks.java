@@ -7,7 +7,8 @@ import net.bytebuddy.asm.Advice;
 
 /**
  * Advice for Zeppelin's {@code AuthenticationService} classes. During a REST call that another
- * server has forwarded, these classes return the user of that call.
+ * server has forwarded, these classes return the user of that call. Roles of a directory server
+ * come from the cache of the module.
  */
 final class AuthenticationHooks {
 
@@ -33,7 +34,10 @@ final class AuthenticationHooks {
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static Caller enter() {
       Cluster cluster = ClusterHooks.cluster();
-      return cluster == null ? null : cluster.caller();
+      if (cluster == null) {
+        return null;
+      }
+      return cluster.caller() == null ? cluster.logins().userOfDirectory() : cluster.caller();
     }
 
     /** Returns a new set, because Zeppelin adds roles to it. */

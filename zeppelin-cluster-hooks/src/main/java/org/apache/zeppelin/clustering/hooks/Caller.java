@@ -3,7 +3,7 @@ package org.apache.zeppelin.clustering.hooks;
 
 import java.util.Set;
 
-/** User of a REST call that another server has forwarded, with the user's roles. Immutable. */
+/** User of a REST call, with the user's roles. Immutable. */
 public final class Caller {
 
   private final String name;

@@ -12,6 +12,9 @@ import org.apache.zeppelin.ticket.TicketContainer;
 @TouchesZeppelin("name what woven code passes on")
 public interface ClusterLogins {
 
+  /** Attribute of a request: a realm could not check the password. */
+  String REALM_FAILED = "zeppelin-cluster.realm-failed";
+
   /** Called while a web application of Zeppelin starts, before its first request. */
   void shiroStarts(SecurityManager security);
 
@@ -37,8 +40,14 @@ public interface ClusterLogins {
   /** Replaces Zeppelin's placeholder in a REST answer by the user's ticket. */
   String revealed(String answer);
 
-  /** Returns the user's current roles, in a new set. */
+  /** Returns the user's current roles, in a new set. Unknown roles are left out. */
   Set<String> roles(String user);
+
+  /**
+   * Returns the user of the calling thread's request with the roles from a directory server; null
+   * if Zeppelin should ask the realms itself. Throws if the directory does not answer.
+   */
+  Caller userOfDirectory();
 
   /**
    * Checks an API token.

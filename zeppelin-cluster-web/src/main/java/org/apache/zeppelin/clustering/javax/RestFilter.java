@@ -26,6 +26,7 @@ import javax.ws.rs.ext.ExceptionMapper;
 import org.apache.zeppelin.clustering.hooks.BodyParts;
 import org.apache.zeppelin.clustering.hooks.Cluster;
 import org.apache.zeppelin.clustering.hooks.ClusterHooks;
+import org.apache.zeppelin.clustering.hooks.ClusterLogins;
 import org.apache.zeppelin.clustering.hooks.ClusterRest;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.service.AuthenticationService;
@@ -71,6 +72,10 @@ public final class RestFilter extends AbstractContainerLifecycleListener
   /** Since 0.12, Zeppelin answers each exception with this text. */
   private static final String NO_REASON =
       "{\"status\":\"error\",\"message\":\"Internal server error\"}";
+
+  private static final String NO_DIRECTORY =
+      "Cannot check the password: the directory server or database of logins does not answer, or"
+          + " refuses Zeppelin. Try again later, or tell an administrator";
 
   private final Provider<AuthenticationService> authentication;
 
@@ -262,6 +267,12 @@ public final class RestFilter extends AbstractContainerLifecycleListener
     if (NO_REASON.equals(response.getEntity()) && request.getProperty(REASON) != null) {
       response.setEntity(
           new Gson().toJson(Map.of("status", "error", "message", request.getProperty(REASON))));
+    }
+    if (response.getStatus() == Response.Status.FORBIDDEN.getStatusCode()
+        && request.getUriInfo().getPath().matches("/?login/?")
+        && request.getProperty(ClusterLogins.REALM_FAILED) != null) {
+      response.setStatus(Response.Status.INTERNAL_SERVER_ERROR.getStatusCode());
+      response.setEntity(new Gson().toJson(Map.of("status", "error", "message", NO_DIRECTORY)));
     }
     if (isPageAtLogin(request, response)) {
       response.setStatus(Response.Status.FOUND.getStatusCode());

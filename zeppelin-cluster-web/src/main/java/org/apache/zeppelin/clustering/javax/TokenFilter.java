@@ -5,10 +5,12 @@ import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.servlet.Filter;
 import javax.servlet.FilterChain;
 import javax.servlet.ServletException;
@@ -27,6 +29,7 @@ import org.apache.shiro.web.util.WebUtils;
 import org.apache.zeppelin.clustering.hooks.ClusterAudit;
 import org.apache.zeppelin.clustering.hooks.ClusterLogins;
 import org.apache.zeppelin.clustering.hooks.TokenUser;
+import org.eclipse.jetty.http.BadMessageException;
 import org.eclipse.jetty.server.handler.ContextHandler;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -108,6 +111,31 @@ final class TokenFilter extends AbstractFilter {
 
   @Override
   public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
+      throws IOException, ServletException {
+    try {
+      authenticate(request, response, chain);
+    } catch (ServletException | RuntimeException e) {
+      Optional<BadMessageException> refusal = refusalIn(e).filter(any -> !response.isCommitted());
+      if (refusal.isEmpty()) {
+        throw e;
+      }
+      refuse(response, Status.fromStatusCode(refusal.get().getCode()), refusal.get().getReason());
+    }
+  }
+
+  /**
+   * Finds a lock-out or a failure of the directory, which later filters have wrapped. Jetty would
+   * answer with a page, which programs cannot read.
+   */
+  private static Optional<BadMessageException> refusalIn(Throwable failure) {
+    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+        .filter(BadMessageException.class::isInstance)
+        .map(BadMessageException.class::cast)
+        .findFirst()
+        .filter(refusal -> refusal.getCode() == 403 || refusal.getCode() == 500);
+  }
+
+  private void authenticate(ServletRequest request, ServletResponse response, FilterChain chain)
       throws IOException, ServletException {
     HttpServletRequest http = (HttpServletRequest) request;
     Matcher header = HEADER.matcher(String.valueOf(http.getHeader("Authorization")));

@@ -42,7 +42,7 @@ final class ConnectionOptions {
           "file with the line user:password, with an API token, or with the cookie of an external"
               + " login service as"
               + " Cookie: name=value. Only its owner may have access to it (default:"
-              + " $ZEPPELIN_CLUSTER_LOGIN)")
+              + " $ZEPPELIN_CLUSTER_LOGIN). With Kerberos, the ticket of kinit is used instead")
   private Path login;
 
   @Option(

@@ -811,7 +811,8 @@ public final class Settings {
           .text(
               "How long a server uses the roles of a user before it reads them again from"
                   + " its Shiro configuration, for example from a directory server. If that does"
-                  + " not answer, the server uses the last roles for up to 5 minutes. 0: it reads"
+                  + " not answer, the server uses the last roles for up to 5 minutes, and then answers"
+                  + " with an error. This also limits a cacheManager in shiro.ini. 0: it reads"
                   + " the roles for each use, and never uses the last ones. The same applies to"
                   + " the check whether an account still exists.");
 

@@ -82,6 +82,11 @@ public final class Operations {
         "realm",
         "Users cannot log in. Present logins go on.",
         "Check the directory server or database that shiro.ini names, and the realm's account."),
+    ROLES(
+        "Reading roles",
+        "user",
+        "Users keep their last roles for a few minutes. Then their requests fail.",
+        "Check the directory server or database that shiro.ini names."),
     SETTING(
         "Changing interpreter settings",
         "key",

@@ -25,6 +25,8 @@ public enum PublishedLines {
   REPORT(Keys.LOCK_PREFIX + "report/"),
   /** Settings that do not have the effect that they seem to have. */
   SETTINGS(Keys.LOCK_PREFIX + "settings/"),
+  /** Why logins are valid on this server only. Needs {@code Format.SITES}. */
+  UNSHARED_LOGINS(Keys.LOCK_PREFIX + "unshared-logins/"),
   /** One number: the bytes of the largest note that the heap of the server allows. */
   NOTE_LIMIT(Keys.LOCK_PREFIX + "note-limit/");
 

@@ -6,6 +6,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import java.io.IOException;
+import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.net.URI;
 import java.time.Instant;
@@ -16,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -23,8 +25,8 @@ import org.apache.shiro.subject.PrincipalCollection;
 import org.apache.shiro.subject.SimplePrincipalCollection;
 
 /**
- * Converts the values in pac4j's sessions for OpenID Connect to JSON, and back. A value that is
- * neither text nor a boolean becomes a pair of its type and its content.
+ * Converts the values in sessions of pac4j's OpenID Connect and of PAM to JSON, and back. A value
+ * that is neither text nor a boolean becomes a pair of its type and its content.
  *
  * <p>Only the types in this file are created, without Java serialization. pac4j is used through
  * reflection, because only some installations have it. Pure functions.
@@ -34,6 +36,9 @@ final class AttributeJson {
   private static final int MAX_DEPTH = 32;
 
   private static final String PRINCIPAL = "io.buji.pac4j.subject.Pac4jPrincipal";
+
+  private static final String PAM_PRINCIPAL = "org.apache.zeppelin.realm.UserPrincipal";
+  private static final String PAM_USER = "org.jvnet.libpam.UnixUser";
 
   /** The profile of OpenID Connect, and its subclasses for particular providers. */
   private static final Pattern PROFILE =
@@ -66,7 +71,7 @@ final class AttributeJson {
     try {
       return of(value, 0);
     } catch (ReflectiveOperationException e) {
-      throw new IOException("this release of pac4j is not supported: " + e, e);
+      throw new IOException("this release of pac4j or libpam4j is not supported: " + e, e);
     }
   }
 
@@ -111,6 +116,8 @@ final class AttributeJson {
       return pair(type, of(get(value, "getValue"), depth + 1));
     } else if (PROFILE.matcher(type).matches()) {
       return pair(type, of(fieldsOfProfile(value), depth + 1));
+    } else if (type.equals(PAM_PRINCIPAL)) {
+      return pair(type, of(fieldsOfUnixUser(get(value, "getUnixUser")), depth + 1));
     } else if (type.equals(PRINCIPAL)) {
       Field claim = value.getClass().getDeclaredField("principalNameAttribute");
       claim.setAccessible(true);
@@ -141,6 +148,15 @@ final class AttributeJson {
     return fields;
   }
 
+  /** In the order of the constructor's parameters. */
+  private static List<Object> fieldsOfUnixUser(Object user) throws ReflectiveOperationException {
+    List<Object> fields = new ArrayList<>();
+    for (String name : List.of("UserName", "Gecos", "Dir", "Shell", "UID", "GID", "Groups")) {
+      fields.add(Objects.requireNonNullElse(get(user, "get" + name), ""));
+    }
+    return fields;
+  }
+
   private static Object get(Object target, String method) throws ReflectiveOperationException {
     return target.getClass().getMethod(method).invoke(target);
   }
@@ -155,7 +171,8 @@ final class AttributeJson {
       }
       return value(json.getAsJsonArray().get(0).getAsString(), json.getAsJsonArray().get(1));
     } catch (ReflectiveOperationException e) {
-      throw new IOException("this server lacks pac4j, or has another release of it: " + e, e);
+      throw new IOException(
+          "this server lacks a library of the login, or has another release of it: " + e, e);
     } catch (RuntimeException e) {
       // The message of the cause can contain a token.
       throw new IOException("a value has an unknown form: " + e.getClass().getName(), e);
@@ -191,9 +208,29 @@ final class AttributeJson {
         ((Map<?, ?>) value(content))
             .forEach((realm, ofRealm) -> principals.addAll((List<?>) ofRealm, (String) realm));
         return principals;
+      case PAM_PRINCIPAL:
+        return ofPam((List<?>) value(content));
       default:
         return ofPac4j(type, value(content));
     }
+  }
+
+  /** The public constructor would ask this machine for the account at each first use of a login. */
+  private static Object ofPam(List<?> fields) throws ReflectiveOperationException {
+    Class<?> user = Class.forName(PAM_USER);
+    Constructor<?> whole =
+        user.getDeclaredConstructor(
+            String.class,
+            String.class,
+            String.class,
+            String.class,
+            int.class,
+            int.class,
+            Set.class);
+    whole.setAccessible(true);
+    return Class.forName(PAM_PRINCIPAL)
+        .getConstructor(user)
+        .newInstance(whole.newInstance(fields.toArray()));
   }
 
   private static Object ofPac4j(String type, Object content)

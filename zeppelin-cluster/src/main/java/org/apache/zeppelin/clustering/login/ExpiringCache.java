@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.login;
 
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -30,6 +31,9 @@ public final class ExpiringCache<K, V> implements AutoCloseable {
   static final int THREADS = 16;
   static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
+  /** For a caller that would fail without a result. */
+  static final long PATIENT_NANOS = TimeUnit.SECONDS.toNanos(10);
+
   /**
    * Callers do not wait while this number of lookups takes longer than {@link #WAIT_NANOS}.
    * Otherwise, a loop over all users would take minutes.
@@ -50,15 +54,32 @@ public final class ExpiringCache<K, V> implements AutoCloseable {
   private final Map<K, Result<V>> results = new ConcurrentHashMap<>();
   private final Map<K, Lookup> lookups = new ConcurrentHashMap<>();
 
+  /** A result, and whether it is within the maximum age. */
+  static final class Found<V> {
+    final V value;
+    final boolean current;
+
+    private Found(V value, boolean current) {
+      this.value = value;
+      this.current = current;
+    }
+  }
+
   private static final class Result<V> {
-    private final V value;
+    /** Empty after a failure without a last result. */
+    private final Optional<Found<V>> found;
+
     private final long freshUntil;
     private final long keptUntil;
 
-    private Result(V value, long freshUntil, long keptUntil) {
-      this.value = value;
+    private Result(Optional<Found<V>> found, long freshUntil, long keptUntil) {
+      this.found = found;
       this.freshUntil = freshUntil;
       this.keptUntil = keptUntil;
+    }
+
+    private Optional<Found<V>> outdated() {
+      return found.map(last -> new Found<>(last.value, false));
     }
 
     private boolean isFresh(long now) {
@@ -105,7 +126,10 @@ public final class ExpiringCache<K, V> implements AutoCloseable {
         // every call would start another lookup.
         long now = nanoTicker.getAsLong();
         long keepNanos = maxAgeNanos == 0 ? 0 : Math.max(maxAgeNanos, KEEP_NANOS);
-        results.put(key, new Result<>(value, now + maxAgeNanos, now + keepNanos));
+        results.put(
+            key,
+            new Result<>(
+                Optional.of(new Found<>(value, true)), now + maxAgeNanos, now + keepNanos));
       }
       super.set(value);
     }
@@ -119,8 +143,8 @@ public final class ExpiringCache<K, V> implements AutoCloseable {
             key,
             (k, last) ->
                 last == null
-                    ? new Result<>(unknown, retryAt, retryAt)
-                    : new Result<>(last.value, retryAt, last.keptUntil));
+                    ? new Result<>(Optional.empty(), retryAt, retryAt)
+                    : new Result<>(last.outdated(), retryAt, last.keptUntil));
       }
       super.setException(failure);
     }
@@ -146,10 +170,25 @@ public final class ExpiringCache<K, V> implements AutoCloseable {
 
   /** Returns the result for the key. A lookup that fails causes no exception. */
   public V get(K key) {
+    return find(key, false).map(found -> found.value).orElse(unknown);
+  }
+
+  /** Lets the next caller look the key up again. The last result is kept. */
+  void expire(K key) {
+    long now = nanoTicker.getAsLong();
+    results.computeIfPresent(key, (k, last) -> new Result<>(last.found, now, last.keptUntil));
+  }
+
+  /**
+   * Returns empty if there is neither a result nor a last one.
+   *
+   * @param needed true to wait up to 10 s if there is no last result
+   */
+  Optional<Found<V>> find(K key, boolean needed) {
     long now = nanoTicker.getAsLong();
     Result<V> known = results.get(key);
     if (known != null && known.isFresh(now)) {
-      return known.value;
+      return known.found;
     }
     results.values().removeIf(old -> !old.isKept(now));
     interruptHanging(now);
@@ -161,8 +200,10 @@ public final class ExpiringCache<K, V> implements AutoCloseable {
     try {
       Lookup lookup =
           lookups.compute(key, (k, last) -> last == null || last.hasEnded() ? start(k) : last);
-      long waitNanos = patient ? WAIT_NANOS - (now - lookup.start) : 0;
-      return lookup.get(Math.max(0, waitNanos), TimeUnit.NANOSECONDS);
+      long usualNanos = patient ? WAIT_NANOS : 0;
+      long limitNanos = needed && last(key, now).isEmpty() ? PATIENT_NANOS : usualNanos;
+      long waitNanos = Math.max(0, limitNanos - Math.max(0, now - lookup.start));
+      return Optional.of(new Found<>(lookup.get(waitNanos, TimeUnit.NANOSECONDS), true));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException
@@ -171,8 +212,13 @@ public final class ExpiringCache<K, V> implements AutoCloseable {
         | RejectedExecutionException e) {
       LOGGER.debug("No result, the last one is used lookup={} key={}", name, key, e);
     }
-    Result<V> last = results.get(key);
-    return last != null && last.isKept(now) ? last.value : unknown;
+    return last(key, now);
+  }
+
+  private Optional<Found<V>> last(K key, long now) {
+    return Optional.ofNullable(results.get(key))
+        .filter(last -> last.isKept(now))
+        .flatMap(Result::outdated);
   }
 
   private Lookup start(K key) {

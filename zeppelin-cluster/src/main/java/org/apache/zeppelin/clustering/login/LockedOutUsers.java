@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.login;
 
 import java.util.List;
+import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
@@ -14,7 +15,8 @@ import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
 
 /**
  * Remembers the users whose logins an administrator has ended, until they log in again. Most realms
- * cannot tell whether an account still exists.
+ * cannot tell whether an account still exists. With {@link CookieRealms}, the user cannot log in
+ * until an administrator lifts the lock-out.
  */
 public final class LockedOutUsers {
 
@@ -34,6 +36,23 @@ public final class LockedOutUsers {
     if (has(metadata.local(), user)) {
       metadata.commit(List.of(EntryCommands.remove(PREFIX + user)));
     }
+  }
+
+  /** Blocks until the lock-out has ended. Returns false if there was none. */
+  public static boolean lift(Metadata metadata, String user) {
+    boolean present = has(metadata.latest(), user);
+    if (present) {
+      Blocking.await(metadata.commit(List.of(EntryCommands.remove(PREFIX + user))));
+    }
+    return present;
+  }
+
+  /** The names, sorted. */
+  public static List<String> all(MetadataView view) {
+    return view.list(PREFIX).stream()
+        .map(entry -> entry.getKey().substring(PREFIX.length()))
+        .sorted()
+        .collect(Collectors.toList());
   }
 
   public static boolean has(MetadataView view, String user) {

@@ -32,6 +32,12 @@ final class LoginUnavailableException extends BadMessageException {
         "Too many logins have begun on this server. Try again in a minute");
   }
 
+  static LoginUnavailableException lockedOut(String user) {
+    return new LoginUnavailableException(
+        HttpStatus.FORBIDDEN_403,
+        "User " + user + " is locked out. An administrator can lift the lock-out");
+  }
+
   /**
    * For writes. A write that the cluster rejects gets status 500: it would fail on each server, and
    * status 503 would take them all out of the load balancer.

@@ -3,10 +3,12 @@ package org.apache.zeppelin.clustering.login;
 
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -32,6 +34,7 @@ final class SealedSessions {
   private final Config settings;
   private final LongSupplier nanoTicker;
   private final Set<String> reported = ConcurrentHashMap.newKeySet();
+  private final Set<String> obstacles = new ConcurrentSkipListSet<>();
 
   /**
    * By the key of the entry. Each read must return the same objects: pac4j's have no equals, and
@@ -73,7 +76,12 @@ final class SealedSessions {
     boolean login = SessionForm.isLogin(session);
     Optional<String> obstacle = login ? SessionForm.notSealed(session) : Optional.empty();
     if (obstacle.isPresent()) {
-      return refuse(obstacle.get());
+      return refuse(
+          "Realm "
+              + String.join(", ", SessionForm.realmsOfObjects(session))
+              + " of shiro.ini: "
+              + obstacle.get()
+              + ". Change the realm so that its principal is the user's name as a String.");
     }
 
     Map<Object, Object> shared = new HashMap<>();
@@ -90,12 +98,15 @@ final class SealedSessions {
     try {
       String sealed = Seal.close(id, shared);
       if (sealed.length() > settings.get(Settings.LOGIN_MAX_BYTES)) {
-        return refuse("the session is larger than zeppelin.cluster.login.max.bytes");
+        // Any client can begin a login, and must not cause a warning of health.
+        return login
+            ? refuse("A login is larger than zeppelin.cluster.login.max.bytes. Raise the setting.")
+            : keepHere("a begun login is larger than zeppelin.cluster.login.max.bytes");
       }
       opened.put(Tickets.keyOfSession(id), new Content(sealed, shared));
       return Optional.of(SessionForm.sealedEntry(session, sealed));
     } catch (IOException e) {
-      return refuse(e.getMessage());
+      return keepHere(e.getMessage());
     }
   }
 
@@ -109,7 +120,17 @@ final class SealedSessions {
         && AttributeJson.obstacle(value).isEmpty();
   }
 
-  private <T> Optional<T> refuse(String reason) {
+  /** Why logins have stayed on this server since its start, each with its remedy. */
+  List<String> obstacles() {
+    return List.copyOf(obstacles);
+  }
+
+  private <T> Optional<T> refuse(String obstacle) {
+    obstacles.add(obstacle);
+    return keepHere(obstacle);
+  }
+
+  private <T> Optional<T> keepHere(String reason) {
     if (reported.add(reason)) {
       LOGGER.warn("Logins are valid on one server only: {}", reason);
     }
@@ -153,7 +174,7 @@ final class SealedSessions {
     try {
       return new Content(sealed, Seal.open(id, sealed));
     } catch (IOException e) {
-      refuse(e.getMessage());
+      keepHere(e.getMessage());
       return null;
     }
   }

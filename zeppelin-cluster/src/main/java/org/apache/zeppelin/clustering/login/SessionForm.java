@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.apache.shiro.session.Session;
 import org.apache.shiro.session.mgt.SimpleSession;
 import org.apache.shiro.subject.PrincipalCollection;
@@ -104,6 +105,14 @@ final class SessionForm {
 
   static boolean areText(Collection<?> principals) {
     return principals.stream().allMatch(String.class::isInstance);
+  }
+
+  /** The realms of a login whose principals are objects. */
+  static List<String> realmsOfObjects(SimpleSession session) {
+    PrincipalCollection all = principals(session);
+    return all.getRealmNames().stream()
+        .filter(realm -> !areText(all.fromRealm(realm)))
+        .collect(Collectors.toList());
   }
 
   /** Why the principals of a login cannot be sealed. Empty if they can. */

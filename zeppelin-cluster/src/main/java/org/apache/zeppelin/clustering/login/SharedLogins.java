@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.login;
 
 import java.io.Serializable;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -139,6 +140,11 @@ public final class SharedLogins {
    */
   public int end(String user) {
     return users.end(user);
+  }
+
+  /** Why logins have stayed on this server since its start, each with its remedy. */
+  public List<String> obstacles() {
+    return sessions.obstacles();
   }
 
   /** The users who have a login or an API token. Does not block. */

@@ -189,6 +189,10 @@ final class SharedSessions extends AbstractSessionDAO {
     sealed.forget(key);
   }
 
+  List<String> obstacles() {
+    return sealed.obstacles();
+  }
+
   /** The sessions that only this server has. */
   OwnSessions own() {
     return own;

@@ -27,6 +27,8 @@ import org.apache.shiro.mgt.SecurityManager;
 import org.apache.shiro.realm.Realm;
 import org.apache.shiro.subject.PrincipalCollection;
 import org.apache.zeppelin.clustering.health.Operations;
+import org.apache.zeppelin.clustering.hooks.ClusterLogins;
+import org.eclipse.jetty.server.HttpConnection;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -102,11 +104,20 @@ public final class WatchedRealm implements Realm, LogoutAware {
             Operations.Kind.LOGIN,
             getName(),
             () -> realm.getAuthenticationInfo(token),
-            failure -> fault(token, failure));
+            failure -> fault(token, failure).map(WatchedRealm::tellRequest));
     if (info != null) {
       plainName(token).ifPresent(this::accepted);
     }
     return info;
+  }
+
+  /** Zeppelin would answer as to a wrong password. */
+  private static Throwable tellRequest(Throwable fault) {
+    HttpConnection connection = HttpConnection.getCurrentConnection();
+    if (connection != null) {
+      connection.getHttpChannel().getRequest().setAttribute(ClusterLogins.REALM_FAILED, true);
+    }
+    return fault;
   }
 
   /** Empty for an input that a realm may not expect. */

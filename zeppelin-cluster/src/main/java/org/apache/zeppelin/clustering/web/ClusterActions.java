@@ -237,8 +237,16 @@ public final class ClusterActions {
     return Outcome.done("", Map.of("progress", backupProgress.get()));
   }
 
-  Outcome lockOut(String user) throws IOException {
-    return departed.lockOut(user);
+  Outcome lockOuts() {
+    return departed.lockOuts();
+  }
+
+  Outcome liftLockOut(String user) {
+    return departed.lift(user);
+  }
+
+  Outcome lockOut(String user, String administrator) throws IOException {
+    return departed.lockOut(user, administrator);
   }
 
   Outcome endSchedule(String noteId) throws IOException {

@@ -15,6 +15,7 @@ import java.util.TreeSet;
 import org.apache.zeppelin.clustering.hooks.ClusterRest;
 import org.apache.zeppelin.clustering.login.LockedOutUsers;
 import org.apache.zeppelin.clustering.metadata.Blocking;
+import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
@@ -29,11 +30,15 @@ public final class DepartedUsers {
 
   private static final int MOST_LISTED = 20;
   private static final String END = "DELETE /api/cluster/schedules/NOTE ends a schedule.";
+  private static final String LIFT = "DELETE /api/cluster/lockouts/";
 
   /** The logins and the schedules of the cluster. */
   public interface Cluster {
     /** Ends all logins and API tokens of the user, and returns their number. Blocks. */
     int endLogins(String user);
+
+    /** True if a cookie would log a user in again, as with Kerberos and Knox. */
+    boolean keepsLockOuts();
 
     /** The users who have a login or an API token. Does not block. */
     Set<String> loginUsers();
@@ -57,11 +62,29 @@ public final class DepartedUsers {
   }
 
   /** Succeeds also without a login: the removal of the account can have ended them all. Blocks. */
-  Outcome lockOut(String user) {
+  Outcome lockOut(String user, String administrator) {
+    boolean lasts = cluster.keepsLockOuts();
+    if (lasts && user.equals(administrator)) {
+      return Outcome.conflict(
+          "You cannot lock yourself out, because you could not lift the lock-out. Ask another"
+              + " administrator");
+    }
+    if (lasts) {
+      // First, because a cookie would replace each ended login at once.
+      LockedOutUsers.add(metadata, user);
+    }
     int ended = cluster.endLogins(user);
     Map<String, String> schedules = cluster.scheduleUsers();
     Set<String> notes = new TreeSet<>(Maps.filterValues(schedules, user::equals).keySet());
     String message = "User " + user + " had " + Words.count(ended, "login") + ".";
+    if (lasts && metadata.local().format().number() < Format.SITES) {
+      // Such a server also deletes the record.
+      message +=
+          " Servers of an earlier release still accept the cookies of this user. Repeat this"
+              + " request when all servers are upgraded.";
+    } else if (lasts) {
+      message += " No cookie or ticket of this user is accepted until " + LIFT + user + ".";
+    }
     if (!notes.isEmpty()) {
       LockedOutUsers.add(metadata, user);
       message += " " + scheduledNotes(notes.size()) + " as this user. " + END;
@@ -77,6 +100,18 @@ public final class DepartedUsers {
               + ". If that is the same person, repeat this request with each spelling.";
     }
     return Outcome.done(message, Map.of("logins", ended, "schedules", notes));
+  }
+
+  /** Blocks. */
+  Outcome lockOuts() {
+    return Outcome.done("", LockedOutUsers.all(metadata.latest()));
+  }
+
+  /** Blocks. */
+  Outcome lift(String user) {
+    return LockedOutUsers.lift(metadata, user)
+        ? Outcome.done("User " + user + " can log in again.", null)
+        : Outcome.missing("User " + user + " is not locked out");
   }
 
   private static String scheduledNotes(int number) {
@@ -117,7 +152,8 @@ public final class DepartedUsers {
         .limit(MOST_LISTED)
         .forEach(each -> steps.add("Note " + each.getKey() + " runs as " + each.getValue() + "."));
     steps.add(END + " An owner of the note can also set it again, as another user.");
-    steps.add("If the user keeps the account, the next login ends this warning.");
+    String end = cluster.keepsLockOuts() ? LIFT + "USER" : "the next login";
+    steps.add("If the user keeps the account, " + end + " ends this warning.");
     return Optional.of(
         Statement.of(
             Level.WARNING,

@@ -6,8 +6,10 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.apache.zeppelin.clustering.access.FormerPermissions;
 import org.apache.zeppelin.clustering.install.OriginalFiles;
 import org.apache.zeppelin.clustering.install.PublishedLines;
@@ -77,7 +79,24 @@ final class InstallHealth {
               }
             });
     statements.addAll(ofSettings(view, names));
+    ofLogins(view, names.keySet()).ifPresent(statements::add);
     return statements;
+  }
+
+  private static Optional<Statement> ofLogins(MetadataView view, Set<String> servers) {
+    Set<String> steps = new TreeSet<>();
+    servers.forEach(server -> steps.addAll(PublishedLines.UNSHARED_LOGINS.of(view, server)));
+    if (steps.isEmpty()) {
+      return Optional.empty();
+    }
+    List<String> all = new ArrayList<>(steps);
+    all.add("Then restart the servers. Until then, give the load balancer sticky sessions.");
+    return Optional.of(
+        Statement.of(
+            Level.WARNING,
+            "Some logins are valid on one server only.",
+            "The other servers ask these users to log in again.",
+            all.toArray(new String[0])));
   }
 
   /** Servers with the same problems share a statement. */

@@ -111,7 +111,9 @@ public final class RestAnswers {
     add("GET", "tokens", USERS, r -> tokens.list(r));
     add("POST", "tokens", USERS, r -> tokens.create(r.body(), r.asker));
     add("DELETE", "tokens/{id...}", USERS, r -> tokens.revoke(r));
-    add("DELETE", "logins/{user...}", ADMINS, r -> actions.lockOut(r.part(0)));
+    add("DELETE", "logins/{user...}", ADMINS, r -> actions.lockOut(r.part(0), r.asker.name()));
+    add("GET", "lockouts", ADMINS, r -> actions.lockOuts());
+    add("DELETE", "lockouts/{user...}", ADMINS, r -> actions.liftLockOut(r.part(0)));
     add("DELETE", "schedules/{note}", ADMINS, r -> actions.endSchedule(r.part(0)));
     add("DELETE", "credentials/unreadable", ADMINS, r -> actions.discardCredentials());
 

@@ -94,7 +94,7 @@ final class ClusterMember {
     access =
         parts.add(
             make.access(openNotes, pages.subscriptions), MemberAccess::start, MemberAccess::close);
-    lists = new NoteLists(services, tree, access, interpreters::notebookServer);
+    lists = new NoteLists(services, tree, access, make::knownNames, interpreters::notebookServer);
 
     parts.onClose(interpreters.closer()::closeAll);
     cleanup = parts.add(new NoteCleanup(), NoteCleanup::close);

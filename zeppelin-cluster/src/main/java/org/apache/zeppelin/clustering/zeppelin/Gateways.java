@@ -240,7 +240,7 @@ final class Gateways implements AutoCloseable {
             rights,
             () -> joined.present().ifPresent(member -> member.openNotes().requests().handled()),
             () -> joined.present().map(ClusterMember::contexts),
-            user -> logins().roles(user),
+            user -> logins().requireRoles(user),
             () -> services.unready().isEmpty(),
             new StoredExports(services, storages, joined));
     this.logins =
@@ -296,6 +296,11 @@ final class Gateways implements AutoCloseable {
           @Override
           public int endLogins(String user) {
             return logins.end(user);
+          }
+
+          @Override
+          public boolean keepsLockOuts() {
+            return logins.keepsLockOuts();
           }
 
           @Override

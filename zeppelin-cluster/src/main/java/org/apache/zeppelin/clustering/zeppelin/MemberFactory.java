@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.zeppelin;
 
 import java.util.Optional;
+import java.util.Set;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.drain.Draining;
 import org.apache.zeppelin.clustering.health.OwnFacts;
@@ -122,13 +123,18 @@ final class MemberFactory {
     return new MemberPages(services, zeppelin, gateways, interpreters);
   }
 
+  /** The user's name and roles; empty if the roles are unknown. */
+  Optional<Set<String>> knownNames(String user) {
+    return gateways.logins.knownUserAndRoles(user);
+  }
+
   ZeppelinRuns noteRuns() {
     return new ZeppelinRuns(
         services,
         zeppelin,
         notebook,
         gateways.rights,
-        gateways.logins::roles,
+        gateways.logins::requireRoles,
         gateways.audit::scheduledRun,
         new MemberRuns(gateways, this::member));
   }

@@ -62,6 +62,11 @@ final class MemberJobs implements JobServer {
   }
 
   @Override
+  public String denial(String user) {
+    return member.get().noteRuns().denial(user);
+  }
+
+  @Override
   public AuthenticationInfo withPresentRoles(String user) {
     return member.get().noteRuns().withPresentRoles(user);
   }

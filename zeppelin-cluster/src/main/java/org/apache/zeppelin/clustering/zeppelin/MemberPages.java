@@ -34,6 +34,7 @@ final class MemberPages {
         new Subscriptions(
             gateways.rights,
             gateways.logins::userAndRoles,
+            gateways.logins::knownUserAndRoles,
             gateways.access::permissionsKnown,
             interpreters::notebookServer);
     this.links =

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
@@ -25,16 +26,19 @@ final class NoteLists {
   private final ClusterServices services;
   private final MemberTree tree;
   private final MemberAccess access;
+  private final Function<String, Optional<Set<String>>> knownNames;
   private final Supplier<Optional<NotebookServer>> server;
 
   NoteLists(
       ClusterServices services,
       MemberTree tree,
       MemberAccess access,
+      Function<String, Optional<Set<String>>> knownNames,
       Supplier<Optional<NotebookServer>> server) {
     this.services = services;
     this.tree = tree;
     this.access = access;
+    this.knownNames = knownNames;
     this.server = server;
   }
 
@@ -81,18 +85,21 @@ final class NoteLists {
       server
           .get()
           .map(NotebookServer::getConnectionManager)
-          .ifPresent(
-              pages ->
-                  pages.forAllUsers(
-                      (user, names) -> show(pages, user, id -> permissions.isReader(id, names))));
+          .ifPresent(pages -> pages.forAllUsers((user, any) -> show(pages, user, permissions)));
     } finally {
       access.permissions().endListing();
     }
   }
 
-  private void show(ConnectionManager pages, String user, Predicate<String> allowed) {
+  /** A user whose roles are unknown keeps the last list. A new one would lack notes. */
+  private void show(ConnectionManager pages, String user, AuthorizationService permissions) {
+    Optional<Set<String>> names = knownNames.apply(user);
+    if (names.isEmpty()) {
+      return;
+    }
     try {
-      list(allowed).ifPresent(notes -> pages.multicastToUser(user, NoteListJson.message(notes)));
+      list(id -> permissions.isReader(id, names.get()))
+          .ifPresent(notes -> pages.multicastToUser(user, NoteListJson.message(notes)));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

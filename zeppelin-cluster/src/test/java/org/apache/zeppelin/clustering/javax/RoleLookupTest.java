@@ -3,77 +3,45 @@ package org.apache.zeppelin.clustering.javax;
 
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertThrows;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.anyString;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.verify;
+import static org.mockito.Mockito.when;
 
-import com.unboundid.ldap.listener.InMemoryDirectoryServer;
-import com.unboundid.ldap.listener.InMemoryDirectoryServerConfig;
-import com.unboundid.ldap.listener.interceptor.InMemoryInterceptedSearchRequest;
-import com.unboundid.ldap.listener.interceptor.InMemoryInterceptedSimpleBindRequest;
-import com.unboundid.ldap.listener.interceptor.InMemoryOperationInterceptor;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CountDownLatch;
-import javax.naming.Context;
+import javax.naming.AuthenticationException;
+import javax.naming.CommunicationException;
+import javax.naming.NamingEnumeration;
+import javax.naming.NamingException;
+import javax.naming.directory.SearchControls;
+import javax.naming.directory.SearchResult;
+import javax.naming.ldap.LdapContext;
 import org.apache.shiro.SecurityUtils;
 import org.apache.shiro.mgt.DefaultSecurityManager;
 import org.apache.shiro.realm.ldap.JndiLdapContextFactory;
-import org.apache.zeppelin.clustering.Slow;
-import org.apache.zeppelin.clustering.metadata.Await;
+import org.apache.shiro.realm.ldap.LdapContextFactory;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.apache.zeppelin.realm.LdapRealm;
 import org.apache.zeppelin.service.ShiroAuthenticationService;
 import org.junit.After;
 import org.junit.Before;
 import org.junit.Test;
-import org.junit.experimental.categories.Category;
+import org.mockito.stubbing.OngoingStubbing;
 
-/** Zeppelin's realm for LDAP with a real directory server. */
+/** Failures of Zeppelin's realm for LDAP. LdapIT has a real directory that hangs and ends. */
 public class RoleLookupTest {
 
   private static final String BASE = "dc=example,dc=com";
-  private static final String SYSTEM_USER = "cn=zeppelin";
 
-  /** The server does not answer before this is 0. */
-  private volatile CountDownLatch hanging = new CountDownLatch(0);
-
-  private final JndiLdapContextFactory connections = new JndiLdapContextFactory();
-  private InMemoryDirectoryServer directory;
+  private final LdapContextFactory connections = mock(LdapContextFactory.class);
+  private final LdapContext directory = mock(LdapContext.class);
+  private final LdapRealm realm = new LdapRealm();
   private RoleLookup lookup;
-
-  private final class Hanging extends InMemoryOperationInterceptor {
-    @Override
-    public void processSimpleBindRequest(InMemoryInterceptedSimpleBindRequest request) {
-      Await.open(hanging);
-    }
-
-    @Override
-    public void processSearchRequest(InMemoryInterceptedSearchRequest request) {
-      Await.open(hanging);
-    }
-  }
 
   @Before
   public void configure() throws Exception {
-    InMemoryDirectoryServerConfig config = new InMemoryDirectoryServerConfig(BASE);
-    config.addAdditionalBindCredentials(SYSTEM_USER, "secret");
-    config.addInMemoryOperationInterceptor(new Hanging());
-    directory = new InMemoryDirectoryServer(config);
-    directory.add("dn: " + BASE, "objectClass: domain", "dc: example");
-    directory.add(
-        "dn: cn=admins," + BASE,
-        "objectClass: groupOfNames",
-        "cn: admins",
-        "member: uid=ann," + BASE);
-    directory.startListening();
-
-    Map<String, String> environment = new HashMap<>();
-    environment.put(Context.INITIAL_CONTEXT_FACTORY, "com.sun.jndi.ldap.LdapCtxFactory");
-    environment.put("com.sun.jndi.ldap.read.timeout", "3000");
-    connections.setEnvironment(environment);
-    connections.setUrl("ldap://localhost:" + directory.getListenPort());
-    connections.setSystemUsername(SYSTEM_USER);
-    connections.setSystemPassword("secret");
-    LdapRealm realm = new LdapRealm();
+    when(connections.getSystemLdapContext()).thenReturn(directory);
     realm.setContextFactory(connections);
     realm.setAuthorizationEnabled(true);
     realm.setMemberAttributeValueTemplate("uid={0}," + BASE);
@@ -87,37 +55,60 @@ public class RoleLookupTest {
 
   @After
   public void removeConfiguration() {
-    hanging.countDown();
-    directory.shutDown(true);
     SecurityUtils.setSecurityManager(null);
   }
 
-  @Test
-  public void aUserHasTheRolesOfTheDirectory() {
-    assertEquals(Set.of("admins"), lookup.of("ann"));
-    assertEquals(Set.of(), lookup.of("bob"));
+  private OngoingStubbing<NamingEnumeration<SearchResult>> whenSearched() throws NamingException {
+    return when(directory.search(anyString(), anyString(), any(SearchControls.class)));
   }
 
   /** Otherwise all users would lose their roles while the directory server restarts. */
   @Test
-  public void aDirectoryThatCannotBeReachedIsNoAnswer() {
-    assertEquals(Set.of("admins"), lookup.of("ann"));
-    directory.shutDown(true);
-    assertThrows(IllegalStateException.class, () -> lookup.of("ann"));
-  }
-
-  /** The connection that the realm has used before seems to be usable. */
-  @Category(Slow.class)
-  @Test
-  public void aDirectoryThatDoesNotAnswerIsNoAnswer() {
-    assertEquals(Set.of("admins"), lookup.of("ann"));
-    hanging = new CountDownLatch(1);
+  public void aDirectoryThatCannotBeReachedIsNoAnswer() throws NamingException {
+    when(connections.getSystemLdapContext()).thenThrow(new CommunicationException());
     assertThrows(IllegalStateException.class, () -> lookup.of("ann"));
   }
 
   @Test
-  public void aDirectoryThatRefusesTheSystemUserGivesNoRoles() {
-    connections.setSystemPassword("wrong");
+  public void aSearchThatTimesOutOnAWorkingConnectionIsNoAnswer() throws NamingException {
+    whenSearched().thenThrow(new NamingException("LDAP response read timed out"));
+    assertThrows(IllegalStateException.class, () -> lookup.of("ann"));
+  }
+
+  @Test
+  public void aUserWithoutGroupsCostsOneSearch() throws NamingException {
+    assertEquals(Set.of(), lookup.of("ann"));
+    verify(directory).search(anyString(), anyString(), any(SearchControls.class));
+  }
+
+  @Test
+  public void aUserWhomTheDirectoryLacksHasNoRoles() throws NamingException {
+    realm.setUserSearchAttributeName("uid");
+    realm.setUserSearchBase(BASE);
+    NamingEnumeration<SearchResult> nothing = mock();
+    whenSearched().thenReturn(nothing);
+    assertEquals(Set.of(), lookup.of("ann"));
+  }
+
+  @Test
+  public void anExpiredPasswordOfTheSystemUserIsNoAnswer() throws NamingException {
+    when(connections.getSystemLdapContext()).thenThrow(new AuthenticationException());
+    assertThrows(IllegalStateException.class, () -> lookup.of("ann"));
+  }
+
+  @Test
+  public void aDirectoryThatRefusesAnAnonymousSearchGivesNoRoles() throws NamingException {
+    JndiLdapContextFactory anonymous = mock(JndiLdapContextFactory.class);
+    when(anonymous.getSystemLdapContext()).thenReturn(directory);
+    realm.setContextFactory(anonymous);
+    whenSearched().thenThrow(new NamingException("[LDAP: error code 1 - bind first]"));
+    assertEquals(Set.of(), lookup.of("ann"));
+  }
+
+  @Test
+  public void aRealmWithoutRolesNeedsNoDirectory() throws NamingException {
+    realm.setAuthorizationEnabled(false);
+    when(connections.getSystemLdapContext()).thenThrow(new CommunicationException());
     assertEquals(Set.of(), lookup.of("ann"));
   }
 }

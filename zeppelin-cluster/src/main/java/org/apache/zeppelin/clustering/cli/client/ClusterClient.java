@@ -193,7 +193,7 @@ public final class ClusterClient {
   private static boolean isUnavailable(HttpResponse<String> response) {
     Json frame = frame(response.body());
     return status(response, frame) == 503
-        || response.statusCode() != 302 && frame.get("status").isAbsent();
+        || !Transport.asksForLogin(response) && frame.get("status").isAbsent();
   }
 
   /** A server that is ready sends status 500 instead of 503, to stay in its load balancer. */
@@ -205,7 +205,7 @@ public final class ClusterClient {
    * @throws CommandException if the response is not a success; its message is that of the server
    */
   private static Answer answer(URI server, HttpResponse<String> response) throws CommandException {
-    if (response.statusCode() == 302) {
+    if (Transport.asksForLogin(response)) {
       throw new CommandException(ExitStatus.NOT_PERMITTED, logIn(server));
     }
     Json frame = frame(response.body());
@@ -221,8 +221,6 @@ public final class ClusterClient {
     switch (status(response, frame)) {
       case 200:
         return new Answer(message, frame.get("body"));
-      case 401:
-        throw new CommandException(ExitStatus.NOT_PERMITTED, logIn(server));
       case 403:
         throw new CommandException(ExitStatus.NOT_PERMITTED, message);
       case 503:
@@ -233,7 +231,8 @@ public final class ClusterClient {
   }
 
   private static String logIn(URI server) {
-    return server + " requires a login: use --login FILE";
+    return server
+        + " still requires a login. The user may lack a role of [urls] in shiro.ini, or a proxy needs its own login: check the file of --login";
   }
 
   /** Returns an absent value for other content, such as the page of a proxy. */

@@ -63,6 +63,7 @@ final class BackupMetadata {
           "lock/recovered",
           "lock/report/",
           "lock/settings/",
+          "lock/unshared-logins/",
           "lock/note-limit/",
           "lock/leader",
           "lock/zeppelin-line",

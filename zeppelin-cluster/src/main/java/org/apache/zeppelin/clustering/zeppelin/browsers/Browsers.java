@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.audit.AuditLine.Outcome;
 import org.apache.zeppelin.clustering.audit.MessageAudit;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.login.DirectoryException;
 import org.apache.zeppelin.clustering.notes.LocalBrowser;
 import org.apache.zeppelin.clustering.notes.forwarding.BrowserCall;
 import org.apache.zeppelin.clustering.notes.forwarding.RemoteBrowser;
@@ -270,6 +271,15 @@ public final class Browsers implements RemoteBrowser.Factory {
     @Override
     public void receive(BrowserCall call) {
       MessageHead head = MessageHead.of(call.text());
+      try {
+        receive(call, head);
+      } catch (DirectoryException e) {
+        ZeppelinBrowser.send(socket, BrowserMessage.error(e.getMessage()));
+        reject(head, e.getMessage());
+      }
+    }
+
+    private void receive(BrowserCall call, MessageHead head) {
       Optional<TicketContainer.Entry> sender =
           tickets.apply(head).filter(entry -> entry.getPrincipal().equals(call.user()));
       String noteId = call.noteId().orElse(null);
@@ -297,17 +307,17 @@ public final class Browsers implements RemoteBrowser.Factory {
           socket, BrowserMessage.withTicket(call.text(), head, sender.get().getTicket()));
     }
 
-    /** The page opens the note again, and thus learns whether the refusal is final. */
     private void reject(MessageHead head) {
+      reject(head, "Your login or your right to read the note has ended");
+    }
+
+    /** The page opens the note again, and thus learns whether the refusal is final. */
+    private void reject(MessageHead head, String reason) {
       head.mark()
           .ifPresent(
               mark ->
                   ZeppelinBrowser.send(
-                      socket,
-                      mark.receipt(
-                          Mark.Outcome.FAILED,
-                          Map.of(
-                              "reason", "Your login or your right to read the note has ended"))));
+                      socket, mark.receipt(Mark.Outcome.FAILED, Map.of("reason", reason))));
     }
 
     @Override

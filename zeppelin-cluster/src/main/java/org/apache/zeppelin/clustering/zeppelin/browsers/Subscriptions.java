@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.access.Right;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.login.DirectoryException;
 import org.apache.zeppelin.clustering.zeppelin.access.NotPermittedException;
 import org.apache.zeppelin.clustering.zeppelin.access.NoteRights;
 import org.apache.zeppelin.clustering.zeppelin.release.NoteConnections;
@@ -33,6 +34,7 @@ public final class Subscriptions {
 
   private final NoteRights rights;
   private final Function<String, Set<String>> names;
+  private final Function<String, Optional<Set<String>>> knownNames;
   private final Predicate<String> known;
   private final Supplier<Optional<NotebookServer>> server;
 
@@ -43,17 +45,20 @@ public final class Subscriptions {
   private final Map<NotebookSocket, String> users = new ConcurrentHashMap<>();
 
   /**
-   * @param names returns a user's name and current roles
+   * @param names returns a user's name and current roles; throws if the roles are unknown
+   * @param knownNames returns them without a long wait; empty if the roles are unknown
    * @param known returns false if this server cannot read a note's permissions now
    * @param server Zeppelin's websocket server; empty until it exists
    */
   public Subscriptions(
       NoteRights rights,
       Function<String, Set<String>> names,
+      Function<String, Optional<Set<String>>> knownNames,
       Predicate<String> known,
       Supplier<Optional<NotebookServer>> server) {
     this.rights = rights;
     this.names = names;
+    this.knownNames = knownNames;
     this.known = known;
     this.server = server;
   }
@@ -91,19 +96,25 @@ public final class Subscriptions {
     connections().ifPresent(c -> c.addNoteConnection(noteId, socket));
   }
 
-  private boolean mayRead(NotebookSocket socket, String noteId) {
-    return Optional.ofNullable(users.get(socket))
-        .filter(user -> rights.allows(Right.READ, noteId, names.apply(user)))
-        .isPresent();
-  }
-
-  /** Returns true only if it is certain that the user may not read the note. */
-  private boolean lost(NotebookSocket socket, String noteId) {
+  /** Why the user may not read the note; empty if the user may, or its permissions are unknown. */
+  private Optional<String> loss(NotebookSocket socket, String user, String noteId) {
     try {
-      return !mayRead(socket, noteId) && known.test(noteId);
+      // A right by name needs no directory.
+      if (rights.allows(Right.READ, noteId, Set.of(user))) {
+        return Optional.empty();
+      }
+      Optional<Set<String>> all = knownNames.apply(user);
+      if (all.filter(it -> rights.allows(Right.READ, noteId, it)).isPresent()
+          || !known.test(noteId)) {
+        return Optional.empty();
+      }
+      return Optional.of(
+          all.isEmpty()
+              ? new DirectoryException(user).getMessage()
+              : "You cannot read this note any more: its permissions or your roles have changed");
     } catch (RuntimeException e) {
       LOGGER.debug("Right to read not checked browser={} note={}", socket, noteId, e);
-      return false;
+      return Optional.empty();
     }
   }
 
@@ -118,7 +129,8 @@ public final class Subscriptions {
             c -> {
               for (NotebookSocket socket : NoteConnections.of(c, page)) {
                 Optional.ofNullable(users.get(socket))
-                    .flatMap(user -> text.apply(names.apply(user)))
+                    .flatMap(knownNames)
+                    .flatMap(text)
                     .ifPresent(message -> ZeppelinBrowser.send(socket, message));
               }
             });
@@ -138,7 +150,8 @@ public final class Subscriptions {
     connections()
         .filter(c -> noteIds.stream().anyMatch(id -> NoteConnections.of(c, id).contains(socket)))
         .map(any -> users.get(socket))
-        .flatMap(user -> text.apply(names.apply(user)))
+        .flatMap(knownNames)
+        .flatMap(text)
         .ifPresent(message -> ZeppelinBrowser.send(socket, message));
   }
 
@@ -163,17 +176,14 @@ public final class Subscriptions {
   }
 
   private void check(ConnectionManager connections, NotebookSocket socket, String viewed) {
-    if (!users.containsKey(socket)
-        || !lost(socket, viewed)
-        || !NoteConnections.end(connections, viewed, socket)) {
+    Optional<String> loss =
+        Optional.ofNullable(users.get(socket)).flatMap(user -> loss(socket, user, viewed));
+    if (loss.isEmpty() || !NoteConnections.end(connections, viewed, socket)) {
       return;
     }
     LOGGER.info("Subscription ended note={} user={}", viewed, users.get(socket));
     try {
-      socket.send(
-          BrowserMessage.error(
-              "You cannot read this note any more: its permissions or your roles have changed. This"
-                  + " page is no longer updated"));
+      socket.send(BrowserMessage.error(loss.get() + ". This page is no longer updated"));
     } catch (IOException | RuntimeException e) {
       LOGGER.debug("Browser disconnected browser={}", socket, e);
     }

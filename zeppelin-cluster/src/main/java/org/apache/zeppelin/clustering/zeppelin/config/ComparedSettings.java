@@ -23,6 +23,7 @@ public final class ComparedSettings {
           "zeppelin.notebook.cron.folders",
           "zeppelin.notebook.public",
           "zeppelin.notebook.storage",
+          "zeppelin.username.force.lowercase",
           "zeppelin.websocket.max.text.message.size");
 
   private final SettingReader reader;

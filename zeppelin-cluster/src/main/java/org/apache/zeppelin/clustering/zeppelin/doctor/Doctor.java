@@ -134,6 +134,7 @@ public final class Doctor {
       installation(settings);
       ScheduleCheck.check(settings.config().get(Settings.DIR), findings);
       secret(settings);
+      new LoginFiles(Path.of(configuration.getShiroPath())).check(findings);
     }
     Facts facts =
         new FactReader(settings, compared, tls)

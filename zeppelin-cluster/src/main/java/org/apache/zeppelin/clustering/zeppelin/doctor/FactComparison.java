@@ -75,6 +75,14 @@ final class FactComparison {
 
   private void setting(String name, String value) {
     Map<String, String> theirs = other.settings;
+    if (name.startsWith(LoginFiles.FACT)) {
+      if (!theirs.getOrDefault(name, value).equals(value)) {
+        findings.problem(
+            name + " in conf/shiro.ini differs from that of " + other.server,
+            "Copy the file from one server to the others, and restart them");
+      }
+      return;
+    }
     // Release 0.2.0 has the text as it was typed, also for a default.
     if (theirs.containsKey(name)
         && !Settings.meaning(name, theirs.get(name)).equals(Settings.meaning(name, value))) {

@@ -47,12 +47,13 @@ final class FactReader {
    */
   Facts read(String zeppelin, Path shiro) throws IOException {
     Optional<Path> notes = settings.sharedDirectory();
-
+    Map<String, String> values = new TreeMap<>(compared.values(settings.config()));
+    values.putAll(new LoginFiles(shiro).checksums());
     return new Facts(
         settings.self(),
         zeppelin,
         addresses(),
-        compared.values(settings.config()),
+        values,
         names(compared.interpreters()),
         trust(),
         Files.isRegularFile(shiro) ? checksum(Files.readAllBytes(shiro)) : "",

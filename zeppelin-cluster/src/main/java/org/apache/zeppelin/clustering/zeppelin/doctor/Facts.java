@@ -23,7 +23,7 @@ final class Facts {
    * @param server id of the server
    * @param zeppelin version of Zeppelin
    * @param addresses IP address of each host in zeppelin.cluster.addr, as this server resolves it
-   * @param settings values by name
+   * @param settings values by name, and the checksums of {@link LoginFiles}
    * @param interpreters names of the directories of the installed interpreters
    * @param trust checksum of the authorities that this server trusts; empty without TLS. A bar
    *     separates the forms of one secret

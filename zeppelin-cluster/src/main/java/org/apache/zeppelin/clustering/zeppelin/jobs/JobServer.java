@@ -33,6 +33,9 @@ public interface JobServer {
   /** Denies everything without a lease. */
   boolean mayRun(String noteId, AuthenticationInfo user);
 
+  /** Why {@link #mayRun} has denied the user, as a part of a sentence. Can block. */
+  String denial(String user);
+
   /** Can block. */
   AuthenticationInfo withPresentRoles(String user);
 

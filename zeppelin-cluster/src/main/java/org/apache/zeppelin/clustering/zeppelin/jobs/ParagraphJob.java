@@ -259,6 +259,9 @@ public final class ParagraphJob extends JobRunner {
       result = null;
       beginProgress();
       result = interpret();
+      if (result.code() == InterpreterResult.Code.ERROR && needsUnknownRoles()) {
+        result = error("The paragraph has failed: " + UnknownRoles.reason(user.getUser()) + ".");
+      }
       Answer answer = Answer.SUCCESS;
       if (result.code() == InterpreterResult.Code.ERROR) {
         answer = hasLostProcess() ? Answer.NO_PROCESS : attempt.failure();
@@ -272,6 +275,15 @@ public final class ParagraphJob extends JobRunner {
     } finally {
       current.end();
     }
+  }
+
+  /** Zeppelin then says that the user has no permission for the interpreter. */
+  private boolean needsUnknownRoles() {
+    return user instanceof UnknownRoles
+        && started.getInterpreter() != null
+        && !((ManagedInterpreterGroup) started.getInterpreter().getInterpreterGroup())
+            .getInterpreterSetting()
+            .isUserAuthorized(user.getUsersAndRoles());
   }
 
   /** Leaves out cancels, refusals, wrong forms, and the start or the end of a process. */
@@ -404,11 +416,7 @@ public final class ParagraphJob extends JobRunner {
       allowed = !record().wasPermitted() || server.mayRun(noteId(), user);
     } while (!allowed && !server.owns(noteId()));
     if (!allowed) {
-      life()
-          .forbid(
-              "The paragraph was not run: user "
-                  + record().user()
-                  + " may no longer run this note.");
+      life().forbid("The paragraph was not run: " + server.denial(record().user()) + ".");
     }
     if (server.hasEndedSession(record().group())) {
       life()

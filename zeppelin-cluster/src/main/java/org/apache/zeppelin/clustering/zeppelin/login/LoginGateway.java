@@ -19,17 +19,24 @@ import org.apache.shiro.session.mgt.eis.SessionDAO;
 import org.apache.shiro.util.ThreadContext;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.health.Operations;
+import org.apache.zeppelin.clustering.hooks.Caller;
 import org.apache.zeppelin.clustering.hooks.ClusterLogins;
 import org.apache.zeppelin.clustering.hooks.TokenUser;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.install.PublishedLines;
+import org.apache.zeppelin.clustering.login.Account;
 import org.apache.zeppelin.clustering.login.ApiTokens;
 import org.apache.zeppelin.clustering.login.CallbackRequest;
-import org.apache.zeppelin.clustering.login.ExpiringCache;
+import org.apache.zeppelin.clustering.login.CookieRealms;
+import org.apache.zeppelin.clustering.login.DirectoryException;
 import org.apache.zeppelin.clustering.login.LockedOutUsers;
+import org.apache.zeppelin.clustering.login.LoginListener;
 import org.apache.zeppelin.clustering.login.RealmAccounts;
 import org.apache.zeppelin.clustering.login.SharedLogins;
 import org.apache.zeppelin.clustering.login.StatusRequest;
+import org.apache.zeppelin.clustering.login.UserRoles;
 import org.apache.zeppelin.clustering.login.WatchedRealm;
+import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.servers.ElapsedTime;
@@ -62,7 +69,8 @@ public final class LoginGateway implements ClusterLogins, AutoCloseable {
   private final ZeppelinConfiguration configuration;
   private final SharedLogins logins;
   private final RealmAccounts accounts;
-  private final ExpiringCache<String, Set<String>> currentRoles;
+  private final CookieRealms cookies;
+  private final UserRoles currentRoles;
   private final String placeholder = UUID.randomUUID().toString();
   private final ThreadLocal<String> given = new ThreadLocal<>();
   private final ThreadLocal<Checked> checked = new ThreadLocal<>();
@@ -100,28 +108,25 @@ public final class LoginGateway implements ClusterLogins, AutoCloseable {
     // Roles that were read before the machine was suspended are too old.
     LongSupplier elapsed = new ElapsedTime();
     this.accounts = new RealmAccounts(maxAgeNanos, elapsed);
+    this.cookies = new CookieRealms(services.metadata(), naming);
     this.logins =
         new SharedLogins(
             services.metadata(),
             services.retries()::submit,
             services.config(),
             naming,
-            accounts,
+            principal ->
+                cookies.isLockedOut(principal) ? Account.ABSENT : accounts.apply(principal),
             elapsed,
             System::currentTimeMillis,
             StatusRequest::isPresent,
             CallbackRequest::isPresent);
+    this.operations = services.servers().operations();
     this.currentRoles =
-        new ExpiringCache<>(
-            "cluster-roles",
-            user -> roles.apply(logins.spelled(user)),
-            // Roles that cannot be confirmed grant nothing.
-            Set.of(),
-            maxAgeNanos,
-            elapsed);
+        new UserRoles(
+            user -> roles.apply(logins.spelled(user)), naming, operations, maxAgeNanos, elapsed);
     this.sweeping = DaemonThreads.scheduler("cluster-logins");
     this.metadata = services.metadata();
-    this.operations = services.servers().operations();
     this.sockets = new LoginSockets(left, sweeping);
   }
 
@@ -135,6 +140,9 @@ public final class LoginGateway implements ClusterLogins, AutoCloseable {
     try {
       if (RealmAccounts.isConfigured()) {
         logins.sweep();
+      }
+      if (metadata.local().format().number() >= Format.SITES) {
+        PublishedLines.UNSHARED_LOGINS.publish(metadata, "", logins.obstacles());
       }
     } catch (RuntimeException e) {
       LOGGER.info("Expired logins not removed, will retry: {}", e.toString());
@@ -151,6 +159,18 @@ public final class LoginGateway implements ClusterLogins, AutoCloseable {
   @Override
   public void shiroStarts(SecurityManager security) {
     WatchedRealm.watchAll(security, operations);
+    currentRoles.adapt(security);
+    cookies.findIn(security);
+    LoginListener.addTo(
+        security,
+        principals -> {
+          if (cookies.arePresent()) {
+            // Kerberos logs in with each request, which must not read the roles each time.
+            cookies.admit(principals);
+          } else {
+            currentRoles.loggedIn(principals);
+          }
+        });
   }
 
   @Override
@@ -163,6 +183,7 @@ public final class LoginGateway implements ClusterLogins, AutoCloseable {
    *
    * @return the sender, with a ticket that Zeppelin accepts while this thread handles the message;
    *     empty when the ticket is not valid for the sender
+   * @throws DirectoryException if the sender's roles are unknown
    */
   public Optional<TicketContainer.Entry> accepted(MessageHead head) {
     checked.remove();
@@ -176,8 +197,8 @@ public final class LoginGateway implements ClusterLogins, AutoCloseable {
           .filter(entry -> configuration.isAnonymousAllowed())
           .filter(entry -> entry.getTicket().equals(shown.get()));
     }
+    boolean use = !head.operation().equals("PING");
     try {
-      boolean use = !head.operation().equals("PING");
       if (!logins.acceptsTicket(user.get(), shown.get(), use)) {
         return Optional.empty();
       }
@@ -186,14 +207,14 @@ public final class LoginGateway implements ClusterLogins, AutoCloseable {
       checked.set(new Checked(null, null, e));
       throw e;
     }
-    TicketContainer.Entry entry = entry(user.get());
+    // The ticket is new and random, so no browser has it. An idle page needs no directory.
+    TicketContainer.Entry entry =
+        TicketEntries.entry(
+            UUID.randomUUID().toString(),
+            user.get(),
+            use ? requireRoles(user.get()) : new HashSet<>());
     checked.set(new Checked(logins.keyOfTicket(shown.get()), entry, null));
     return Optional.of(entry);
-  }
-
-  /** Creates an entry with a new random ticket, which no browser has. */
-  private TicketContainer.Entry entry(String user) {
-    return TicketEntries.entry(UUID.randomUUID().toString(), user, roles(user));
   }
 
   /** Assigns the connection to the login of the message that this thread has checked last. */
@@ -236,7 +257,9 @@ public final class LoginGateway implements ClusterLogins, AutoCloseable {
       throw new IllegalStateException("An API token cannot get a ticket");
     }
     given.set(logins.obtainTicket(user, roles, session()));
-    LockedOutUsers.remove(metadata, user);
+    if (!keepsLockOuts()) {
+      LockedOutUsers.remove(metadata, user);
+    }
     return TicketEntries.entry(placeholder, user, new HashSet<>(roles));
   }
 
@@ -290,6 +313,11 @@ public final class LoginGateway implements ClusterLogins, AutoCloseable {
     return logins.end(user);
   }
 
+  /** True if only an administrator ends a lock-out, and no login does. */
+  public boolean keepsLockOuts() {
+    return cookies.arePresent();
+  }
+
   /** The users who have a login or an API token. Does not block. */
   public Set<String> userNames() {
     return logins.userNames();
@@ -298,21 +326,55 @@ public final class LoginGateway implements ClusterLogins, AutoCloseable {
   /**
    * The names that permissions can have for the user: the user name and the current roles, from
    * this server's Shiro configuration. Fast enough for each message. The caller may change the set.
+   *
+   * @throws DirectoryException if the roles are unknown
    */
   public Set<String> userAndRoles(String user) {
-    Set<String> names = roles(user);
+    Set<String> names = requireRoles(user);
     names.add(user);
     return names;
   }
 
+  /** Like {@link #userAndRoles}, for loops over users. Empty if the roles are unknown. */
+  public Optional<Set<String>> knownUserAndRoles(String user) {
+    Optional<Set<String>> names = knownRoles(user);
+    names.ifPresent(all -> all.add(user));
+    return names;
+  }
+
+  /**
+   * Returns the roles in a new set, for a decision that the user waits for.
+   *
+   * @throws DirectoryException if they are unknown
+   */
+  public Set<String> requireRoles(String user) {
+    return user.equals(NOBODY) ? new HashSet<>() : withKept(user, currentRoles.require(user));
+  }
+
   @Override
   public Set<String> roles(String user) {
-    Set<String> roles = new HashSet<>();
-    if (!user.equals(NOBODY)) {
-      roles.addAll(currentRoles.get(user));
-      // These are not cached, because they must count as soon as the user has logged in.
-      roles.addAll(logins.keptRoles(user));
-    }
+    // Roles that cannot be confirmed grant nothing.
+    return knownRoles(user).orElseGet(() -> withKept(user, Set.of()));
+  }
+
+  private Optional<Set<String>> knownRoles(String user) {
+    return user.equals(NOBODY)
+        ? Optional.of(new HashSet<>())
+        : currentRoles.known(user).map(roles -> withKept(user, roles));
+  }
+
+  /** The roles of logins are not cached, because they must count as soon as the user logs in. */
+  private Set<String> withKept(String user, Set<String> found) {
+    Set<String> roles = new HashSet<>(found);
+    roles.addAll(logins.keptRoles(user));
     return roles;
+  }
+
+  @Override
+  public Caller userOfDirectory() {
+    return currentRoles
+        .userOfRequest()
+        .map(user -> new Caller(user, requireRoles(user)))
+        .orElse(null);
   }
 }

@@ -17,6 +17,7 @@ import org.apache.zeppelin.clustering.heap.HeapRoom;
 import org.apache.zeppelin.clustering.hooks.BodyParts;
 import org.apache.zeppelin.clustering.hooks.Caller;
 import org.apache.zeppelin.clustering.hooks.ClusterRest;
+import org.apache.zeppelin.clustering.login.DirectoryException;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.notes.forwarding.LongAnswer;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
@@ -426,7 +427,13 @@ public final class RestGateway implements ClusterRest {
     if (present == null) {
       throw new IllegalStateException("Zeppelin's REST service is still starting");
     }
-    caller.set(new Caller(call.getUser(), roles.apply(call.getUser())));
+    try {
+      caller.set(new Caller(call.getUser(), roles.apply(call.getUser())));
+    } catch (DirectoryException e) {
+      Answer failure = answer(e.getCode(), "INTERNAL_SERVER_ERROR", e.getMessage());
+      return new RestAnswer(failure.status(), ByteBuffer.wrap(failure.body()))
+          .setContentType(failure.contentType());
+    }
     awaitedRun.set(call.getRunId());
     try {
       Answer answer =

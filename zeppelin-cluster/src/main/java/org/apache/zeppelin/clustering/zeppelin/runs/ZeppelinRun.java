@@ -380,7 +380,7 @@ public final class ZeppelinRun implements LocalRun {
     return Stream.concat(checks ? Stream.of(user) : Stream.empty(), actor.stream())
         .filter(checked -> !runs.mayRun(note.getId(), checked))
         .map(AuthenticationInfo::getUser)
-        .map(name -> "The run has stopped, because user " + name + " may no longer run this note.")
+        .map(name -> "The run has stopped, because " + runs.denial(name) + ".")
         .findFirst();
   }
 

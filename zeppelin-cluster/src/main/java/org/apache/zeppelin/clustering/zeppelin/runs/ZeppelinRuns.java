@@ -29,6 +29,7 @@ import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
 import org.apache.zeppelin.clustering.jobs.JobLife;
 import org.apache.zeppelin.clustering.jobs.JobList;
 import org.apache.zeppelin.clustering.jobs.RunCode;
+import org.apache.zeppelin.clustering.login.DirectoryException;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
@@ -50,6 +51,7 @@ import org.apache.zeppelin.clustering.zeppelin.access.NoteRights;
 import org.apache.zeppelin.clustering.zeppelin.access.ZeppelinCipher;
 import org.apache.zeppelin.clustering.zeppelin.jobs.Jobs;
 import org.apache.zeppelin.clustering.zeppelin.jobs.ParagraphJob;
+import org.apache.zeppelin.clustering.zeppelin.jobs.UnknownRoles;
 import org.apache.zeppelin.clustering.zeppelin.notes.Recovery;
 import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinNotes;
 import org.apache.zeppelin.clustering.zeppelin.pages.PageLinks;
@@ -601,8 +603,20 @@ public final class ZeppelinRuns implements LocalRuns {
             && mayRun(noteId, NoteRights.names(withPresentRoles(user.getUser()))));
   }
 
+  /** Unknown roles are left out: work that needs no role goes on without the directory. */
   public AuthenticationInfo withPresentRoles(String user) {
-    return new AuthenticationInfo(user, roles.apply(user), "");
+    try {
+      return new AuthenticationInfo(user, roles.apply(user), "");
+    } catch (DirectoryException e) {
+      return new UnknownRoles(user);
+    }
+  }
+
+  /** Why {@link #mayRun} has denied the user, as a part of a sentence. */
+  public String denial(String user) {
+    return withPresentRoles(user) instanceof UnknownRoles
+        ? UnknownRoles.reason(user)
+        : "user " + user + " may no longer run this note";
   }
 
   void save(Note note, AuthenticationInfo user) throws IOException {

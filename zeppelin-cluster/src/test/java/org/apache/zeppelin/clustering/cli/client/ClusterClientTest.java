@@ -124,6 +124,14 @@ public class ClusterClientTest {
     assertTrue(wrong, wrong.contains("ann") && !wrong.contains("secret"));
   }
 
+  @Test
+  public void aPageWithStatus401IsNoForeignServer() {
+    first.raw("GET status", 401, "<html>Unauthorized</html>");
+    String message =
+        fails(ExitStatus.NOT_PERMITTED, () -> client(Login.none(), first).get("status"));
+    assertTrue(message, message.contains("requires a login: use --login FILE"));
+  }
+
   private Login login(String line) throws Exception {
     return Login.read(TestFiles.writePrivate(folder.newFile().toPath(), line));
   }

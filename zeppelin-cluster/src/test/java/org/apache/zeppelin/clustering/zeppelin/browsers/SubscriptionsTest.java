@@ -35,6 +35,7 @@ public class SubscriptionsTest {
   /** What other threads do between the check of the right and the end of the subscription. */
   private final Queue<Runnable> meanwhile = new ArrayDeque<>();
 
+  private boolean directoryAnswers = true;
   private Subscriptions subscriptions;
 
   @Before
@@ -47,6 +48,7 @@ public class SubscriptionsTest {
         new Subscriptions(
             rights,
             Set::of,
+            user -> Optional.of(Set.of(user)).filter(any -> directoryAnswers),
             noteId -> {
               Optional.ofNullable(meanwhile.poll()).ifPresent(Runnable::run);
               return true;
@@ -64,6 +66,18 @@ public class SubscriptionsTest {
 
     verify(socket, times(1)).send(contains(NOTICE));
     assertEquals(List.of(), NoteConnections.of(connections, "revoked"));
+  }
+
+  @Test
+  public void unknownRolesEndOnlyASubscriptionThatNeedsThemAndSayWhy() throws IOException {
+    directoryAnswers = false;
+    subscriptions.checkAll();
+    verify(socket).send(contains("Cannot read the roles of user ann"));
+    assertEquals(List.of(), NoteConnections.of(connections, "revoked"));
+
+    connections.addNoteConnection("allowed", socket);
+    subscriptions.checkAll();
+    assertEquals(List.of(socket), NoteConnections.of(connections, "allowed"));
   }
 
   @Test

@@ -105,6 +105,7 @@ public class JobsTest {
     when(server.owns(any())).thenReturn(true);
     when(server.keeps(any())).thenReturn(true);
     when(server.mayRun(any(), any())).thenReturn(true);
+    when(server.denial("ann")).thenReturn("user ann may no longer run this note");
     when(server.enter(any(), any())).thenReturn(() -> {});
     when(server.withPresentRoles(any())).then(call -> new AuthenticationInfo(call.getArgument(0)));
     ManagedInterpreterGroup group = mock(ManagedInterpreterGroup.class);
@@ -417,6 +418,22 @@ public class JobsTest {
     runAll();
     start("ann", "p", "second", null);
     assertEquals(note.toJson(), new JobAnswers("ann").of(note).toJson());
+  }
+
+  @Test
+  public void anInterpreterForARoleNamesTheDirectoryIfTheRolesAreUnknown() throws Throwable {
+    InterpreterSetting setting = interpreter.getInterpreterGroup().getInterpreterSetting();
+    when(setting.isUserAuthorized(any())).thenReturn(false);
+    RequestContext request = contexts.begin();
+    Closeable end = jobs.requests(request, "p", "code", null, null, new UnknownRoles("ann"));
+    request.saveBegins(new ZeppelinNote(note)).run();
+    jobs.execute(request, note.getParagraph("p"), null, false);
+    end.close();
+    contexts.end();
+
+    String shown = runAll();
+    assertTrue(shown, shown.contains("did not answer with the roles of user ann"));
+    assertEquals(List.of(), executed);
   }
 
   @Test

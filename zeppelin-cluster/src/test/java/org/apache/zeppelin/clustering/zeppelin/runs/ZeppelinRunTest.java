@@ -360,6 +360,7 @@ public class ZeppelinRunTest {
   @Test
   public void ownerRefusesAUserWhoHasLostTheRight() throws InterruptedException {
     when(runs.mayRun("n", user)).thenReturn(false);
+    when(runs.denial("ann")).thenReturn("user ann may no longer run this note");
 
     executeWithRights();
 
