@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.login;
 
+import com.google.common.base.Throwables;
 import com.google.common.base.Ticker;
 import com.google.common.cache.CacheBuilder;
 import java.util.Collection;
@@ -26,6 +27,8 @@ import org.apache.shiro.subject.PrincipalCollection;
 import org.apache.shiro.subject.Subject;
 import org.apache.shiro.util.ThreadContext;
 import org.apache.zeppelin.clustering.health.Operations;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Gives the roles of users by their names, and limits the age of all cached roles. Where shiro.ini
@@ -35,6 +38,8 @@ import org.apache.zeppelin.clustering.health.Operations;
  * <p>Thread safe.
  */
 public final class UserRoles implements AutoCloseable {
+
+  private static final Logger LOGGER = LoggerFactory.getLogger(UserRoles.class);
 
   private final ExpiringCache<String, Set<String>> cache;
   private final long maxAgeNanos;
@@ -66,11 +71,25 @@ public final class UserRoles implements AutoCloseable {
             user -> {
               lookingUp.set(true);
               return operations.count(
-                  Operations.Kind.ROLES, user, () -> lookup.apply(user), Optional::of);
+                  Operations.Kind.ROLES, user, () -> byName(lookup, user), Optional::of);
             },
             Set.of(),
             maxAgeNanos,
             nanoTicker);
+  }
+
+  /** A realm that expects its own class of principal has its roles kept with the login. */
+  private static Set<String> byName(Function<String, Set<String>> lookup, String user) {
+    try {
+      return lookup.apply(user);
+    } catch (RuntimeException e) {
+      Throwable cause = Throwables.getRootCause(e);
+      if (cause instanceof ClassCastException || cause instanceof NullPointerException) {
+        LOGGER.debug("A realm has no roles for a name user={}", user, e);
+        return Set.of();
+      }
+      throw e;
+    }
   }
 
   /** Call this before the first request. */

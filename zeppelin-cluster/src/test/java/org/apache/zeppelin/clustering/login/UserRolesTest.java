@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.shiro.authc.AuthenticationInfo;
@@ -97,6 +98,18 @@ public class UserRolesTest {
     now.incrementAndGet();
     assertFalse(realm.hasRole(ANN, "admin"));
     assertFalse(shiro.hasRole(ANN, "admin"));
+  }
+
+  @Test
+  public void aRealmThatExpectsItsOwnPrincipalIsNoOutage() {
+    Function<String, Set<String>> casting =
+        user -> {
+          throw new IllegalStateException(new ClassCastException());
+        };
+    try (UserRoles own =
+        new UserRoles(casting, name -> name, new Operations(now::get), MAX_AGE, now::get)) {
+      assertEquals(Set.of(), own.require("ann"));
+    }
   }
 
   @Test
