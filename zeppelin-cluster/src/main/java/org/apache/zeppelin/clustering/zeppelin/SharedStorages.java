@@ -186,7 +186,8 @@ final class SharedStorages implements ClusterStorages {
   @Override
   public boolean write(NotebookRepo storage, FileObject root, Note note) throws IOException {
     Optional<Path> folder = RepoFiles.local(root);
-    if (folder.isEmpty()) {
+    // With own storage, this is the copy in a plugin that extends Zeppelin's.
+    if (folder.isEmpty() || own.enabled()) {
       return false;
     }
     return shared()
