@@ -26,7 +26,9 @@ usage: dev/bench.sh BENCHMARK [OPTION]...
                    elsewhere  browser on the owner, process on another server: short %python
                               paragraphs, and the first one after a restart of the interpreter
                    spark      as md, with Spark; reads until the process is warm, at most a minute
-                 cold and spark need SPARK_HOME, and --zeppelin with a release that has %spark
+                   yarn       as spark, in cluster mode with one executor. Both sides run on
+                              machines, with a real Hadoop. Needs root, and the launcher for YARN
+                 cold, spark and yarn need SPARK_HOME, and --zeppelin with a release that has %spark
   notes          runs and edits through a server that does not own the note, also with 200 browsers
                  at each server; compared with one plain Zeppelin. With own storage, also 1,000
                  edits of a note of 30 MB: time, data sent to each other server, and memory; and
@@ -195,7 +197,7 @@ while (($#)); do
       ;;
     --rows)
       (($# > 1)) || fail "$1 needs a value"
-      [[ $2, =~ ^((cold|md|code|short|all|short-md|all-md|settled|large|elsewhere|spark),)+$ ]] ||
+      [[ $2, =~ ^((cold|md|code|short|all|short-md|all-md|settled|large|elsewhere|spark|yarn),)+$ ]] ||
         fail "--rows $2: --help lists the rows"
       rows=$2
       shift

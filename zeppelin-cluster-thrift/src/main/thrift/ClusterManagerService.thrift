@@ -153,6 +153,17 @@ service ClusterManagerService {
   bool isOutdated(1: ProcessRef process, 2: string userName, 3: string noteId)
       throws (1: UnavailableException unavailable),
 
+  /**
+   * The server with this session stops. True if the called server stops too. Needs format 10, but
+   * no majority.
+   */
+  bool serverStops(1: string session)
+      throws (1: UnavailableException unavailable),
+
+  /** True if a run of this server waits for the application of the process. Needs format 10. */
+  bool awaitsApplication(1: ProcessRef process)
+      throws (1: UnavailableException unavailable),
+
   void runStarted(1: RunParam param)
       throws (1: StaleException stale, 2: UnavailableException unavailable),
 

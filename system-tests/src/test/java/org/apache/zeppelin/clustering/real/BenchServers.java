@@ -33,8 +33,11 @@ final class BenchServers {
       all.add("--plain");
     } else {
       Logins.writeShared(shiro);
-      all.addAll(
-          List.of("--set", "zeppelin.cluster.secret.file=" + System.getProperty("bench.secret")));
+      // Machines have a secret of their own, and cannot see this one.
+      if (!options.contains("--machines")) {
+        all.addAll(
+            List.of("--set", "zeppelin.cluster.secret.file=" + System.getProperty("bench.secret")));
+      }
       String module = System.getProperty("bench.module", "");
       for (int server = 1; !module.isEmpty() && server <= servers; server++) {
         all.addAll(List.of("--module", server + ":" + module));

@@ -94,19 +94,7 @@ public class CancelledJobsCases {
       awaitStatus(endless, "RUNNING");
       cluster.await("the code", () -> Files.readAllLines(effects), all -> !all.isEmpty());
       cluster.start(2, copy, id);
-      cluster.await("the copy in the process", () -> statusInProcess(name), "PENDING"::equals);
-    }
-
-    /** The process answers for the last job with the id. */
-    private String statusInProcess(String setting) throws IOException, InterruptedException {
-      JsonObject process = cluster.process(2, setting);
-      try (TSocket socket =
-          new TSocket(process.get("host").getAsString(), process.get("port").getAsInt())) {
-        socket.open();
-        return new Client(new TBinaryProtocol(socket)).getStatus("shared_session", id);
-      } catch (TException e) {
-        throw new IOException(e);
-      }
+      cluster.await("the copy in the process", () -> cluster.statusInProcess(2, name, id), "PENDING"::equals);
     }
 
     void cancel() throws Exception {

@@ -69,6 +69,11 @@ final class Hadoop {
         both -> both.get(0).equals(both.get(1)));
   }
 
+  /** A listing of all files in the homes of HDFS. */
+  String filesInHomes() throws IOException, InterruptedException {
+    return cluster.script("run", "hadoop", "HADOOP_USER_NAME=hadoop hadoop fs -ls -R /user");
+  }
+
   Application application(String id) throws IOException, InterruptedException {
     return new Application(call("GET", "/apps/" + id, null).getAsJsonObject("app"));
   }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.real;
 
+import static org.junit.Assert.assertNotEquals;
+import static org.junit.Assert.assertTrue;
 import static org.apache.zeppelin.clustering.real.FileSearch.filesWith;
 import static org.apache.zeppelin.clustering.real.OnYarn.SAMPLE;
 import static org.apache.zeppelin.clustering.real.OnYarn.SPARK;
@@ -8,6 +10,15 @@ import static org.apache.zeppelin.clustering.real.Texts.assertHas;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 
+import org.junit.runners.MethodSorters;
+import org.junit.FixMethodOrder;
+import com.google.common.collect.ObjectArrays;
+import java.util.concurrent.Future;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Callable;
+import java.util.Optional;
+import java.util.ArrayList;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,14 +42,22 @@ import org.junit.rules.Verifier;
  * After each case, YARN must have exactly the applications that the cluster lists, and a foreign
  * one that looks like them.
  */
+@FixMethodOrder(MethodSorters.NAME_ASCENDING) // The cases that stop all servers come last.
 public class HadoopIT {
   @ClassRule public static final HadoopServers SHARED = new HadoopServers();
 
   private static final long REACTION_SECONDS = 30;
   private static final long POLL_MILLIS = 400;
 
+  /** Begins YARN's diagnosis for a queue whose application masters have taken all memory. */
+  private static final String FULL_QUEUE =
+      "Application is added to the scheduler and is not yet activated";
+
   private static RealCluster cluster;
   private static Hadoop hadoop;
+
+  /** Whether the servers have Hadoop's client; empty while they are stopped. */
+  private static Optional<Boolean> client = Optional.of(true);
 
   /** The name of the interpreter setting of this case. */
   private String setting;
@@ -54,6 +73,9 @@ public class HadoopIT {
       new Verifier() {
         @Override
         protected void verify() throws Exception {
+          if (!client.orElse(false)) {
+            return;
+          }
           awaitOnlyListedApplications();
           removeSetting();
           awaitOnlyListedApplications();
@@ -86,7 +108,7 @@ public class HadoopIT {
   @Before
   public void submitAForeignApplication() throws Exception {
     setting = name.getMethodName().toLowerCase(Locale.ROOT);
-    cluster.awaitOnline(3);
+    runServers(!setting.startsWith("withoutaclient"));
     hadoop.killAll();
     foreign =
         hadoop.submitSleeper(setting + "-shared_process", "SPARK", List.of("of-the-site"), 128);
@@ -178,6 +200,205 @@ public class HadoopIT {
     awaitKilled(id);
     waiting.awaitEnd("ABORT");
     assertStates("KILLED");
+    cluster.await(
+        "the removal of the staging folder",
+        () -> hadoop.filesInHomes(),
+        files -> files.contains("Staging") && !files.contains(id));
+  }
+
+  /** The driver has registered, and waits for its application inside the first paragraph. */
+  @Test
+  public void clientModeShowsItsWaitAndLeavesNothing() throws Exception {
+    createSetting(SPARK, Map.of("spark.submit.deployMode", "client"));
+    String filler = hadoop.fillQueue();
+    StartedParagraph cancelled = start(1, SPARK.set);
+    String first = awaitWaiting(1).id;
+    awaitReason(cancelled, first);
+    cancelled.through(2).cancel();
+    awaitKilled(first);
+    cancelled.awaitEnd("ABORT");
+
+    StartedParagraph run = start(2, "println(sc.getConf.get(\"spark.yarn.tags\"))");
+    awaitReason(run, awaitWaiting(2).id);
+    hadoop.kill(filler);
+    String tags = run.awaitEnd("FINISHED");
+    assertTrue(tags, tags.matches("of-the-site,zeppelin-cluster-\\S+"));
+    assertStates("KILLED", "RUNNING");
+  }
+
+  @Test
+  public void clientModeEndsItsWaitAtARestart() throws Exception {
+    createSetting(SPARK, Map.of("spark.submit.deployMode", "client"));
+    hadoop.fillQueue();
+    StartedParagraph waiting = start(1, SPARK.set);
+    String id = awaitWaiting(1).id;
+
+    cluster.put(3, "/interpreter/setting/restart/" + setting, null);
+
+    awaitKilled(id);
+    waiting.awaitEnd("ERROR|ABORT");
+    assertHas(hadoop.application(id).diagnostics, "its interpreter is being stopped");
+  }
+
+  @Test
+  public void idleDriverIsStopped() throws Exception {
+    createSetting(SPARK, Map.of("zeppelin.cluster.idle.timeout.ms", "5s"));
+    start(1, "z.put(\"answer\", 42)").awaitEnd("FINISHED");
+
+    cluster.await("the end of the driver", this::launched, all -> !all.get(0).isLive());
+
+    assertStates("FINISHED");
+  }
+
+  /** After the takeover, the process names its launch instead of its group in each event. */
+  @Test
+  public void jarKeepsValuesAndExactCancelsOverATakeover() throws Exception {
+    createSetting(SAMPLE, Map.of("sample.concurrency", "1"));
+    start(1, "share mine 42").awaitEnd("FINISHED");
+    new StartedParagraph(cluster, 2, "%sample share theirs 7").awaitEnd("FINISHED");
+    int manager = cluster.manager(1, setting);
+    try {
+      cluster.script("drain", String.valueOf(manager));
+    } finally {
+      cluster.script("undrain", String.valueOf(manager));
+    }
+    cluster.awaitOnline(3);
+    assertNotEquals(manager, cluster.manager(1, setting));
+
+    assertEquals("42", new StartedParagraph(cluster, 3, "%sample shared mine").awaitEnd("FINISHED"));
+    assertEquals("7", start(1, "shared theirs").awaitEnd("FINISHED"));
+    assertEquals("3", start(1, "bindall count 3\nbound count").awaitEnd("FINISHED"));
+
+    // Zeppelin's own cancel would hit the copy, which has the same id and waits in the process.
+    Path effects = hadoop.disk().resolve("tmp/" + setting);
+    String append = "append /tmp/" + setting;
+    StartedParagraph endless = start(1, append + " endless\nsleep 600000");
+    cluster.await("the begin of the paragraph", () -> Files.exists(effects), begun -> begun);
+    StartedParagraph copy = endless.startCopy(2, "%" + setting + "\n" + append + " copy");
+    cluster.await("the copy in the process", () -> copy.statusIn(setting), "PENDING"::equals);
+    endless.through(3).cancel();
+    copy.awaitEnd("FINISHED");
+    endless.awaitEnd("ABORT");
+    assertEquals(List.of("endless", "copy"), Files.readAllLines(effects));
+  }
+
+  @Test
+  public void unreachableResourceManagerEndsNothing() throws Exception {
+    startWithVariable(SAMPLE);
+    String other = setting + "2";
+    cluster.post(1, "/interpreter/setting", SAMPLE.setting(cluster, other, Map.of()));
+    String filler = hadoop.fillQueue();
+    StartedParagraph waiting = new StartedParagraph(cluster, 2, "%" + other + " echo started");
+    awaitWaiting(2);
+    int logged = cluster.log(1).length();
+
+    cluster.script("unplug", "hadoop");
+    try {
+      cluster.awaitText(
+          "a failed search", () -> cluster.log(1).substring(logged), "Applications not listed");
+      cluster.await(
+          "the silence of the process",
+          () -> cluster.process(1, setting).toString(),
+          process -> process.contains("\"silent\":true"));
+    } finally {
+      cluster.script("plug", "hadoop");
+    }
+    hadoop.kill(filler);
+
+    assertEquals("started", waiting.awaitEnd("FINISHED"));
+    assertEquals("42", start(3, SAMPLE.get).awaitEnd("FINISHED"));
+    assertStates("RUNNING", "RUNNING");
+    cluster.delete(1, "/interpreter/setting/" + other);
+  }
+
+  @Test
+  public void whenAllServersStopTogetherTheApplicationsEnd() throws Exception {
+    startWithVariable(SAMPLE);
+    assertFalse(doctor().contains("YARN"));
+
+    stopServers();
+
+    assertStates("FINISHED");
+    assertEquals("ACCEPTED", hadoop.application(foreign).state);
+  }
+
+  /** No server can kill the former application, so it starts first, and tries to register. */
+  @Test
+  public void withoutAClientOnlyThePresentLaunchRegisters() throws Exception {
+    createSetting(SPARK, Map.of());
+    String filler = hadoop.fillQueue();
+    StartedParagraph before = start(1, SPARK.set);
+    String former = awaitWaiting(1).id;
+    assertHas(doctor("USE_HADOOP=false"), "no client for YARN", setting, "shows no reason");
+
+    cluster.changeProperty(2, setting, "spark.driver.memory", "3g");
+    before.awaitEnd("ERROR|ABORT");
+    StartedParagraph after = start(1, "println(Runtime.getRuntime.maxMemory > (2L << 30))");
+    String present = awaitWaiting(2).id;
+    assertEquals("ACCEPTED", hadoop.application(former).state);
+    hadoop.kill(filler);
+
+    cluster.await(
+        "the end of the former application",
+        StartedParagraph.RUN_SECONDS,
+        POLL_MILLIS,
+        () -> hadoop.application(former),
+        application -> !application.isLive());
+    assertHas(cluster.log(1) + cluster.log(2) + cluster.log(3), "is being started here");
+    assertEquals("true", after.awaitEnd("FINISHED"));
+    assertEquals("RUNNING", hadoop.application(present).state);
+  }
+
+  private static String doctor(String... variables) throws Exception {
+    return cluster.script(
+        "run",
+        "1",
+        String.join(" ", variables)
+            + " /opt/zeppelin-cluster/bin/zeppelin-cluster doctor /opt/zeppelin || true");
+  }
+
+  private static void runServers(boolean withClient) throws Exception {
+    if (!client.equals(Optional.of(withClient))) {
+      if (client.isPresent()) {
+        stopServers();
+      }
+      onAllServers("start", "--env", "USE_HADOOP=" + withClient);
+      client = Optional.of(withClient);
+    }
+    cluster.awaitOnline(3);
+  }
+
+  private static void stopServers() throws Exception {
+    client = Optional.empty();
+    onAllServers("stop");
+  }
+
+  private static void onAllServers(String command, String... options) throws Exception {
+    List<Callable<String>> calls = new ArrayList<>();
+    for (String server : List.of("1", "2", "3")) {
+      calls.add(() -> cluster.script(ObjectArrays.concat(new String[] {command, server}, options, String.class)));
+    }
+    ExecutorService threads = Executors.newCachedThreadPool();
+    try {
+      for (Future<String> call : threads.invokeAll(calls)) {
+        call.get();
+      }
+    } finally {
+      threads.shutdown();
+    }
+  }
+
+  private void awaitReason(StartedParagraph waiting, String id) throws Exception {
+    assertHas(hadoop.application(id).diagnostics, FULL_QUEUE);
+    for (ZeppelinClient.Question<?> place :
+        List.<ZeppelinClient.Question<?>>of(waiting::read, () -> cluster.processes(3))) {
+      cluster.await(
+          "the reason of the wait",
+          REACTION_SECONDS,
+          POLL_MILLIS,
+          () -> place.ask().toString(),
+          shown -> List.of(id, "default", FULL_QUEUE, ":8088/").stream().allMatch(shown::contains));
+    }
   }
 
   @Test
@@ -187,17 +408,12 @@ public class HadoopIT {
     StartedParagraph waiting = start(1, SAMPLE.set);
     String id = awaitWaiting(1).id;
 
-    // Begins YARN's diagnosis for a queue whose application masters have taken all memory.
-    String diagnosis = "Application is added to the scheduler and is not yet activated";
-    assertHas(hadoop.application(id).diagnostics, diagnosis);
-    for (ZeppelinClient.Question<?> place :
-        List.<ZeppelinClient.Question<?>>of(waiting::read, () -> cluster.processes(3))) {
-      cluster.await(
-          "the reason of the wait",
-          REACTION_SECONDS,
-          POLL_MILLIS,
-          () -> place.ask().toString(),
-          shown -> List.of(id, "default", diagnosis, ":8088/").stream().allMatch(shown::contains));
+    awaitReason(waiting, id);
+    try (Chromium browser = Chromium.start(LocalProgram.require("chromedriver"), cluster)) {
+      browser.open(cluster.url(2) + "/api/cluster/console/");
+      cluster.awaitText("the application on the page", browser::text, id + " in queue default");
+      assertHas(browser.run("return document.querySelector('small a').href"), ":8088/", id);
+      assertHas(browser.run("return document.querySelector('small a').parentNode.title"), FULL_QUEUE);
     }
     cluster.put(3, "/interpreter/setting/restart/" + setting, null);
 
@@ -348,7 +564,7 @@ public class HadoopIT {
   }
 
   private void removeSetting() throws Exception {
-    if (created) {
+    if (created && client.isPresent()) {
       created = false;
       cluster.delete(1, "/interpreter/setting/" + setting);
     }

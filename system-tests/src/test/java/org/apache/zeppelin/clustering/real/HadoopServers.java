@@ -39,11 +39,13 @@ final class HadoopServers extends SharedServers {
   /** Skips the test if it cannot use the option {@code --hadoop}. */
   static void assumePossible() {
     LocalProgram.requireSpark();
-    assumeTrue(
-        "needs -Dcluster.zeppelin=DIR with the launcher for YARN",
-        Files.isDirectory(
-            Path.of(CommandLine.zeppelinHome(), "plugins/Launcher/YarnInterpreterLauncher")));
-    assumeTrue("this user may not create machines (root may)", RealCluster.hasMachines());
+    assumeTrue("needs root, and -Dcluster.zeppelin=DIR with the launcher for YARN", isPossible());
+  }
+
+  static boolean isPossible() {
+    return Files.isDirectory(
+            Path.of(CommandLine.zeppelinHome(), "plugins/Launcher/YarnInterpreterLauncher"))
+        && RealCluster.hasMachines();
   }
 
   @Override

@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.real;
 
+import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterService.Client;
+import org.apache.thrift.transport.TSocket;
+import org.apache.thrift.protocol.TBinaryProtocol;
+import org.apache.thrift.TException;
 import com.google.gson.Gson;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
@@ -225,6 +229,19 @@ public final class RealCluster extends ZeppelinClient implements AutoCloseable {
       }
     }
     return open;
+  }
+
+  /** Asks the only process of the setting about the last job with this paragraph's id. */
+  String statusInProcess(int server, String setting, String paragraph)
+      throws IOException, InterruptedException {
+    JsonObject process = process(server, setting);
+    try (TSocket socket =
+        new TSocket(process.get("host").getAsString(), process.get("port").getAsInt())) {
+      socket.open();
+      return new Client(new TBinaryProtocol(socket)).getStatus("shared_session", paragraph);
+    } catch (TException e) {
+      throw new IOException(e);
+    }
   }
 
   /** The content of the log file of the server. */

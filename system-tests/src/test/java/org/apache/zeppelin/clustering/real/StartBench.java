@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.real;
 
+import java.util.Collections;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.io.IOException;
@@ -45,12 +46,14 @@ public final class StartBench {
     SETTLED,
     LARGE,
     ELSEWHERE,
-    SPARK
+    SPARK,
+    YARN
   }
 
   /** A waiting time, and its goal as a ratio to a plain Zeppelin. */
   private enum Figure {
     SPARK("open, read for up to a minute, run Spark", 0.1),
+    YARN("open, read for up to a minute, run Spark on YARN", 0.1),
     MD("open, read for 5 s, run %md", 0.3),
     CODE("open, read for 5 s, run " + ShortText.CODE, 0.3),
     SHORT("short " + ShortText.CODE + " paragraph in a running process", 0.5),
@@ -133,21 +136,27 @@ public final class StartBench {
    */
   public void run(boolean compared) throws Exception {
     prepareSpark();
-    if (rows.isEmpty()) {
-      return;
+    Set<Row> here = EnumSet.copyOf(rows);
+    boolean onYarn = here.remove(Row.YARN);
+    if (!here.isEmpty()) {
+      compare(compared, here, List.of("--fresh"));
     }
+    if (onYarn && HadoopServers.isPossible()) {
+      compare(compared, Set.of(Row.YARN), List.of("--fresh", "--machines", "--hadoop"));
+    } else if (onYarn) {
+      System.err.println("Skipping yarn: it needs root and a release with the launcher for YARN");
+    }
+  }
+
+  private void compare(boolean compared, Set<Row> chosen, List<String> options) throws Exception {
+    List<String> ofCluster = new ArrayList<>(options);
+    ofCluster.addAll(
+        List.of(
+            "--set", Unusual.FIXED_OWNERS.settings.get(0), "--set", "2:zeppelin.cluster.labels=there"));
     Set<Figure> measured = EnumSet.noneOf(Figure.class);
     for (int round = 0; round < rounds; round++) {
-      Map<Figure, Double> plain = compared ? measure("plain", 1, "--fresh").millis : Map.of();
-      Side cluster =
-          measure(
-              "cluster",
-              SERVERS,
-              "--fresh",
-              "--set",
-              Unusual.FIXED_OWNERS.settings.get(0),
-              "--set",
-              "2:zeppelin.cluster.labels=there");
+      Map<Figure, Double> plain = compared ? measure("plain", 1, chosen, options).millis : Map.of();
+      Side cluster = measure("cluster", SERVERS, chosen, ofCluster);
       measured.addAll(plain.keySet());
       cluster.millis.forEach(
           (figure, millis) -> {
@@ -164,7 +173,8 @@ public final class StartBench {
 
   /** Reads Spark's files, so that the side that is first does not have to get them from disk. */
   private void prepareSpark() throws IOException {
-    if (!rows.contains(Row.COLD) && !rows.contains(Row.SPARK)) {
+    Set<Row> ofSpark = Set.of(Row.COLD, Row.SPARK, Row.YARN);
+    if (Collections.disjoint(rows, ofSpark)) {
       return;
     }
     String zeppelin = System.getProperty("cluster.zeppelin", "");
@@ -172,8 +182,8 @@ public final class StartBench {
     Path interpreter = Path.of(zeppelin, "interpreter", "spark");
     if (zeppelin.isEmpty() || spark.isEmpty() || !Files.isDirectory(interpreter)) {
       System.err.println(
-          "Skipping cold and spark: they need SPARK_HOME and --zeppelin with %spark");
-      rows.removeAll(Set.of(Row.COLD, Row.SPARK));
+          "Skipping cold, spark and yarn: they need SPARK_HOME and --zeppelin with %spark");
+      rows.removeAll(ofSpark);
       return;
     }
     for (Path folder : List.of(interpreter, Path.of(spark, "jars"))) {
@@ -187,11 +197,11 @@ public final class StartBench {
     }
   }
 
-  private Side measure(String name, int servers, String... options) throws Exception {
-    try (RealCluster zeppelin = BenchServers.up(dir.resolve(name), servers, "", List.of(options))) {
+  private Side measure(String name, int servers, Set<Row> chosen, List<String> options) throws Exception {
+    try (RealCluster zeppelin = BenchServers.up(dir.resolve(name), servers, "", options)) {
       Side side = new Side(BenchServers.prepare(zeppelin, servers), servers);
       System.err.println(name + ": the user begins, pids " + side.servers);
-      for (Row row : rows) {
+      for (Row row : chosen) {
         side.measureWhole(row);
         System.err.println(name + ", milliseconds: " + side.millis);
       }
@@ -287,6 +297,9 @@ public final class StartBench {
         case ELSEWHERE:
           processElsewhere();
           break;
+        case YARN:
+          sparkOnYarn();
+          break;
         default:
           sparkAfterReading();
       }
@@ -322,6 +335,19 @@ public final class StartBench {
         detail("resident memory of the warm Spark process", "MB", residentMegabytes());
         long begin = System.nanoTime();
         millis.put(Figure.SPARK, ServedNote.millis(page.runFirst(user, COUNT) - begin));
+        page.check(user, browser, List.of(COUNTED));
+      }
+    }
+
+    private void sparkOnYarn() throws IOException, InterruptedException {
+      Map<String, String> executor = Map.of("spark.executor.instances", "1");
+      zeppelin.post(OWNER, "/interpreter/setting", OnYarn.SPARK.setting(zeppelin, "yarn", executor));
+      String count = COUNT.replace("%spark", "%yarn");
+      Page page = new Page(List.of(count));
+      try (Watcher user = page.open(browser)) {
+        detail("reading before the Spark run on YARN", "s", read());
+        long begin = System.nanoTime();
+        millis.put(Figure.YARN, ServedNote.millis(page.runFirst(user, count) - begin));
         page.check(user, browser, List.of(COUNTED));
       }
     }
@@ -459,7 +485,12 @@ public final class StartBench {
     }
 
     private List<ProcessHandle> processes() {
-      return servers.stream().flatMap(ProcessHandle::descendants).collect(Collectors.toList());
+      // Only the machine of dev/cluster.sh --hadoop has this folder.
+      Stream<ProcessHandle> containers =
+          ProcessHandle.allProcesses()
+              .filter(it -> it.info().commandLine().orElse("").contains("/var/lib/hadoop/local/"));
+      return Stream.concat(servers.stream().flatMap(ProcessHandle::descendants), containers)
+          .collect(Collectors.toList());
     }
 
     private double residentMegabytes() {

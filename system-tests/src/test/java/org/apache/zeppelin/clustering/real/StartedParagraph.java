@@ -3,6 +3,9 @@ package org.apache.zeppelin.clustering.real;
 
 import static org.junit.Assert.assertTrue;
 
+import java.util.Map;
+import com.google.gson.JsonParser;
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.io.IOException;
 
@@ -30,16 +33,31 @@ final class StartedParagraph {
     user.start(server, note, paragraph);
   }
 
-  private StartedParagraph(StartedParagraph run, int server) {
+  private StartedParagraph(StartedParagraph run, int server, String note) {
     this.user = run.user;
     this.server = server;
-    this.note = run.note;
+    this.note = note;
     this.paragraph = run.paragraph;
   }
 
   /** The same run, with requests to another server. */
   StartedParagraph through(int other) {
-    return new StartedParagraph(this, other);
+    return new StartedParagraph(this, other, note);
+  }
+
+  /** Copies the note to another owner, and starts this text in the paragraph with the same id. */
+  StartedParagraph startCopy(int owner, String text) throws IOException, InterruptedException {
+    JsonElement exported =
+        JsonParser.parseString(user.get(server, "/notebook/export/" + note).getAsString());
+    String copy = user.post(owner, "/notebook/import?notePath=copy" + note, exported).getAsString();
+    user.put(owner, "/notebook/" + copy + "/paragraph/" + paragraph, Map.of("text", text));
+    user.start(owner, copy, paragraph);
+    return new StartedParagraph(this, owner, copy);
+  }
+
+  /** What the process of this setting reports for the last job with the paragraph's id. */
+  String statusIn(String setting) throws IOException, InterruptedException {
+    return user.statusInProcess(server, setting, paragraph);
   }
 
   JsonObject read() throws IOException, InterruptedException {

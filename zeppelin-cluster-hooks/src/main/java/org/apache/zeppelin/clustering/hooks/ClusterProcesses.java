@@ -48,6 +48,9 @@ public interface ClusterProcesses {
    */
   void submitting(Object submission, Properties properties);
 
+  /** Returns what a new process gets in place of its group. */
+  String processName(ExecRemoteInterpreterProcess process, String interpreterGroupId);
+
   /** Returns the part of the configured range in which a new process looks for a free port. */
   String portRange(ExecRemoteInterpreterProcess process, String configured);
 

@@ -25,10 +25,18 @@ final class EventHooks {
   static final class Call {
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static Object[] enter(
-        @Advice.Origin("#m") String method, @Advice.AllArguments Object[] arguments)
+        @Advice.Origin("#m") String method,
+        @Advice.AllArguments(readOnly = false, typing = Assigner.Typing.DYNAMIC) Object[] arguments)
         throws TException {
       Cluster cluster = ClusterHooks.cluster();
-      return cluster == null ? null : cluster.processes().event(method, arguments);
+      if (cluster == null) {
+        return null;
+      }
+      // Each read of the parameter creates an array. The module can replace its elements.
+      Object[] used = arguments;
+      Object[] answer = cluster.processes().event(method, used);
+      arguments = used;
+      return answer;
     }
 
     @Advice.OnMethodExit

@@ -404,6 +404,11 @@ public final class Hooks {
             .method("getInterpreterPortRange")
             .advice("LaunchHooks$Ports"));
     hooks.add(
+        Hook.forPurpose("let only the process of the present launch register")
+            .in("interpreter.remote.RemoteInterpreterManagedProcess")
+            .method("getInterpreterGroupId", new String[0])
+            .advice("LaunchHooks$Name"));
+    hooks.add(
         Hook.forPurpose("upload no secrets of the server to YARN")
             .whereThere()
             .in(YARN_PROCESS)
@@ -414,7 +419,7 @@ public final class Hooks {
             .whereThere()
             .in(YARN_PROCESS)
             .method(
-                "setApplicationName",
+                "createApplicationSubmissionContext",
                 "org.apache.hadoop.yarn.api.records.ApplicationSubmissionContext")
             .advice("LaunchHooks$Tags"));
   }

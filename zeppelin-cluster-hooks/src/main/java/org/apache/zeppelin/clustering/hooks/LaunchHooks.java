@@ -49,6 +49,18 @@ final class LaunchHooks {
     }
   }
 
+  static final class Name {
+    @Advice.OnMethodExit
+    static void exit(
+        @Advice.This RemoteInterpreterManagedProcess process,
+        @Advice.Return(readOnly = false) String name) {
+      Cluster cluster = ClusterHooks.cluster();
+      if (cluster != null && process instanceof ExecRemoteInterpreterProcess) {
+        name = cluster.processes().processName((ExecRemoteInterpreterProcess) process, name);
+      }
+    }
+  }
+
   static final class Archive {
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static boolean enter(@Advice.Argument(1) File file) {
@@ -58,8 +70,8 @@ final class LaunchHooks {
   }
 
   static final class Tags {
-    @Advice.OnMethodEnter
-    static void enter(
+    @Advice.OnMethodExit
+    static void exit(
         @Advice.Argument(0) Object submission,
         @Advice.FieldValue("properties") Properties properties) {
       Cluster cluster = ClusterHooks.cluster();

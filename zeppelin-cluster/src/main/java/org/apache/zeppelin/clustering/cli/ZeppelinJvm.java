@@ -34,9 +34,13 @@ final class ZeppelinJvm {
           "    -D* | @*/zeppelin-cluster.options) properties+=(\"$option\") ;;",
           "  esac",
           "done",
+          // Like Zeppelin's server, this JVM gets Hadoop's client.
+          "hadoop=${HADOOP_HOME:+$HADOOP_HOME/bin/}hadoop; client=",
+          "[ \"${USE_HADOOP:-}\" = false ] || [ -z \"${HADOOP_CONF_DIR:-}\" ] ||",
+          "  client=:$HADOOP_CONF_DIR:$(\"$hadoop\" classpath 2>/dev/null </dev/null || echo \"$HADOOP_CONF_DIR\")",
           "java=java; [ -z \"${JAVA_HOME:-}\" ] || java=$JAVA_HOME/bin/java",
           "exec \"$java\" \"${properties[@]}\""
-              + " -cp \"$zeppelin_cluster_module:$ZEPPELIN_CONF_DIR:$ZEPPELIN_HOME/lib/*\" \"$@\"");
+              + " -cp \"$zeppelin_cluster_module:$ZEPPELIN_CONF_DIR:$ZEPPELIN_HOME/lib/*$client\" \"$@\"");
 
   /** Only for a script with this name, zeppelin-env.sh sets what install.sh has stored. */
   private static final String SCRIPT_NAME = "common.sh";

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.zeppelin.clustering.interpreters.applications.Application;
 import org.apache.zeppelin.clustering.interpreters.applications.LaunchMark;
+import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.retry.RetryingWriter;
@@ -92,7 +93,13 @@ final class ApplicationLaunches {
     Launch(GroupRequest request, Entry claim, LaunchMark mark) {
       this.claim = claim;
       this.mark = mark;
-      GroupRequest marked = request.tagged(List.of(mark.clusterTag(), mark.tag()));
+      GroupRequest marked =
+          request.marked(
+              mark.tags(),
+              // A server of an earlier release would refuse the events of a process with that name.
+              metadata.local().format().number() < Format.SITES
+                  ? request.interpreterGroupId()
+                  : mark.processName());
       this.launcher = new FutureTask<>(() -> local.start(marked, claim.getEpoch()));
     }
 
@@ -141,7 +148,7 @@ final class ApplicationLaunches {
     }
 
     private synchronized void seen(Application application) {
-      if (!own.map(Application::describe).equals(Optional.of(application.describe()))) {
+      if (own.filter(application::looksLike).isEmpty()) {
         own = Optional.of(application);
         write(ApplicationRecords.key(mark), ApplicationRecords.record(mark, own));
       }

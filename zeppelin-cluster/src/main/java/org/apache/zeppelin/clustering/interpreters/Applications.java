@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.interpreters;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.apache.zeppelin.clustering.interpreters.applications.Application;
 import org.apache.zeppelin.clustering.interpreters.applications.LaunchMark;
@@ -15,6 +17,7 @@ import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.words.Repeats;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,6 +29,7 @@ import org.slf4j.LoggerFactory;
 final class Applications {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(Applications.class);
+  private static final int LAST_LOOKS = 3;
 
   private final Metadata metadata;
   private final LocalInterpreters local;
@@ -49,8 +53,7 @@ final class Applications {
     if (view.version(Keys.APPLICATIONS_USED) == 0) {
       return;
     }
-    List<Application> live =
-        ApplicationRecords.identity(view).map(LaunchMark::tagOf).map(this::live).orElse(List.of());
+    List<Application> live = live();
     // After the list: an application is submitted only after its claim is committed.
     Set<String> named = live.isEmpty() ? Set.of() : ApplicationRecords.tags(metadata.latest());
     Set<String> orphans = new HashSet<>();
@@ -67,6 +70,27 @@ final class Applications {
     if (metadata.status().leading() && !obsolete.isEmpty()) {
       Blocking.await(metadata.commit(obsolete));
     }
+  }
+
+  /** For the last server. Processes that were stopped get a moment to end by themselves. */
+  void endAll() {
+    if (metadata.local().version(Keys.APPLICATIONS_USED) == 0) {
+      return;
+    }
+    List<Application> live = live();
+    for (int looks = 0; looks < LAST_LOOKS && !live.isEmpty(); looks++) {
+      Uninterruptibles.sleepUninterruptibly(1, TimeUnit.SECONDS);
+      live = live();
+    }
+    DaemonThreads.forEach("cluster-process-stop", live, it -> kill(it, "all servers were stopped"));
+  }
+
+  /** Those of this cluster. */
+  List<Application> live() {
+    return ApplicationRecords.identity(metadata.local())
+        .map(LaunchMark::tagOf)
+        .map(this::live)
+        .orElse(List.of());
   }
 
   List<Application> live(String tag) {

@@ -22,6 +22,7 @@ public final class GroupRequest {
   private final Scopes scopes;
   private final String runner;
   private final List<String> tags;
+  private final String processName;
 
   /**
    * Creates a request without a setting version. The server that requests the start has checked the
@@ -61,6 +62,7 @@ public final class GroupRequest {
     this.scopes = Scopes.NONE;
     this.runner = userName;
     this.tags = List.of();
+    this.processName = interpreterGroupId;
   }
 
   private GroupRequest(
@@ -68,7 +70,8 @@ public final class GroupRequest {
       Map<String, String> properties,
       Scopes scopes,
       String runner,
-      List<String> tags) {
+      List<String> tags,
+      String processName) {
     this.interpreterGroupId = other.interpreterGroupId;
     this.settingId = other.settingId;
     this.settingName = other.settingName;
@@ -80,20 +83,26 @@ public final class GroupRequest {
     this.scopes = scopes;
     this.runner = runner;
     this.tags = List.copyOf(tags);
+    this.processName = processName;
   }
 
   /** Returns a copy for a process with the home of these scopes. */
   public GroupRequest within(Scopes value) {
-    return new GroupRequest(this, properties, value, runner, tags);
+    return new GroupRequest(this, properties, value, runner, tags, processName);
   }
 
   /** Returns a copy for a run of this user. In a shared session, {@link #userName} can differ. */
   public GroupRequest runBy(String user) {
-    return new GroupRequest(this, properties, scopes, user, tags);
+    return new GroupRequest(this, properties, scopes, user, tags, processName);
   }
 
-  GroupRequest tagged(List<String> value) {
-    return new GroupRequest(this, properties, scopes, runner, value);
+  GroupRequest marked(List<String> newTags, String name) {
+    return new GroupRequest(this, properties, scopes, runner, newTags, name);
+  }
+
+  /** The name under which a process on another machine must register: see {@code LaunchMark}. */
+  public String processName() {
+    return processName;
   }
 
   /** What the launcher must add to the tags of the process's application. */
@@ -113,7 +122,7 @@ public final class GroupRequest {
   GroupRequest with(PropertyDiff diff) {
     Map<String, String> changed = new HashMap<>(properties);
     PropertyDiffs.apply(diff, changed);
-    return new GroupRequest(this, changed, scopes, runner, tags);
+    return new GroupRequest(this, changed, scopes, runner, tags, processName);
   }
 
   public String interpreterGroupId() {

@@ -43,6 +43,7 @@ public final class InterpreterCluster implements AutoCloseable {
   private static final int REMEMBERED_RUNS_OF_GROUP = 10_000;
   private static final long TICK_MILLIS = 2_000;
   private static final long ORPHANS_MILLIS = 10_000;
+  private static final long QUEUES_MILLIS = 1_000;
   private static final long HEAD_START_MILLIS = 50;
 
   private final Metadata metadata;
@@ -54,6 +55,8 @@ public final class InterpreterCluster implements AutoCloseable {
   private final ProcessStarts starts;
   private final Applications applications;
   private final ApplicationLaunches submitted;
+  private final LateApplications late;
+  private final ServerStop stop;
   private final Homecoming homecoming;
   private final MachineWatch machine;
   private final OlderProcesses older;
@@ -73,6 +76,7 @@ public final class InterpreterCluster implements AutoCloseable {
   private final ProcessChanges listener;
   private final Task checks;
   private final Task orphans;
+  private final Task queues;
   private final ExecutorService executor = DaemonThreads.cached("cluster-processes");
   private volatile UseCheck useCheck;
 
@@ -175,6 +179,8 @@ public final class InterpreterCluster implements AutoCloseable {
     this.control =
         new ProcessControl(metadata, servers, peers, use, supervisor, runs, settings, local);
     servers.details().add(control::addTo);
+    this.late = new LateApplications(metadata, id, peers, supervisor, control, applications);
+    this.stop = new ServerStop(metadata, id, peers, supervisor, local, applications);
     this.homecoming = new Homecoming(metadata, servers, local, control);
     this.machine =
         new MachineWatch(
@@ -203,10 +209,13 @@ public final class InterpreterCluster implements AutoCloseable {
             runs,
             inbox,
             local.groups(),
-            surroundings);
+            surroundings,
+            stop,
+            late);
     this.checks = servers.reconciler().action("process-checks", this::tick);
     this.orphans = servers.reconciler().action("orphaned-applications", applications::endOrphans);
     this.removedNotes = new RemovedNotes(metadata, id, use, runs, servers.reconciler());
+    this.queues = servers.reconciler().action("late-applications", late::follow);
     this.listener = new ProcessChanges(metadata, supervisor, local.groups(), changes, losses, conf);
   }
 
@@ -227,6 +236,7 @@ public final class InterpreterCluster implements AutoCloseable {
         });
     checks.every(TICK_MILLIS);
     orphans.every(ORPHANS_MILLIS);
+    queues.every(QUEUES_MILLIS);
     machine.start();
   }
 
@@ -300,6 +310,11 @@ public final class InterpreterCluster implements AutoCloseable {
   /** Texts for users whose files may be on another machine. */
   public HomeHints hints() {
     return hints;
+  }
+
+  /** Applications that wait in a queue although their process runs. */
+  public LateApplications late() {
+    return late;
   }
 
   /** The warm-ups on all machines. */
@@ -391,7 +406,12 @@ public final class InterpreterCluster implements AutoCloseable {
       }
       if (!surroundings.rejects(process.ref(), request)
           && warm().use(process.ref(), request.userName(), request.noteId(), first)) {
-        warmUps().await(process.interpreterGroupId(), cancelled);
+        LateApplications.Wait wait = late.begin(process.ref(), listener::waiting);
+        try {
+          warmUps().await(process.interpreterGroupId(), cancelled);
+        } finally {
+          wait.close();
+        }
         if (warm().isUsable(process.ref())) {
           return process;
         }
@@ -484,9 +504,9 @@ public final class InterpreterCluster implements AutoCloseable {
     return control.giveAway(drain, all);
   }
 
-  /** Stops the processes that this server manages, as Zeppelin does when it stops. */
+  /** Stops processes, as Zeppelin does when it stops. {@link ServerStop} says which. */
   public void stopAll() {
-    supervisor.stopAll();
+    stop.endProcesses();
   }
 
   @Override
@@ -495,6 +515,7 @@ public final class InterpreterCluster implements AutoCloseable {
     checks.close();
     orphans.close();
     removedNotes.close();
+    queues.close();
     machine.close();
     if (registered != null) {
       registered.close();

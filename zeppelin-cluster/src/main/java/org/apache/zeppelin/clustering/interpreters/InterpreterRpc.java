@@ -38,6 +38,8 @@ final class InterpreterRpc implements ClusterManagerService.Iface {
   private final EventInbox inbox;
   private final LocalGroups groups;
   private final Surroundings surroundings;
+  private final ServerStop stop;
+  private final LateApplications late;
 
   InterpreterRpc(
       Metadata metadata,
@@ -49,7 +51,9 @@ final class InterpreterRpc implements ClusterManagerService.Iface {
       RunRegistry runs,
       EventInbox inbox,
       LocalGroups groups,
-      Surroundings surroundings) {
+      Surroundings surroundings,
+      ServerStop stop,
+      LateApplications late) {
     this.metadata = metadata;
     this.serverId = serverId;
     this.launcher = launcher;
@@ -60,6 +64,8 @@ final class InterpreterRpc implements ClusterManagerService.Iface {
     this.inbox = inbox;
     this.groups = groups;
     this.surroundings = surroundings;
+    this.stop = stop;
+    this.late = late;
   }
 
   @Override
@@ -175,6 +181,16 @@ final class InterpreterRpc implements ClusterManagerService.Iface {
   @Override
   public boolean isOutdated(ProcessRef process, String userName, String noteId) {
     return surroundings.isOutdatedHere(process, userName, noteId);
+  }
+
+  @Override
+  public boolean serverStops(String session) {
+    return stop.otherStops(session);
+  }
+
+  @Override
+  public boolean awaitsApplication(ProcessRef process) {
+    return late.isAwaited(process);
   }
 
   @Override

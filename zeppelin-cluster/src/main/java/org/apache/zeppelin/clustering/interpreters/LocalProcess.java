@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.interpreters;
 
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import org.apache.zeppelin.clustering.interpreters.applications.LaunchMark;
 import org.apache.zeppelin.clustering.metadata.wire.PropertyDiff;
 import org.apache.zeppelin.clustering.probe.Probe;
 
@@ -38,6 +39,12 @@ public interface LocalProcess {
    */
   void createInterpreter(
       String sessionId, String className, String userName, Map<String, String> properties);
+
+  /** Adds the mark to the properties of an interpreter that submits an application by itself. */
+  default Map<String, String> tagged(
+      String className, Map<String, String> properties, LaunchMark mark) {
+    return properties;
+  }
 
   /** False if the session has no such interpreter, or if the process does not answer. */
   boolean hasInterpreter(String sessionId, String className);

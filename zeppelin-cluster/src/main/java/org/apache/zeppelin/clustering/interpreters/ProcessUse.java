@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.interpreters.applications.LaunchMark;
 import org.apache.zeppelin.clustering.interpreters.life.ProcessLife;
 import org.apache.zeppelin.clustering.interpreters.life.StopCause;
 import org.apache.zeppelin.clustering.metadata.Blocking;
@@ -81,9 +82,16 @@ public final class ProcessUse {
   // Operations at the manager: called by RPC, or directly by the methods below.
 
   void createInterpreterHere(InterpreterParam param) throws TException {
-    supervisor
-        .require(param.getProcess())
-        .createInterpreter(param, supervisor.sessionsOf(param.getProcess()));
+    ProcessRef ref = param.getProcess();
+    ManagedProcess process = supervisor.require(ref);
+    InterpreterParam tagged = param.deepCopy();
+    ApplicationRecords.identity(metadata.local())
+        .map(cluster -> new LaunchMark(cluster, ref.getInterpreterGroupId(), ref.getEpoch()))
+        .ifPresent(
+            mark ->
+                tagged.setProperties(
+                    process.process().tagged(param.getClassName(), param.getProperties(), mark)));
+    process.createInterpreter(tagged, supervisor.sessionsOf(ref));
   }
 
   /**

@@ -34,7 +34,6 @@ import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
@@ -428,19 +427,18 @@ public final class Supervisor {
         && !new Machine(ownHost).has(process.getHost());
   }
 
-  /**
-   * Stops the processes, also without a majority, and waits for all stops. Those of other machines
-   * get another manager instead.
-   */
-  void stopAll() {
+  /** Begins to stop these processes, also without a majority. Starts and takeovers end here. */
+  void stopAll(Predicate<Entry> which) {
     synchronized (this) {
       shuttingDown = true;
     }
-    boolean last =
-        metadata.local().list(Keys.SERVER_PREFIX).stream()
-            .allMatch(entry -> entry.getValue().getServer().getId().equals(servers.id()));
-    refs(life -> last || !isOfAnotherMachine(life.entry()))
-        .forEach(ref -> beginStop(ref, StopCause.SHUTDOWN, servers.id()));
+    managed().stream()
+        .filter(which)
+        .forEach(entry -> beginStop(ProcessCommands.ref(entry), StopCause.SHUTDOWN, servers.id()));
+  }
+
+  /** Waits for all stops that have begun. */
+  void awaitStops() {
     awaitStops(life -> life.phase() == Phase.STOPPING);
   }
 
@@ -486,6 +484,11 @@ public final class Supervisor {
 
   private List<ProcessRef> refs(Predicate<ProcessLife<ManagedProcess>> which) {
     return select(which, ProcessLife::ref);
+  }
+
+  /** The entries of the processes, in any phase. Do not modify them. */
+  List<Entry> managed() {
+    return select(life -> life.entry() != null, ProcessLife::entry);
   }
 
   /** The entries of the processes that accept runs. Do not modify them. */

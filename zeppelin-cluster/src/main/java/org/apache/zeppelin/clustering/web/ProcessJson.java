@@ -87,7 +87,8 @@ final class ProcessJson {
     json.put("id", application.id());
     json.put("queue", application.queue());
     json.put("link", application.link());
-    if (process.getState() == ProcessState.STARTING) {
+    if (process.getState() == ProcessState.STARTING
+        || application.state() == Application.State.QUEUED) {
       json.put("diagnosis", application.diagnosis());
     }
     return json;

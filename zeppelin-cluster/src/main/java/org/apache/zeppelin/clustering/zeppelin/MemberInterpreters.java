@@ -14,6 +14,7 @@ import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
 import org.apache.zeppelin.clustering.interpreters.Machine;
 import org.apache.zeppelin.clustering.interpreters.ProcessEnds;
 import org.apache.zeppelin.clustering.interpreters.TakeoverCheck;
+import org.apache.zeppelin.clustering.interpreters.applications.ResourceManager;
 import org.apache.zeppelin.clustering.interpreters.placement.Placement;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
@@ -123,8 +124,9 @@ final class MemberInterpreters implements AutoCloseable {
             launches,
             links,
             YarnClient.ofClassPath(
-                configured.zeppelin().getString(ConfVars.ZEPPELIN_SERVER_KERBEROS_PRINCIPAL),
-                configured.zeppelin().getString(ConfVars.ZEPPELIN_SERVER_KERBEROS_KEYTAB)),
+                    configured.zeppelin().getString(ConfVars.ZEPPELIN_SERVER_KERBEROS_PRINCIPAL),
+                    configured.zeppelin().getString(ConfVars.ZEPPELIN_SERVER_KERBEROS_KEYTAB))
+                .map(ResourceManager.class::cast),
             configured.config().get(Settings.INTERPRETER_CONF_ENVIRONMENT));
     this.cluster =
         parts.add(

@@ -4,11 +4,13 @@ package org.apache.zeppelin.clustering.zeppelin;
 import java.io.File;
 import java.io.IOException;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import org.apache.thrift.TException;
 import org.apache.thrift.server.TServer;
 import org.apache.zeppelin.clustering.hooks.ClusterProcesses;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.interpreters.applications.LaunchMark;
 import org.apache.zeppelin.clustering.zeppelin.events.EventConnections;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.AnnouncedAddress;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.LaunchShortcuts;
@@ -16,6 +18,7 @@ import org.apache.zeppelin.clustering.zeppelin.interpreters.ProcessIdentity;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ProcessPorts;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.WithheldFiles;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.YarnClient;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.YarnLaunch;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.apache.zeppelin.interpreter.ManagedInterpreterGroup;
 import org.apache.zeppelin.interpreter.remote.ExecRemoteInterpreterProcess;
@@ -81,7 +84,15 @@ final class ProcessGateway implements ClusterProcesses {
 
   @Override
   public void submitting(Object submission, Properties properties) {
-    YarnClient.tag(submission, properties);
+    YarnClient.mark(submission, properties);
+  }
+
+  @Override
+  public String processName(ExecRemoteInterpreterProcess process, String interpreterGroupId) {
+    return Optional.ofNullable(process.getEnv().get(YarnLaunch.PROCESS_NAME))
+        // A user can set any variable.
+        .filter(name -> LaunchMark.groupOf(name).equals(interpreterGroupId))
+        .orElse(interpreterGroupId);
   }
 
   @Override

@@ -218,6 +218,34 @@ public class DrainedProcessesTest extends ProcessServers {
   }
 
   @Test
+  public void serversThatStopTogetherEndAProcessOnAnotherMachine() throws Exception {
+    application("127.0.0.2");
+    nodes.parallelStream().forEach(node -> node.cluster.stopAll());
+    assertEquals(List.of(), world.alive());
+  }
+
+  /** All keep their sessions, as they do without a majority, so no server takes the process. */
+  @Test
+  public void theLastServerEndsWhatTheOthersHaveLeft() throws Exception {
+    application("127.0.0.2");
+    nodes.get(0).cluster.stopAll();
+    nodes.get(1).cluster.stopAll();
+    assertEquals(1, world.alive().size());
+    nodes.get(2).metadata.latest();
+    TestNodes.crash(nodes.subList(0, 2));
+    nodes.get(2).cluster.stopAll();
+    assertEquals(List.of(), world.alive());
+  }
+
+  @Test
+  public void aServerThatReachesNoOtherIsNotTheLast() throws Exception {
+    application("127.0.0.2");
+    TestNodes.crash(nodes.subList(1, 3));
+    nodes.get(0).cluster.stopAll();
+    assertEquals(1, world.alive().size());
+  }
+
+  @Test
   public void aStopEndsAProcessThatNoServerCouldFindLater() throws Exception {
     processWithoutAPid("127.0.0.2");
     nodes.get(0).cluster.stopAll();

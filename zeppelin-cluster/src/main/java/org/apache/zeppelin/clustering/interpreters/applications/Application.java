@@ -63,6 +63,11 @@ public final class Application {
     return link;
   }
 
+  /** True if people would see no difference. */
+  public boolean looksLike(Application other) {
+    return state == other.state && describe().equals(other.describe());
+  }
+
   /** Lines for the user who waits for the application. */
   public String describe() {
     String verb = state == State.QUEUED ? "waits" : state == State.ENDED ? "has ended" : "starts";

@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.interpreters.applications;
 import com.google.common.hash.Hashing;
 import com.google.common.primitives.Longs;
 import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -19,19 +20,25 @@ import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
 public final class LaunchMark {
 
   private static final int HASH_CHARS = 16;
+  private static final String IN_NAME = ".zeppelin-cluster-";
 
   private final String cluster;
   private final long epoch;
+  private final String interpreterGroupId;
   private final String group;
 
   public LaunchMark(ClusterIdentity identity, String interpreterGroupId, long epoch) {
     this.cluster = tagOf(identity);
     this.epoch = epoch;
-    this.group =
-        Hashing.sha256()
-            .hashString(interpreterGroupId, StandardCharsets.UTF_8)
-            .toString()
-            .substring(0, HASH_CHARS);
+    this.interpreterGroupId = interpreterGroupId;
+    this.group = hash(interpreterGroupId);
+  }
+
+  private static String hash(String interpreterGroupId) {
+    return Hashing.sha256()
+        .hashString(interpreterGroupId, StandardCharsets.UTF_8)
+        .toString()
+        .substring(0, HASH_CHARS);
   }
 
   /** The tag of all launches of a cluster. */
@@ -48,9 +55,31 @@ public final class LaunchMark {
     return cluster + "-" + epoch + "-" + group;
   }
 
-  /** The application of this launch. */
+  public List<String> tags() {
+    return List.of(cluster, tag());
+  }
+
+  /**
+   * What the process gets in place of its group. It registers with this name, which tells it from
+   * the process of another launch. After a takeover, its events also have this name.
+   */
+  public String processName() {
+    return interpreterGroupId + "." + tag();
+  }
+
+  /** The group in a {@link #processName}. Returns any other text, and null, unchanged. */
+  public static String groupOf(String name) {
+    int end = name == null ? -1 : name.lastIndexOf(IN_NAME);
+    return end > 0 && name.endsWith("-" + hash(name.substring(0, end)))
+        ? name.substring(0, end)
+        : name;
+  }
+
+  /** The application of this launch. Flink has one for each session: then the most advanced. */
   public Optional<Application> own(List<Application> applications) {
-    return applications.stream().filter(each -> each.tags().contains(tag())).findFirst();
+    return applications.stream()
+        .filter(each -> each.tags().contains(tag()))
+        .max(Comparator.comparing(Application::state));
   }
 
   /** The applications of the group's earlier claims whose processes could still register. */
@@ -69,8 +98,8 @@ public final class LaunchMark {
 
   /**
    * Why a process that registers now may not be the one of this launch; empty if nothing suggests
-   * that. A registration names only the group. The application of this launch can be missing,
-   * because the server may lack the right to see it.
+   * that. For a process that has no {@link #processName}. The application of this launch can be
+   * missing, because the server may lack the right to see it.
    */
   public Optional<String> refusal(List<Application> live) {
     return own(live)

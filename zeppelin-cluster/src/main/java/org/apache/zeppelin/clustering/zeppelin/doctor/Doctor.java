@@ -135,6 +135,7 @@ public final class Doctor {
       ScheduleCheck.check(settings.config().get(Settings.DIR), findings);
       secret(settings);
       new LoginFiles(Path.of(configuration.getShiroPath())).check(findings);
+      new ApplicationCheck(configuration, findings).run();
     }
     Facts facts =
         new FactReader(settings, compared, tls)

@@ -12,10 +12,12 @@ import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.EventRelay;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
 import org.apache.zeppelin.clustering.interpreters.WarmUps;
+import org.apache.zeppelin.clustering.interpreters.applications.LaunchMark;
 import org.apache.zeppelin.clustering.rpc.wire.EventCall;
 import org.apache.zeppelin.clustering.threads.Action;
 import org.apache.zeppelin.clustering.zeppelin.events.EventGuard.Verdict;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.AngularVariables;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.Launches;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.LiveOutput;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.SharedValues;
 import org.apache.zeppelin.clustering.zeppelin.release.CheckedEvents;
@@ -110,6 +112,7 @@ public final class EventGateway {
    * @throws TException the refusal, or the error of the other server's event server
    */
   public Object[] forward(String method, Object[] arguments) throws TException {
+    nameTheGroup(arguments);
     EventCall relay = relayed.get();
     Optional<EventAddress> address = EventAddress.of(method, arguments);
     if (address.filter(a -> a.noteId().equals(WarmUps.RUN)).isPresent()) {
@@ -140,6 +143,16 @@ public final class EventGateway {
         verdict.caller().groups().forEach(group -> lostStarts.failed(group, paragraphId));
       }
       throw e;
+    }
+  }
+
+  /** See {@link LaunchMark#processName}. A registration keeps that name. */
+  private static void nameTheGroup(Object[] arguments) {
+    if (arguments[0] instanceof String) {
+      arguments[0] = LaunchMark.groupOf((String) arguments[0]);
+    } else if (arguments[0] instanceof WebUrlInfo) {
+      WebUrlInfo info = (WebUrlInfo) arguments[0];
+      info.setInterpreterGroupId(LaunchMark.groupOf(info.getInterpreterGroupId()));
     }
   }
 
@@ -235,7 +248,7 @@ public final class EventGateway {
    * is starting the process checks the registration.
    */
   private boolean registeredElsewhere(EventCaller caller, Object[] arguments) {
-    String group = ((RegisterInfo) arguments[0]).getInterpreterGroupId();
+    String group = LaunchMark.groupOf(((RegisterInfo) arguments[0]).getInterpreterGroupId());
     if (group == null || caller.certain()) {
       return false;
     }
@@ -281,7 +294,11 @@ public final class EventGateway {
       throws TException {
     if (method.equals(REGISTER)) {
       RegisterInfo process = (RegisterInfo) arguments[0];
-      Optional<String> refusal = cluster.registrationRefusal(process.getInterpreterGroupId());
+      Optional<String> refusal =
+          guard
+              .launchOf(process)
+              .filter(Launches.Launch::isAmbiguous)
+              .flatMap(launch -> cluster.registrationRefusal(launch.interpreterGroupId()));
       if (refusal.isPresent()) {
         LOGGER.warn(
             "Registration refused group={}: {}", process.getInterpreterGroupId(), refusal.get());

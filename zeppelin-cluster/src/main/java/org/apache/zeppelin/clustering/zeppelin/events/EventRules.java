@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.ProcessRuns;
+import org.apache.zeppelin.clustering.interpreters.applications.LaunchMark;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.Launches;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ProcessUsers;
 import org.apache.zeppelin.interpreter.remote.InvokeResourceMethodEventMessage;
@@ -116,13 +117,14 @@ final class EventRules {
   }
 
   private Optional<String> registration(EventCaller caller, RegisterInfo info) {
-    String group = info.getInterpreterGroupId();
-    boolean launching = launches.of(group).isPresent();
+    String name = info.getInterpreterGroupId();
+    String group = LaunchMark.groupOf(name);
+    boolean launching = launches.of(name).isPresent();
     if (isExisting(group) && !launching) {
       // Zeppelin ignores this registration, but the process would end if it were refused.
       return Optional.empty();
     }
-    return when(!launching, "no process of group " + group + " is being started here")
+    return when(!launching, "no process of group " + name + " is being started here")
         .or(() -> group(caller, group));
   }
 

@@ -6,6 +6,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
+import org.apache.zeppelin.clustering.interpreters.WaitListener;
 import org.apache.zeppelin.clustering.jobs.JobLife.Answer;
 import org.apache.zeppelin.clustering.jobs.JobRunner;
 import org.apache.zeppelin.common.Message;
@@ -138,6 +139,13 @@ public final class CurrentParagraph {
     return new Notice(attempt());
   }
 
+  /** Shows the reasons in the calling thread's paragraph. Any thread may use it. */
+  WaitListener waitListener() {
+    Optional<JobRunner> job = job();
+    return WaitListener.of(
+        notice()::show, () -> job.filter(it -> it.life().isCancelled()).isPresent());
+  }
+
   /** Text that a paragraph shows in place of its output while it waits for its process. */
   final class Notice {
     private final Optional<Attempt> attempt;
@@ -147,7 +155,12 @@ public final class CurrentParagraph {
       this.attempt = attempt;
     }
 
+    /** An empty line removes the text. */
     void show(String line) {
+      if (line.isEmpty()) {
+        remove();
+        return;
+      }
       shown = true;
       send(
           (output, p) -> {

@@ -13,6 +13,7 @@ import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.GroupRequest;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
+import org.apache.zeppelin.clustering.interpreters.LateApplications;
 import org.apache.zeppelin.clustering.interpreters.PropertyDiffs;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
@@ -47,6 +48,7 @@ public final class InterpreterProcessProvider {
   private final ProcessLinks links;
   private final SilentProcesses silence;
   private final Neighbours neighbours;
+  private final ThreadLocal<LateApplications.Wait> waits = new ThreadLocal<>();
 
   /** Finds the groups that the paragraphs of a note use, with their scopes. */
   @FunctionalInterface
@@ -297,6 +299,7 @@ public final class InterpreterProcessProvider {
         output.begin(paragraph.running(), process, user(context), paragraph.recovering());
       }
       cluster.runs().started(process, context.getNoteId(), context.getParagraphId(), user(context));
+      waits.set(cluster.late().begin(process.ref(), paragraph.waitListener()));
       started = true;
       return true;
     } catch (IOException e) {
@@ -337,6 +340,8 @@ public final class InterpreterProcessProvider {
 
   /** Removes the registration of the run. Call it on the same thread as {@link #running}. */
   public void ran() {
+    Optional.ofNullable(waits.get()).ifPresent(LateApplications.Wait::close);
+    waits.remove();
     cluster.runs().ended();
     output.end();
   }

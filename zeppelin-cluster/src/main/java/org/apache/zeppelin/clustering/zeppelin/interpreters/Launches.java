@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.BoundedMap;
+import org.apache.zeppelin.clustering.interpreters.applications.LaunchMark;
 import org.apache.zeppelin.interpreter.ManagedInterpreterGroup;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreterProcess;
 import org.slf4j.Logger;
@@ -31,11 +32,23 @@ public final class Launches {
     private final Set<Long> olderPids;
     private final boolean impersonates;
     private volatile long pid;
+    private volatile String processName;
 
     private Launch(ManagedInterpreterGroup group, Set<Long> olderPids, boolean impersonates) {
       this.group = group;
       this.olderPids = Set.copyOf(olderPids);
       this.impersonates = impersonates;
+      this.processName = group.getId();
+    }
+
+    /** Lets only a process with this name register, instead of one with that of the group. */
+    public void expect(String name) {
+      processName = name;
+    }
+
+    /** True if the registration of an earlier launch's process would look the same. */
+    public boolean isAmbiguous() {
+      return !isOnThisHost() && processName.equals(group.getId());
     }
 
     public String interpreterGroupId() {
@@ -99,10 +112,11 @@ public final class Launches {
    * Stores the address from which a process of the group registers. Ignored unless a launch of the
    * group is in progress.
    */
-  public void registered(String interpreterGroupId, InetAddress address) {
-    if (of(interpreterGroupId).isEmpty()) {
+  public void registered(String processName, InetAddress address) {
+    if (of(processName).isEmpty()) {
       return;
     }
+    String interpreterGroupId = LaunchMark.groupOf(processName);
     synchronized (addressByGroup) {
       addressByGroup.remove(interpreterGroupId);
       addressByGroup.put(interpreterGroupId, address);
@@ -121,12 +135,14 @@ public final class Launches {
   }
 
   /**
-   * The launch of the group that is in progress.
+   * The launch in progress whose process has this name.
    *
-   * @param interpreterGroupId null if a caller has named no group
+   * @param processName as in a registration; null if that has none
    */
-  public Optional<Launch> of(String interpreterGroupId) {
-    return Optional.ofNullable(interpreterGroupId).map(byGroup::get);
+  public Optional<Launch> of(String processName) {
+    return Optional.ofNullable(LaunchMark.groupOf(processName))
+        .map(byGroup::get)
+        .filter(launch -> launch.processName.equals(processName));
   }
 
   public Collection<Launch> all() {

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.interpreters.LaunchedProcess;
+import org.apache.zeppelin.clustering.interpreters.applications.LaunchMark;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -70,7 +71,7 @@ public final class ProcessIdentity {
   }
 
   private static boolean isOf(ProcessHandle handle, String interpreterGroupId) {
-    return argument(commandLine(handle), 2).equals(Optional.of(interpreterGroupId));
+    return group(commandLine(handle)).equals(Optional.of(interpreterGroupId));
   }
 
   /**
@@ -83,7 +84,7 @@ public final class ProcessIdentity {
     ProcessHandle.allProcesses()
         .forEach(
             handle ->
-                argument(commandLine(handle), 2)
+                group(commandLine(handle))
                     .filter(group -> texts(handle, "environ").contains(mark))
                     .ifPresent(group -> launched.add(new LaunchedProcess(handle.pid(), group))));
     return launched;
@@ -98,7 +99,7 @@ public final class ProcessIdentity {
       return false;
     }
     List<String> command = commandLine(handle.get());
-    return command.isEmpty() || argument(command, 2).equals(Optional.of(interpreterGroupId));
+    return command.isEmpty() || group(command).equals(Optional.of(interpreterGroupId));
   }
 
   /** The process with this pid, if its command line proves that it is one of the group. */
@@ -145,6 +146,11 @@ public final class ProcessIdentity {
    */
   private static boolean isInterpreter(List<String> command) {
     return command.contains(MAIN_CLASS) && command.get(0).endsWith("java");
+  }
+
+  /** The client that submits a process has the name of that process in its place. */
+  private static Optional<String> group(List<String> command) {
+    return argument(command, 2).map(LaunchMark::groupOf);
   }
 
   /**

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.interpreters;
 
+import com.google.common.base.Throwables;
+import java.io.Closeable;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -34,6 +36,9 @@ public final class YarnClient implements ResourceManager {
   private static final String RECORDS = "org.apache.hadoop.yarn.api.records.";
   private static final String ID = RECORDS + "ApplicationId";
   private static final String USER = "org.apache.hadoop.security.UserGroupInformation";
+  private static final String CONF = "org.apache.hadoop.conf.Configuration";
+  private static final List<String> STAGING =
+      List.of(".sparkStaging", ".zeppelinStaging", ".flink");
   private static final String HIDDEN = "N/A";
   private static final Set<String> ENDED = Set.of("FINISHED", "FAILED", "KILLED");
 
@@ -43,7 +48,9 @@ public final class YarnClient implements ResourceManager {
           "yarn.resourcemanager.connect.max-wait.ms", "500",
           "yarn.resourcemanager.connect.retry-interval.ms", "500",
           "yarn.client.failover-max-attempts", "4",
+          "dfs.client.failover.max.attempts", "2",
           "yarn.client.application-client-protocol.poll-timeout-ms", "10000",
+          "ipc.client.connect.timeout", "3000",
           "ipc.client.connect.max.retries", "0",
           "ipc.client.connect.max.retries.on.timeouts", "0",
           "ipc.client.rpc-timeout.ms", "10000",
@@ -64,7 +71,7 @@ public final class YarnClient implements ResourceManager {
    *
    * @param keytab empty to use Hadoop's login of this JVM
    */
-  public static Optional<ResourceManager> ofClassPath(String principal, String keytab) {
+  public static Optional<YarnClient> ofClassPath(String principal, String keytab) {
     ClassLoader loader = YarnClient.class.getClassLoader();
     return loader.getResource(CLIENT.replace('.', '/') + ".class") == null
             || loader.getResource("yarn-site.xml") == null
@@ -73,21 +80,44 @@ public final class YarnClient implements ResourceManager {
   }
 
   /**
-   * Gives the tags of a launch to an application that Zeppelin's YARN launcher is about to submit.
+   * Marks an application that Zeppelin's YARN launcher is about to submit, and names its process.
    *
    * @param submission an {@code ApplicationSubmissionContext}
    */
-  public static void tag(Object submission, Properties launch) {
-    String tags = launch.getProperty(YarnLaunch.TAGS, "");
+  public static void mark(Object submission, Properties launch) {
+    String tags = launch.getProperty(YarnLaunch.ZEPPELIN.tagsProperty, "");
+    if (tags.isEmpty()) {
+      return;
+    }
     try {
-      if (!tags.isEmpty()) {
-        submission
-            .getClass()
-            .getMethod("setApplicationTags", Set.class)
-            .invoke(submission, Set.of(tags.split(",", -1)));
-      }
+      submission
+          .getClass()
+          .getMethod("setApplicationTags", Set.class)
+          .invoke(submission, Set.of(tags.split(",", -1)));
+      Object container = get(submission, "getAMContainerSpec");
+      List<Object> command = new ArrayList<>((List<?>) get(container, "getCommands"));
+      command.set(command.indexOf("-i") + 1, launch.getProperty(YarnLaunch.PROCESS_NAME));
+      container.getClass().getMethod("setCommands", List.class).invoke(container, command);
     } catch (ReflectiveOperationException e) {
-      LOGGER.warn("Application not tagged tags={}", tags, e);
+      throw new IllegalStateException("Cannot mark the application for YARN: " + e, e);
+    }
+  }
+
+  /**
+   * The queues in which this server's user may not see and kill the applications of others. Fails
+   * like {@link #live}.
+   */
+  public List<String> foreignQueues() throws IOException {
+    try {
+      List<String> queues = new ArrayList<>();
+      for (Object queue : (List<?>) get(client(), "getQueueAclsInfo")) {
+        if (!text(queue, "getUserAcls").contains("ADMINISTER_QUEUE")) {
+          queues.add(text(queue, "getQueueName"));
+        }
+      }
+      return queues;
+    } catch (ReflectiveOperationException | RuntimeException | LinkageError e) {
+      throw failure(e);
     }
   }
 
@@ -162,14 +192,48 @@ public final class YarnClient implements ResourceManager {
       Class<?> type = Class.forName(ID);
       Object id = type.getMethod("fromString", String.class).invoke(null, application.id());
       Method kill = Class.forName(CLIENT).getMethod("killApplication", type, String.class);
+      Object report = reportOf().invoke(client(), id);
       try {
         kill.invoke(client(), id, reason);
       } catch (InvocationTargetException refused) {
         LOGGER.debug("Kill as the server's user failed id={}", id, refused);
-        asOwner(reportOf().invoke(client(), id), kill, id, reason);
+        asOwner(report, kill, id, reason);
       }
+      deleteStaging(report);
     } catch (ReflectiveOperationException | RuntimeException | LinkageError e) {
       throw failure(e);
+    }
+  }
+
+  /** The application would have deleted what its launcher has uploaded to its owner's home. */
+  private void deleteStaging(Object report) throws ReflectiveOperationException {
+    String id = text(report, "getApplicationId");
+    Class<?> system = Class.forName("org.apache.hadoop.fs.FileSystem");
+    Class<?> path = Class.forName("org.apache.hadoop.fs.Path");
+    PrivilegedExceptionAction<Object> delete =
+        () -> {
+          try (Closeable files =
+              (Closeable)
+                  system
+                      .getMethod("newInstance", Class.forName(CONF))
+                      .invoke(null, configuration())) {
+            for (String folder : STAGING) {
+              String name = get(files, "getHomeDirectory") + "/" + folder + "/" + id;
+              system
+                  .getMethod("delete", path, boolean.class)
+                  .invoke(files, path.getConstructor(String.class).newInstance(name), true);
+            }
+            return null;
+          }
+        };
+    try {
+      boolean own = text(report, "getUser").equals(text(user(), "getShortUserName"));
+      doAs(own ? user() : owner(report), delete);
+    } catch (InvocationTargetException e) {
+      LOGGER.warn(
+          "Staging folder not deleted application={}: {}",
+          id,
+          Throwables.getRootCause(e).toString());
     }
   }
 
@@ -192,13 +256,15 @@ public final class YarnClient implements ResourceManager {
   }
 
   /** Needs the same right of the server's user as Spark's {@code --proxy-user}. */
+  private Object owner(Object report) throws ReflectiveOperationException {
+    Class<?> type = Class.forName(USER);
+    return type.getMethod("createProxyUser", String.class, type)
+        .invoke(null, text(report, "getUser"), user());
+  }
+
   private Object asOwner(Object report, Method call, Object... arguments)
       throws ReflectiveOperationException {
-    Class<?> type = Class.forName(USER);
-    Object proxy =
-        connect(
-            type.getMethod("createProxyUser", String.class, type)
-                .invoke(null, text(report, "getUser"), user()));
+    Object proxy = connect(owner(report));
     try {
       return call.invoke(proxy, arguments);
     } finally {
@@ -229,21 +295,29 @@ public final class YarnClient implements ResourceManager {
 
   /** A client keeps the user that has started it. */
   private static Object connect(Object as) throws ReflectiveOperationException {
-    Class<?> base = Class.forName("org.apache.hadoop.conf.Configuration");
+    Class<?> type = Class.forName(CLIENT);
+    Object created = type.getMethod("createYarnClient").invoke(null);
+    type.getMethod("init", Class.forName(CONF)).invoke(created, configuration());
+    doAs(as, () -> get(created, "start"));
+    return created;
+  }
+
+  private static Object configuration() throws ReflectiveOperationException {
     Object conf =
         Class.forName("org.apache.hadoop.yarn.conf.YarnConfiguration")
             .getConstructor()
             .newInstance();
     for (Map.Entry<String, String> option : OPTIONS.entrySet()) {
-      base.getMethod("set", String.class, String.class)
+      Class.forName(CONF)
+          .getMethod("set", String.class, String.class)
           .invoke(conf, option.getKey(), option.getValue());
     }
-    Class<?> type = Class.forName(CLIENT);
-    Object created = type.getMethod("createYarnClient").invoke(null);
-    type.getMethod("init", base).invoke(created, conf);
-    PrivilegedExceptionAction<Object> start = () -> get(created, "start");
-    Class.forName(USER).getMethod("doAs", PrivilegedExceptionAction.class).invoke(as, start);
-    return created;
+    return conf;
+  }
+
+  private static void doAs(Object as, PrivilegedExceptionAction<Object> action)
+      throws ReflectiveOperationException {
+    Class.forName(USER).getMethod("doAs", PrivilegedExceptionAction.class).invoke(as, action);
   }
 
   private static Object get(Object record, String getter) throws ReflectiveOperationException {

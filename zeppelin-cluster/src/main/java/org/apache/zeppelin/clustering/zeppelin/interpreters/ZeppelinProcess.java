@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.LocalProcess;
+import org.apache.zeppelin.clustering.interpreters.applications.LaunchMark;
 import org.apache.zeppelin.clustering.metadata.wire.PropertyDiff;
 import org.apache.zeppelin.clustering.probe.ConnectProbe;
 import org.apache.zeppelin.clustering.probe.Probe;
@@ -121,6 +122,14 @@ final class ZeppelinProcess implements LocalProcess {
           client.createInterpreter(interpreterGroupId, sessionId, className, all, userName);
           return null;
         });
+  }
+
+  @Override
+  public Map<String, String> tagged(
+      String className, Map<String, String> properties, LaunchMark mark) {
+    return existing
+        ? properties
+        : YarnLaunch.tagged(className, properties, System.getenv(), mark.tags());
   }
 
   /**

@@ -130,8 +130,13 @@ public final class ZeppelinProcesses implements LocalInterpreters {
               : onYarn
                   .get()
                   .overrides(
-                      request.properties(), System.getenv(), ProcessJars.small(), request.tags());
+                      request.properties(),
+                      System.getenv(),
+                      ProcessJars.small(),
+                      request.tags(),
+                      request.processName());
       properties.putAll(overrides);
+      Optional.ofNullable(overrides.get(YarnLaunch.PROCESS_NAME)).ifPresent(launch::expect);
       RemoteInterpreterProcess process =
           groups.createProcess(group, request.userName(), properties);
       overrides

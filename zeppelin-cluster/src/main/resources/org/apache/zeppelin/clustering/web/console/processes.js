@@ -51,7 +51,7 @@ function application({id, queue, link}) {
 }
 
 function use(process) {
-  if (process.state === 'STARTING' && process.application) {
+  if (process.application?.diagnosis !== undefined) {
     return ['Starting', h('br'), h('small', {title: process.application.diagnosis}, application(process.application))];
   }
   if (process.state !== 'RUNNING') {

@@ -54,4 +54,13 @@ public class LaunchMarkTest {
     assertEquals(Optional.empty(), MARK.refusal(List.of(own, of(EARLIER, State.QUEUED))));
     assertEquals(Optional.empty(), MARK.refusal(List.of()));
   }
+
+  @Test
+  public void theNameOfAProcessContainsItsGroupAndItsLaunch() {
+    assertEquals("abc." + MARK.tag(), MARK.processName());
+    assertEquals("abc", LaunchMark.groupOf(MARK.processName()));
+    String ofAUser = "spark-ann." + MARK.tag();
+    assertEquals(ofAUser, LaunchMark.groupOf(ofAUser));
+    assertEquals(ofAUser, LaunchMark.groupOf(new LaunchMark(CLUSTER, ofAUser, 3).processName()));
+  }
 }

@@ -32,16 +32,18 @@ public class YarnLaunchTest {
 
   private static Map<String, String> withJar(YarnLaunch launch, Map<String, String> properties)
       throws IOException {
-    return files(launch.overrides(properties, Map.of(), Optional.of(Path.of(JAR)), OURS));
+    return files(launch.overrides(properties, Map.of(), Optional.of(Path.of(JAR)), OURS, "name"));
   }
 
   private static Map<String, String> files(Map<String, String> overrides) {
-    return Maps.filterKeys(overrides, name -> name.endsWith(".files"));
+    return Maps.filterKeys(overrides, name -> name.endsWith("files"));
   }
 
   private static String sparkTags(Map<String, String> properties, Map<String, String> environment)
       throws IOException {
-    return YarnLaunch.SPARK.overrides(properties, environment, Optional.empty(), OURS).get(TAGS);
+    return YarnLaunch.SPARK
+        .overrides(properties, environment, Optional.empty(), OURS, "name")
+        .get(TAGS);
   }
 
   @Test
@@ -75,7 +77,9 @@ public class YarnLaunchTest {
     assertEquals(spark, of(SPARK, Map.of("master", "yarn-cluster")));
     assertEquals(
         spark, YarnLaunch.of(SPARK, Map.of(MODE, "cluster"), Map.of("SPARK_MASTER", "yarn")));
-    assertEquals(Optional.empty(), of(SPARK, Map.of("spark.master", "yarn", MODE, "client")));
+    assertEquals(
+        Optional.of(YarnLaunch.SPARK_CLIENT),
+        of(SPARK, Map.of("spark.master", "yarn", MODE, "client")));
     assertEquals(Optional.empty(), of(SPARK, Map.of("spark.master", "local", MODE, "cluster")));
     assertEquals(Optional.empty(), of(SPARK, Map.of("spark.master", "spark://a", MODE, "cluster")));
   }
@@ -99,7 +103,46 @@ public class YarnLaunchTest {
   @Test
   public void aJarThatIsMissingOrListedIsNotAdded() throws IOException {
     assertEquals(
-        Map.of(), files(YarnLaunch.SPARK.overrides(Map.of(), Map.of(), Optional.empty(), OURS)));
+        Map.of(),
+        files(YarnLaunch.SPARK.overrides(Map.of(), Map.of(), Optional.empty(), OURS, "name")));
     assertEquals(Map.of(), withJar(YarnLaunch.SPARK, Map.of("spark.files", "hdfs://" + JAR)));
+  }
+
+  @Test
+  public void flinkKeepsTheTagsAndFilesOfItsConfiguration() throws IOException {
+    Files.writeString(
+        spark.newFolder("conf").toPath().resolve("flink-conf.yaml"),
+        "yarn.tags: site # ours\nyarn.ship-files: /a;/b\n");
+    Map<String, String> setting =
+        Map.of(
+            "FLINK_HOME", spark.getRoot().toString(), "flink.execution.mode", "yarn-application");
+    assertEquals(
+        Map.of(
+            "yarn.tags",
+            "site,a,b",
+            "yarn.ship-files",
+            "/a;/b;" + JAR,
+            YarnLaunch.PROCESS_NAME,
+            "name"),
+        of("FlinkInterpreterLauncher", setting)
+            .orElseThrow()
+            .overrides(setting, Map.of(), Optional.of(Path.of(JAR)), OURS, "name"));
+    assertEquals(
+        Optional.empty(), of("FlinkInterpreterLauncher", Map.of("flink.execution.mode", "local")));
+  }
+
+  @Test
+  public void onlyInterpretersInClientModeGetTagsInTheirProperties() {
+    String ofSpark = "org.apache.zeppelin.spark.SparkInterpreter";
+    String ofFlink = "org.apache.zeppelin.flink.FlinkInterpreter";
+    Map<String, String> client = Map.of("spark.master", "yarn", MODE, "client", TAGS, "site");
+    assertEquals("site,a,b", YarnLaunch.tagged(ofSpark, client, Map.of(), OURS).get(TAGS));
+    assertEquals(
+        "a,b",
+        YarnLaunch.tagged(ofFlink, Map.of("flink.execution.mode", "yarn"), Map.of(), OURS)
+            .get("yarn.tags"));
+    assertEquals(client, YarnLaunch.tagged("Python", client, Map.of(), OURS));
+    Map<String, String> local = Map.of("spark.master", "local");
+    assertEquals(local, YarnLaunch.tagged(ofSpark, local, Map.of(), OURS));
   }
 }
