@@ -23,7 +23,8 @@ import org.apache.zeppelin.clustering.config.Setting;
  *   <tr><td>7</td><td>5 and 6 together, with the patches of notes</td></tr>
  *   <tr><td>8</td><td>6 with the records of jobs</td></tr>
  *   <tr><td>9</td><td>7 and 8 together</td></tr>
- *   <tr><td>10</td><td>8 with the records about what is outside the cluster</td></tr>
+ *   <tr><td>10</td><td>8 with the records about what is outside the cluster; the names of
+ *       processes, and the calls for applications</td></tr>
  *   <tr><td>11</td><td>9 and 10 together</td></tr>
  * </table>
  */
