@@ -509,6 +509,11 @@ public final class InterpreterCluster implements AutoCloseable {
     stop.endProcesses();
   }
 
+  /** Instead of {@link #stopAll}, for a server whose processes outlive its stop. */
+  public void keepAll() {
+    stop.keepProcesses();
+  }
+
   @Override
   public void close() {
     events.close();

@@ -66,6 +66,13 @@ final class ServerStop {
     return stopping.get();
   }
 
+  /** Ends nothing, but lets another server find out that it is the last. */
+  void keepProcesses() {
+    if (!stopping.getAndSet(true)) {
+      tellOthers();
+    }
+  }
+
   /** Needs no majority. Only the first call has an effect. */
   void endProcesses() {
     if (stopping.getAndSet(true)) {
@@ -83,18 +90,22 @@ final class ServerStop {
     }
   }
 
-  private boolean isLast() {
+  /** Returns for each server that answers whether it stops too. */
+  private Map<String, Boolean> tellOthers() {
     MetadataView view = metadata.local();
+    if (view.format().number() < Format.SITES) {
+      return Map.of();
+    }
     String own = view.get(Keys.server(serverId)).map(Entry::getSession).orElse("");
-    Map<String, Boolean> answers =
-        view.format().number() < Format.SITES
-            ? Map.of()
-            : peers.callOthers(
-                serverId,
-                CALL_MILLIS,
-                client -> client.serverStops(own),
-                (server, e) ->
-                    LOGGER.info("Stop not announced server={}: {}", server, e.toString()));
+    return peers.callOthers(
+        serverId,
+        CALL_MILLIS,
+        client -> client.serverStops(own),
+        (server, e) -> LOGGER.info("Stop not announced server={}: {}", server, e.toString()));
+  }
+
+  private boolean isLast() {
+    Map<String, Boolean> answers = tellOthers();
     for (Entry entry : metadata.local().list(Keys.SERVER_PREFIX)) {
       String id = entry.getValue().getServer().getId();
       if (!id.equals(serverId)

@@ -229,7 +229,7 @@ public class DrainedProcessesTest extends ProcessServers {
   public void theLastServerEndsWhatTheOthersHaveLeft() throws Exception {
     application("127.0.0.2");
     nodes.get(0).cluster.stopAll();
-    nodes.get(1).cluster.stopAll();
+    nodes.get(1).cluster.keepAll();
     assertEquals(1, world.alive().size());
     nodes.get(2).metadata.latest();
     TestNodes.crash(nodes.subList(0, 2));

@@ -187,6 +187,7 @@ public final class InterpreterCloser {
     stopping = true;
     if (processesStay.getAsBoolean()) {
       LOGGER.info("Server stops, its interpreter processes keep running");
+      cluster.keepAll();
       return;
     }
     LOGGER.info("Server stops, stopping its interpreter processes");
