@@ -4,17 +4,11 @@ package org.apache.zeppelin.clustering.real;
 import static org.junit.Assert.assertEquals;
 
 import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.apache.thrift.TException;
-import org.apache.thrift.protocol.TBinaryProtocol;
-import org.apache.thrift.transport.TSocket;
-import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterService.Client;
 import org.junit.AfterClass;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
@@ -94,7 +88,8 @@ public class CancelledJobsCases {
       awaitStatus(endless, "RUNNING");
       cluster.await("the code", () -> Files.readAllLines(effects), all -> !all.isEmpty());
       cluster.start(2, copy, id);
-      cluster.await("the copy in the process", () -> cluster.statusInProcess(2, name, id), "PENDING"::equals);
+      cluster.await(
+          "the copy in the process", () -> cluster.statusInProcess(2, name, id), "PENDING"::equals);
     }
 
     void cancel() throws Exception {

@@ -1,41 +1,41 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.real;
 
-import static org.junit.Assert.assertNotEquals;
-import static org.junit.Assert.assertTrue;
 import static org.apache.zeppelin.clustering.real.FileSearch.filesWith;
 import static org.apache.zeppelin.clustering.real.OnYarn.SAMPLE;
 import static org.apache.zeppelin.clustering.real.OnYarn.SPARK;
 import static org.apache.zeppelin.clustering.real.Texts.assertHas;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertNotEquals;
+import static org.junit.Assert.assertTrue;
 
-import org.junit.runners.MethodSorters;
-import org.junit.FixMethodOrder;
 import com.google.common.collect.ObjectArrays;
-import java.util.concurrent.Future;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Callable;
-import java.util.Optional;
-import java.util.ArrayList;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.real.Hadoop.Application;
 import org.junit.Before;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
+import org.junit.FixMethodOrder;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.ExternalResource;
 import org.junit.rules.RuleChain;
 import org.junit.rules.TestName;
 import org.junit.rules.Verifier;
+import org.junit.runners.MethodSorters;
 
 /**
  * Tests interpreter processes on a real YARN, whose machine cannot see the files of the servers.
@@ -265,7 +265,8 @@ public class HadoopIT {
     cluster.awaitOnline(3);
     assertNotEquals(manager, cluster.manager(1, setting));
 
-    assertEquals("42", new StartedParagraph(cluster, 3, "%sample shared mine").awaitEnd("FINISHED"));
+    assertEquals(
+        "42", new StartedParagraph(cluster, 3, "%sample shared mine").awaitEnd("FINISHED"));
     assertEquals("7", start(1, "shared theirs").awaitEnd("FINISHED"));
     assertEquals("3", start(1, "bindall count 3\nbound count").awaitEnd("FINISHED"));
 
@@ -325,7 +326,8 @@ public class HadoopIT {
   /** No server can kill the former application, so it starts first, and tries to register. */
   @Test
   public void withoutAClientOnlyThePresentLaunchRegisters() throws Exception {
-    createSetting(SPARK, Map.of());
+    // The node has room for one such driver.
+    createSetting(SPARK, Map.of("spark.driver.memoryOverhead", "7g"));
     String filler = hadoop.fillQueue();
     StartedParagraph before = start(1, SPARK.set);
     String former = awaitWaiting(1).id;
@@ -376,7 +378,10 @@ public class HadoopIT {
   private static void onAllServers(String command, String... options) throws Exception {
     List<Callable<String>> calls = new ArrayList<>();
     for (String server : List.of("1", "2", "3")) {
-      calls.add(() -> cluster.script(ObjectArrays.concat(new String[] {command, server}, options, String.class)));
+      calls.add(
+          () ->
+              cluster.script(
+                  ObjectArrays.concat(new String[] {command, server}, options, String.class)));
     }
     ExecutorService threads = Executors.newCachedThreadPool();
     try {
@@ -412,8 +417,9 @@ public class HadoopIT {
     try (Chromium browser = Chromium.start(LocalProgram.require("chromedriver"), cluster)) {
       browser.open(cluster.url(2) + "/api/cluster/console/");
       cluster.awaitText("the application on the page", browser::text, id + " in queue default");
-      assertHas(browser.run("return document.querySelector('small a').href"), ":8088/", id);
-      assertHas(browser.run("return document.querySelector('small a').parentNode.title"), FULL_QUEUE);
+      assertHas(browser.run("return document.querySelector('small a[href*=proxy]').href"), ":8088/", id);
+      assertHas(
+          browser.run("return document.querySelector('small a[href*=proxy]').parentNode.title"), FULL_QUEUE);
     }
     cluster.put(3, "/interpreter/setting/restart/" + setting, null);
 

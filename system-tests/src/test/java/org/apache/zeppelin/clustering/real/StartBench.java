@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.real;
 
-import java.util.Collections;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.io.IOException;
@@ -13,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -152,7 +152,10 @@ public final class StartBench {
     List<String> ofCluster = new ArrayList<>(options);
     ofCluster.addAll(
         List.of(
-            "--set", Unusual.FIXED_OWNERS.settings.get(0), "--set", "2:zeppelin.cluster.labels=there"));
+            "--set",
+            Unusual.FIXED_OWNERS.settings.get(0),
+            "--set",
+            "2:zeppelin.cluster.labels=there"));
     Set<Figure> measured = EnumSet.noneOf(Figure.class);
     for (int round = 0; round < rounds; round++) {
       Map<Figure, Double> plain = compared ? measure("plain", 1, chosen, options).millis : Map.of();
@@ -197,7 +200,8 @@ public final class StartBench {
     }
   }
 
-  private Side measure(String name, int servers, Set<Row> chosen, List<String> options) throws Exception {
+  private Side measure(String name, int servers, Set<Row> chosen, List<String> options)
+      throws Exception {
     try (RealCluster zeppelin = BenchServers.up(dir.resolve(name), servers, "", options)) {
       Side side = new Side(BenchServers.prepare(zeppelin, servers), servers);
       System.err.println(name + ": the user begins, pids " + side.servers);
@@ -341,7 +345,8 @@ public final class StartBench {
 
     private void sparkOnYarn() throws IOException, InterruptedException {
       Map<String, String> executor = Map.of("spark.executor.instances", "1");
-      zeppelin.post(OWNER, "/interpreter/setting", OnYarn.SPARK.setting(zeppelin, "yarn", executor));
+      zeppelin.post(
+          OWNER, "/interpreter/setting", OnYarn.SPARK.setting(zeppelin, "yarn", executor));
       String count = COUNT.replace("%spark", "%yarn");
       Page page = new Page(List.of(count));
       try (Watcher user = page.open(browser)) {

@@ -3,11 +3,11 @@ package org.apache.zeppelin.clustering.real;
 
 import static org.junit.Assert.assertTrue;
 
-import java.util.Map;
-import com.google.gson.JsonParser;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
 import java.io.IOException;
+import java.util.Map;
 
 /** A run in a new note, for a test that acts while the paragraph waits or runs. Immutable. */
 final class StartedParagraph {

@@ -21,6 +21,8 @@ import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.verifyNoInteractions;
 import static org.mockito.Mockito.when;
 
+import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
+import org.apache.zeppelin.clustering.interpreters.applications.LaunchMark;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -436,5 +438,30 @@ public class EventGatewayTest {
     when(cluster.registrationRefusal("pod")).thenReturn(Optional.of("it is of an earlier start"));
     assertThrows(InterpreterRPCException.class, this::receiveRegistration);
     verifyNoInteractions(container);
+  }
+
+  @Test
+  public void aLaunchWithANameRefusesAnyOtherProcessWithoutAskingAClient() throws Exception {
+    ManagedInterpreterGroup group = mock(ManagedInterpreterGroup.class);
+    RemoteInterpreterProcess driver = mock(RemoteInterpreterProcess.class);
+    when(group.getId()).thenReturn("pod");
+    when(group.getRemoteInterpreterProcess()).thenReturn(driver);
+    launches.begin(group, Set.of(), false).expect(nameOfLaunch(17));
+    calls(EventCaller.possibly(Set.of("pod")));
+    for (String other : List.of("pod", nameOfLaunch(9))) {
+      assertThrows(other, InterpreterRPCException.class, () -> register(other));
+    }
+    verifyNoInteractions(driver);
+    register(nameOfLaunch(17));
+    verify(driver).processStarted(4000, "10.0.0.7");
+  }
+
+  private static String nameOfLaunch(long epoch) {
+    return new LaunchMark(ClusterIdentity.NEW.completed(42), "pod", epoch).processName();
+  }
+
+  private void register(String name) throws TException {
+    gateway.forward(
+        "registerInterpreterProcess", new Object[] {new RegisterInfo("10.0.0.7", 4000, name)});
   }
 }

@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.interpreters;
+
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertTrue;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import org.apache.zeppelin.clustering.interpreters.applications.Application.State;
+import org.apache.zeppelin.clustering.interpreters.applications.LaunchMark;
+import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
+import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
+import org.junit.Before;
+import org.junit.Test;
+import org.junit.experimental.categories.Category;
+import org.apache.zeppelin.clustering.Slow;
+
+/** Tests a process with a pid whose application waits in a queue, as in Spark's client mode. */
+@Category(Slow.class)
+public class LateApplicationsTest extends ProcessServers {
+
+  private static final ClusterIdentity IDENTITY = ClusterIdentity.NEW.completed(42);
+
+  private final FakeYarn yarn = new FakeYarn();
+  private final List<String> reasons = new CopyOnWriteArrayList<>();
+  private RunningProcess process;
+
+  @Before
+  public void submitAfterTheRegistration() throws Exception {
+    process = find(0);
+    world.runOn(yarn);
+    LaunchMark mark = new LaunchMark(IDENTITY, GROUP, process.epoch());
+    EntryValue identity = EntryValue.lock(new LockEntry(IDENTITY.toString(), ""));
+    nodes
+        .get(0)
+        .commit(
+            List.of(
+                Command.put(new PutCommand(Keys.IDENTITY, identity)),
+                ApplicationRecords.firstUse(),
+                ApplicationRecords.record(mark, Optional.empty())));
+    nodes.forEach(node -> node.metadata.latest());
+    yarn.submit(mark.tags());
+  }
+
+  private LateApplications run(int node, BooleanSupplier cancelled) {
+    LateApplications late = nodes.get(node).cluster.late();
+    late.begin(process.ref(), WaitListener.of(reasons::add, cancelled));
+    return late;
+  }
+
+  @Test
+  public void onlyTheCancelOfTheLastRunOfAllServersEndsTheProcess() throws Exception {
+    AtomicBoolean cancelled = new AtomicBoolean();
+    run(2, cancelled::get);
+    LateApplications other = run(1, () -> true);
+    other.follow();
+    assertTrue(reasons.contains("Application 0 waits in queue etl: http://rm\nfull"));
+    assertEquals(List.of(State.QUEUED), yarn.states());
+
+    cancelled.set(true);
+
+    TestNodes.await("the end of the process", () -> world.alive().isEmpty());
+    assertEquals(List.of(State.ENDED), yarn.states());
+  }
+
+  @Test
+  public void aCancelEndsNothingAfterTheWaitOrWithoutAnAnswer() {
+    AtomicBoolean cancelled = new AtomicBoolean();
+    LateApplications late = run(1, cancelled::get);
+    late.follow();
+    nodes.get(0).cluster.late().follow();
+    yarn.setReachable(false);
+    yarn.set(0, State.RUNNING, "");
+    late.follow();
+    assertEquals("", reasons.get(reasons.size() - 1));
+
+    cancelled.set(true);
+    late.follow();
+    yarn.setReachable(true);
+    late.follow();
+
+    assertEquals(1, world.alive().size());
+    assertEquals(List.of(State.RUNNING), yarn.states());
+  }
+}
