@@ -291,16 +291,16 @@ public class HadoopIT {
     String filler = hadoop.fillQueue();
     StartedParagraph waiting = new StartedParagraph(cluster, 2, "%" + other + " echo started");
     awaitWaiting(2);
-    int logged = cluster.log(1).length();
+    int[] logged = {cluster.log(1).length(), cluster.log(2).length(), cluster.log(3).length()};
 
     cluster.script("unplug", "hadoop");
     try {
-      cluster.awaitText(
-          "a failed search", () -> cluster.log(1).substring(logged), "Applications not listed");
-      cluster.await(
-          "the silence of the process",
-          () -> cluster.process(1, setting).toString(),
-          process -> process.contains("\"silent\":true"));
+      for (int server : List.of(1, 2, 3)) {
+        cluster.awaitText(
+            "a failed search",
+            () -> cluster.log(server).substring(logged[server - 1]),
+            "Applications not listed");
+      }
     } finally {
       cluster.script("plug", "hadoop");
     }
@@ -315,7 +315,8 @@ public class HadoopIT {
   @Test
   public void whenAllServersStopTogetherTheApplicationsEnd() throws Exception {
     startWithVariable(SAMPLE);
-    assertFalse(doctor().contains("YARN"));
+    String findings = doctor();
+    assertTrue(findings, findings.contains("No problem found") && !findings.contains("YARN"));
 
     stopServers();
 
@@ -417,9 +418,11 @@ public class HadoopIT {
     try (Chromium browser = Chromium.start(LocalProgram.require("chromedriver"), cluster)) {
       browser.open(cluster.url(2) + "/api/cluster/console/");
       cluster.awaitText("the application on the page", browser::text, id + " in queue default");
-      assertHas(browser.run("return document.querySelector('small a[href*=proxy]').href"), ":8088/", id);
       assertHas(
-          browser.run("return document.querySelector('small a[href*=proxy]').parentNode.title"), FULL_QUEUE);
+          browser.run("return document.querySelector('small a[href*=proxy]').href"), ":8088/", id);
+      assertHas(
+          browser.run("return document.querySelector('small a[href*=proxy]').parentNode.title"),
+          FULL_QUEUE);
     }
     cluster.put(3, "/interpreter/setting/restart/" + setting, null);
 

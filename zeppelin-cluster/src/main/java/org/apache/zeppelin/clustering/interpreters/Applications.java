@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.interpreters;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -72,17 +73,25 @@ final class Applications {
     }
   }
 
-  /** For the last server. Processes that were stopped get a moment to end by themselves. */
-  void endAll() {
+  /**
+   * For the last server. Processes that were stopped get a moment to end by themselves.
+   *
+   * @param spared the tags of the processes that go on
+   */
+  void endAllBut(Set<String> spared) {
     if (metadata.local().version(Keys.APPLICATIONS_USED) == 0) {
       return;
     }
-    List<Application> live = live();
-    for (int looks = 0; looks < LAST_LOOKS && !live.isEmpty(); looks++) {
+    for (int look = 0; ; look++) {
+      List<Application> left = new ArrayList<>(live());
+      left.removeIf(it -> it.tags().stream().anyMatch(spared::contains));
+      if (left.isEmpty() || look == LAST_LOOKS) {
+        DaemonThreads.forEach(
+            "cluster-process-stop", left, it -> kill(it, "all servers were stopped"));
+        return;
+      }
       Uninterruptibles.sleepUninterruptibly(1, TimeUnit.SECONDS);
-      live = live();
     }
-    DaemonThreads.forEach("cluster-process-stop", live, it -> kill(it, "all servers were stopped"));
   }
 
   /** Those of this cluster. */

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.interpreters.applications.LaunchMark;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.Metadata;
@@ -84,7 +85,7 @@ final class ServerStop {
       supervisor.stopAll(entry -> true);
       DaemonThreads.forEach("cluster-process-stop", unattended(), this::retire);
       supervisor.awaitStops();
-      applications.endAll();
+      applications.endAllBut(tagsOfOtherServers());
     } else {
       supervisor.awaitStops();
     }
@@ -124,6 +125,18 @@ final class ServerStop {
         .filter(entry -> outlivesManager(view, entry))
         .map(entry -> entry.getValue().getProcess())
         .collect(Collectors.toList());
+  }
+
+  /** Another server ends or keeps the processes of its own machine, with their applications. */
+  private Set<String> tagsOfOtherServers() {
+    MetadataView view = metadata.local();
+    return view.list(Keys.PROCESS_PREFIX).stream()
+        .filter(entry -> entry.getValue().getProcess().getState() == ProcessState.RUNNING)
+        .filter(entry -> !entry.getValue().getProcess().getManager().equals(serverId))
+        .filter(entry -> !outlivesManager(view, entry))
+        .flatMap(entry -> ApplicationRecords.mark(view, entry).stream())
+        .map(LaunchMark::tag)
+        .collect(Collectors.toSet());
   }
 
   private static boolean outlivesManager(MetadataView view, Entry entry) {

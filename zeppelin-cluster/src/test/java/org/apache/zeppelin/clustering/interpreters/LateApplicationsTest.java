@@ -3,11 +3,13 @@ package org.apache.zeppelin.clustering.interpreters;
 
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertTrue;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.interpreters.applications.Application.State;
 import org.apache.zeppelin.clustering.interpreters.applications.LaunchMark;
 import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
@@ -19,7 +21,6 @@ import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
 import org.junit.Before;
 import org.junit.Test;
 import org.junit.experimental.categories.Category;
-import org.apache.zeppelin.clustering.Slow;
 
 /** Tests a process with a pid whose application waits in a queue, as in Spark's client mode. */
 @Category(Slow.class)
@@ -87,5 +88,17 @@ public class LateApplicationsTest extends ProcessServers {
 
     assertEquals(1, world.alive().size());
     assertEquals(List.of(State.RUNNING), yarn.states());
+  }
+
+  @Test
+  public void theLastServerSparesOnlyTheApplicationOfAProcessThatIsKept() {
+    yarn.set(0, State.RUNNING, "");
+    yarn.submit(new LaunchMark(IDENTITY, "other", 1).tags());
+    nodes.get(1).cluster.stopAll();
+    nodes.get(0).cluster.keepAll();
+    nodes.get(2).cluster.stopAll();
+
+    assertEquals(1, world.alive().size());
+    assertEquals(List.of(State.RUNNING, State.ENDED), yarn.states());
   }
 }
