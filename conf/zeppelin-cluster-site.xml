@@ -627,6 +627,12 @@
       After this time, a run gets a new process, without the variables.</description>
   </property>
   <property>
+    <name>zeppelin.cluster.pods.owner</name>
+    <value></value>
+    <description>A ConfigMap that owns the interpreter pods in its namespace. Kubernetes deletes
+      them with it. The Helm chart sets its own.</description>
+  </property>
+  <property>
     <name>zeppelin.cluster.interpreter.keep.on.stop</name>
     <value>false</value>
     <description>Per server. If true, interpreter processes keep running when this server stops

@@ -61,8 +61,8 @@ audit:
 # How long a pod that is to stop waits for running paragraphs.
 drainSeconds: 600
 
-# Zeppelin's Kubernetes launcher runs each interpreter process in a pod of its own. Without it,
-# they run in the pods of the servers.
+# Zeppelin's Kubernetes launcher runs each interpreter process in a pod of its own, and Spark's
+# executors in further pods. Without it, they run in the pods of the servers.
 launcher:
   enabled: false
   # Empty: the image of the servers. Its Python is too old for %spark.pyspark: "The image" in

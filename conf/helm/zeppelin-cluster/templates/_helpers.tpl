@@ -92,6 +92,10 @@ Zeppelin's own files are inside the directory of the cluster: a removed server l
 {{- if .Values.serviceMonitor.enabled }}
 {{- $_ := set $own "zeppelin.metric.enable.prometheus" true }}
 {{- end }}
+{{- /* Interpreter pods outlive the pods of the servers, and end with the release. */}}
+{{- if .Values.launcher.enabled }}
+{{- $_ := set $own "zeppelin.cluster.pods.owner" (printf "%s/%s" .Release.Namespace .Release.Name) }}
+{{- end }}
 {{- /* Zeppelin's default, the latest Spark, does not run on the Java 11 of Zeppelin's image. */}}
 {{- if and .Values.launcher.enabled (not (hasKey .Values.settings "zeppelin.k8s.spark.container.image")) }}
 {{- $_ := set $own "zeppelin.k8s.spark.container.image" "spark:3.5.3" }}

@@ -10,15 +10,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.apache.zeppelin.clustering.chaos.Shell;
 import org.apache.zeppelin.clustering.client.Caller;
 
 /**
- * Runs etcd and the real API server and controllers of Kubernetes. They use fixed ports of the
- * loopback address, and end with the namespaces of this JVM. JSON in texts has single quotes.
+ * Runs etcd and the real API server and controllers of Kubernetes. They use fixed ports in the
+ * network of {@link Kubelet}, and end with the namespaces of this JVM. JSON in texts has single
+ * quotes.
  */
 final class ControlPlane {
+
+  /** Spark calls kubernetes.default.svc without a port. */
+  static final int API_PORT = 443;
 
   private static final int PROXY_PORT = 8001;
 
@@ -40,16 +45,17 @@ final class ControlPlane {
         dir.resolve("kubeconfig"),
         "{apiVersion: v1, kind: Config, current-context: test,"
             + " contexts: [{name: test, context: {cluster: test, user: admin}}],"
-            + " clusters: [{name: test, cluster: {server: 'https://127.0.0.1:6443',"
+            + (" clusters: [{name: test, cluster: {server: 'https://" + Kubelet.NODE_ADDRESS + "',")
             + " certificate-authority: apiserver.crt}}],"
             + (" users: [{name: admin, user: {token: '" + token + "'}}]}\n"));
     // In memory, so that its fsyncs do not compete with those of the servers.
     launch(2379, "etcd", "--data-dir=/run/etcd");
     launch(
-        6443,
+        API_PORT,
         "kube-apiserver",
         "--etcd-servers=http://127.0.0.1:2379",
-        "--bind-address=127.0.0.1",
+        "--bind-address=0.0.0.0",
+        "--secure-port=" + API_PORT,
         "--advertise-address=" + Kubelet.NODE_ADDRESS,
         "--endpoint-reconciler-type=none",
         "--service-cluster-ip-range=10.78.0.0/24",
@@ -68,6 +74,25 @@ final class ControlPlane {
         "--bind-address=127.0.0.1",
         "--leader-elect=false",
         "--controllers=statefulset,endpointslice,disruption,pvc-protection,garbagecollector");
+  }
+
+  /** It finds no room on the node, and says so in each pod that {@link Kubelet} does not take. */
+  void startScheduler() throws IOException, InterruptedException {
+    launch(10259, "kube-scheduler", kubeconfig, "--bind-address=127.0.0.1", "--leader-elect=false");
+  }
+
+  /** Writes the files with which a pod of this service account calls the API server. */
+  void writeLogin(String account, Path folder) throws IOException, InterruptedException {
+    String path = Kubelet.CORE + "/serviceaccounts/" + account + "/token";
+    Map<String, String> files =
+        Map.of(
+            "token", text(send("POST", path, "{'spec':{}}"), "status.token"),
+            "ca.crt", Files.readString(dir.resolve("apiserver.crt")),
+            "namespace", Kubelet.NAMESPACE);
+    for (Map.Entry<String, String> file : files.entrySet()) {
+      Path written = Files.writeString(folder.resolve(file.getKey()), file.getValue());
+      Files.setAttribute(written, "unix:mode", 0644);
+    }
   }
 
   private void launch(int port, String... command) throws IOException, InterruptedException {

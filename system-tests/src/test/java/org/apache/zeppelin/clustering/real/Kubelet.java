@@ -26,7 +26,8 @@ import org.apache.zeppelin.clustering.chaos.Shell;
 
 /**
  * Stands in for the scheduler, the kubelet, the volumes and DNS of one node. Plays each pod of one
- * namespace as a {@link PlayedPod} with an address that no pod had before.
+ * namespace as a {@link PlayedPod} or an {@link InterpreterPod}, with an address that no pod had
+ * before.
  */
 final class Kubelet {
 
@@ -62,22 +63,29 @@ final class Kubelet {
   /** By uid, until their objects are gone. */
   private final Map<String, PlayedPod> pods = new ConcurrentHashMap<>();
 
+  /** By uid, also those that are gone. */
+  final Map<String, InterpreterPod> interpreters = new ConcurrentHashMap<>();
+
   private final Map<String, Long> addressNanos = new HashMap<>();
   private int started;
 
-  /**
-   * @param dir has the directory {@code image}
-   */
   Kubelet(ControlPlane api, Path dir) {
     this.api = api;
     this.dir = dir;
   }
 
-  /** Creates a bridge in the network namespace of this JVM, which has no other network. */
-  static void makeNetwork() throws IOException, InterruptedException {
+  /** Creates the image, and a bridge in the network namespace of this JVM, which has no other. */
+  void prepare() throws IOException, InterruptedException {
     Shell.run("mount", "-t", "tmpfs", "run", "/run");
     Shell.run("ip", "link", "set", "lo", "up");
     Shell.run(RealCluster.machineScript(), "add-subnet", "node", "0");
+    Shell.run(
+        "bash",
+        KubernetesIT.script("image.sh"),
+        dir + "/image",
+        CommandLine.zeppelinHome(),
+        System.getProperty("cluster.jar"),
+        KubernetesIT.REPOSITORY.toString());
   }
 
   void start() throws IOException, InterruptedException {
@@ -95,6 +103,21 @@ final class Kubelet {
         .orElseThrow(() -> new IOException("There is no pod " + name));
   }
 
+  /** Calls the servers of the release "zeppelin". Server 1 is the pod zeppelin-0. */
+  ZeppelinClient client(Map<Integer, String> cookies) {
+    return new ZeppelinClient(0, cookies, () -> " " + faults + LogExcerpts.of(dir)) {
+      @Override
+      public String url(int server) {
+        try {
+          PlayedPod pod = pod("zeppelin-" + (server - 1));
+          return "http://" + pod.address + ":" + pod.port("web");
+        } catch (IOException e) {
+          throw new AssertionError(e);
+        }
+      }
+    };
+  }
+
   /** The directory of the present volume of a claim; empty if there is none. */
   Optional<Path> volume(String claim) throws IOException, InterruptedException {
     return api.list(CORE + "/persistentvolumeclaims").stream()
@@ -106,6 +129,23 @@ final class Kubelet {
 
   Path hosts() {
     return dir.resolve("dns/hosts");
+  }
+
+  /** The variables that every container has. */
+  static Map<String, String> environment() {
+    return Map.of(
+        "PATH",
+        "/usr/sbin:/usr/bin:/sbin:/bin",
+        "JAVA_HOME",
+        System.getProperty("java.home"),
+        "LANG",
+        "C.UTF-8",
+        "ZEPPELIN_HOME",
+        "/opt/zeppelin",
+        "KUBERNETES_SERVICE_HOST",
+        NODE_ADDRESS,
+        "KUBERNETES_SERVICE_PORT",
+        String.valueOf(ControlPlane.API_PORT));
   }
 
   private void attempt() {
@@ -122,6 +162,12 @@ final class Kubelet {
     for (String uid : List.copyOf(pods.keySet())) {
       if (!present.containsKey(uid)) {
         pods.remove(uid).kill();
+      }
+    }
+    for (Map.Entry<String, InterpreterPod> each : interpreters.entrySet()) {
+      JsonObject pod = present.remove(each.getKey());
+      if (pod == null || at(pod, "metadata.deletionTimestamp") != null) {
+        each.getValue().delete();
       }
     }
     List<JsonObject> maps = api.list(CORE + "/configmaps");
@@ -147,6 +193,10 @@ final class Kubelet {
   /** A pod stays pending until it has its volumes. */
   private void schedule(JsonObject pod, List<JsonObject> maps)
       throws IOException, InterruptedException {
+    boolean server = at(pod, "spec.subdomain") != null;
+    if (!server && !InterpreterPod.hasRoom(pod)) {
+      return;
+    }
     Map<String, Path> volumes = new HashMap<>();
     for (JsonObject volume : objects(pod, "spec.volumes")) {
       String claim = text(volume, "persistentVolumeClaim.claimName");
@@ -156,6 +206,9 @@ final class Kubelet {
       }
       if (!Files.exists(source.get())) {
         own(Files.createDirectories(source.get()), 02775, pod);
+      }
+      if (volume.has("projected")) {
+        api.writeLogin(text(pod, "spec.serviceAccountName"), source.get());
       }
       volumes.put(text(volume, "name"), source.get());
     }
@@ -167,6 +220,12 @@ final class Kubelet {
         CORE + "/pods/" + name + "/binding",
         "{'metadata':{'name':'" + name + "'},'target':{'name':'node'}}");
     started++;
+    if (!server) {
+      InterpreterPod interpreter = new InterpreterPod(api, dir, pod, NET + started, volumes);
+      interpreters.put(text(pod, "metadata.uid"), interpreter);
+      new Thread(() -> interpreter.run(faults::add), name).start();
+      return;
+    }
     System.out.println(STARTS + name);
     PlayedPod played = new PlayedPod(api, dir, pod, NET + started, volumes);
     pods.put(text(pod, "metadata.uid"), played);
@@ -200,13 +259,16 @@ final class Kubelet {
 
   /** Files in the directory inherit its group. */
   private static void own(Path directory, int mode, JsonObject pod) throws IOException {
-    Files.setAttribute(directory, "unix:gid", at(pod, "spec.securityContext.fsGroup").getAsInt());
+    JsonElement group = at(pod, "spec.securityContext.fsGroup");
+    Files.setAttribute(directory, "unix:gid", group == null ? 0 : group.getAsInt());
     Files.setAttribute(directory, "unix:mode", mode);
   }
 
   /** As in DNS, only ready endpoints have a name. */
   private void publishNames() throws IOException, InterruptedException {
     StringBuilder hosts = new StringBuilder("127.0.0.1 localhost\n");
+    hosts.append(NODE_ADDRESS + " kubernetes.default.svc\n");
+    interpreters.values().forEach(pod -> hosts.append(pod.address + " " + pod.name + "\n"));
     pods.values().forEach(pod -> hosts.append(pod.address + " " + pod.name + "\n"));
     for (JsonObject slice : api.list(SLICES)) {
       String service =
@@ -218,7 +280,11 @@ final class Kubelet {
         String address = endpoint.getAsJsonArray("addresses").get(0).getAsString();
         String name = text(endpoint, "hostname");
         long since = addressNanos.computeIfAbsent(address, any -> System.nanoTime());
-        if (text(endpoint, "conditions.ready").equals("true")
+        boolean ready = text(endpoint, "conditions.ready").equals("true");
+        if (ready && text(endpoint, "targetRef.name").equals(service)) {
+          hosts.append(address + " " + service + "." + NAMESPACE + ".svc\n");
+        }
+        if (ready
             && !name.isEmpty()
             && !name.equals(hidden)
             && System.nanoTime() - since >= DNS_DELAY_NANOS) {

@@ -124,9 +124,13 @@ public class KubernetesIT {
     assertEquals(war.toString(), Shell.run(start).trim());
   }
 
-  /** The scenario has a JVM of its own, whose namespaces end all programs and networks with it. */
   @Test
   public void theClusterKeepsItsNotesAndMembersInKubernetes() throws Exception {
+    play(KubernetesScenario.class, folder);
+  }
+
+  /** The scenario has a JVM of its own, whose namespaces end all programs and networks with it. */
+  static void play(Class<?> main, TemporaryFolder folder) throws Exception {
     assumeInstalled("helm", "kubectl", "etcd", "kube-apiserver", "kube-controller-manager");
     assumeInstalled("flock", "openssl");
     List<String> command = new ArrayList<>(List.of("unshare", "--net", "--mount", "--pid"));
@@ -143,7 +147,7 @@ public class KubernetesIT {
       }
     }
     command.addAll(List.of("-cp", System.getProperty("java.class.path")));
-    command.addAll(List.of(KubernetesScenario.class.getName(), dir.toString()));
+    command.addAll(List.of(main.getName(), dir.toString()));
     Process scenario = new ProcessBuilder(command).redirectErrorStream(true).start();
     StartedClusters.add(dir, scenario::destroyForcibly);
     try (BufferedReader lines =

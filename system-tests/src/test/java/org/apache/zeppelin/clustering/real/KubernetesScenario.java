@@ -56,7 +56,7 @@ final class KubernetesScenario {
   private final Map<String, String> notes = new LinkedHashMap<>();
 
   private final Map<String, String> settings = new TreeMap<>();
-  private ZeppelinClient user = client(Map.of());
+  private ZeppelinClient user;
   private String identity;
   private List<String> expectedRestarts = List.of();
 
@@ -64,10 +64,15 @@ final class KubernetesScenario {
     this.dir = dir;
     api = new ControlPlane(Files.createDirectory(dir.resolve("control-plane")));
     kubelet = new Kubelet(api, dir);
+    user = kubelet.client(Map.of());
+  }
+
+  public static void main(String[] arguments) {
+    runAndExit(() -> new KubernetesScenario(Path.of(arguments[0])).run());
   }
 
   /** Ends with status 1 after a failure, and when the JVM that has started it ends. */
-  public static void main(String[] arguments) {
+  static void runAndExit(Turns.Step scenario) {
     Thread.setDefaultUncaughtExceptionHandler(
         (thread, failure) -> {
           failure.printStackTrace(System.out);
@@ -75,7 +80,7 @@ final class KubernetesScenario {
         });
     new Thread(KubernetesScenario::endWithInput).start();
     try {
-      new KubernetesScenario(Path.of(arguments[0])).run();
+      scenario.run();
     } catch (IOException | InterruptedException e) {
       throw new AssertionError(e);
     }
@@ -108,14 +113,7 @@ final class KubernetesScenario {
   }
 
   private void prepare() throws IOException, InterruptedException {
-    Kubelet.makeNetwork();
-    Shell.run(
-        "bash",
-        KubernetesIT.script("image.sh"),
-        dir + "/image",
-        CommandLine.zeppelinHome(),
-        System.getProperty("cluster.jar"),
-        KubernetesIT.REPOSITORY.toString());
+    kubelet.prepare();
     api.start(user);
     kubectl("create", "namespace", NAMESPACE);
     kubectl("label", "namespace", NAMESPACE, "pod-security.kubernetes.io/enforce=restricted");
@@ -155,7 +153,7 @@ final class KubernetesScenario {
     kubelet.hidden = "";
     awaitPods(3);
     String cookie = user.logIn(1, "ann", "spring").get(1);
-    user = client(Map.of(1, cookie, 2, cookie, 3, cookie, 4, cookie, 5, cookie));
+    user = kubelet.client(Map.of(1, cookie, 2, cookie, 3, cookie, 4, cookie, 5, cookie));
     check("first start", 3);
   }
 
@@ -558,19 +556,6 @@ final class KubernetesScenario {
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }
-  }
-
-  private ZeppelinClient client(Map<Integer, String> cookies) {
-    return new ZeppelinClient(0, cookies, () -> " " + kubelet.faults + LogExcerpts.of(dir)) {
-      @Override
-      public String url(int server) {
-        try {
-          return "http://" + pod(server).address + ":" + pod(server).port("web");
-        } catch (IOException e) {
-          throw new AssertionError(e);
-        }
-      }
-    };
   }
 
   private void say(String step) {

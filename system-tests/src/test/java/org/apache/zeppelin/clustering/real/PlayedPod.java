@@ -88,6 +88,16 @@ final class PlayedPod {
     deleted.countDown();
   }
 
+  /** Sends SIGTERM without the preStop hook. The container is then restarted. */
+  void stopContainer() {
+    process.children().forEach(ProcessHandle::destroy);
+  }
+
+  /** Runs a program in the container. Its output is in the {@link #log}. */
+  void execute(String... program) throws IOException, InterruptedException {
+    start(List.of(program)).waitFor();
+  }
+
   /** Ends the pod at once, as the loss of its node does. */
   void kill() {
     killed = true;
@@ -174,10 +184,7 @@ final class PlayedPod {
       }
       own.put(text(variable, "name"), value);
     }
-    own.putIfAbsent("PATH", "/usr/sbin:/usr/bin:/sbin:/bin");
-    own.putIfAbsent("JAVA_HOME", System.getProperty("java.home"));
-    own.putIfAbsent("LANG", "C.UTF-8");
-    own.putIfAbsent("ZEPPELIN_HOME", "/opt/zeppelin");
+    Kubelet.environment().forEach(own::putIfAbsent);
     own.putIfAbsent("ZEPPELIN_WAR", "/opt/zeppelin/war");
     own.putIfAbsent("ZEPPELIN_ANGULAR_WAR", "/opt/zeppelin/war");
     return own;

@@ -16,11 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
-import org.apache.thrift.TException;
-import org.apache.thrift.protocol.TBinaryProtocol;
-import org.apache.thrift.transport.TSocket;
 import org.apache.zeppelin.clustering.chaos.Shell;
-import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterService.Client;
 
 /**
  * Real Zeppelin servers of {@code dev/cluster.sh}, each in its own JVM, from a {@link Launcher}.
@@ -229,19 +225,6 @@ public final class RealCluster extends ZeppelinClient implements AutoCloseable {
       }
     }
     return open;
-  }
-
-  /** Asks the only process of the setting about the last job with this paragraph's id. */
-  String statusInProcess(int server, String setting, String paragraph)
-      throws IOException, InterruptedException {
-    JsonObject process = process(server, setting);
-    try (TSocket socket =
-        new TSocket(process.get("host").getAsString(), process.get("port").getAsInt())) {
-      socket.open();
-      return new Client(new TBinaryProtocol(socket)).getStatus("shared_session", paragraph);
-    } catch (TException e) {
-      throw new IOException(e);
-    }
   }
 
   /** The content of the log file of the server. */

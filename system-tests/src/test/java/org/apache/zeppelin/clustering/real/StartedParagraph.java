@@ -17,13 +17,13 @@ final class StartedParagraph {
 
   private static final long POLL_MILLIS = 400;
 
-  private final RealCluster user;
+  private final ZeppelinClient user;
   private final int server;
   private final String note;
   private final String paragraph;
 
   /** Creates the note on the server, which becomes its owner, and starts the text there. */
-  StartedParagraph(RealCluster user, int server, String text)
+  StartedParagraph(ZeppelinClient user, int server, String text)
       throws IOException, InterruptedException {
     this.user = user;
     this.server = server;

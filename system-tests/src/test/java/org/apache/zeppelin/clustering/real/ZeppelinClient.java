@@ -16,6 +16,10 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.thrift.TException;
+import org.apache.thrift.protocol.TBinaryProtocol;
+import org.apache.thrift.transport.TSocket;
+import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterService.Client;
 
 /** Uses notes, interpreter settings and the lists of the cluster through REST. */
 class ZeppelinClient extends RestClient {
@@ -237,6 +241,19 @@ class ZeppelinClient extends RestClient {
       throw new AssertionError("expected one process of setting " + setting + ", found " + found);
     }
     return found.get(0);
+  }
+
+  /** Asks the only process of the setting about the last job with this paragraph's id. */
+  String statusInProcess(int server, String setting, String paragraph)
+      throws IOException, InterruptedException {
+    JsonObject process = process(server, setting);
+    try (TSocket socket =
+        new TSocket(process.get("host").getAsString(), process.get("port").getAsInt())) {
+      socket.open();
+      return new Client(new TBinaryProtocol(socket)).getStatus("shared_session", paragraph);
+    } catch (TException e) {
+      throw new IOException(e);
+    }
   }
 
   /** A process of the setting as the status of server 1 shows it; empty if there is none. */

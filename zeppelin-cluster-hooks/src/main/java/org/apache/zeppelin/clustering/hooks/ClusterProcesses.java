@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.hooks;
 
 import java.io.File;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import org.apache.thrift.TException;
@@ -11,6 +12,7 @@ import org.apache.zeppelin.interpreter.ManagedInterpreterGroup;
 import org.apache.zeppelin.interpreter.remote.ExecRemoteInterpreterProcess;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreter;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreterProcess;
+import org.apache.zeppelin.interpreter.thrift.LibraryMetadata;
 
 /** Calls from the hooks about interpreter processes and their events. Any thread may call. */
 @TouchesZeppelin("name what woven code passes on")
@@ -50,6 +52,17 @@ public interface ClusterProcesses {
 
   /** Returns what a new process gets in place of its group. */
   String processName(ExecRemoteInterpreterProcess process, String interpreterGroupId);
+
+  /**
+   * Returns the objects that Zeppelin's launcher for Kubernetes must create for one of its
+   * templates.
+   *
+   * @param yaml the template with its values
+   */
+  String podObjects(String yaml, Map<?, ?> bindings);
+
+  /** Returns the libraries that the start script of a process must download. */
+  List<LibraryMetadata> libraries(List<LibraryMetadata> ofSetting);
 
   /** Returns the part of the configured range in which a new process looks for a free port. */
   String portRange(ExecRemoteInterpreterProcess process, String configured);

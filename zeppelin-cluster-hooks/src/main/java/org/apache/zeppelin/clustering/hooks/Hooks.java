@@ -422,6 +422,18 @@ public final class Hooks {
                 "createApplicationSubmissionContext",
                 "org.apache.hadoop.yarn.api.records.ApplicationSubmissionContext")
             .advice("LaunchHooks$Tags"));
+    hooks.add(
+        Hook.forPurpose("mark a pod before it is created")
+            .whereThere()
+            .in("interpreter.launcher.K8sSpecTemplate")
+            .method("render", "java.io.File")
+            .advice("LaunchHooks$Template"));
+    hooks.add(
+        Hook.forPurpose("let a pod download the small jar")
+            .whereThere()
+            .in("interpreter.RemoteInterpreterEventServer")
+            .method("getAllLibraryMetadatas", STRING)
+            .advice("LaunchHooks$Libraries"));
   }
 
   private static void events(List<Hook> hooks) {

@@ -2,10 +2,13 @@
 package org.apache.zeppelin.clustering.hooks;
 
 import java.io.File;
+import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import net.bytebuddy.asm.Advice;
 import org.apache.zeppelin.interpreter.remote.ExecRemoteInterpreterProcess;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreterManagedProcess;
+import org.apache.zeppelin.interpreter.thrift.LibraryMetadata;
 
 /** Advice for Zeppelin's launchers of interpreter processes. */
 final class LaunchHooks {
@@ -66,6 +69,27 @@ final class LaunchHooks {
     static boolean enter(@Advice.Argument(1) File file) {
       Cluster cluster = ClusterHooks.cluster();
       return cluster != null && file != null && cluster.processes().withholds(file);
+    }
+  }
+
+  static final class Template {
+    @Advice.OnMethodExit
+    static void exit(
+        @Advice.This Map<?, ?> bindings, @Advice.Return(readOnly = false) String yaml) {
+      Cluster cluster = ClusterHooks.cluster();
+      if (cluster != null) {
+        yaml = cluster.processes().podObjects(yaml, bindings);
+      }
+    }
+  }
+
+  static final class Libraries {
+    @Advice.OnMethodExit
+    static void exit(@Advice.Return(readOnly = false) List<LibraryMetadata> libraries) {
+      Cluster cluster = ClusterHooks.cluster();
+      if (cluster != null && libraries != null) {
+        libraries = cluster.processes().libraries(libraries);
+      }
     }
   }
 

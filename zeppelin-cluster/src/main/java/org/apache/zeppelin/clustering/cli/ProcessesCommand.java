@@ -62,11 +62,13 @@ final class ProcessesCommand extends ReadCommand {
 
   private static String application(Json process) {
     Json application = process.get("application");
+    String place = application.get("namespace").isAbsent() ? "queue" : "namespace";
     return String.format(
-            "%s is %s in queue %s: %s %s",
+            "%s is %s in %s %s: %s %s",
             process.get("interpreterGroupId").text(),
             application.get("id").text(),
-            application.get("queue").text(),
+            place,
+            application.get(place).text(),
             application.get("link").text(),
             application.get("diagnosis").text())
         .strip();

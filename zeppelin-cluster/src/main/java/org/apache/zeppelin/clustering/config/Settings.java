@@ -698,6 +698,13 @@ public final class Settings {
               "How long runs wait for an interpreter process whose machine does not answer."
                   + " After this time, a run gets a new process, without the variables.");
 
+  public static final Setting<String> PODS_OWNER =
+      STOPS
+          .same("zeppelin.cluster.pods.owner", Types.OBJECT_OF_NAMESPACE, "")
+          .text(
+              "A ConfigMap that owns the interpreter pods in its namespace. Kubernetes deletes them"
+                  + " with it. The Helm chart sets its own.");
+
   public static final Setting<Boolean> INTERPRETER_KEEP_ON_STOP =
       STOPS
           .perServer("zeppelin.cluster.interpreter.keep.on.stop", Types.FLAG, "false")

@@ -122,6 +122,14 @@ final class Types {
             return text;
           });
 
+  static final Type<String> OBJECT_OF_NAMESPACE =
+      Type.exact(
+          "NAMESPACE/NAME",
+          text -> {
+            require(text.matches("([-a-z0-9]+/[-a-z0-9.]+)?"));
+            return text;
+          });
+
   private Types() {}
 
   static Type<Long> millis(long least) {

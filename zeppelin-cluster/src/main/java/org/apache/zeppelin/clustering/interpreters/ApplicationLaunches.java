@@ -120,7 +120,10 @@ final class ApplicationLaunches {
           try {
             return launcher.get(POLL_MILLIS, TimeUnit.MILLISECONDS);
           } catch (TimeoutException e) {
-            look();
+            if (mark.own(look()).isEmpty() && !hasEnded()) {
+              // No list has a pod that was deleted.
+              own.flatMap(applications::ended).ifPresent(this::seen);
+            }
             if (obsolete().isPresent() || hasEnded()) {
               throw abort(thread, new IOException("its process did not register"));
             }
@@ -190,7 +193,7 @@ final class ApplicationLaunches {
       String cause = String.valueOf(failure.getMessage()).lines().findFirst().orElse("");
       String remedy =
           own.get().state() == Application.State.QUEUED
-              ? "\nTry again when the queue has room, or raise zeppelin.interpreter.connect.timeout."
+              ? "\nTry again when there is room, or raise zeppelin.interpreter.connect.timeout."
               : "";
       return new ApplicationFailedException(
           own.get().describe() + "\nThe start was given up: " + cause + remedy, failure);

@@ -18,6 +18,7 @@ import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.words.Repeats;
 import org.slf4j.Logger;
@@ -54,7 +55,7 @@ final class Applications {
     if (view.version(Keys.APPLICATIONS_USED) == 0) {
       return;
     }
-    List<Application> live = live();
+    List<Application> live = remains();
     // After the list: an application is submitted only after its claim is committed.
     Set<String> named = live.isEmpty() ? Set.of() : ApplicationRecords.tags(metadata.latest());
     Set<String> orphans = new HashSet<>();
@@ -83,7 +84,7 @@ final class Applications {
       return;
     }
     for (int look = 0; ; look++) {
-      List<Application> left = new ArrayList<>(live());
+      List<Application> left = new ArrayList<>(remains());
       left.removeIf(it -> it.tags().stream().anyMatch(spared::contains));
       if (left.isEmpty() || look == LAST_LOOKS) {
         DaemonThreads.forEach(
@@ -92,6 +93,13 @@ final class Applications {
       }
       Uninterruptibles.sleepUninterruptibly(1, TimeUnit.SECONDS);
     }
+  }
+
+  private List<Application> remains() {
+    return ApplicationRecords.identity(metadata.local())
+        .map(LaunchMark::tagOf)
+        .map(tag -> find(manager -> manager.remains(tag)))
+        .orElse(List.of());
   }
 
   /** Those of this cluster. */
@@ -108,6 +116,18 @@ final class Applications {
 
   List<Application> all(String tag) {
     return find(manager -> manager.all(tag));
+  }
+
+  /** See {@link ResourceManager#ended}. */
+  Optional<Application> ended(Application seen) {
+    return find(manager -> manager.ended(seen).map(List::of).orElse(List.of())).stream().findAny();
+  }
+
+  /** Why the process has ended, if its resource manager proves that. */
+  Optional<String> endOf(Entry process) {
+    return ApplicationRecords.of(metadata.local(), process)
+        .flatMap(this::ended)
+        .map(Application::describe);
   }
 
   private List<Application> find(Query query) {

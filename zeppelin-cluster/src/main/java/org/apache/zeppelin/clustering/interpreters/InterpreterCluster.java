@@ -118,9 +118,10 @@ public final class InterpreterCluster implements AutoCloseable {
     TerminationBroadcaster terminations =
         new TerminationBroadcaster(id, peers, local.groups(), callMillis);
     Effects effects = new Effects(metadata, local, terminations, recent, () -> useCheck);
-    this.supervisor =
-        new Supervisor(metadata, servers, effects, executor, settings, metrics, nanoTicker);
     this.applications = new Applications(metadata, local, nanoTicker);
+    this.supervisor =
+        new Supervisor(
+            metadata, servers, effects, applications, executor, settings, metrics, nanoTicker);
     this.submitted = new ApplicationLaunches(metadata, local, applications, retryingWriter);
     ProcessLauncher launcher =
         new ProcessLauncher(metadata, local, submitted, supervisor, metrics.starts());

@@ -66,9 +66,14 @@ public final class Supervisor {
   private static final String MARKDOWN = "org.apache.zeppelin.markdown.Markdown";
   private static final int MOST_NOTES = 20;
 
+  /** The effects that find out whether a process lives. */
+  private static final Set<Effect.Kind> CHECKS =
+      Set.of(Effect.Kind.PROBE, Effect.Kind.TAKE_OVER, Effect.Kind.ACCEPT);
+
   private final Metadata metadata;
   private final Servers servers;
   private final Effects effects;
+  private final Applications applications;
   private final Executor executor;
   private final Config settings;
   private final ProcessMetrics metrics;
@@ -83,6 +88,7 @@ public final class Supervisor {
       Metadata metadata,
       Servers servers,
       Effects effects,
+      Applications applications,
       Executor executor,
       Config settings,
       ProcessMetrics metrics,
@@ -90,6 +96,7 @@ public final class Supervisor {
     this.metadata = metadata;
     this.servers = servers;
     this.effects = effects;
+    this.applications = applications;
     this.executor = executor;
     this.settings = settings;
     this.metrics = metrics;
@@ -163,6 +170,10 @@ public final class Supervisor {
     Exception failure = null;
     try {
       outcome = effects.execute(effect, process -> connected(effect, process));
+      if (outcome != Outcome.DONE && CHECKS.contains(effect.kind)) {
+        // The address of an ended pod is as silent as that of a machine that may come back.
+        applications.endOf(effect.entry).ifPresent(why -> ended(effect.ref, why));
+      }
     } catch (IOException | MetadataException e) {
       LOGGER.info("Step of a process failed step={}: {}", effect, e.getMessage());
       failure = e;
@@ -172,6 +183,15 @@ public final class Supervisor {
     } finally {
       finished(effect, outcome, failure);
     }
+  }
+
+  private void ended(ProcessRef ref, String why) {
+    tell(
+        ref,
+        life -> {
+          life.stop(StopCause.LOST, why);
+          life.probed(Outcome.REFUSED);
+        });
   }
 
   private void finished(Effect<ManagedProcess> effect, Outcome outcome, Exception failure) {
@@ -421,7 +441,7 @@ public final class Supervisor {
     if (process.isSetLauncher()) {
       return !Machine.same(Membership.host(process.getLauncher()), ownHost);
     }
-    // Not a pod or a container: nothing would end it if no server took it over.
+    // Not a container: nothing would end it if no server took it over.
     return process.isSetHost()
         && ApplicationRecords.isRecorded(metadata.local(), entry)
         && !new Machine(ownHost).has(process.getHost());

@@ -85,7 +85,7 @@ final class ProcessJson {
   private static Map<String, String> json(Application application, ProcessEntry process) {
     Map<String, String> json = new LinkedHashMap<>();
     json.put("id", application.id());
-    json.put("queue", application.queue());
+    json.put(application.place(), application.queue());
     json.put("link", application.link());
     if (process.getState() == ProcessState.STARTING
         || application.state() == Application.State.QUEUED) {

@@ -41,6 +41,7 @@ import org.apache.zeppelin.clustering.zeppelin.interpreters.InterpreterProcessPr
 import org.apache.zeppelin.clustering.zeppelin.interpreters.Launches;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.LiveOutput;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.NextProcess;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.Pods;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ProcessLinks;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ProcessLogs;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ProcessUsers;
@@ -77,6 +78,7 @@ final class MemberInterpreters implements AutoCloseable {
   private final InterpreterSettingManager manager;
   private final InterpreterCluster cluster;
   private final ZeppelinProcesses processes;
+  private final Optional<Pods> pods;
   private final SettingsOfMember settings;
   private final AngularVariables variables;
   private final SharedValues values;
@@ -114,19 +116,29 @@ final class MemberInterpreters implements AutoCloseable {
     ZeppelinGroups groups =
         new ZeppelinGroups(
             manager, inPlace, versions, gateways.queues, id -> cluster().processes().isWarm(id));
+    this.pods =
+        Pods.of(
+            configured.zeppelin(), configured.config().get(Settings.PODS_OWNER), manager, launches);
     this.processes =
         new ZeppelinProcesses(
             services.servers().id(),
             manager,
             groups,
-            new FormerProcesses(configured.config().get(Settings.INTERPRETER_CLOSE_TIMEOUT_MS)),
+            new FormerProcesses(
+                configured.config().get(Settings.INTERPRETER_CLOSE_TIMEOUT_MS), pods.isPresent()),
             versions,
             launches,
             links,
-            YarnClient.ofClassPath(
-                    configured.zeppelin().getString(ConfVars.ZEPPELIN_SERVER_KERBEROS_PRINCIPAL),
-                    configured.zeppelin().getString(ConfVars.ZEPPELIN_SERVER_KERBEROS_KEYTAB))
-                .map(ResourceManager.class::cast),
+            pods.map(ResourceManager.class::cast)
+                .or(
+                    () ->
+                        YarnClient.ofClassPath(
+                            configured
+                                .zeppelin()
+                                .getString(ConfVars.ZEPPELIN_SERVER_KERBEROS_PRINCIPAL),
+                            configured
+                                .zeppelin()
+                                .getString(ConfVars.ZEPPELIN_SERVER_KERBEROS_KEYTAB))),
             configured.config().get(Settings.INTERPRETER_CONF_ENVIRONMENT));
     this.cluster =
         parts.add(
@@ -326,6 +338,11 @@ final class MemberInterpreters implements AutoCloseable {
 
   LiveOutput live() {
     return live;
+  }
+
+  /** Empty unless the interpreters run in pods. */
+  Optional<Pods> pods() {
+    return pods;
   }
 
   EventGateway events() {

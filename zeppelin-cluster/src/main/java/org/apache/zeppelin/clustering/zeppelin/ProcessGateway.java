@@ -3,6 +3,8 @@ package org.apache.zeppelin.clustering.zeppelin;
 
 import java.io.File;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
@@ -14,6 +16,7 @@ import org.apache.zeppelin.clustering.interpreters.applications.LaunchMark;
 import org.apache.zeppelin.clustering.zeppelin.events.EventConnections;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.AnnouncedAddress;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.LaunchShortcuts;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.PodJar;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ProcessIdentity;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ProcessPorts;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.WithheldFiles;
@@ -24,6 +27,7 @@ import org.apache.zeppelin.interpreter.ManagedInterpreterGroup;
 import org.apache.zeppelin.interpreter.remote.ExecRemoteInterpreterProcess;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreter;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreterProcess;
+import org.apache.zeppelin.interpreter.thrift.LibraryMetadata;
 
 /** Handles the calls of the hooks on interpreter processes and their events. */
 @TouchesZeppelin("pass on what woven code asks")
@@ -96,6 +100,16 @@ final class ProcessGateway implements ClusterProcesses {
   }
 
   @Override
+  public String podObjects(String yaml, Map<?, ?> bindings) {
+    return interpreters().pods().map(pods -> pods.mark(yaml, bindings)).orElse(yaml);
+  }
+
+  @Override
+  public List<LibraryMetadata> libraries(List<LibraryMetadata> ofSetting) {
+    return interpreters().pods().isPresent() ? PodJar.addTo(ofSetting) : ofSetting;
+  }
+
+  @Override
   public String portRange(ExecRemoteInterpreterProcess process, String configured) {
     return ports.next(configured, process.getEnv());
   }
@@ -137,7 +151,10 @@ final class ProcessGateway implements ClusterProcesses {
 
   @Override
   public Object[] event(String method, Object[] arguments) throws TException {
-    return interpreters().events().forward(method, arguments);
+    Optional<ByteBuffer> jar = PodJar.download(method, arguments);
+    return jar.isPresent()
+        ? new Object[] {jar.get()}
+        : interpreters().events().forward(method, arguments);
   }
 
   private MemberInterpreters interpreters() {

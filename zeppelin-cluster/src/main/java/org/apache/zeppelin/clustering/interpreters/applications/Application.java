@@ -12,7 +12,7 @@ public final class Application {
     QUEUED,
     /** It may have a process that has not registered at its server yet. */
     STARTING,
-    /** Its process is past the registration. */
+    /** Its process is past the registration. That of a pod has only begun. */
     RUNNING,
     ENDED
   }
@@ -25,10 +25,30 @@ public final class Application {
   private final String queue;
   private final String diagnosis;
   private final String link;
+  private final boolean pod;
 
   /** Texts are empty if they are unknown. */
   public Application(
       String id, Set<String> tags, State state, String queue, String diagnosis, String link) {
+    this(id, tags, state, queue, diagnosis, link, false);
+  }
+
+  /** Its queue is its namespace, and its link is the command that shows it. */
+  public static Application pod(
+      String name, Set<String> tags, State state, String namespace, String diagnosis) {
+    String command = "kubectl describe pod -n " + namespace + " " + name;
+    return new Application(name, tags, state, namespace, diagnosis, command, true);
+  }
+
+  private Application(
+      String id,
+      Set<String> tags,
+      State state,
+      String queue,
+      String diagnosis,
+      String link,
+      boolean pod) {
+    this.pod = pod;
     this.id = id;
     this.tags = Set.copyOf(tags);
     this.state = state;
@@ -68,11 +88,20 @@ public final class Application {
     return state == other.state && describe().equals(other.describe());
   }
 
+  public boolean isPod() {
+    return pod;
+  }
+
+  /** What its resource manager calls the {@link #queue}. */
+  public String place() {
+    return pod ? "namespace" : "queue";
+  }
+
   /** Lines for the user who waits for the application. */
   public String describe() {
     String verb = state == State.QUEUED ? "waits" : state == State.ENDED ? "has ended" : "starts";
-    return String.join(
-            "\n", "Application " + id + " " + verb + " in queue " + queue + ": " + link, diagnosis)
+    String name = (pod ? "Pod " : "Application ") + id;
+    return String.format("%s %s in %s %s: %s\n%s", name, verb, place(), queue, link, diagnosis)
         .strip();
   }
 }

@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.interpreters.applications;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Finds and ends applications by their tags, whichever server has submitted them. Thread-safe;
@@ -15,6 +16,16 @@ public interface ResourceManager {
 
   /** The applications with this tag, also those that have ended. */
   List<Application> all(String tag) throws IOException;
+
+  /** The applications with this tag that leave something behind unless they are killed. */
+  default List<Application> remains(String tag) throws IOException {
+    return live(tag);
+  }
+
+  /** The present state of the application, if that proves that its process has ended. */
+  default Optional<Application> ended(Application seen) throws IOException {
+    return Optional.empty();
+  }
 
   /**
    * @param reason becomes the diagnosis of the application

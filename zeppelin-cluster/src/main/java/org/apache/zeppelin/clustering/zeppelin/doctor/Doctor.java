@@ -26,6 +26,7 @@ import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
 import org.apache.zeppelin.clustering.zeppelin.config.ComparedSettings;
 import org.apache.zeppelin.clustering.zeppelin.config.GivenSettings;
 import org.apache.zeppelin.clustering.zeppelin.config.PlainStart;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.Pods;
 import org.apache.zeppelin.clustering.zeppelin.release.Releases;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.apache.zeppelin.conf.ZeppelinConfiguration.ConfVars;
@@ -136,6 +137,8 @@ public final class Doctor {
       secret(settings);
       new LoginFiles(Path.of(configuration.getShiroPath())).check(findings);
       new ApplicationCheck(configuration, findings).run();
+      Pods.shortcomings(configuration, settings.config().get(Settings.PODS_OWNER))
+          .forEach(findings::noteSentences);
     }
     Facts facts =
         new FactReader(settings, compared, tls)

@@ -9,6 +9,7 @@ import java.net.NetworkInterface;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,14 +53,25 @@ public final class FormerProcesses {
   /** Id and name under which a process loads a class of this module as a Helium application. */
   private static final String APPLICATION = "zeppelin-cluster";
 
-  private final List<String> jars = ProcessJars.present();
+  private final List<String> jars = new ArrayList<>(ProcessJars.present());
   private final long closeMillis;
 
   /**
    * @param closeMillis how long the interpreters of a process may take to close
    */
   public FormerProcesses(long closeMillis) {
+    this(closeMillis, false);
+  }
+
+  /**
+   * @param inPods true if processes have a {@link PodJar}. On a shared machine, any user could
+   *     write it
+   */
+  public FormerProcesses(long closeMillis, boolean inPods) {
     this.closeMillis = closeMillis;
+    if (inPods) {
+      jars.add(0, PodJar.IN_POD.toString());
+    }
   }
 
   /** True when the host name or address belongs to this machine. */

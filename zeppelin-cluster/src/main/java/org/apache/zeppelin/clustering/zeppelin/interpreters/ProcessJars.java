@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 final class ProcessJars {
 
   /** The small jar. Its name is the same in all releases, so that an upgrade only replaces it. */
-  private static final String SMALL = "zeppelin-cluster.process";
+  static final String SMALL = "zeppelin-cluster.process";
 
   /** A distribution that is built with -Pcluster has the module's archive there. */
   private static final String ARCHIVE = "../zeppelin-cluster/lib/";

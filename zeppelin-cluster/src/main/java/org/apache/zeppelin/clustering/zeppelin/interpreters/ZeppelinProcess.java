@@ -100,9 +100,11 @@ final class ZeppelinProcess implements LocalProcess {
     // These report only the submission to a cluster manager, or make the same connection as below.
     boolean launcherTells =
         !(process instanceof ExecRemoteInterpreterProcess || process instanceof UnownedProcess);
-    return launcherTells && process.isRunning()
+    // First, because the launcher for Kubernetes waits long for an API server that is down.
+    Probe.Outcome connection = new ConnectProbe(CONNECT_MILLIS).probe(host(), port());
+    return connection != Probe.Outcome.ANSWERS && launcherTells && process.isRunning()
         ? Probe.Outcome.ANSWERS
-        : new ConnectProbe(CONNECT_MILLIS).probe(host(), port());
+        : connection;
   }
 
   @Override

@@ -126,7 +126,7 @@ public final class ZeppelinProcesses implements LocalInterpreters {
       Optional<YarnLaunch> onYarn = onYarn(setting, request);
       Map<String, String> overrides =
           onYarn.isEmpty()
-              ? Map.of()
+              ? (isPod(setting) ? PodMarks.overrides(request) : Map.<String, String>of())
               : onYarn
                   .get()
                   .overrides(
@@ -179,13 +179,19 @@ public final class ZeppelinProcesses implements LocalInterpreters {
   @Override
   public boolean isApplication(GroupRequest request) {
     return Optional.ofNullable(settings.getByName(request.settingName()))
-        .flatMap(setting -> onYarn(setting, request))
+        .filter(setting -> onYarn(setting, request).isPresent() || isPod(setting))
         .isPresent();
   }
 
   @Override
   public Optional<ResourceManager> resourceManager() {
     return yarn;
+  }
+
+  /** No property changes the launcher in Kubernetes. */
+  private static boolean isPod(InterpreterSetting setting) {
+    return !setting.getOption().isExistingProcess()
+        && setting.getLauncherPlugin(new Properties()).equals(Pods.LAUNCHER);
   }
 
   private static Optional<YarnLaunch> onYarn(InterpreterSetting setting, GroupRequest request) {

@@ -46,8 +46,8 @@ function processor(process, servers) {
   return server?.cpuCapacity ? percent(process.cpuUsed, server.cpuCapacity) : `${(process.cpuUsed / 1000).toFixed(1)} cores`;
 }
 
-function application({id, queue, link}) {
-  return [/^https?:/.test(link) ? h('a', {href: link}, id) : id, ` in queue ${queue}`];
+function application({id, queue, namespace, link}) {
+  return [/^https?:/.test(link) ? h('a', {href: link}, id) : id, namespace ? ` in namespace ${namespace}` : ` in queue ${queue}`];
 }
 
 function use(process) {

@@ -21,8 +21,6 @@ import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.verifyNoInteractions;
 import static org.mockito.Mockito.when;
 
-import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
-import org.apache.zeppelin.clustering.interpreters.applications.LaunchMark;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -45,6 +43,8 @@ import org.apache.zeppelin.clustering.interpreters.ProcessDirectory;
 import org.apache.zeppelin.clustering.interpreters.ProcessRuns;
 import org.apache.zeppelin.clustering.interpreters.RunRegistry;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
+import org.apache.zeppelin.clustering.interpreters.applications.LaunchMark;
+import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.rpc.wire.EventCall;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.AngularVariables;
