@@ -41,10 +41,11 @@ abstract class RemoteStorage implements AutoCloseable {
 
   private RemoteStorage(Path dir, String type, String plugin)
       throws IOException, InterruptedException {
-    assumeTrue(
-        "needs -Dcluster.zeppelin=DIR with the plugin " + plugin,
-        Files.isDirectory(Path.of(CommandLine.zeppelinHome(), "plugins/NotebookRepo", plugin)));
-    assumeTrue("this user may not create machines (root may)", RealCluster.hasMachines());
+    if (!Files.isDirectory(Path.of(CommandLine.zeppelinHome(), "plugins/NotebookRepo", plugin))
+        || !RealCluster.hasMachines()) {
+      // Only here, because dev/bench.sh has no JUnit.
+      assumeTrue("needs root, and -Dcluster.zeppelin=DIR with the plugin " + plugin, false);
+    }
     this.dir = dir.toAbsolutePath();
     this.plugin = plugin;
     StartedClusters.add(this.dir, this::close);

@@ -55,6 +55,7 @@ final class Overview {
         ImportCommand.class,
         ExportCommand.class,
         RecoverCommand.class,
+        GiveUpCommand.class,
         TakeOverCommand.class,
         EndRehearsalCommand.class);
     overview.add(

@@ -41,6 +41,7 @@ import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.servers.Drain;
 import org.apache.zeppelin.clustering.servers.RendezvousHash;
 import org.apache.zeppelin.clustering.servers.Servers;
+import org.apache.zeppelin.clustering.servers.StorageChange;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.threads.Pause;
 import org.slf4j.Logger;
@@ -636,6 +637,7 @@ public final class RunCoordinator implements Runs, MetadataListener, AutoCloseab
       noteIds.addAll(notesWithHistory());
       noteIds.addAll(metadata.local().versions(RunEntries.STATE).keySet());
       noteIds.removeIf(noteId -> local.listed(noteId) || !isChosen(noteId));
+      noteIds.removeIf(noteId -> StorageChange.hides(metadata.local(), noteId));
     }
     // Only at the second sweep, because the list of notes follows the log with a delay.
     noteIds.stream().filter(unlisted::contains).forEach(this::removed);

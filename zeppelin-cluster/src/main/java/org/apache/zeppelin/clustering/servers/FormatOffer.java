@@ -82,7 +82,10 @@ public final class FormatOffer {
 
   /** Returns what this server waits for. */
   private String offer() {
-    byte[] offer = (format + " " + metadata.serverId()).getBytes(StandardCharsets.UTF_8);
+    // A change of the storage is a step of its own.
+    int offered =
+        StorageChange.isShared(metadata.local()) ? Math.min(format, Format.SITES) : format;
+    byte[] offer = (offered + " " + metadata.serverId()).getBytes(StandardCharsets.UTF_8);
     byte[] reply = Blocking.await(metadata.askLeader(LeaderMessages.FORMAT_OFFER, offer));
     String[] words = new String(reply, StandardCharsets.UTF_8).split(" ", 2);
     int common = Integer.parseInt(words[0]);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.servers;
 
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -225,10 +226,9 @@ public final class LeaderSessions implements LeaderDuties, AutoCloseable {
 
   /** Raises the format if all members support a higher one. */
   private void raiseFormat(MetadataView view) {
-    int highest =
-        FormatAgreement.highest(
-            metadata.status().members().all(), view.sessions(), table.formats());
-    if (highest <= view.format().number()) {
+    Collection<String> members = metadata.status().members().all();
+    int highest = FormatAgreement.highest(members, view.sessions(), table.formats());
+    if (highest <= view.format().number() || !StorageChange.permits(view, members, highest)) {
       return;
     }
     raising = true;

@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.storage;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -277,8 +278,10 @@ public final class OwnStorage implements AutoCloseable {
 
   /** Disk space in bytes that notes can still use. */
   public long freeBytes() {
+    // The directory is created when the cluster has own storage.
+    Path present = Files.exists(directory) ? directory : directory.getParent();
     return Math.max(
-        0, directory.toFile().getUsableSpace() - settings.get(Settings.NOTES_FREE_MIN_BYTES));
+        0, present.toFile().getUsableSpace() - settings.get(Settings.NOTES_FREE_MIN_BYTES));
   }
 
   /**

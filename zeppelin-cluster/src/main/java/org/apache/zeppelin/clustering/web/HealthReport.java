@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.login.TokenRefusals;
@@ -22,6 +23,7 @@ import org.apache.zeppelin.clustering.outside.Place;
 import org.apache.zeppelin.clustering.runs.Run;
 import org.apache.zeppelin.clustering.servers.ClusterStatus;
 import org.apache.zeppelin.clustering.servers.Servers;
+import org.apache.zeppelin.clustering.servers.StorageChange;
 import org.apache.zeppelin.clustering.servers.wire.FailingOperation;
 import org.apache.zeppelin.clustering.servers.wire.ServerDetails;
 import org.apache.zeppelin.clustering.servers.wire.ServerLoad;
@@ -42,6 +44,7 @@ public final class HealthReport {
   private final InstallHealth install = new InstallHealth();
   private final Servers servers;
   private final Optional<OwnStorage> storage;
+  private final BooleanSupplier fenced;
   private final Supplier<List<Run>> lateRuns;
   private final Timeline timeline;
   private final DepartedUsers departed;
@@ -50,12 +53,14 @@ public final class HealthReport {
 
   /**
    * @param storage empty if the servers share a storage
+   * @param fenced tells whether the storage rejects the writes of a former owner
    * @param lateRuns returns the runs that are overdue or wait too long; must not block
    * @param drainWaitMillis how long a drained server keeps what is in use
    */
   public HealthReport(
       Servers servers,
       Optional<OwnStorage> storage,
+      BooleanSupplier fenced,
       Supplier<List<Run>> lateRuns,
       Timeline timeline,
       DepartedUsers departed,
@@ -65,6 +70,7 @@ public final class HealthReport {
     this.credentials = credentials;
     this.servers = servers;
     this.storage = storage;
+    this.fenced = fenced;
     this.lateRuns = lateRuns;
     this.timeline = timeline;
     this.drainWaitMillis = drainWaitMillis;
@@ -101,6 +107,10 @@ public final class HealthReport {
       // The leader can answer its heartbeats all the same. No other statement names an outage then.
       health.addAll(FailureHealth.of(Map.of(servers.id(), ownFailures()), members));
       health.sort(Comparator.comparing(Statement::level));
+    }
+    if (status.majority() && storage.isPresent() && StorageChange.isShared(status.metadata())) {
+      // The other statements would describe a new cluster.
+      health = new ArrayList<>(List.of(SharedHealth.change(status.metadata(), members)));
     }
     if (!raft.foreign().isEmpty()) {
       List<String> foreign =
@@ -199,6 +209,10 @@ public final class HealthReport {
       all.removeIf(statement -> statement.level() == Level.OK && health.contains(statement));
     }
     all.sort(Comparator.comparing(Statement::level));
+    if (!fenced.getAsBoolean()) {
+      // Last, so that it is never the verdict.
+      all.add(SharedHealth.unfenced());
+    }
     return all;
   }
 }

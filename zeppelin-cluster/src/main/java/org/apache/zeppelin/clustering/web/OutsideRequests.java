@@ -1,14 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.web;
 
+import java.util.Map;
+import org.apache.zeppelin.clustering.content.ImportOrder;
+import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.NoteTree;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.Result;
+import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.outside.Place;
 import org.apache.zeppelin.clustering.outside.Rehearsal;
 import org.apache.zeppelin.clustering.outside.Standings;
+import org.apache.zeppelin.clustering.servers.StorageChange;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Lets an administrator allow the cluster to act outside itself. Thread-safe; methods block. */
+/**
+ * An administrator's decisions about the places outside the cluster. Thread-safe; methods block.
+ */
 public final class OutsideRequests {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(OutsideRequests.class);
@@ -33,6 +44,32 @@ public final class OutsideRequests {
     }
     LOGGER.info("Take-over allowed place={} by=\"{}\"", place.word(), who);
     return Outcome.done("This cluster writes " + place.phrase() + " from its next round", null);
+  }
+
+  /**
+   * @param name the path or the id of a note
+   */
+  Outcome giveUp(String name, String who) {
+    MetadataView view = metadata.latest();
+    boolean changing =
+        StorageChange.isShared(view)
+            ? StorageChange.hasReports(view)
+            : view.read(Keys.NOTE_STORE, store -> !new ImportOrder(store).isComplete())
+                .orElse(false);
+    Map<String, String> awaited = changing ? StorageChange.awaited(view) : Map.of();
+    for (Map.Entry<String, String> note : awaited.entrySet()) {
+      if (note.getKey().equals(name) || note.getValue().equals(NoteTree.normal("/" + name))) {
+        Result result =
+            Blocking.await(metadata.commit(StorageChange.givingUp(view, note.getKey())));
+        if (result.getCode() != ResultCode.OK) {
+          return Outcome.conflict("The note has changed meanwhile. Try again");
+        }
+        LOGGER.warn("Note given up note={} by=\"{}\"", note.getKey(), who);
+        return Outcome.done("The change does not wait for " + note.getValue() + " any more", null);
+      }
+    }
+    return Outcome.missing(
+        "No change to own storage waits for a note '" + name + "'. See 'zeppelin-cluster status'");
   }
 
   Outcome endRehearsal(String who) {

@@ -123,6 +123,7 @@ public final class RestAnswers {
     add("POST", "backup", ADMINS, r -> actions.backUp(r.body()));
     add("POST", "restore", ADMINS, r -> actions.restore(r.content, r.asker.name()));
     add("POST", "import", ADMINS, r -> actions.importNote(r.content, r.asker.name()));
+    add("POST", "give-up", ADMINS, r -> outside.giveUp(r.body().text("note", ""), r.who()));
     add("POST", "take-over", ADMINS, r -> outside.takeOver(r.body().text("place", ""), r.who()));
     add("DELETE", "rehearsal", ADMINS, r -> outside.endRehearsal(r.who()));
   }

@@ -18,8 +18,8 @@ import org.apache.zeppelin.clustering.interpreters.placement.Policies;
 import org.apache.zeppelin.clustering.jobs.JobQueues;
 import org.apache.zeppelin.clustering.notes.StorageFence;
 import org.apache.zeppelin.clustering.servers.Peers;
-import org.apache.zeppelin.clustering.servers.ServerChangeException;
 import org.apache.zeppelin.clustering.storage.transfer.CredentialsFile;
+import org.apache.zeppelin.clustering.storage.transfer.SharedBackup;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.threads.Parts;
 import org.apache.zeppelin.clustering.threads.ThreadFlag;
@@ -211,6 +211,7 @@ final class Gateways implements AutoCloseable {
                     new HealthReport(
                         services.servers(),
                         services.storage(),
+                        storages::fenced,
                         () ->
                             joined.present().map(member -> member.runs().late()).orElse(List.of()),
                         services.timeline(),
@@ -259,13 +260,10 @@ final class Gateways implements AutoCloseable {
 
   private List<String> backUp(Path directory) throws IOException {
     joined.present().ifPresent(member -> member.backupSaves().flushEverywhere());
-    return services
-        .storage()
-        .orElseThrow(
-            () ->
-                new ServerChangeException(
-                    "The notes are in a shared storage. Back up that storage"))
-        .backUp(directory, credentialsFile());
+    return services.storage().isPresent()
+        ? services.storage().get().backUp(directory, credentialsFile())
+        : SharedBackup.write(
+            directory, services.clusterId(), services.metadata().latest(), credentialsFile());
   }
 
   private CredentialsFile credentialsFile() {

@@ -24,6 +24,7 @@ import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
 import org.apache.zeppelin.clustering.notes.saves.NoteSaver;
 import org.apache.zeppelin.clustering.notes.tree.ClusterTree;
 import org.apache.zeppelin.clustering.notes.tree.FileStore;
+import org.apache.zeppelin.clustering.notes.tree.MissingFiles;
 import org.apache.zeppelin.clustering.notes.tree.SharedFiles;
 import org.apache.zeppelin.clustering.notes.tree.StorageListing;
 import org.apache.zeppelin.clustering.notes.tree.TreeFollower;
@@ -65,6 +66,7 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
   private final Task schedules;
   private final List<Watch> watches = new ArrayList<>();
   private Optional<SharedFiles> files;
+  private Optional<MissingFiles> missing = Optional.empty();
   private TreeActions actions;
 
   /** True when the notes that the storage had at the start are in the tree. */
@@ -105,6 +107,11 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
   void connect(
       Peers peers, OpenNotes openNotes, NoteSaver saver, FileStore store, NotebookRepo storage) {
     files = listing.map(each -> new SharedFiles(metadata, follower, openNotes, store, this::soon));
+    Reconciler reconciler = services.servers().reconciler();
+    missing =
+        files.map(
+            each ->
+                new MissingFiles(metadata, reconciler, openNotes.owners(), store, saver::changed));
     ClusterTree tree =
         new ClusterTree(
             metadata,
@@ -128,6 +135,7 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
     files.ifPresent(each -> watches.add(metadata.watch(each)));
     follower.follow();
     checks.wake();
+    missing.ifPresent(MissingFiles::start);
   }
 
   private boolean check() throws IOException {
@@ -280,6 +288,7 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
   public void close() {
     watches.forEach(Watch::close);
     checks.close();
+    missing.ifPresent(MissingFiles::close);
     schedules.close();
     mover.shutdownNow();
   }

@@ -16,6 +16,7 @@ import org.apache.zeppelin.clustering.notes.saves.RequestContext;
 import org.apache.zeppelin.clustering.notes.saves.Requester;
 import org.apache.zeppelin.clustering.storage.transfer.PageReceipts;
 import org.apache.zeppelin.clustering.threads.ThreadFlag;
+import org.apache.zeppelin.clustering.zeppelin.notes.ParagraphUsers;
 import org.apache.zeppelin.clustering.zeppelin.notes.PluginFiles;
 import org.apache.zeppelin.clustering.zeppelin.notes.TreeActions;
 import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinNote;
@@ -171,6 +172,7 @@ final class NoteGateway implements ClusterNotes {
       }
     } else if (PersonalCopies.inTransfer()) {
       PersonalCopies.restore(note, json);
+      ParagraphUsers.transferred(note, json);
     }
   }
 

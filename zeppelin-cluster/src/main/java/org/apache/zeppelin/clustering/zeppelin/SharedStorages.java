@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.zeppelin;
 
 import com.google.common.base.Stopwatch;
+import com.google.common.base.Throwables;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
@@ -73,6 +74,9 @@ final class SharedStorages implements ClusterStorages {
 
   private final RepoFiles files;
   private final Operations operations;
+
+  /** True if the last probe got an error in time. */
+  private volatile boolean refuses;
 
   SharedStorages(
       ZeppelinConfiguration configuration,
@@ -161,18 +165,28 @@ final class SharedStorages implements ClusterStorages {
     }
   }
 
-  /** The client of a storage gives up after some time, which looks like a missing note. */
+  /** The client of a storage gives up after some time, which can look like a missing note. */
   private Void askRemote(long timeoutMillis) {
     Stopwatch time = Stopwatch.createStarted();
-    files.askRemote();
-    if (time.elapsed(TimeUnit.MILLISECONDS) >= timeoutMillis) {
+    Optional<Throwable> error = Optional.empty();
+    try {
+      files.askRemote();
+    } catch (IOException e) {
+      error = Optional.of(Throwables.getRootCause(e));
+    }
+    boolean late = time.elapsed(TimeUnit.MILLISECONDS) >= timeoutMillis;
+    refuses = error.isPresent() && !late;
+    if (late) {
       throw new IllegalStateException("The storage has not answered in " + timeoutMillis + " ms");
+    }
+    if (refuses) {
+      throw new IllegalStateException("The storage refuses a read: " + error.get().getMessage());
     }
     return null;
   }
 
   boolean hangs() {
-    return operations.failing().stream().anyMatch(it -> it.getSubject().equals(REMOTE));
+    return !refuses && operations.failing().stream().anyMatch(it -> it.getSubject().equals(REMOTE));
   }
 
   private OpenNotes openNotes() {

@@ -44,8 +44,10 @@ import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.wire.FileEntry;
 import org.apache.zeppelin.clustering.metadata.wire.FiringEntry;
 import org.apache.zeppelin.clustering.metadata.wire.NoteEntry;
+import org.apache.zeppelin.clustering.metadata.wire.PathEntry;
 import org.apache.zeppelin.clustering.metadata.wire.StoreEntry;
 import org.apache.zeppelin.clustering.runs.report.RunJson;
 import org.junit.After;
@@ -520,7 +522,6 @@ public class RunCoordinatorTest {
         .forEach(
             server -> metadata.apply(EntryCommands.set(server.getKey(), 0, server.getValue())));
     StoreEntry store = new StoreEntry("id", List.of("a:1")).setToImport(Map.of("a:1", 1));
-    metadata.apply(EntryCommands.set(Keys.NOTE_STORE, 0, EntryValue.store(store)));
     metadata
         .commit(new RunEntries(metadata, KEPT).addToHistory(run(new Paragraphs(0)).get()))
         .join();
@@ -542,6 +543,17 @@ public class RunCoordinatorTest {
                     runs.sweep();
                   }
                 });
+    // During a change from a shared storage, no server lists the note.
+    for (Command known :
+        List.of(
+            EntryCommands.set(Keys.path(note), 0, EntryValue.path(new PathEntry("/x"))),
+            EntryCommands.set(Keys.file(note), 0, EntryValue.file(new FileEntry(List.of("/x")))))) {
+      metadata.apply(known);
+      sweeps.run();
+      assertEquals(1, metadata.local().list("lock/ran/").size());
+      metadata.apply(EntryCommands.remove(Keys.path(note)));
+    }
+    metadata.apply(EntryCommands.set(Keys.NOTE_STORE, 0, EntryValue.store(store)));
     sweeps.run();
     assertEquals(1, metadata.local().list("lock/ran/").size());
     metadata

@@ -67,6 +67,7 @@ public class StatusApiTest {
           new HealthReport(
               servers,
               Optional.empty(),
+              () -> true,
               runs::late,
               timeline,
               mock(DepartedUsers.class),

@@ -45,7 +45,7 @@ public final class Keys {
   /** The notes on the disks of the servers. */
   public static final String NOTE_STORE = STORE_PREFIX + "notes";
 
-  /** Exists when the tree has the notes of a shared storage. The entry locks nothing. */
+  /** Exists when the tree has, or had, the notes of a shared storage. The entry locks nothing. */
   public static final String STORAGE_LISTED = LOCK_PREFIX + "storage-listed";
 
   /** Counts the commits of entries from a backup, and is part of each. It locks nothing. */

@@ -139,6 +139,9 @@ final class TreeRules {
     if (!path.equals(place)) {
       leaveFile(noteId, place);
     }
+    if (awaitsNotes()) {
+      batch.delete(Keys.file(noteId));
+    }
   }
 
   private String freePath(String noteId, String wanted) {
@@ -270,7 +273,16 @@ final class TreeRules {
         FileEntry wanted = new FileEntry(path.map(List::of).orElse(List.of()));
         batch.put(entry.getKey(), EntryValue.file(wanted), null);
       }
-      Stream.of(Keys.PATH_PREFIX, Keys.DRAFT_PREFIX, Keys.STORAGE_LISTED)
+      if (awaitsNotes()) {
+        for (Entry entry : entries(Keys.PATH_PREFIX)) {
+          String noteId = entry.getKey().substring(Keys.PATH_PREFIX.length());
+          FileEntry wanted = new FileEntry(List.of(entry.getValue().getPath().getPath()));
+          batch.put(Keys.file(noteId), EntryValue.file(wanted), null);
+        }
+      } else {
+        batch.delete(Keys.STORAGE_LISTED);
+      }
+      Stream.of(Keys.PATH_PREFIX, Keys.DRAFT_PREFIX)
           .flatMap(prefix -> entries(prefix).stream())
           .forEach(entry -> batch.delete(entry.getKey()));
     } else if (former == Format.OWN_NOTES) {
@@ -296,6 +308,11 @@ final class TreeRules {
 
   private boolean isShared() {
     return !Format.hasOwnNotes(batch.format().number());
+  }
+
+  /** Whether each note of a shared storage has an entry {@code file/} until it is imported. */
+  private boolean awaitsNotes() {
+    return !isShared() && batch.format().number() >= Format.SITES;
   }
 
   private boolean isBehind(String noteId) {

@@ -45,7 +45,18 @@ public interface FileStore {
   /** As {@link #list}, but also with the ids in a second storage. */
   Set<String> ids() throws IOException;
 
-  boolean exists(String noteId, String path);
+  /**
+   * @throws IOException if the storage does not answer the question
+   */
+  boolean exists(String noteId, String path) throws IOException;
+
+  /** Puts a missing file back if a save has left its whole text. No save may be in progress. */
+  default void finishSave(String noteId, String path) throws IOException {}
+
+  /** True if the storage from which notes are read is no directory of this machine. */
+  default boolean isRemote() {
+    return false;
+  }
 
   /** Checks that a note can have a file at the path. The exception has a message for the user. */
   void requireName(String noteId, String path) throws IOException;

@@ -6,6 +6,7 @@ import com.google.common.collect.Sets;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +22,7 @@ import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.NoteTree;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
@@ -28,7 +30,9 @@ import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.notes.OwnerAction;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
+import org.apache.zeppelin.clustering.threads.Pause;
 import org.apache.zeppelin.clustering.threads.StripedLocks;
+import org.apache.zeppelin.clustering.words.Words;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,7 +42,8 @@ import org.slf4j.LoggerFactory;
  * file, and then deletes the entry. After a crash, the next owner finishes that.
  *
  * <p>A note without an owner is claimed for this: at once by the server that has changed the tree,
- * otherwise by any server that sees no progress. Any thread may call.
+ * otherwise by any server that sees no progress. A move that an unfenced storage refuses is undone,
+ * because such a storage can save a note only at its path. Any thread may call.
  */
 public final class SharedFiles implements MetadataListener {
 
@@ -51,6 +56,11 @@ public final class SharedFiles implements MetadataListener {
 
   /** After a listing, one check passes without one for each so many files. */
   private static final int LISTED_PER_CHECK = 500;
+
+  /** A user waits for the files of a move until none has followed for this time. */
+  private static final long STALLED_MILLIS = 30_000;
+
+  private static final long POLL_MILLIS = 10;
 
   private final Metadata metadata;
   private final TreeFollower follower;
@@ -115,8 +125,11 @@ public final class SharedFiles implements MetadataListener {
           move(List.of(noteId));
         } catch (IOException e) {
           // A file that cannot be moved must not stop the saves of its note.
-          Optional<String> place = pending(view, noteId).flatMap(this::formerPlace);
-          if (place.isEmpty() || !store.areFenced()) {
+          Optional<String> place =
+              store.areFenced()
+                  ? formerPlace(pending(view, noteId).orElseThrow())
+                  : Optional.empty();
+          if (place.isEmpty()) {
             throw e;
           }
           report(e);
@@ -155,6 +168,9 @@ public final class SharedFiles implements MetadataListener {
     Optional<String> path = view.notes().path(noteId);
     Optional<FileStore.Move> behind = path.flatMap(present -> pending(view, noteId));
     if (behind.isEmpty()) {
+      if (path.isPresent() && store.isRemote() && hasNoWriter(noteId)) {
+        store.finishSave(noteId, path.get());
+      }
       return path;
     }
     if (openNotes.owners().owns(noteId)) {
@@ -168,11 +184,24 @@ public final class SharedFiles implements MetadataListener {
     return formerPlace(behind.get()).or(() -> path);
   }
 
+  /** Also true while this server reads a note that it has just claimed. */
+  private boolean hasNoWriter(String noteId) {
+    return !openNotes.owners().owns(noteId)
+        && metadata
+            .local()
+            .read(Keys.note(noteId), entry -> entry.getValue().getNote().getOwner())
+            .map(metadata.serverId()::equals)
+            .orElse(true);
+  }
+
   /** Empty if the file is at no former place, or if the note was removed. */
-  private Optional<String> formerPlace(FileStore.Move move) {
-    return move.from().stream()
-        .filter(place -> move.to().isPresent() && store.exists(move.noteId(), place))
-        .findFirst();
+  private Optional<String> formerPlace(FileStore.Move move) throws IOException {
+    for (String place : move.from()) {
+      if (move.to().isPresent() && store.exists(move.noteId(), place)) {
+        return Optional.of(place);
+      }
+    }
+    return Optional.empty();
   }
 
   /** The storages behind this object. */
@@ -207,12 +236,19 @@ public final class SharedFiles implements MetadataListener {
                   // A view from before the claim can name a move that another owner has completed.
                   MetadataView view = metadata.local();
                   Optional<FileStore.Move> move = pending(view, noteId);
-                  if (move.isPresent()) {
+                  if (move.isEmpty()) {
+                    return;
+                  }
+                  try {
                     if (store.move(session, move.get()) && move.get().to().isEmpty()) {
                       gone.add(noteId);
                     }
                     moved.add(move.get());
                     done.add(followed(view, noteId, claim));
+                  } catch (IOException | RuntimeException e) {
+                    if (!undo(view, move.get(), claim, e)) {
+                      throw e;
+                    }
                   }
                 });
       } catch (IOException | RuntimeException e) {
@@ -227,6 +263,27 @@ public final class SharedFiles implements MetadataListener {
     if (failure != null) {
       throw failure;
     }
+  }
+
+  /**
+   * Gives a note the path of its file again. A copy at the new path stays: the deletion of the
+   * original may only be late.
+   *
+   * @return false if the move has to be repeated instead
+   */
+  private boolean undo(MetadataView view, FileStore.Move move, long claim, Exception failure)
+      throws IOException {
+    Optional<String> place = store.areFenced() ? Optional.empty() : formerPlace(move);
+    if (place.filter(path -> NoteTree.normal(path).equals(path)).isEmpty()
+        || metadata.local().notes().noteAt(place.get()).isPresent()) {
+      return false;
+    }
+    String noteId = move.noteId();
+    LOGGER.warn("Move refused by the storage, undoing it note={}", noteId, failure);
+    List<Command> commands = new ArrayList<>(followed(view, noteId, claim));
+    commands.add(EntryCommands.found(noteId, view.version(Keys.path(noteId)), place.get()));
+    commitEach(List.of(commands));
+    return true;
   }
 
   private static List<Command> followed(MetadataView view, String noteId, long claim) {
@@ -276,6 +333,55 @@ public final class SharedFiles implements MetadataListener {
 
   private static Command owned(String noteId, long claim) {
     return EntryCommands.requireVersion(Keys.note(noteId), claim);
+  }
+
+  /**
+   * Commits a user's move. If the storage can undo it, waits for the files.
+   *
+   * @param noteIds the notes that may move
+   * @throws IOException with a message for the user
+   */
+  public void follow(Collection<String> noteIds, OwnerAction move) throws IOException {
+    MetadataView before = metadata.local();
+    move.run();
+    if (store.areFenced()) {
+      return;
+    }
+    folderChanged();
+    awaitFiles(new HashSet<>(noteIds));
+    MetadataView after = metadata.local();
+    long undone =
+        noteIds.stream()
+            .filter(id -> after.version(Keys.path(id)) != before.version(Keys.path(id)))
+            .filter(id -> after.notes().path(id).equals(before.notes().path(id)))
+            .count();
+    if (undone > 0) {
+      follower.follow();
+      throw new IOException(
+          "The storage has refused to move "
+              + Words.count(undone, "note")
+              + (undone == 1 ? ", which keeps its path" : ", which keep their paths")
+              + ". Ask an administrator: the log has the cause after \"Move refused\"");
+    }
+  }
+
+  private void awaitFiles(Set<String> behind) throws IOException {
+    for (long stalled = 0; ; stalled += POLL_MILLIS) {
+      MetadataView view = metadata.local();
+      if (behind.removeIf(noteId -> view.version(Keys.file(noteId)) == 0)) {
+        stalled = 0;
+      }
+      if (behind.isEmpty()) {
+        return;
+      }
+      if (stalled >= STALLED_MILLIS) {
+        throw new IOException(
+            "The storage has not moved "
+                + Words.count(behind.size(), "note")
+                + " yet. The cluster tries again, and undoes the move if the storage refuses it");
+      }
+      Pause.of(POLL_MILLIS, "The move was interrupted. Check the list of notes");
+    }
   }
 
   /** Call this after this server has changed a folder. Does not block. */

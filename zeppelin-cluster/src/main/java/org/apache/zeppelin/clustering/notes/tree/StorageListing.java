@@ -102,14 +102,35 @@ public final class StorageListing {
       found.entrySet().retainAll(differences(store.list(), view).entrySet());
     }
     Map<String, String> paths = view.notes().in("/");
-    // A listing has only one of the files with the same id.
-    found.keySet().removeIf(id -> paths.containsKey(id) && store.exists(id, paths.get(id)));
+    for (String noteId : List.copyOf(Sets.intersection(found.keySet(), paths.keySet()))) {
+      if (stays(view, noteId, paths.get(noteId), found.get(noteId).isEmpty())) {
+        found.remove(noteId);
+      }
+    }
     // A folder that is not mounted is empty.
     fence.require(session);
     added.addAll(Sets.difference(found.keySet(), paths.keySet()));
     found.forEach((noteId, path) -> paths.compute(noteId, (id, former) -> path.orElse(null)));
     permissions.commit(view, paths);
     return commit(view, found);
+  }
+
+  /**
+   * Returns whether a note keeps its path although the listing has no file there.
+   *
+   * @param missing true if it has none elsewhere either
+   */
+  private boolean stays(MetadataView view, String noteId, String path, boolean missing)
+      throws IOException {
+    if (missing && store.isRemote()) {
+      if (view.version(Keys.note(noteId)) > 0) {
+        // The owner puts the file back.
+        return true;
+      }
+      store.finishSave(noteId, path);
+    }
+    // A listing has only one of the files with the same id.
+    return store.exists(noteId, path);
   }
 
   /** Returns the place of each file that differs from its path; empty for a missing file. */

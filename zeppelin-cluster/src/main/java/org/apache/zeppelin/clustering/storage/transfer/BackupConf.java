@@ -1,12 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.storage.transfer;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.google.gson.Gson;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,6 +57,31 @@ final class BackupConf {
               "runners", names.getRunners()));
     }
     return NoteFiles.json(Map.of("authInfo", permissions));
+  }
+
+  /**
+   * Returns all files except that of the permissions, by name.
+   *
+   * @param lacks gets a clause for each user whose credentials cannot be read
+   */
+  static Map<String, byte[]> settings(
+      MetadataView view, CredentialsFile credentials, List<String> lacks) throws IOException {
+    Map<String, byte[]> files = new LinkedHashMap<>();
+    files.put(INTERPRETERS, interpreters(view));
+    helium(view).ifPresent(content -> files.put(HELIUM, content));
+    Map<String, Object> users = new TreeMap<>();
+    for (Entry entry : view.list(Keys.CREDENTIAL_PREFIX)) {
+      String user = entry.getKey().substring(Keys.CREDENTIAL_PREFIX.length());
+      try {
+        String json = credentials.open(user, entry.getValue().getCredential());
+        users.put(user, Map.of("userCredentials", GSON.fromJson(json, JsonObject.class)));
+      } catch (IOException e) {
+        lacks.add(e.getMessage());
+      }
+    }
+    String json = new String(NoteFiles.json(Map.of("credentialsMap", users)), UTF_8);
+    files.put(CREDENTIALS, credentials.encrypt(json).getBytes(UTF_8));
+    return files;
   }
 
   static byte[] interpreters(MetadataView view) {

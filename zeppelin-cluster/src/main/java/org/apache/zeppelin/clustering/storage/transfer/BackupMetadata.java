@@ -69,6 +69,7 @@ final class BackupMetadata {
           "lock/zeppelin-line",
           "lock/refused-token/",
           "lock/imported/",
+          "lock/change/",
           "lock/backup/",
           "lock/mirror",
           "lock/copy",

@@ -81,6 +81,7 @@ public final class BackupRestore {
 
   /** Reads all files of a backup. Returns what is wrong with it, as clauses. */
   public static List<String> faults(Path backup) throws IOException {
+    SharedBackup.refuseRestore(backup);
     Path permissions = backup.resolve(NoteBackup.CONF).resolve(BackupConf.PERMISSIONS);
     if (!Files.isDirectory(backup.resolve(NoteBackup.NOTES))
         || !Files.exists(permissions)

@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.storage.transfer;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import com.google.gson.Gson;
-import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -226,23 +222,10 @@ public final class NoteBackup {
     }
 
     private void writeSettings(MetadataView view) throws IOException {
-      writeConf(BackupConf.INTERPRETERS, BackupConf.interpreters(view));
-      Optional<byte[]> helium = BackupConf.helium(view);
-      if (helium.isPresent()) {
-        writeConf(BackupConf.HELIUM, helium.get());
+      for (Map.Entry<String, byte[]> file :
+          BackupConf.settings(view, credentials, lacks).entrySet()) {
+        writeConf(file.getKey(), file.getValue());
       }
-      Map<String, Object> users = new TreeMap<>();
-      for (Entry entry : view.list(Keys.CREDENTIAL_PREFIX)) {
-        String user = entry.getKey().substring(Keys.CREDENTIAL_PREFIX.length());
-        try {
-          String json = credentials.open(user, entry.getValue().getCredential());
-          users.put(user, Map.of("userCredentials", new Gson().fromJson(json, JsonObject.class)));
-        } catch (IOException e) {
-          lacks.add(e.getMessage());
-        }
-      }
-      String json = new String(NoteFiles.json(Map.of("credentialsMap", users)), UTF_8);
-      writeConf(BackupConf.CREDENTIALS, credentials.encrypt(json).getBytes(UTF_8));
     }
 
     private void writeText(MetadataView view, String noteId, String path) throws IOException {

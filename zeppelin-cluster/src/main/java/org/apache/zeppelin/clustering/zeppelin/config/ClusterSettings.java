@@ -266,6 +266,11 @@ public final class ClusterSettings {
     return ownStorage() ? Optional.empty() : usedDirectory();
   }
 
+  /** True if the servers share a storage that cannot reject the writes of a former owner. */
+  public boolean sharesUnfencedStorage() {
+    return !ownStorage() && !StorageChoice.hasOnlyDirectories(reader, home);
+  }
+
   /** The directory of notes that Zeppelin opens at its start, also with own storage. */
   public Optional<Path> usedDirectory() {
     return StorageChoice.usedDirectory(reader, home);

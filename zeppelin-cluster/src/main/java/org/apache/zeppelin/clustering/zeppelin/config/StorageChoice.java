@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.InvalidSettingException;
 import org.apache.zeppelin.clustering.config.Settings;
@@ -170,6 +171,14 @@ public final class StorageChoice {
     return files && !directory.contains(":")
         ? Optional.of(home.resolve(directory))
         : Optional.empty();
+  }
+
+  /** True if all storages that Zeppelin uses are directories of this machine. */
+  static boolean hasOnlyDirectories(SettingReader reader, Path home) {
+    return usedDirectory(reader, home).isPresent()
+        && Stream.of(reader.text("zeppelin.notebook.storage", GIT).split(","))
+            .limit(2)
+            .allMatch(storage -> Set.of(GIT, FILES, GITHUB, "").contains(storage.trim()));
   }
 
   /** The position of the directory among the two storages that Zeppelin uses; -1 if none is one. */

@@ -161,6 +161,13 @@ public final class Doctor {
     if (notes.isPresent()) {
       checks.directory("notes", notes.get(), FREE_MIN_BYTES);
     }
+    if (settings.sharesUnfencedStorage()) {
+      findings.note(
+          "The shared storage cannot reject a late write, so a former owner of a note can overwrite"
+              + " newer text. To end this risk, set zeppelin.cluster.notes.storage=own on all"
+              + " servers, and keep the settings of the storage. Then stop all servers, and start"
+              + " them");
+    }
   }
 
   private void installation(ClusterSettings settings) throws IOException {

@@ -168,6 +168,24 @@ public final class FormerNotes {
     return notes;
   }
 
+  /** Of several files with the id of a note, takes the one with this path. A list has only one. */
+  void prefer(String noteId, String path) throws IOException {
+    String id = listed.get(noteId).getId();
+    if (listed.get(noteId).getPath().equals(path)) {
+      return;
+    }
+    Optional<String> file =
+        directory
+            .flatMap(each -> each.find(id, path))
+            .filter(NotebookDirectory.name(id, path)::equals);
+    if (directory.isPresent()
+        ? file.isPresent()
+        : SharedPlugin.exists(storage.former(), id, path)) {
+      listed.put(noteId, new NoteInfo(id, path));
+      file.ifPresent(name -> files.put(noteId, name));
+    }
+  }
+
   /** The name of a note's file, relative to the storage. */
   String file(String noteId) {
     NoteInfo note = listed.get(noteId);
@@ -195,7 +213,8 @@ public final class FormerNotes {
     } else {
       NoteInfo file = listed.get(noteId);
       Note note =
-          PersonalCopies.transfer(
+          ParagraphUsers.transfer(
+              users,
               () ->
                   storage.former().get(file.getId(), file.getPath(), AuthenticationInfo.ANONYMOUS));
       byte[] json = note.toJson().getBytes(StandardCharsets.UTF_8);

@@ -81,6 +81,7 @@ final class NoteCopier {
   private final ExecutorService threads = DaemonThreads.pool("cluster-import-notes", THREADS);
 
   private int together = COPIED_TOGETHER;
+  private Set<String> required = Set.of();
 
   NoteCopier(
       Metadata metadata,
@@ -97,9 +98,14 @@ final class NoteCopier {
     this.conflicts = conflicts;
   }
 
+  /** These notes are tried again, whatever has failed. */
+  void insistOn(Set<String> noteIds) {
+    required = noteIds;
+  }
+
   /** Returns whether the note is in the report, and is not tried again before the next start. */
   boolean isLeftBehind(String noteId) {
-    return failedReads.getOrDefault(noteId, 0) >= MAX_READS;
+    return failedReads.getOrDefault(noteId, 0) >= MAX_READS && !required.contains(noteId);
   }
 
   /**
@@ -115,9 +121,7 @@ final class NoteCopier {
                 && report.leftBehind().contains(noteId)));
   }
 
-  /**
-   * What users did in a shared storage whose file had not followed; an empty list for a removal.
-   */
+  /** The path that a note had in the tree of a shared storage; an empty list for a removal. */
   private Optional<List<String>> changedPath(String noteId) {
     return metadata.local().get(Keys.file(noteId)).map(e -> e.getValue().getFile().getPlaces());
   }

@@ -69,6 +69,7 @@ public final class NoteImport {
   private final FormerNotes former;
   private final ImportConflicts conflicts;
   private final NoteCopier copier;
+  private final SharedImport shared;
   private final Schedules schedules;
   private final InstallReport report;
   private final RestoredMetadata restored;
@@ -132,6 +133,7 @@ public final class NoteImport {
     this.schedules = schedules;
     this.conflicts = new ImportConflicts(metadata, servers.id(), storage, former);
     this.copier = new NoteCopier(metadata, storage, claimer, former, conflicts, report);
+    this.shared = new SharedImport(metadata, servers, storage, former);
   }
 
   /**
@@ -223,6 +225,8 @@ public final class NoteImport {
       Optional<ImportOrder> order = order(Blocking.await(metadata.get(Keys.NOTE_STORE)));
       if (order.isPresent()) {
         proceed(order.get());
+      } else {
+        shared.check();
       }
     } finally {
       former.history().close();
@@ -239,6 +243,7 @@ public final class NoteImport {
       Collection<NoteInfo> notes = former.list();
       List<String> noteIds = notes.stream().map(NoteInfo::getId).collect(Collectors.toList());
       storage.imports(noteIds);
+      copier.insistOn(shared.prepare(noteIds));
       // A server without notes need not wait for its turn.
       if (order.isCounted(servers.id()) || notes.isEmpty()) {
         importMissing(notes, order.count(servers.id()) >= USED);
@@ -301,6 +306,7 @@ public final class NoteImport {
             missing);
       }
     }
+    shared.requireArrived();
     requireNone(rest);
     report.add(former.unlisted());
     reportConflicts(toCompare);

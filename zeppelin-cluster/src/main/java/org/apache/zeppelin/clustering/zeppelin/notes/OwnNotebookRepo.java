@@ -142,6 +142,11 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
     return note;
   }
 
+  /** Disk space that notes can still use on this server. */
+  long freeBytes() {
+    return storage.freeBytes();
+  }
+
   /** About the bytes of the stored note; 0 if there is none. */
   long length(String noteId) {
     return storage.length(noteId);

@@ -6,6 +6,7 @@ import com.google.common.collect.ForwardingSet;
 import com.google.gson.Gson;
 import com.google.gson.JsonElement;
 import com.google.gson.annotations.SerializedName;
+import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +27,8 @@ import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.ParagraphUsersEntry;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
+import org.apache.zeppelin.clustering.threads.ThreadFlag;
+import org.apache.zeppelin.clustering.zeppelin.release.PersonalCopies;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.user.AuthenticationInfo;
@@ -43,6 +46,9 @@ import org.slf4j.LoggerFactory;
 public final class ParagraphUsers {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(ParagraphUsers.class);
+
+  /** The committed users of the note that the thread reads in {@link #transfer}. */
+  private static final ThreadLocal<List<String>> TRANSFERRED = ThreadLocal.withInitial(List::of);
 
   private final Metadata metadata;
   private final Function<String, Set<String>> roles;
@@ -119,6 +125,22 @@ public final class ParagraphUsers {
 
   static List<String> committed(MetadataView view, String noteId) {
     return names(view.get(Keys.paragraphUsers(noteId)));
+  }
+
+  /** Reads a note through a plugin, with its personal copies, and as with {@link #keep}. */
+  static Note transfer(List<String> committed, ThreadFlag.Call<Note, IOException> read)
+      throws IOException {
+    TRANSFERRED.set(committed);
+    try {
+      return PersonalCopies.transfer(read);
+    } finally {
+      TRANSFERRED.remove();
+    }
+  }
+
+  /** Call this when Zeppelin has parsed a note during a transfer. */
+  public static void transferred(Note note, String json) {
+    keep(note, json, TRANSFERRED.get());
   }
 
   /** Gives a note that was just parsed the committed names from its file again. */

@@ -103,9 +103,19 @@ public final class PluginFiles implements RemoteFiles {
   }
 
   private boolean isMissing(String noteId, String place, Exception failure) throws IOException {
-    if (!EXACT.contains(plugin.getClass().getSimpleName())) {
-      return !place.equals(list().get(noteId));
-    }
+    return isExact(plugin) ? saysMissing(failure) : !place.equals(list().get(noteId));
+  }
+
+  /** True if {@link #saysMissing} recognises each missing file of this plugin. */
+  static boolean isExact(NotebookRepo plugin) {
+    return EXACT.contains(plugin.getClass().getSimpleName());
+  }
+
+  static boolean isHadoop(NotebookRepo plugin) {
+    return plugin.getClass().getSimpleName().equals(HADOOP);
+  }
+
+  static boolean saysMissing(Exception failure) {
     Throwable root = Throwables.getRootCause(failure);
     return Throwables.getCausalChain(failure).stream()
             .anyMatch(FileNotFoundException.class::isInstance)
@@ -125,6 +135,6 @@ public final class PluginFiles implements RemoteFiles {
   /** Zeppelin itself puts colons into the names of folders in the trash. */
   @Override
   public String place(String path) {
-    return plugin.getClass().getSimpleName().equals(HADOOP) ? path.replace(":", "(colon)") : path;
+    return isHadoop(plugin) ? path.replace(":", "(colon)") : path;
   }
 }

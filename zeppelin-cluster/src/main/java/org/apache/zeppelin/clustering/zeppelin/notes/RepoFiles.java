@@ -21,9 +21,7 @@ import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.StorageFence;
 import org.apache.zeppelin.clustering.notes.tree.FileStore;
-import org.apache.zeppelin.clustering.zeppelin.release.NoteLoads;
 import org.apache.zeppelin.notebook.NoteInfo;
-import org.apache.zeppelin.notebook.exception.CorruptedNoteException;
 import org.apache.zeppelin.notebook.repo.GitNotebookRepo;
 import org.apache.zeppelin.notebook.repo.NotebookRepo;
 import org.apache.zeppelin.user.AuthenticationInfo;
@@ -72,7 +70,7 @@ public final class RepoFiles implements FileStore {
     all.stream()
         .findFirst()
         .map(roots::get)
-        .ifPresent(root -> fence.requireMounted(root, this::exists));
+        .ifPresent(root -> fence.requireMounted(root, (id, path) -> hasFile(all.get(0), id, path)));
   }
 
   @Override
@@ -80,13 +78,27 @@ public final class RepoFiles implements FileStore {
     return !storages.isEmpty() && directories.keySet().containsAll(storages);
   }
 
+  @Override
+  public boolean isRemote() {
+    return !storages.isEmpty() && !directories.containsKey(storages.get(0));
+  }
+
   /**
    * Asks each remote storage for a note that does not exist, and returns when all have answered.
+   *
+   * @throws IOException if an answer is an error
    */
-  public void askRemote() {
-    storages.stream()
-        .filter(storage -> !directories.containsKey(storage))
-        .forEach(storage -> exists(storage, "CHECK", "/zeppelin-cluster-check"));
+  public void askRemote() throws IOException {
+    for (NotebookRepo storage : storages) {
+      if (!directories.containsKey(storage)) {
+        SharedPlugin.ask(storage);
+      }
+    }
+  }
+
+  @Override
+  public void finishSave(String noteId, String path) throws IOException {
+    SharedPlugin.finishSave(storages.get(0), noteId, path);
   }
 
   /** Returns the file of a note in a storage that is a directory of this machine. */
@@ -142,18 +154,22 @@ public final class RepoFiles implements FileStore {
   }
 
   @Override
-  public boolean exists(String noteId, String path) {
+  public boolean exists(String noteId, String path) throws IOException {
     return exists(storages.get(0), noteId, path);
   }
 
-  private boolean exists(NotebookRepo storage, String noteId, String path) {
+  private boolean exists(NotebookRepo storage, String noteId, String path) throws IOException {
+    return directories.containsKey(storage)
+        ? hasFile(storage, noteId, path)
+        : SharedPlugin.exists(storage, noteId, path);
+  }
+
+  private boolean hasFile(NotebookRepo directory, String noteId, String path) {
     try {
-      return directories.containsKey(storage)
-          ? !Files.notExists(file(storage, noteId, path))
-          : NoteLoads.load(noteId, 0, () -> storage.get(noteId, path, AuthenticationInfo.ANONYMOUS))
-              != null;
+      return !Files.notExists(file(directory, noteId, path));
     } catch (IOException | RuntimeException e) {
-      return e instanceof CorruptedNoteException;
+      // No file can have this name.
+      return false;
     }
   }
 
@@ -179,13 +195,18 @@ public final class RepoFiles implements FileStore {
 
   private boolean move(NotebookRepo storage, String session, Move move) throws IOException {
     String noteId = move.noteId();
-    List<String> places = new ArrayList<>(Lists.reverse(move.from()));
-    places.removeIf(place -> !exists(storage, noteId, place));
+    List<String> places = new ArrayList<>();
+    for (String place : Lists.reverse(move.from())) {
+      SharedPlugin.finishSave(storage, noteId, place);
+      if (exists(storage, noteId, place)) {
+        places.add(place);
+      }
+    }
     boolean directory = directories.containsKey(storage);
     if (!directory
         && places.isEmpty()
-        && move.to().filter(path -> exists(storage, noteId, path)).isEmpty()) {
-      // A read that fails looks like a missing file. A listing fails instead.
+        && (move.to().isEmpty() || !exists(storage, noteId, move.to().get()))) {
+      // Another program can have moved the file.
       Optional.ofNullable(storage.list(AuthenticationInfo.ANONYMOUS).get(noteId))
           .map(NoteInfo::getPath)
           .filter(place -> !move.to().equals(Optional.of(place)))
@@ -197,7 +218,7 @@ public final class RepoFiles implements FileStore {
         Path to = move.to().isPresent() ? file(storage, noteId, move.to().get()) : null;
         fence.move(session, root, file(storage, noteId, place), Optional.ofNullable(to));
       } else if (move.to().isPresent()) {
-        storage.move(noteId, place, move.to().get(), AuthenticationInfo.ANONYMOUS);
+        SharedPlugin.move(storage, noteId, place, move.to().get());
       } else {
         storage.remove(noteId, place, AuthenticationInfo.ANONYMOUS);
       }

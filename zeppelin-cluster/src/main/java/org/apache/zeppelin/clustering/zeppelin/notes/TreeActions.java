@@ -16,6 +16,7 @@ import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.metadata.NoteTree;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.TreeRefusal;
+import org.apache.zeppelin.clustering.notes.OwnerAction;
 import org.apache.zeppelin.clustering.notes.saves.NoteSaver;
 import org.apache.zeppelin.clustering.notes.tree.ClusterTree;
 import org.apache.zeppelin.clustering.notes.tree.SharedFiles;
@@ -181,7 +182,7 @@ public final class TreeActions {
     StoragePath.requireMove(local.path(noteId).orElse(path), path);
     requireFileName(noteId, path);
     try {
-      tree.moveNote(noteId, path);
+      withFiles(Set.of(noteId), () -> tree.moveNote(noteId, path));
     } catch (TreeRefusedException e) {
       throw aboutNote(noteId, e);
     }
@@ -214,6 +215,14 @@ public final class TreeActions {
       }
     } catch (IOException e) {
       LOGGER.info("File of a note follows later note={} reason={}", noteId, e.getMessage());
+    }
+  }
+
+  private void withFiles(Set<String> noteIds, OwnerAction move) throws IOException {
+    if (files.isPresent()) {
+      files.get().follow(noteIds, move);
+    } else {
+      move.run();
     }
   }
 
@@ -250,14 +259,14 @@ public final class TreeActions {
     }
     try {
       try {
-        tree.moveFolder(source, target, member.actor(user));
+        withFiles(paths.keySet(), () -> tree.moveFolder(source, target, member.actor(user)));
       } catch (TreeRefusedException e) {
         if (e.reason() != TreeRefusal.PATH_TAKEN || !target.startsWith(TRASH)) {
           throw e;
         }
         String other =
             withoutSlash(target) + SUFFIX.format(LocalDateTime.now(ZoneId.systemDefault()));
-        tree.moveFolder(source, other, member.actor(user));
+        withFiles(paths.keySet(), () -> tree.moveFolder(source, other, member.actor(user)));
       }
     } catch (TreeRefusedException e) {
       refuseFolder(source, e);

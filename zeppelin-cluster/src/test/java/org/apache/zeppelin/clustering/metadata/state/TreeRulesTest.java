@@ -408,6 +408,27 @@ public class TreeRulesTest {
     assertEquals(Map.of(), paths());
   }
 
+  @Test
+  public void eachNoteOfASharedTreeIsAwaitedUntilItsImport() {
+    begin(Format.SITES);
+    apply(EntryCommands.found("1", 0, "/x"), EntryCommands.found("2", 0, "/y"));
+    apply(Commands.raise(Format.UNDERSTOOD, "test"));
+    assertEquals(Set.of(Keys.file("1"), Keys.file("2")), log.state.versions("").keySet());
+    apply(EntryCommands.found("1", 0, "/x"));
+    assertEquals(Set.of(Keys.path("1"), Keys.file("2")), log.state.versions("").keySet());
+  }
+
+  /** Servers replay the logs of earlier releases. */
+  @Test
+  public void anEarlierFormatAwaitsNoNote() {
+    begin(Format.JOBS);
+    apply(
+        EntryCommands.found("1", 0, "/x"),
+        Commands.put(Keys.STORAGE_LISTED, EntryValue.lock(new LockEntry("server", ""))));
+    apply(Commands.raise(Format.JOBS + 1, "test"));
+    assertEquals(Set.of(), log.state.versions("").keySet());
+  }
+
   /** The import gives the notes their paths again. */
   @Test
   public void theChangeToOwnStorageEmptiesTheTreeAndKeepsThePermissions() {
@@ -419,7 +440,9 @@ public class TreeRulesTest {
         Commands.put(Keys.STORAGE_LISTED, EntryValue.lock(new LockEntry("server", ""))));
     apply(Commands.raise(Format.UNDERSTOOD, "test"));
     assertEquals(Map.of(), paths());
-    assertEquals(Set.of(Keys.file("1"), Keys.permission("1")), log.state.versions("").keySet());
+    assertEquals(
+        Set.of(Keys.file("1"), Keys.permission("1"), Keys.STORAGE_LISTED),
+        log.state.versions("").keySet());
     assertEquals(
         "the path for a file that has not followed",
         List.of("/x"),

@@ -43,12 +43,14 @@ import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.wire.FileEntry;
 import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
 import org.apache.zeppelin.clustering.metadata.wire.StoreEntry;
 import org.apache.zeppelin.clustering.notes.NoteClaimer;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
 import org.apache.zeppelin.clustering.segments.SegmentStore;
 import org.apache.zeppelin.clustering.servers.Servers;
+import org.apache.zeppelin.clustering.servers.StorageChange;
 import org.apache.zeppelin.clustering.storage.transfer.RestoredMetadata;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.NoteInfo;
@@ -234,6 +236,44 @@ public class NoteImportTest {
   public void aServerWithRealNotesBecomesTheirHome() {
     assertTrue(succeeds(imports));
     assertEquals(List.of("a"), HomeEntries.ofBroughtNotes(log.state()));
+  }
+
+  /** Leaves the metadata as the change from a shared storage with this note does. */
+  private void hadShared(String noteId, String path) {
+    log.put(Keys.STORAGE_LISTED, EntryValue.lock(new LockEntry(SERVER, "")));
+    log.put(Keys.file(noteId), EntryValue.file(new FileEntry(List.of(path))));
+  }
+
+  @Test
+  public void notesOfASharedStorageFoundNoHome() {
+    hadShared("n1", "/one");
+    assertTrue(succeeds(imports));
+    assertEquals(List.of(), log.state().list(Keys.HOME_PREFIX));
+  }
+
+  @Test
+  public void aNoteOfASharedStorageIsAwaitedUntilItIsGivenUp() {
+    hadShared("vanished", "/three");
+    String failure = assertThrows(IOException.class, imports::attempt).getMessage();
+    assertTrue(failure, failure.contains("/three (vanished)"));
+    assertEquals(List.of("/one", "/two"), paths());
+    assertFalse(NoteImport.isComplete(metadata));
+    log.apply(StorageChange.givingUp(log.state(), "vanished"));
+    assertTrue(succeeds(imports));
+    assertTrue(NoteImport.isComplete(metadata));
+  }
+
+  @Test
+  public void aNoteOfASharedStorageDoesNotStayBehindAfterAnOutage() {
+    hadShared("n1", "/one");
+    damaged.add("n1");
+    for (int i = 0; i < 2 * NoteCopier.MAX_READS; i++) {
+      assertFalse(succeeds(imports));
+    }
+    damaged.clear();
+    assertTrue(succeeds(imports));
+    assertEquals(List.of("/one", "/two"), paths());
+    assertTrue(NoteImport.isComplete(metadata));
   }
 
   @Test

@@ -214,7 +214,8 @@ public class RepoFilesTest {
     follow(move("1", "/z", "/x", "/y"));
     verify(remote, never()).move(any(), any(), any(), any());
     remoteHas("/y");
-    follow(move("1", "/z", "/x", "/y"));
+    // The mock, like the plugin for Azure, returns without a move.
+    assertThrows(IOException.class, () -> follow(move("1", "/z", "/x", "/y")));
     verify(remote).move(any(), any(), any(), any());
     verify(remote).move("1", "/y", "/z", USER);
   }

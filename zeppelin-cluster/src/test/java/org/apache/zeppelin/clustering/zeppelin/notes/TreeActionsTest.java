@@ -6,6 +6,7 @@ import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyLong;
+import static org.mockito.ArgumentMatchers.argThat;
 import static org.mockito.ArgumentMatchers.same;
 import static org.mockito.Mockito.atMost;
 import static org.mockito.Mockito.clearInvocations;
@@ -349,6 +350,7 @@ public class TreeActionsTest {
   @Test
   public void aFileThatCannotBeMovedIsReadWhereItIsAndRetriedLessAndLess() throws IOException {
     create("1", "/a/x");
+    doReturn(true).when(store).areFenced();
     doThrow(new IOException("read-only")).when(store).move(any(), any());
     metadata.apply(new TreeCommand(TreeStep.MOVE_FOLDER, "/a").setPath("/b"));
     assertEquals(Optional.of("/a/x"), files.find("1"));
@@ -358,6 +360,33 @@ public class TreeActionsTest {
     doCallRealMethod().when(store).move(any(), any());
     IntStream.range(0, 250).forEach(each -> files.check());
     assertTree(Map.of("1", "/b/x"));
+  }
+
+  @Test
+  public void aMoveThatAnUnfencedStorageRefusesIsUndone() throws IOException {
+    Note open = create("1", "/a/x");
+    stored("2", "/a/y");
+    stored("3", "/a/z");
+    doThrow(new IOException("denied"))
+        .when(store)
+        .move(any(), argThat(move -> !move.noteId().equals("3")));
+    assertRefused("refused to move 2 notes", () -> actions.moveFolder("/a", "/b", USER));
+    assertRefused("refused to move 1 note", () -> actions.moveNote("1", "/c", USER));
+    assertRefused("refused to move 1 note", () -> actions.rename(open, "other"));
+    actions.save(open, USER);
+    assertTree(Map.of("1", "/a/x", "2", "/a/y", "3", "/b/z"));
+  }
+
+  @Test
+  public void aRefusedMoveIsRepeatedIfAnotherNoteHasTheFormerPath() throws IOException {
+    stored("1", "/a/x");
+    doThrow(new IOException("denied")).when(store).move(any(), any());
+    metadata.apply(new TreeCommand(TreeStep.MOVE_FOLDER, "/a").setPath("/b"));
+    stored("2", "/a/x");
+    IntStream.range(0, 3).forEach(each -> files.check());
+    doCallRealMethod().when(store).move(any(), any());
+    IntStream.range(0, 10).forEach(each -> files.check());
+    assertTree(Map.of("1", "/b/x", "2", "/a/x"));
   }
 
   /** Zeppelin marks a note as removed before it calls its list of notes. */
@@ -395,6 +424,7 @@ public class TreeActionsTest {
 
   @Test
   public void theFileOfANoteThatAnotherServerOwnsIsLeftToIt() throws IOException {
+    doReturn(true).when(store).areFenced();
     stored("1", "/a/x");
     stored("2", "/a/y");
     metadata.apply(Commands.put(Keys.note("1"), "other"));

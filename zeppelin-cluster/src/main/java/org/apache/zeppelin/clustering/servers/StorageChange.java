@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.servers;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.metadata.Blocking;
+import org.apache.zeppelin.clustering.metadata.EntryCommands;
+import org.apache.zeppelin.clustering.metadata.Format;
+import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
+
+/**
+ * The state of a change from a shared storage to own storage, in the metadata.
+ *
+ * <ol>
+ *   <li>Each server with the new setting reads all notes of the tree, and reports its obstacles.
+ *       Nothing has changed yet, so servers can start with the former setting again.
+ *   <li>When no member has an obstacle, the leader raises the format. Each path then becomes an
+ *       entry {@code file/}, which the import of the note deletes.
+ *   <li>The import is complete when no note is {@link #awaited}.
+ * </ol>
+ */
+public final class StorageChange {
+
+  /** Followed by the id of a server. The entry ends with its session, and locks nothing. */
+  private static final String PREFIX = Keys.LOCK_PREFIX + "change/";
+
+  private StorageChange() {}
+
+  /** True while the tree is that of a shared storage. */
+  public static boolean isShared(MetadataView view) {
+    return Format.hasSharedTree(view.format().number()) && view.version(Keys.STORAGE_LISTED) > 0;
+  }
+
+  /** False if this format would give up a shared storage too early. */
+  static boolean permits(MetadataView view, Collection<String> members, int format) {
+    return !Format.hasOwnNotes(format)
+        || !isShared(view)
+        || members.stream().allMatch(id -> obstacles(view, id).equals(Optional.of(List.of())));
+  }
+
+  /** True if a running server has read the notes for a change. */
+  public static boolean hasReports(MetadataView view) {
+    return !view.versions(PREFIX).isEmpty();
+  }
+
+  /** The sentences that a server has reported; empty until it has read the notes. */
+  public static Optional<List<String>> obstacles(MetadataView view, String server) {
+    return view.read(
+        PREFIX + server,
+        entry -> entry.getValue().getLock().getOwnerSession().lines().collect(Collectors.toList()));
+  }
+
+  /**
+   * Commits this server's obstacles, unless they are unchanged.
+   *
+   * @param sentences a few short ones, without line breaks
+   * @return whether they were new
+   */
+  public static boolean report(Metadata metadata, String session, List<String> sentences) {
+    MetadataView view = metadata.local();
+    if (obstacles(view, metadata.serverId()).equals(Optional.of(sentences))) {
+      return false;
+    }
+    String key = PREFIX + metadata.serverId();
+    EntryValue value = EntryValue.lock(new LockEntry("", String.join("\n", sentences)));
+    // After a conflict, the caller's next round repeats it.
+    Blocking.await(
+        metadata.commit(List.of(EntryCommands.set(key, view.version(key), value, session))));
+    return true;
+  }
+
+  /**
+   * The paths of the notes that the tree had in the shared storage, and that own storage lacks, by
+   * id. Has no meaning after the import.
+   */
+  public static Map<String, String> awaited(MetadataView view) {
+    Map<String, String> paths = new TreeMap<>();
+    if (!Format.hasOwnNotes(view.format().number())) {
+      view.notes().forEachStored(paths::put);
+      return paths;
+    }
+    for (Entry entry : view.list(Keys.FILE_PREFIX)) {
+      String noteId = entry.getKey().substring(Keys.FILE_PREFIX.length());
+      // A removed note has no place.
+      List<String> places = entry.getValue().getFile().getPlaces();
+      if (!places.isEmpty() && view.notes().path(noteId).isEmpty()) {
+        paths.put(noteId, places.get(0));
+      }
+    }
+    return paths;
+  }
+
+  /** True if a note may exist although a server with own storage cannot list it yet. */
+  public static boolean hides(MetadataView view, String noteId) {
+    return view.version(Keys.NOTE_STORE) == 0
+        && (view.version(Keys.file(noteId)) > 0 || view.version(Keys.path(noteId)) > 0);
+  }
+
+  /**
+   * The request after which an {@link #awaited} note is no longer awaited. It keeps its
+   * permissions, because its file can come back.
+   */
+  public static List<Command> givingUp(MetadataView view, String noteId) {
+    List<Command> commands = new ArrayList<>();
+    long path = view.version(Keys.path(noteId));
+    commands.add(EntryCommands.requireVersion(Keys.path(noteId), path));
+    commands.add(EntryCommands.remove(Keys.file(noteId)));
+    commands.add(EntryCommands.found(noteId, path, null));
+    return commands;
+  }
+}

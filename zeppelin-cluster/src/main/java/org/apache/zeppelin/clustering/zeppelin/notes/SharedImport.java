@@ -1,0 +1,176 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.zeppelin.notes;
+
+import com.google.common.base.Throwables;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.install.NotebookDirectory;
+import org.apache.zeppelin.clustering.metadata.Blocking;
+import org.apache.zeppelin.clustering.metadata.EntryCommands;
+import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.servers.Servers;
+import org.apache.zeppelin.clustering.servers.StorageChange;
+import org.apache.zeppelin.clustering.words.Words;
+import org.apache.zeppelin.clustering.zeppelin.release.UnloadableNoteException;
+import org.apache.zeppelin.notebook.NoteInfo;
+import org.apache.zeppelin.notebook.exception.CorruptedNoteException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What the import does in addition if the cluster had a shared storage: this server's part of a
+ * {@link StorageChange}. For one thread.
+ */
+@TouchesZeppelin("import notes from the former storage")
+final class SharedImport {
+
+  private static final Logger LOGGER = LoggerFactory.getLogger(SharedImport.class);
+
+  private static final int SHOWN_NOTES = 20;
+  private static final int SENTENCE_CHARS = 500;
+
+  private final Metadata metadata;
+  private final Servers servers;
+  private final OwnNotebookRepo storage;
+  private final FormerNotes former;
+
+  /** The lengths of the notes that this server has read, by id. */
+  private final Map<String, Long> read = new HashMap<>();
+
+  SharedImport(Metadata metadata, Servers servers, OwnNotebookRepo storage, FormerNotes former) {
+    this.metadata = metadata;
+    this.servers = servers;
+    this.storage = storage;
+    this.former = former;
+  }
+
+  /** Reads the notes of the tree and reports the obstacles, while the storage is still shared. */
+  void check() {
+    MetadataView view = metadata.local();
+    if (!StorageChange.isShared(view)) {
+      return;
+    }
+    List<String> obstacles = new ArrayList<>();
+    try {
+      obstacles.addAll(unread(view));
+    } catch (IOException | RuntimeException e) {
+      obstacles.add("The storage cannot be listed: " + Throwables.getRootCause(e));
+    }
+    long bytes = read.values().stream().mapToLong(Long::longValue).sum();
+    if (bytes > storage.freeBytes()) {
+      obstacles.add("The disk of zeppelin.cluster.dir has no room for " + Words.size(bytes) + ".");
+    }
+    obstacles.replaceAll(SharedImport::line);
+    if (StorageChange.report(metadata, servers.requireSession(), obstacles)) {
+      LOGGER.info("Notes read for the change to own storage obstacles={}", obstacles);
+    }
+  }
+
+  /** Half of a code point would change in the metadata, and be committed for ever. */
+  private static String line(String sentence) {
+    return Words.printable(sentence.substring(0, Math.min(sentence.length(), SENTENCE_CHARS)))
+        .replaceAll("\\p{Cs}", "?");
+  }
+
+  private List<String> unread(MetadataView view) throws IOException {
+    Map<String, String> paths = StorageChange.awaited(view);
+    read.keySet().retainAll(paths.keySet());
+    paths.keySet().removeAll(read.keySet());
+    if (paths.isEmpty()) {
+      return List.of();
+    }
+    Map<String, NoteInfo> listed = new HashMap<>();
+    former.list().forEach(note -> listed.put(note.getId(), note));
+    List<String> sentences = new ArrayList<>();
+    for (Map.Entry<String, String> note : paths.entrySet()) {
+      if (sentences.size() == SHOWN_NOTES) {
+        sentences.add("Further notes were not tried yet.");
+        break;
+      }
+      NoteInfo file = listed.get(NotebookDirectory.storedId(note.getKey()));
+      if (file == null && view.version(Keys.note(note.getKey())) == 0) {
+        // The next round finds the file.
+        SharedPlugin.finishSave(storage.former(), note.getKey(), note.getValue());
+      }
+      (file == null ? Optional.of("the storage has no file of it") : read(note, file))
+          .ifPresent(why -> sentences.add("Note " + name(note) + ": " + why + "."));
+    }
+    return sentences;
+  }
+
+  /** Returns why the note cannot be read. */
+  private Optional<String> read(Map.Entry<String, String> note, NoteInfo file) {
+    try {
+      former.prefer(file.getId(), note.getValue());
+      read.put(note.getKey(), former.read(file).bytes);
+      return Optional.empty();
+    } catch (UnloadableNoteException e) {
+      return Optional.of(e.reason());
+    } catch (CorruptedNoteException e) {
+      // Its message quotes the note.
+      return Optional.of("its file is damaged");
+    } catch (IOException | RuntimeException | OutOfMemoryError | StackOverflowError e) {
+      return Optional.of("its file cannot be read (" + Throwables.getRootCause(e) + ")");
+    }
+  }
+
+  private static String name(Map.Entry<String, String> note) {
+    return note.getValue() + " (" + note.getKey() + ")";
+  }
+
+  /**
+   * Call this after each list of the former notes, and before they get permissions.
+   *
+   * @return the notes that must not stay behind, by their new ids
+   */
+  Set<String> prepare(List<String> listed) throws IOException {
+    MetadataView view = metadata.local();
+    Set<String> present = new HashSet<>(listed);
+    Set<String> awaited = new HashSet<>();
+    for (Map.Entry<String, String> note : StorageChange.awaited(view).entrySet()) {
+      String noteId = NotebookDirectory.storedId(note.getKey());
+      awaited.add(noteId);
+      if (present.contains(noteId)) {
+        former.prefer(noteId, note.getValue());
+      }
+      // A file such as "Plan_2A94M5J1Z (1).zpln" gets a new id, and must not become public.
+      Optional<Entry> permission = view.get(Keys.permission(note.getKey()));
+      if (permission.isPresent() && view.version(Keys.permission(noteId)) == 0) {
+        Blocking.await(
+            metadata.commit(
+                List.of(
+                    EntryCommands.set(Keys.permission(noteId), 0, permission.get().getValue()))));
+      }
+    }
+    return awaited;
+  }
+
+  /** Fails until each note of the former tree has arrived, or was given up. */
+  void requireArrived() throws IOException {
+    MetadataView view = metadata.latest();
+    List<String> missing =
+        StorageChange.awaited(view).entrySet().stream()
+            .filter(note -> view.notes().path(NotebookDirectory.storedId(note.getKey())).isEmpty())
+            .map(SharedImport::name)
+            .collect(Collectors.toList());
+    if (!missing.isEmpty()) {
+      throw new IOException(
+          "The change to own storage lacks "
+              + Words.count(missing.size(), "note")
+              + ", first "
+              + missing.get(0)
+              + ". Repair its file, or run 'zeppelin-cluster give-up' with its id");
+    }
+  }
+}
