@@ -33,6 +33,9 @@ usage: dev/bench.sh BENCHMARK [OPTION]...
                  at each server; compared with one plain Zeppelin. With own storage, also 1,000
                  edits of a note of 30 MB: time, data sent to each other server, and memory; and
                  typing in that note
+  s3             edits of a note of 100 kB, with 40 ms added to each request to a real S3 server;
+                 compared with one plain Zeppelin. Needs root, and --zeppelin with the plugin for S3;
+                 takes under 2 minutes
   import         three new servers import the notes of one of them, three notes
                  with 30 MB each: duration, and edits meanwhile, compared with edits after it
   tree           many notes of 3 kB, twenty open pages and 1 GB of heap: first start, list, read,
@@ -136,7 +139,7 @@ case $what in
     exit 0
     ;;
   metadata | start | notes | scale | server | calls) rounds=5 ;;
-  warm | trips) rounds=5 ;;
+  warm | trips | s3) rounds=5 ;;
   failover) rounds=10 ;;
   typing) rounds=4 ;;
   cost) rounds=1 ;;
@@ -240,6 +243,11 @@ done
 $tls && [[ ! $what =~ ^(metadata|team)$ ]] && fail "--tls can be used only with metadata and team"
 $md && [[ $what != team ]] && fail "--md can be used only with team"
 $shared && [[ $what != notes ]] && fail "--shared-storage can be used only with notes"
+if [[ $what == s3 ]]; then
+  [[ -d $zeppelin/plugins/NotebookRepo/S3NotebookRepo ]] ||
+    fail "s3 needs a release with the plugin S3NotebookRepo: give its folder with --zeppelin"
+  "$root/dev/machine.sh" check
+fi
 [[ $dir == /* ]] || dir=$PWD/$dir
 
 java=java
@@ -250,7 +258,7 @@ main=org.apache.zeppelin.clustering.bench.Main
 jar=$(compgen -G "$root/zeppelin-cluster/target/zeppelin-cluster-*.jar") || jar=''
 [[ -f $classes/${main//.//}.class && -n $jar ]] || maven 'Building'
 jar=$(compgen -G "$root/zeppelin-cluster/target/zeppelin-cluster-*.jar")
-rm -rf -- "${dir:?}/plain" "${dir:?}/tls" "${dir:?}/cluster" "${dir:?}/floor" "${dir:?}/few" "${dir:?}/many"
+rm -rf -- "${dir:?}/plain" "${dir:?}/tls" "${dir:?}/cluster" "${dir:?}/floor" "${dir:?}/few" "${dir:?}/many" "${dir:?}/s3"
 mkdir -p -- "$dir"
 (umask 077 && head -c 32 /dev/urandom | base64 >"$dir/secret")
 option=()

@@ -14,6 +14,7 @@ import org.apache.zeppelin.clustering.real.ImportBench;
 import org.apache.zeppelin.clustering.real.LongRunBench;
 import org.apache.zeppelin.clustering.real.NotesBench;
 import org.apache.zeppelin.clustering.real.RoundTripBench;
+import org.apache.zeppelin.clustering.real.S3Bench;
 import org.apache.zeppelin.clustering.real.SchedulesBench;
 import org.apache.zeppelin.clustering.real.ServerBench;
 import org.apache.zeppelin.clustering.real.SoakBench;
@@ -59,6 +60,9 @@ public final class Main {
         break;
       case "notes":
         new NotesBench(dir, rounds, report, option.isEmpty()).run();
+        break;
+      case "s3":
+        new S3Bench(dir, rounds, report).run();
         break;
       case "import":
         new ImportBench(dir, rounds, report).run();
