@@ -141,7 +141,10 @@ public final class StartBench {
     if (!here.isEmpty()) {
       compare(compared, here, List.of("--fresh"));
     }
-    if (onYarn && HadoopServers.isPossible()) {
+    Path launcher =
+        Path.of(
+            System.getProperty("cluster.zeppelin", ""), "plugins/Launcher/YarnInterpreterLauncher");
+    if (onYarn && Files.isDirectory(launcher) && RealCluster.hasMachines()) {
       compare(compared, Set.of(Row.YARN), List.of("--fresh", "--machines", "--hadoop"));
     } else if (onYarn) {
       System.err.println("Skipping yarn: it needs root and a release with the launcher for YARN");
