@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.hooks;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import org.apache.zeppelin.common.Message;
 import org.apache.zeppelin.interpreter.InterpreterResultMessage;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
@@ -104,4 +105,18 @@ public interface ClusterNotes {
    * @param gson that of Zeppelin's websocket; null for an answer of the REST API
    */
   String json(Object gson, Object answer);
+
+  /** Called before Zeppelin or the module uses a paragraph of a personalised note. */
+  void foundPersonalised(Note note, Paragraph paragraph);
+
+  /**
+   * Called before a message goes to all pages of a note. Returns true if it is not for all users,
+   * and has been sent.
+   *
+   * @param except the page that must not get it; null for none
+   */
+  boolean narrows(String noteId, Message message, Object except);
+
+  /** Like {@link #narrows}, for the progress of a paragraph. */
+  boolean narrowsProgress(Paragraph paragraph, int percent);
 }

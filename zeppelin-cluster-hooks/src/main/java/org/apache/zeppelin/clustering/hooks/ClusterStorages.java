@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.hooks;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,9 @@ public interface ClusterStorages {
    * @return the storage that Zeppelin must use
    */
   ConfigStorage configurationOpened(ConfigStorage storage);
+
+  /** Called before Zeppelin writes helium.json. The result is closed afterwards. */
+  Closeable writesHelium() throws IOException;
 
   /**
    * Called when Zeppelin has opened its storages. Replaces them if the servers keep the notes on

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.hooks;
 
+import java.io.Closeable;
 import java.io.IOException;
 import net.bytebuddy.asm.Advice;
 import org.apache.zeppelin.helium.Helium;
@@ -28,6 +29,21 @@ final class HeliumHooks {
       Cluster cluster = ClusterHooks.cluster();
       if (cluster != null) {
         cluster.heliumSaved(configuration.toJson());
+      }
+    }
+  }
+
+  static final class Write {
+    @Advice.OnMethodEnter
+    static Closeable enter() throws IOException {
+      Cluster cluster = ClusterHooks.cluster();
+      return cluster == null ? null : cluster.storages().writesHelium();
+    }
+
+    @Advice.OnMethodExit(onThrowable = Throwable.class)
+    static void exit(@Advice.Enter Closeable end) throws IOException {
+      if (end != null) {
+        end.close();
       }
     }
   }

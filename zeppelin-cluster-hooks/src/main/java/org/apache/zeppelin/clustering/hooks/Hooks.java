@@ -53,6 +53,7 @@ public final class Hooks {
     search(hooks);
     browsers(hooks);
     browserLocks(hooks);
+    personalised(hooks);
     rest(hooks);
     permissions(hooks);
     listings(hooks);
@@ -193,6 +194,24 @@ public final class Hooks {
             .in("socket.ConnectionManager")
             .method("removeConnection", "org.apache.zeppelin.socket.NotebookSocket")
             .advice("SocketHooks$Disconnected"));
+  }
+
+  private static void personalised(List<Hook> hooks) {
+    hooks.add(
+        Hook.forPurpose("keep a user's form values out of a shared paragraph")
+            .in("notebook.Note")
+            .method("getParagraph", STRING)
+            .advice("NotebookHooks$Found"));
+    hooks.add(
+        Hook.forPurpose("send a user's angular variables only to the users of their process")
+            .in("socket.ConnectionManager")
+            .method("broadcastExcept")
+            .advice("SocketHooks$Others"));
+    hooks.add(
+        Hook.forPurpose("send the progress of a personal job only to its user")
+            .in("socket.NotebookServer")
+            .method("onProgressUpdate")
+            .advice("SocketHooks$Progress"));
   }
 
   private static void browserLocks(List<Hook> hooks) {
@@ -771,6 +790,11 @@ public final class Hooks {
             .in("helium.Helium")
             .method(Hook.CONSTRUCTOR)
             .advice("HeliumHooks$Made"));
+    hooks.add(
+        Hook.forPurpose("keep an outside edit of helium.json")
+            .in("helium.Helium")
+            .method("saveConfig", new String[0])
+            .advice("HeliumHooks$Write"));
     hooks.add(
         Hook.forPurpose("change Helium packages on every server")
             .in("helium.Helium")

@@ -42,7 +42,8 @@ final class JobHooks {
         @Advice.Argument(0) String noteId,
         @Advice.Argument(1) org.apache.zeppelin.common.Message message) {
       Cluster cluster = ClusterHooks.cluster();
-      return cluster != null && cluster.broadcast(noteId, message);
+      return cluster != null
+          && (cluster.broadcast(noteId, message) || cluster.notes().narrows(noteId, message, null));
     }
   }
 }

@@ -448,4 +448,14 @@ final class NotebookHooks {
       return cluster != null && cluster.notes().keepsLoaded(note.getId());
     }
   }
+
+  static final class Found {
+    @Advice.OnMethodExit
+    static void exit(@Advice.This Note note, @Advice.Return Paragraph paragraph) {
+      Cluster cluster = ClusterHooks.cluster();
+      if (cluster != null && paragraph != null && note.isPersonalizedMode()) {
+        cluster.notes().foundPersonalised(note, paragraph);
+      }
+    }
+  }
 }

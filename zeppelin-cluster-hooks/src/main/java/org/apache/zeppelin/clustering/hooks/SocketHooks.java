@@ -4,8 +4,8 @@ package org.apache.zeppelin.clustering.hooks;
 import java.util.Map;
 import javax.websocket.Session;
 import net.bytebuddy.asm.Advice;
-import org.apache.zeppelin.common.Message.OP;
 import org.apache.zeppelin.notebook.Note;
+import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.socket.NotebookServer;
 import org.apache.zeppelin.socket.NotebookSocket;
 
@@ -50,7 +50,9 @@ final class SocketHooks {
       if (cluster != null) {
         cluster.answers(message);
       }
-      return cluster != null && message.op == OP.NOTE ? cluster.notes().json(gson, message) : null;
+      return cluster != null && message.get("note") != null
+          ? cluster.notes().json(gson, message)
+          : null;
     }
 
     @Advice.OnMethodExit
@@ -68,7 +70,9 @@ final class SocketHooks {
         @Advice.FieldValue("gson") Object gson,
         @Advice.Argument(0) org.apache.zeppelin.common.Message message) {
       Cluster cluster = ClusterHooks.cluster();
-      return cluster != null && message.op == OP.NOTE ? cluster.notes().json(gson, message) : null;
+      return cluster != null && message.get("note") != null
+          ? cluster.notes().json(gson, message)
+          : null;
     }
 
     @Advice.OnMethodExit
@@ -167,6 +171,27 @@ final class SocketHooks {
       if (cluster != null) {
         cluster.left(socket);
       }
+    }
+  }
+
+  static final class Others {
+    @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
+    static boolean enter(
+        @Advice.Argument(0) String noteId,
+        @Advice.Argument(1) org.apache.zeppelin.common.Message message,
+        @Advice.Argument(2) Object except) {
+      Cluster cluster = ClusterHooks.cluster();
+      return cluster != null && cluster.notes().narrows(noteId, message, except);
+    }
+  }
+
+  static final class Progress {
+    @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
+    static boolean enter(@Advice.Argument(0) Object job, @Advice.Argument(1) int percent) {
+      Cluster cluster = ClusterHooks.cluster();
+      return cluster != null
+          && job instanceof Paragraph
+          && cluster.notes().narrowsProgress((Paragraph) job, percent);
     }
   }
 }

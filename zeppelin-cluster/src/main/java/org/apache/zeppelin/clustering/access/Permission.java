@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
 
 /**
@@ -71,6 +72,19 @@ public final class Permission {
   public Permission with(Kind kind, Set<String> others) {
     Map<Kind, Set<String>> changed = new EnumMap<>(names);
     changed.put(kind, others);
+    return new Permission(changed, known);
+  }
+
+  /** Returns a copy in which the second name has the rights of the first. */
+  public Permission renamed(String from, String to) {
+    Map<Kind, Set<String>> changed = new EnumMap<>(Kind.class);
+    names.forEach(
+        (kind, set) ->
+            changed.put(
+                kind,
+                set.stream()
+                    .map(name -> name.equals(from) ? to : name)
+                    .collect(Collectors.toSet())));
     return new Permission(changed, known);
   }
 

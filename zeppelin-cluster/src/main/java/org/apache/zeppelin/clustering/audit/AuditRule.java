@@ -86,6 +86,14 @@ public final class AuditRule {
           logged("log.level", "POST admin|PUT log/level/*", "target=name", "level"),
           logged("token.create", "POST cluster/tokens", "name", "days"),
           logged("token.revoke", "DELETE cluster/tokens/{token}"),
+          logged(
+              "user.rename",
+              "POST cluster/users/rename",
+              "from",
+              "to",
+              "handOver",
+              "force",
+              "dryRun"),
           logged("log.read", "GET cluster/(servers|processes)/**/log"),
           logged("cluster.change", "POST cluster/import", "note=id", "path", "dryRun"),
           logged(

@@ -47,7 +47,12 @@ final class Overview {
         ProcessCommand.Move.class,
         ProcessCommand.Keep.class,
         HomesCommand.class);
-    overview.add("Runs and users", RunsCommand.class, NoticeCommand.class, TokensCommand.class);
+    overview.add(
+        "Runs and users",
+        RunsCommand.class,
+        NoticeCommand.class,
+        TokensCommand.class,
+        RenameUserCommand.class);
     overview.add(
         "Save and restore data",
         BackupCommand.class,

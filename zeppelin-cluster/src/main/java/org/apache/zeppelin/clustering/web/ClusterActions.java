@@ -196,7 +196,7 @@ public final class ClusterActions {
             part.warnings()));
   }
 
-  private static boolean flag(JsonBody body, String field) {
+  static boolean flag(JsonBody body, String field) {
     String value = body.text(field, "false");
     if (!value.matches("true|false")) {
       throw new IllegalArgumentException(field + " must be true or false");
@@ -247,6 +247,10 @@ public final class ClusterActions {
 
   Outcome lockOut(String user, String administrator) throws IOException {
     return departed.lockOut(user, administrator);
+  }
+
+  Outcome renameUser(JsonBody body, String administrator) throws IOException {
+    return departed.rename(body, administrator);
   }
 
   Outcome endSchedule(String noteId) throws IOException {

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.apache.zeppelin.clustering.access.SharedCredentials;
 import org.apache.zeppelin.clustering.hooks.ClusterRest;
 import org.apache.zeppelin.clustering.login.LockedOutUsers;
 import org.apache.zeppelin.clustering.metadata.Blocking;
@@ -29,8 +30,8 @@ import org.apache.zeppelin.clustering.words.Words;
 public final class DepartedUsers {
 
   private static final int MOST_LISTED = 20;
-  private static final String END = "DELETE /api/cluster/schedules/NOTE ends a schedule.";
   private static final String LIFT = "DELETE /api/cluster/lockouts/";
+  static final String END = "DELETE /api/cluster/schedules/NOTE ends a schedule.";
 
   /** The logins and the schedules of the cluster. */
   public interface Cluster {
@@ -48,6 +49,11 @@ public final class DepartedUsers {
 
     /** Like {@link #scheduleUsers}, as of a few seconds ago. Does not block. */
     Map<String, String> knownScheduleUsers();
+
+    /** True if Shiro's files, these users or those with a login have such a role. Blocks. */
+    boolean isRole(String name, Set<String> users);
+
+    SharedCredentials credentials();
 
     /** Lets Zeppelin handle a call on the owner of its note. Blocks. */
     ClusterRest.Answer ask(ClusterRest.Call call);
@@ -116,6 +122,11 @@ public final class DepartedUsers {
 
   private static String scheduledNotes(int number) {
     return Words.count(number, "scheduled note") + (number == 1 ? " still runs" : " still run");
+  }
+
+  /** Blocks. */
+  Outcome rename(JsonBody body, String administrator) throws IOException {
+    return new UserRename(metadata, cluster, body, administrator).run();
   }
 
   /** Removes the schedule of a note, whoever may read the note. Blocks. */

@@ -114,6 +114,7 @@ public final class RestAnswers {
     add("DELETE", "logins/{user...}", ADMINS, r -> actions.lockOut(r.part(0), r.asker.name()));
     add("GET", "lockouts", ADMINS, r -> actions.lockOuts());
     add("DELETE", "lockouts/{user...}", ADMINS, r -> actions.liftLockOut(r.part(0)));
+    add("POST", "users/rename", ADMINS, r -> actions.renameUser(r.body(), r.asker.name()));
     add("DELETE", "schedules/{note}", ADMINS, r -> actions.endSchedule(r.part(0)));
     add("DELETE", "credentials/unreadable", ADMINS, r -> actions.discardCredentials());
 

@@ -23,6 +23,7 @@ import org.apache.zeppelin.clustering.hooks.Startup;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.install.PublishedLines;
 import org.apache.zeppelin.clustering.logs.LogLimit;
+import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.RestartNeededException;
 import org.apache.zeppelin.clustering.reconcile.Reconciler;
 import org.apache.zeppelin.clustering.reconcile.Task;
@@ -149,6 +150,15 @@ public final class ClusterModule implements Cluster {
     begin(
         reconciler
             .action("install-report", () -> services.report().publish(services.metadata()))
+            .every(1_000));
+    begin(
+        reconciler
+            .action(
+                "outside-edits",
+                () ->
+                    services
+                        .edits()
+                        .check(services.metadata().local().format().number() >= Format.SITES))
             .every(1_000));
     begin(
         reconciler

@@ -10,7 +10,9 @@ import java.util.Optional;
 import org.apache.zeppelin.clustering.access.FormerPermissions;
 import org.apache.zeppelin.clustering.hooks.Startup;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.install.LocalPlace;
 import org.apache.zeppelin.clustering.install.OriginalFiles;
+import org.apache.zeppelin.clustering.install.OutsideEdits;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.apache.zeppelin.conf.ZeppelinConfiguration.ConfVars;
@@ -37,6 +39,7 @@ final class ConfigurationCopy {
    * @throws IllegalStateException if the server must not start, with the remedy
    */
   void keepLocal(boolean first) {
+    watchHelium();
     List<Path> files = new ArrayList<>(List.of(Path.of(configuration.getHeliumConfPath())));
     // With another storage, files with these names are out of date.
     if (isLocal()) {
@@ -73,6 +76,18 @@ final class ConfigurationCopy {
       // Zeppelin can catch an exception, and continue.
       Startup.refuse(notKept(e));
     }
+  }
+
+  OutsideEdits edits() {
+    return services.edits();
+  }
+
+  OutsideEdits.Watched watchHelium() {
+    return edits()
+        .watch(
+            new LocalPlace(),
+            LocalPlace.real(configuration.getHeliumConfPath()),
+            "Change packages on Zeppelin's page Helium.");
   }
 
   private boolean isLocal() {

@@ -10,12 +10,15 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
+import org.apache.zeppelin.clustering.access.SharedCredentials;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.heap.HeapRoom;
 import org.apache.zeppelin.clustering.hooks.ClusterRest;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.placement.Policies;
 import org.apache.zeppelin.clustering.jobs.JobQueues;
+import org.apache.zeppelin.clustering.login.KnownRoles;
 import org.apache.zeppelin.clustering.notes.StorageFence;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.storage.transfer.CredentialsFile;
@@ -243,7 +246,8 @@ final class Gateways implements AutoCloseable {
             () -> joined.present().map(ClusterMember::contexts),
             user -> logins().requireRoles(user),
             () -> services.unready().isEmpty(),
-            new StoredExports(services, storages, joined));
+            new StoredExports(services, storages, joined),
+            new RenamedUsers(joined, user -> logins().roles(user))::apply);
     this.logins =
         parts.add(
             new LoginGateway(services, rest::configuredRoles, this::detached), LoginGateway::close);
@@ -291,6 +295,19 @@ final class Gateways implements AutoCloseable {
     return new DepartedUsers(
         services.metadata(),
         new DepartedUsers.Cluster() {
+          @Override
+          public boolean isRole(String name, Set<String> users) {
+            return name.equals(services.config().get(Settings.ADMIN_ROLE))
+                || KnownRoles.has(name)
+                || Stream.concat(users.stream(), logins.userNames().stream())
+                    .anyMatch(user -> logins.roles(user).contains(name));
+          }
+
+          @Override
+          public SharedCredentials credentials() {
+            return joined.await().access().sharedCredentials();
+          }
+
           @Override
           public int endLogins(String user) {
             return logins.end(user);

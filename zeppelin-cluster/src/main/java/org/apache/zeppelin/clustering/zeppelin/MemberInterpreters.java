@@ -177,6 +177,7 @@ final class MemberInterpreters implements AutoCloseable {
             processes::resendOutput,
             this::output,
             noteId -> owners.get().ownsRenewed(noteId),
+            noteId -> gateways.notes.personalised(noteId).isPresent(),
             configured
                 .zeppelin()
                 .getBoolean(ConfVars.ZEPPELIN_WEBSOCKET_PARAGRAPH_STATUS_PROGRESS));

@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.zeppelin;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,14 +18,17 @@ import org.apache.zeppelin.clustering.notes.saves.Requester;
 import org.apache.zeppelin.clustering.storage.transfer.PageReceipts;
 import org.apache.zeppelin.clustering.threads.ThreadFlag;
 import org.apache.zeppelin.clustering.zeppelin.notes.ParagraphUsers;
+import org.apache.zeppelin.clustering.zeppelin.browsers.PersonalPages;
 import org.apache.zeppelin.clustering.zeppelin.notes.PluginFiles;
 import org.apache.zeppelin.clustering.zeppelin.notes.TreeActions;
 import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinNote;
 import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinTree;
 import org.apache.zeppelin.clustering.zeppelin.release.NoteAnswers;
 import org.apache.zeppelin.clustering.zeppelin.release.PersonalCopies;
+import org.apache.zeppelin.clustering.zeppelin.release.SharedParagraphs;
 import org.apache.zeppelin.clustering.zeppelin.release.StoredJobs;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
+import org.apache.zeppelin.common.Message;
 import org.apache.zeppelin.interpreter.InterpreterResultMessage;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
@@ -153,7 +157,9 @@ final class NoteGateway implements ClusterNotes {
   @Override
   public String serialized(Note note, String json) {
     boolean stores = saving.isSet() || PersonalCopies.inTransfer();
-    return stores ? StoredJobs.storedText(note).orElse(json) : PageReceipts.leaveOut(json);
+    return stores
+        ? StoredJobs.storedText(note).orElse(json)
+        : PageReceipts.leaveOut(SharedParagraphs.forReaders(note, json));
   }
 
   @Override
@@ -242,6 +248,56 @@ final class NoteGateway implements ClusterNotes {
 
   @Override
   public String json(Object gson, Object answer) {
+    if (answer instanceof Message && ((Message) answer).get("note") instanceof Note) {
+      Message message = (Message) answer;
+      message.put("note", SharedParagraphs.forReaders((Note) message.get("note")));
+    }
     return NoteAnswers.json(gson, answer);
+  }
+
+  /** Returns the note if this server has it, and it is in personalised mode. */
+  Optional<Note> personalised(String noteId) {
+    Optional<ClusterMember> owner =
+        joined.present().filter(member -> member.openNotes().owners().keeps(noteId));
+    try {
+      return owner.isEmpty()
+          ? Optional.empty()
+          : owner.get().localNotes().inMemory(noteId).filter(Note::isPersonalizedMode);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
+  public void foundPersonalised(Note note, Paragraph paragraph) {
+    SharedParagraphs.fixForms(note, paragraph);
+  }
+
+  @Override
+  public boolean narrows(String noteId, Message message, Object except) {
+    Optional<Note> note = PersonalPages.concerns(message) ? personalised(noteId) : Optional.empty();
+    note.ifPresent(
+        own ->
+            joined
+                .await()
+                .notebookServer()
+                .ifPresent(server -> PersonalPages.narrow(server, own, message, except)));
+    return note.isPresent();
+  }
+
+  @Override
+  public boolean narrowsProgress(Paragraph paragraph, int percent) {
+    Note note = paragraph.getNote();
+    if (!note.isPersonalizedMode()) {
+      return false;
+    }
+    Message message =
+        new Message(Message.OP.PROGRESS).put("id", paragraph.getId()).put("progress", percent);
+    joined
+        .present()
+        .flatMap(ClusterMember::notebookServer)
+        .ifPresent(
+            server -> PersonalPages.send(server, note.getId(), paragraph.getUser(), message));
+    return true;
   }
 }

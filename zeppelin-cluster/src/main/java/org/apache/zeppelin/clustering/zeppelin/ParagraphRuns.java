@@ -44,6 +44,7 @@ import org.apache.zeppelin.clustering.zeppelin.jobs.ParagraphJob;
 import org.apache.zeppelin.clustering.zeppelin.jobs.StartedParagraph;
 import org.apache.zeppelin.clustering.zeppelin.notes.Recovery;
 import org.apache.zeppelin.clustering.zeppelin.release.DeadPython;
+import org.apache.zeppelin.clustering.zeppelin.release.SharedParagraphs;
 import org.apache.zeppelin.clustering.zeppelin.runs.ZeppelinRun.Execution;
 import org.apache.zeppelin.clustering.zeppelin.runs.ZeppelinRuns;
 import org.apache.zeppelin.clustering.zeppelin.warm.LocalEffects;
@@ -359,7 +360,8 @@ final class ParagraphRuns implements ClusterRuns {
   }
 
   @Override
-  public Object answer(Object shown) {
+  public Object answer(Object whole) {
+    Object shown = whole instanceof Note ? SharedParagraphs.forReaders((Note) whole) : whole;
     return member
         .get()
         .contexts()

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin;
 
+import com.google.common.base.Throwables;
 import java.io.File;
+import java.io.FileNotFoundException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
@@ -12,11 +15,20 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.hooks.StartRefusedException;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.install.LocalPlace;
+import org.apache.zeppelin.clustering.install.OutsideEdits;
+import org.apache.zeppelin.clustering.install.OutsideEdits.Watched;
+import org.apache.zeppelin.clustering.threads.Action;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.apache.zeppelin.interpreter.InterpreterInfoSaving;
 import org.apache.zeppelin.notebook.NotebookAuthorizationInfoSaving;
@@ -38,31 +50,62 @@ final class SharedConfigStorage extends ConfigStorage {
   private final String permissionsFile;
   private final String credentialsFile;
 
+  private final Map<String, Watched> watched = new HashMap<>();
+
   private interface Directory {
     /**
      * @param permissions empty for the default
      */
-    void replace(String file, String content, Set<PosixFilePermission> permissions)
+    void replace(String file, String content, Set<PosixFilePermission> permissions, Move move)
         throws IOException;
   }
 
+  /** Runs the rename of a complete file. */
+  private interface Move {
+    void run(String complete, Action<IOException> rename) throws IOException;
+  }
+
   private SharedConfigStorage(
-      ZeppelinConfiguration configuration, ConfigStorage storage, boolean local) {
+      ZeppelinConfiguration configuration,
+      ConfigStorage storage,
+      boolean local,
+      OutsideEdits edits) {
     super(configuration);
     this.storage = storage;
     this.settingsFile = configuration.getInterpreterSettingPath(local);
     this.permissionsFile = configuration.getNotebookAuthorizationPath(local);
     this.credentialsFile = configuration.getCredentialsPath(local);
-    this.directory = local ? SharedConfigStorage::replaceLocal : new Hadoop(storage);
+    Hadoop hadoop = local ? null : new Hadoop(storage);
+    this.directory = local ? SharedConfigStorage::replaceLocal : hadoop;
+    BiConsumer<String, String> watch =
+        (file, remedy) ->
+            watched.put(
+                file,
+                local
+                    ? edits.watch(new LocalPlace(), LocalPlace.real(file), remedy)
+                    : edits.watch(hadoop, file, remedy));
+    watch.accept(settingsFile, "Change settings on Zeppelin's page Interpreter, or by REST.");
+    watch.accept(
+        permissionsFile,
+        "Change permissions in the note, or by REST. To rename a user, run: zeppelin-cluster rename-user OLD NEW");
+    watch.accept(
+        credentialsFile,
+        "Users change them on Zeppelin's page Credential. To rename a user, run: zeppelin-cluster rename-user OLD NEW");
+  }
+
+  private void replace(String file, String content, Set<PosixFilePermission> permissions)
+      throws IOException {
+    directory.replace(file, content, permissions, watched.get(file)::replace);
   }
 
   /** Returns the storage itself if it is not one of Zeppelin's two. */
-  static ConfigStorage of(ZeppelinConfiguration configuration, ConfigStorage storage) {
+  static ConfigStorage of(
+      ZeppelinConfiguration configuration, ConfigStorage storage, OutsideEdits edits) {
     switch (storage.getClass().getName()) {
       case "org.apache.zeppelin.storage.LocalConfigStorage":
-        return new SharedConfigStorage(configuration, storage, true);
+        return new SharedConfigStorage(configuration, storage, true, edits);
       case "org.apache.zeppelin.storage.FileSystemConfigStorage":
-        return new SharedConfigStorage(configuration, storage, false);
+        return new SharedConfigStorage(configuration, storage, false, edits);
       default:
         return storage;
     }
@@ -70,17 +113,17 @@ final class SharedConfigStorage extends ConfigStorage {
 
   @Override
   public synchronized void save(InterpreterInfoSaving settings) throws IOException {
-    directory.replace(settingsFile, settings.toJson(), Set.of());
+    replace(settingsFile, settings.toJson(), Set.of());
   }
 
   @Override
   public synchronized void save(NotebookAuthorizationInfoSaving permissions) throws IOException {
-    directory.replace(permissionsFile, permissions.toJson(), Set.of());
+    replace(permissionsFile, permissions.toJson(), Set.of());
   }
 
   @Override
   public synchronized void saveCredentials(String credentials) throws IOException {
-    directory.replace(credentialsFile, credentials, PosixFilePermissions.fromString("rw-------"));
+    replace(credentialsFile, credentials, PosixFilePermissions.fromString("rw-------"));
   }
 
   @Override
@@ -103,20 +146,23 @@ final class SharedConfigStorage extends ConfigStorage {
   }
 
   private static void replaceLocal(
-      String file, String content, Set<PosixFilePermission> permissions) throws IOException {
+      String file, String content, Set<PosixFilePermission> permissions, Move move)
+      throws IOException {
     // The file can be a link.
     File target = new File(file).getCanonicalFile();
     File own = new File(unique(target.getPath()));
     try {
       FileUtils.atomicWriteToFile(content, own, permissions);
-      Files.move(own.toPath(), target.toPath(), StandardCopyOption.ATOMIC_MOVE);
+      move.run(
+          own.getPath(),
+          () -> Files.move(own.toPath(), target.toPath(), StandardCopyOption.ATOMIC_MOVE));
     } finally {
       Files.deleteIfExists(own.toPath());
     }
   }
 
   /** Uses reflection, because most installations of Zeppelin have no Hadoop. */
-  private static final class Hadoop implements Directory {
+  private static final class Hadoop implements Directory, OutsideEdits.Place {
     private final Object files;
     private final Object fs;
     private final Class<?> path;
@@ -124,6 +170,8 @@ final class SharedConfigStorage extends ConfigStorage {
     private final Method write;
     private final Method rename;
     private final Method delete;
+    private final Method open;
+    private final Method list;
 
     /** The atomic rename of HDFS, which most other file systems lack. */
     private final Optional<Method> overwrite;
@@ -142,6 +190,8 @@ final class SharedConfigStorage extends ConfigStorage {
             files.getClass().getMethod("writeFile", String.class, path, boolean.class, Set.class);
         rename = api.getMethod("rename", path, path);
         delete = api.getMethod("delete", path, boolean.class);
+        open = api.getMethod("open", path);
+        list = files.getClass().getMethod("list", path);
         overwrite =
             Arrays.stream(fs.getClass().getMethods())
                 .filter(method -> method.getName().equals("rename") && method.isVarArgs())
@@ -155,7 +205,46 @@ final class SharedConfigStorage extends ConfigStorage {
     }
 
     @Override
-    public void replace(String file, String content, Set<PosixFilePermission> permissions)
+    public Optional<byte[]> read(String file) throws IOException {
+      try (InputStream in = (InputStream) open.invoke(fs, path(file))) {
+        return Optional.of(in.readAllBytes());
+      } catch (ReflectiveOperationException e) {
+        if (e.getCause() instanceof FileNotFoundException) {
+          return Optional.empty();
+        }
+        throw new IOException(file + " cannot be read: " + Throwables.getRootCause(e), e);
+      }
+    }
+
+    @Override
+    public List<String> beside(String file, String infix) throws IOException {
+      try {
+        return ((List<?>) list.invoke(files, path(file + infix + "*")))
+            .stream().map(Object::toString).collect(Collectors.toList());
+      } catch (ReflectiveOperationException e) {
+        throw new IOException(
+            "The directory of " + file + " cannot be read: " + Throwables.getRootCause(e), e);
+      }
+    }
+
+    @Override
+    public void write(String file, String content) throws IOException {
+      replace(
+          file,
+          content,
+          PosixFilePermissions.fromString("rw-------"),
+          (complete, step) -> step.run());
+    }
+
+    /** A remote file is checked at the start, and before each write. */
+    @Override
+    public Object stamp(String file) {
+      return file;
+    }
+
+    @Override
+    public void replace(
+        String file, String content, Set<PosixFilePermission> permissions, Move move)
         throws IOException {
       try {
         Object target = path(file);
@@ -163,7 +252,7 @@ final class SharedConfigStorage extends ConfigStorage {
         boolean moved = false;
         try {
           write.invoke(files, content, own, false, permissions);
-          move(own, target);
+          move.run(own.toString(), () -> moveOrFail(own, target));
           moved = true;
         } finally {
           if (!moved) {
@@ -179,6 +268,15 @@ final class SharedConfigStorage extends ConfigStorage {
 
     private Object path(String file) throws ReflectiveOperationException {
       return qualify.invoke(files, path.getConstructor(String.class).newInstance(file));
+    }
+
+    private void moveOrFail(Object own, Object target) throws IOException {
+      try {
+        move(own, target);
+      } catch (ReflectiveOperationException e) {
+        Throwable cause = e instanceof InvocationTargetException ? e.getCause() : e;
+        throw new IOException(target + " cannot be written: " + cause, cause);
+      }
     }
 
     private void move(Object own, Object target) throws ReflectiveOperationException, IOException {

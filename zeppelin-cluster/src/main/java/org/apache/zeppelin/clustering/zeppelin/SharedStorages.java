@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.zeppelin;
 
 import com.google.common.base.Stopwatch;
 import com.google.common.base.Throwables;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
@@ -21,6 +22,7 @@ import org.apache.zeppelin.clustering.heap.HeapRoom;
 import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.hooks.ClusterStorages;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.install.OutsideEdits;
 import org.apache.zeppelin.clustering.notes.StorageFence;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
 import org.apache.zeppelin.clustering.notes.tree.FileStore;
@@ -118,7 +120,14 @@ final class SharedStorages implements ClusterStorages {
   @Override
   public ConfigStorage configurationOpened(ConfigStorage storage) {
     originals.keepRemote(storage);
-    return SharedConfigStorage.of(configuration, storage);
+    return SharedConfigStorage.of(configuration, storage, originals.edits());
+  }
+
+  @Override
+  public Closeable writesHelium() throws IOException {
+    OutsideEdits.Watched file = originals.watchHelium();
+    file.writes();
+    return file::written;
   }
 
   @Override

@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.zeppelin.cron;
 import com.google.gson.Gson;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.notes.saves.Requester;
@@ -51,6 +52,16 @@ final class ScheduleUser {
       config.remove(USER);
       config.remove(ROLES);
     }
+  }
+
+  /** Returns true if the schedule ran as the first user, and runs as the second from now on. */
+  static boolean rename(Map<String, Object> config, String from, String to, Set<String> roles) {
+    if (!of(config).equals(from)) {
+      return false;
+    }
+    config.put(ROLES, new Gson().toJson(new TreeSet<>(roles)));
+    config.put(USER, to);
+    return true;
   }
 
   private static boolean has(Map<String, Object> config, String key) {

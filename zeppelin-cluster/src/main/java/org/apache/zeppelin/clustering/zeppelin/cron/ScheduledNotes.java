@@ -301,6 +301,11 @@ public final class ScheduledNotes implements NoteImport.Schedules, AutoCloseable
     unpublished.put(note.getId(), new Object());
   }
 
+  /** Changes the note in memory if its schedule runs as the first user. Returns whether it did. */
+  public boolean renameUser(Note note, String from, String to, Set<String> roles) {
+    return ScheduleUser.rename(note.getConfig(), from, to, roles);
+  }
+
   /** Called on each server when a note has a new path. Does not block. */
   public void moved(String noteId) {
     if (jobs.isStarted() && ignored.remove(noteId)) {

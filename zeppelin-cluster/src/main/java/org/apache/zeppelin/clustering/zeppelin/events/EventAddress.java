@@ -5,6 +5,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.zeppelin.release.PersonalOutput;
 import org.apache.zeppelin.interpreter.thrift.AppOutputAppendEvent;
 import org.apache.zeppelin.interpreter.thrift.AppOutputUpdateEvent;
 import org.apache.zeppelin.interpreter.thrift.AppStatusUpdateEvent;
@@ -22,7 +23,7 @@ final class EventAddress {
 
   private EventAddress(String noteId, String paragraphId) {
     this.noteId = noteId;
-    this.paragraphId = paragraphId == null ? "" : paragraphId;
+    this.paragraphId = paragraphId == null ? "" : PersonalOutput.paragraphOf(paragraphId);
   }
 
   String noteId() {

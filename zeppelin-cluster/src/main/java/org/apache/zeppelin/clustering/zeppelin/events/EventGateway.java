@@ -321,6 +321,15 @@ public final class EventGateway {
         arguments[0], relayed.get() == null ? HERE : EventRelay.serverOf(relayed.get()))) {
       return new Object[] {null};
     }
+    if (method.equals("sendParagraphInfo")
+        && address.isPresent()
+        && output.handleInfo(
+            (String) arguments[0],
+            address.get().noteId(),
+            address.get().paragraphId(),
+            (String) arguments[1])) {
+      return new Object[] {null};
+    }
     if (method.equals(WEB_URL)) {
       webUrl((WebUrlInfo) arguments[0], method, arguments);
     }

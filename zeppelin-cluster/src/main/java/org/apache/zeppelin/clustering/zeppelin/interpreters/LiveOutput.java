@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.interpreters;
 
+import com.google.gson.Gson;
+import com.google.gson.reflect.TypeToken;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -26,7 +29,13 @@ import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.zeppelin.browsers.BrowserMessage;
+import org.apache.zeppelin.clustering.zeppelin.browsers.PersonalPages;
+import org.apache.zeppelin.clustering.zeppelin.release.PersonalOutput;
+import org.apache.zeppelin.clustering.zeppelin.release.SharedParagraphs;
+import org.apache.zeppelin.common.Message;
 import org.apache.zeppelin.interpreter.InterpreterResult;
+import org.apache.zeppelin.interpreter.InterpreterSetting;
+import org.apache.zeppelin.interpreter.ManagedInterpreterGroup;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreterProcessListener;
 import org.apache.zeppelin.interpreter.thrift.OutputAppendEvent;
 import org.apache.zeppelin.interpreter.thrift.OutputUpdateAllEvent;
@@ -46,6 +55,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>This class replaces Zeppelin's buffer of appended text. An update overtakes the lines in that
  * buffer, which would then appear twice. Thread-safe.
+ *
+ * <p>In a personalised note, each user's output is a stream of its own, with the address of a
+ * {@link PersonalOutput} in place of the paragraph's id. Events without a user are dropped there.
  */
 @TouchesZeppelin("show the output of running paragraphs without gaps")
 public final class LiveOutput implements MetadataListener {
@@ -61,6 +73,7 @@ public final class LiveOutput implements MetadataListener {
   private final Request request;
   private final Supplier<RemoteInterpreterProcessListener> listener;
   private final Predicate<String> owns;
+  private final Predicate<String> personalised;
   private final boolean enabled;
   private final Executor threads = DaemonThreads.cached("cluster-output");
   private final Executor nextBatch =
@@ -87,6 +100,7 @@ public final class LiveOutput implements MetadataListener {
   /**
    * @param listener shows output in browsers
    * @param owns whether this server owns a note; may wait for the renewal of its lease
+   * @param personalised whether this server has a note in personalised mode
    * @param enabled false if Zeppelin is set to send browsers no output during a run
    */
   public LiveOutput(
@@ -94,7 +108,9 @@ public final class LiveOutput implements MetadataListener {
       Request request,
       Supplier<RemoteInterpreterProcessListener> listener,
       Predicate<String> owns,
+      Predicate<String> personalised,
       boolean enabled) {
+    this.personalised = personalised;
     this.registry = registry;
     this.request = request;
     this.listener = listener;
@@ -108,11 +124,15 @@ public final class LiveOutput implements MetadataListener {
    * @param continued true if another server has begun the run
    */
   void begin(Paragraph paragraph, RunningProcess process, String user, boolean continued) {
-    // In personalised mode, several users run a paragraph at once, and events do not name the user.
-    if (!enabled || paragraph.getNote().isPersonalizedMode()) {
+    if (!enabled) {
       return;
     }
-    Stream stream = new Stream(paragraph.getNote().getId(), paragraph.getId(), user);
+    String address =
+        paragraph.getNote().isPersonalizedMode()
+            ? PersonalOutput.address(paragraph.getId(), user)
+            : paragraph.getId();
+    Stream stream = new Stream(paragraph.getNote().getId(), address, user);
+    stream.paragraph = paragraph;
     stream.process = process;
     overtaken.remove(stream.through(process.manager()));
     if (continued) {
@@ -149,7 +169,8 @@ public final class LiveOutput implements MetadataListener {
   public boolean handle(Object event, String receiver) {
     if (event instanceof OutputAppendEvent && !((OutputAppendEvent) event).isSetAppId()) {
       OutputAppendEvent append = (OutputAppendEvent) event;
-      if (isLate(append.getNoteId(), append.getParagraphId(), receiver)) {
+      if (isUnaddressed(append.getNoteId(), append.getParagraphId())
+          || isLate(append.getNoteId(), append.getParagraphId(), receiver)) {
         return true;
       }
       Stream stream =
@@ -162,18 +183,24 @@ public final class LiveOutput implements MetadataListener {
     }
     if (event instanceof OutputUpdateEvent && !((OutputUpdateEvent) event).isSetAppId()) {
       OutputUpdateEvent update = (OutputUpdateEvent) event;
-      if (isLate(update.getNoteId(), update.getParagraphId(), receiver)) {
+      if (isUnaddressed(update.getNoteId(), update.getParagraphId())
+          || isLate(update.getNoteId(), update.getParagraphId(), receiver)) {
         return true;
       }
       Stream stream = streams.get(Arrays.asList(update.getNoteId(), update.getParagraphId()));
       if (stream != null) {
         stream.from(receiver).update(update.getIndex(), update.getType(), update.getData());
+      } else if (PersonalOutput.userOf(update.getParagraphId()) != null) {
+        new Stream(update.getNoteId(), update.getParagraphId(), null)
+            .update(update.getIndex(), update.getType(), update.getData());
+        return true;
       }
       return stream != null;
     }
     if (event instanceof OutputUpdateAllEvent) {
       OutputUpdateAllEvent all = (OutputUpdateAllEvent) event;
-      if (isLate(all.getNoteId(), all.getParagraphId(), receiver)) {
+      if (isUnaddressed(all.getNoteId(), all.getParagraphId())
+          || isLate(all.getNoteId(), all.getParagraphId(), receiver)) {
         return true;
       }
       Stream stream = streams.get(Arrays.asList(all.getNoteId(), all.getParagraphId()));
@@ -186,9 +213,44 @@ public final class LiveOutput implements MetadataListener {
       }
       // Zeppelin itself sends only empty lists. Others answer a request, and can arrive after the
       // end of the run. Zeppelin would then delete the paragraph's result.
-      return stream != null || !all.getMsg().isEmpty();
+      return stream != null
+          || !all.getMsg().isEmpty()
+          || PersonalOutput.userOf(all.getParagraphId()) != null;
     }
     return false;
+  }
+
+  /** True for output in a personalised note that can be that of any user. */
+  private boolean isUnaddressed(String noteId, String address) {
+    if (noteId == null || PersonalOutput.userOf(address) != null) {
+      return false;
+    }
+    Stream stream = streams.get(Arrays.asList(noteId, address));
+    return stream != null && stream.isRun()
+        ? stream.paragraph.getNote().isPersonalizedMode()
+        : personalised.test(noteId);
+  }
+
+  /**
+   * Handles a link of a paragraph, such as that to a Spark job. In a personalised note, it goes to
+   * the one user who runs the paragraph in this process. Otherwise it is dropped there.
+   *
+   * @return false if Zeppelin must handle the event
+   */
+  public boolean handleInfo(String group, String noteId, String paragraphId, String json) {
+    if (!isUnaddressed(noteId, paragraphId)) {
+      return false;
+    }
+    List<Stream> runs =
+        streams.values().stream()
+            .filter(each -> each.isRun() && each.viewer != null && each.noteId.equals(noteId))
+            .filter(each -> each.paragraphId.equals(paragraphId))
+            .filter(each -> each.process.interpreterGroupId().equals(group))
+            .collect(Collectors.toList());
+    if (runs.size() == 1) {
+      runs.get(0).link(json);
+    }
+    return true;
   }
 
   /** A late event would repeat a line, or delete the output or the result. */
@@ -247,7 +309,9 @@ public final class LiveOutput implements MetadataListener {
     String noteId =
         ((NotebookServer) listener.get()).getConnectionManager().getAssociatedNoteId(socket);
     for (Stream stream : streams.values()) {
-      if (stream.isRun() && stream.noteId.equals(noteId)) {
+      if (stream.isRun()
+          && stream.noteId.equals(noteId)
+          && (stream.viewer == null || stream.viewer.equals(socket.getUser()))) {
         stream.output.showTo(
             (index, type, text) ->
                 send(socket, BrowserMessage.output(noteId, stream.paragraphId, index, type, text)));
@@ -267,21 +331,28 @@ public final class LiveOutput implements MetadataListener {
   private final class Stream implements ParagraphOutput.Pages {
     private final String noteId;
     private final String paragraphId;
+    private final String address;
     private final ParagraphOutput output;
+
+    /** The only user who may see the output; null unless the note is personalised. */
+    private final String viewer;
 
     /** The user of the run; null for output that arrives outside of a run that has begun here. */
     private final String user;
 
     private volatile RunningProcess process;
+    private volatile Paragraph paragraph;
 
     /** Calls of {@link #sendSoon} and {@link #requestWhole} that no thread has completed yet. */
     private final AtomicInteger appends = new AtomicInteger();
 
     private final AtomicInteger requests = new AtomicInteger();
 
-    private Stream(String noteId, String paragraphId, String user) {
+    private Stream(String noteId, String address, String user) {
       this.noteId = noteId;
-      this.paragraphId = paragraphId;
+      this.address = address;
+      this.paragraphId = PersonalOutput.paragraphOf(address);
+      this.viewer = PersonalOutput.userOf(address);
       this.user = user;
       this.output = new ParagraphOutput(this, user != null);
     }
@@ -291,11 +362,11 @@ public final class LiveOutput implements MetadataListener {
     }
 
     private List<String> key() {
-      return Arrays.asList(noteId, paragraphId);
+      return Arrays.asList(noteId, address);
     }
 
     private List<String> through(String server) {
-      return Arrays.asList(noteId, paragraphId, server);
+      return Arrays.asList(noteId, address, server);
     }
 
     /** Includes the manager, because a server can manage the process again later. */
@@ -350,7 +421,7 @@ public final class LiveOutput implements MetadataListener {
           // Returns when the present manager receives the events, and forwards them to this server.
           registry.started(process, noteId, paragraphId, user);
           registry.ended();
-          request.resend(process, noteId, paragraphId);
+          request.resend(process, noteId, address);
         }
       } catch (IOException | RuntimeException e) {
         LOGGER.warn(
@@ -364,6 +435,10 @@ public final class LiveOutput implements MetadataListener {
 
     @Override
     public void update(int index, String type, String text) {
+      if (viewer != null) {
+        showViewer(part(Message.OP.PARAGRAPH_UPDATE_OUTPUT, index, text).put("type", type));
+        return;
+      }
       show(
           to ->
               to.onOutputUpdated(
@@ -372,12 +447,48 @@ public final class LiveOutput implements MetadataListener {
 
     @Override
     public void append(int index, String text) {
+      if (viewer != null) {
+        showViewer(part(Message.OP.PARAGRAPH_APPEND_OUTPUT, index, text));
+        return;
+      }
       show(to -> to.onOutputAppend(noteId, paragraphId, index, text));
     }
 
     @Override
     public void clear() {
       show(to -> to.onOutputClear(noteId, paragraphId));
+    }
+
+    private Message part(Message.OP op, int index, String text) {
+      return new Message(op)
+          .put("noteId", noteId)
+          .put("paragraphId", paragraphId)
+          .put("index", index)
+          .put("data", text);
+    }
+
+    private void link(String json) {
+      Map<String, String> fields =
+          new Gson().fromJson(json, new TypeToken<Map<String, String>>() {}.getType());
+      String label = fields.remove("label");
+      String tooltip = fields.remove("tooltip");
+      fields.keySet().removeAll(Set.of("noteId", "paraId"));
+      InterpreterSetting setting =
+          ((ManagedInterpreterGroup) paragraph.getInterpreter().getInterpreterGroup())
+              .getInterpreterSetting();
+      Paragraph own =
+          SharedParagraphs.is(paragraph) ? paragraph.getUserParagraph(viewer) : paragraph;
+      own.updateRuntimeInfos(label, tooltip, fields, setting.getGroup(), setting.getId());
+      showViewer(
+          new Message(Message.OP.PARAS_INFO)
+              .put("id", paragraphId)
+              .put("infos", own.getRuntimeInfos()));
+    }
+
+    private void showViewer(Message message) {
+      if (enabled) {
+        show(to -> PersonalPages.send((NotebookServer) to, noteId, viewer, message));
+      }
     }
 
     private void show(Consumer<RemoteInterpreterProcessListener> call) {

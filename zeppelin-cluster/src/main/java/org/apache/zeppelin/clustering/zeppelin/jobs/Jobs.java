@@ -35,7 +35,9 @@ import org.apache.zeppelin.clustering.notes.saves.LoadedNote;
 import org.apache.zeppelin.clustering.notes.saves.RequestContext;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.CurrentParagraph;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.DisplayOnly;
+import org.apache.zeppelin.clustering.zeppelin.release.PersonalOutput;
 import org.apache.zeppelin.clustering.zeppelin.release.ReceivedParagraphs;
+import org.apache.zeppelin.clustering.zeppelin.release.SharedParagraphs;
 import org.apache.zeppelin.clustering.zeppelin.release.StoredJobs;
 import org.apache.zeppelin.display.AngularObject;
 import org.apache.zeppelin.display.AngularObjectRegistry;
@@ -163,6 +165,14 @@ public final class Jobs {
     return codeOf(paragraph, paragraph.getText());
   }
 
+  /** The present content of a paragraph; in personalised mode, with the user's form values. */
+  public static Code codeFor(Paragraph paragraph, String user) {
+    Code code = codeOf(paragraph);
+    return SharedParagraphs.is(paragraph)
+        ? code.withValues(SharedParagraphs.forUser(paragraph, user).settings.getParams())
+        : code;
+  }
+
   /** The text, with the present form values and settings of the paragraph. */
   public static Code codeOf(Paragraph paragraph, String text) {
     Note note = paragraph.getNote();
@@ -246,7 +256,10 @@ public final class Jobs {
     AuthenticationInfo user = paragraph.getAuthenticationInfo();
     boolean permitted = server.mayRun(paragraph.getNote().getId(), user);
     return new ParagraphJob(
-        this, describe(paragraph, codeOf(paragraph), user, session, permitted), paragraph, user);
+        this,
+        describe(paragraph, codeFor(paragraph, nameOf(user)), user, session, permitted),
+        paragraph,
+        user);
   }
 
   /** Adds and saves jobs. Returns the reason of a failure, which they then get as their result. */
@@ -299,8 +312,10 @@ public final class Jobs {
   private JobLife describe(
       Paragraph shown, Code code, AuthenticationInfo user, String group, boolean permitted) {
     long number = count.getAndIncrement();
+    String kind = shown.getNote().isPersonalizedMode() ? PersonalOutput.JOB : "";
     String id =
-        ReceivedParagraphs.id(sender + "-" + number / IDS_PER_SENDER, number % IDS_PER_SENDER + 1);
+        ReceivedParagraphs.id(
+            kind + sender + "-" + number / IDS_PER_SENDER, number % IDS_PER_SENDER + 1);
     JobRecord record = new JobRecord(id, shown.getId(), nameOf(user), isPersonal(shown), code);
     JobLife job = new JobLife(record);
     try {

@@ -27,6 +27,7 @@ import org.apache.zeppelin.clustering.zeppelin.interpreters.CurrentParagraph;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ParagraphSends;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinGroups;
 import org.apache.zeppelin.clustering.zeppelin.pages.Conflicts;
+import org.apache.zeppelin.clustering.zeppelin.release.SharedParagraphs;
 import org.apache.zeppelin.display.Input;
 import org.apache.zeppelin.interpreter.Interpreter;
 import org.apache.zeppelin.interpreter.InterpreterException;
@@ -493,7 +494,17 @@ public final class ParagraphJob extends JobRunner {
       server.releaseRoom(note, result);
       return;
     }
-    shown.setReturn(resultOf(outcome), failure);
+    InterpreterResult last = resultOf(outcome);
+    if (SharedParagraphs.is(shown) && record().user() != null) {
+      // All readers of the note get the shared paragraph.
+      Paragraph own = shown.getUserParagraph(record().user());
+      if (Jobs.of(own).isEmpty()) {
+        own.setResult(last);
+        own.setStatusWithoutNotification(statusOf(outcome));
+      }
+      last = null;
+    }
+    shown.setReturn(last, failure);
     server.releaseRoom(note, result);
     shown.setErrorMessage(null);
     if (record().isPersonal()) {

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.jobs.Code;
+import org.apache.zeppelin.clustering.zeppelin.release.SharedParagraphs;
 import org.apache.zeppelin.display.Input;
 import org.apache.zeppelin.interpreter.ExecutionContext;
 import org.apache.zeppelin.interpreter.Interpreter;
@@ -173,7 +174,9 @@ public final class StartedParagraph extends Paragraph {
     if (getUserParagraphMap().containsKey(getUser())) {
       Paragraph own = shown.getUserParagraph(getUser());
       own.setResult(result);
-      own.settings.setParams(shown.settings.getParams());
+      if (!SharedParagraphs.is(shown)) {
+        own.settings.setParams(shown.settings.getParams());
+      }
     }
   }
 

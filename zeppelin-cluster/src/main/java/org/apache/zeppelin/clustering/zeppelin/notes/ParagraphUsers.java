@@ -7,6 +7,7 @@ import com.google.gson.Gson;
 import com.google.gson.JsonElement;
 import com.google.gson.annotations.SerializedName;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -180,7 +181,28 @@ public final class ParagraphUsers {
     }
   }
 
-  /** The entry only grows, so an outdated one in the local state hides no missing user. */
+  /** Call this on the owner, after it has saved the note without this user. Blocks. */
+  public void forget(String noteId, String user) {
+    String key = Keys.paragraphUsers(noteId);
+    metadata
+        .update(
+            Blocking.await(metadata.get(key)),
+            entry -> {
+              List<String> left = new ArrayList<>(names(entry));
+              return left.remove(user)
+                  ? List.of(
+                      EntryCommands.set(
+                          key,
+                          EntryCommands.version(entry),
+                          EntryValue.paragraphUsers(new ParagraphUsersEntry(left))))
+                  : List.of();
+            })
+        .ifPresent(index -> Blocking.await(metadata.applied(index)));
+  }
+
+  /**
+   * An outdated entry in the local state hides no missing user, as {@link #forget} waits for it.
+   */
   private void add(String noteId, long claim, Set<String> users) {
     String key = Keys.paragraphUsers(noteId);
     Optional<Entry> present = metadata.local().get(key);

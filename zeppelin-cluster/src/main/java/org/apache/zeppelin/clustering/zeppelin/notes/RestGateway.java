@@ -32,6 +32,7 @@ import org.apache.zeppelin.clustering.runs.Run;
 import org.apache.zeppelin.clustering.runs.RunCoordinator;
 import org.apache.zeppelin.clustering.web.ClientSessions;
 import org.apache.zeppelin.clustering.web.JsonDepth;
+import org.apache.zeppelin.clustering.web.NoteRename;
 import org.apache.zeppelin.clustering.web.NoteRequests;
 import org.apache.zeppelin.clustering.web.RestAnswers;
 import org.apache.zeppelin.clustering.zeppelin.access.NoteRights;
@@ -62,6 +63,7 @@ public final class RestGateway implements ClusterRest {
   private final ClientSessions sessions;
   private final BooleanSupplier ready;
   private final Exports exports;
+  private final Renames renames;
   private final ThreadLocal<Caller> caller = new ThreadLocal<>();
   private final ThreadLocal<String> awaitedRun = new ThreadLocal<>();
 
@@ -69,6 +71,11 @@ public final class RestGateway implements ClusterRest {
   private final ThreadLocal<Runnable> unownedRead = new ThreadLocal<>();
 
   private volatile Dispatcher dispatcher;
+
+  /** Changes the name of a user in a note that this server owns. */
+  public interface Renames {
+    void apply(NoteRename rename) throws IOException;
+  }
 
   /** Exports the notes that Zeppelin cannot export. */
   public interface Exports {
@@ -97,7 +104,9 @@ public final class RestGateway implements ClusterRest {
       Supplier<Optional<RequestContexts>> contexts,
       Function<String, Set<String>> roles,
       BooleanSupplier ready,
-      Exports exports) {
+      Exports exports,
+      Renames renames) {
+    this.renames = renames;
     this.exports = exports;
     this.ready = ready;
     this.sessions = sessions;
@@ -423,6 +432,11 @@ public final class RestGateway implements ClusterRest {
 
   /** Handles a call that another server has forwarded. */
   public RestAnswer handle(RestCall call) {
+    if (call.getMethod().equals(NoteRename.METHOD)) {
+      Answer answer = rename(NoteRename.of(call.getBody()));
+      return new RestAnswer(answer.status(), ByteBuffer.wrap(answer.body()))
+          .setContentType(answer.contentType());
+    }
     Dispatcher present = dispatcher;
     if (present == null) {
       throw new IllegalStateException("Zeppelin's REST service is still starting");
@@ -454,6 +468,16 @@ public final class RestGateway implements ClusterRest {
     } finally {
       caller.remove();
       awaitedRun.remove();
+    }
+  }
+
+  private Answer rename(NoteRename rename) {
+    try {
+      renames.apply(rename);
+      return answer(200, "OK", null);
+    } catch (IOException | RuntimeException e) {
+      LOGGER.warn("User not renamed note={}", rename.noteId, e);
+      return unavailable(e);
     }
   }
 }

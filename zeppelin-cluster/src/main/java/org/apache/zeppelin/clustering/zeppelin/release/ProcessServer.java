@@ -23,6 +23,11 @@ final class ProcessServer {
       NamedMember.field(
           RESEND, "org.apache.zeppelin.interpreter.InterpreterResultMessageOutput", "outList");
 
+  static final String PERSONAL = "name the user in the output of a personalised note";
+  static final NamedMember OUTPUT_LISTENERS =
+      NamedMember.field(
+          PERSONAL, "org.apache.zeppelin.interpreter.InterpreterOutput", "outputListeners");
+
   static final String RECEIVED = "ask a process whether it has received a paragraph";
   static final NamedMember JOBS = NamedMember.field(RECEIVED, TYPE, "runningJobs");
   static final NamedMember JOB_CONTEXT = NamedMember.field(RECEIVED, JOB, "context");

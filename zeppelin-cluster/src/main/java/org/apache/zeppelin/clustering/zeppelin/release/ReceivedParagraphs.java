@@ -410,6 +410,9 @@ public final class ReceivedParagraphs extends Application {
       ProcessServer.JOB_INTERPRETER.write(job, gate);
       ProcessServer.CONTEXT_PROGRESS.write(context, gate.progress);
       context.setIntpEventClient(events);
+      if (run.startsWith(PersonalOutput.JOB)) {
+        PersonalOutput.install(events, context);
+      }
       ((Job<?>) job).setListener(gate);
       byRun.values().removeIf(known -> known.get() == null);
       byRun.put(run, new WeakReference<>(job));

@@ -41,19 +41,20 @@ public final class ResentOutput extends Application {
   private static final int SHORT_BYTES = 1_024;
 
   /**
-   * @param context names the paragraph
+   * @param context has the id of the paragraph, or the address of a {@link PersonalOutput}
    * @throws InvocationTargetException with the exception of a method of Zeppelin
    */
   public ResentOutput(ApplicationContext context) throws IOException, InvocationTargetException {
     super(context);
     Thread server = ProcessServer.find();
+    String address = context.getParagraphId();
     for (Map.Entry<Thread, InterpreterContext> each :
         InterpreterContext.getAllContexts().entrySet()) {
       InterpreterContext run = each.getValue();
       if (context.getNoteId().equals(run.getNoteId())
-          && context.getParagraphId().equals(run.getParagraphId())
+          && (address.equals(run.getParagraphId()) || address.equals(PersonalOutput.address(run)))
           && runsJob(each.getKey())) {
-        resend(run, server);
+        resend(run, address, server);
       }
     }
   }
@@ -64,7 +65,7 @@ public final class ResentOutput extends Application {
         .anyMatch(frame -> frame.getClassName().equals(ProcessServer.JOB));
   }
 
-  private static void resend(InterpreterContext run, Thread server)
+  private static void resend(InterpreterContext run, String address, Thread server)
       throws IOException, InvocationTargetException {
     InterpreterOutput out = run.out;
     // Zeppelin changes the output and sends the event under one or both of these locks.
@@ -74,7 +75,7 @@ public final class ResentOutput extends Application {
       Object ofCurrent = current == null ? ofAll : ProcessServer.PARTS.read(current);
       synchronized (ofCurrent) {
         ((RemoteInterpreterEventClient) ProcessServer.CLIENT.call(server))
-            .onInterpreterOutputUpdateAll(run.getNoteId(), run.getParagraphId(), messages(out));
+            .onInterpreterOutputUpdateAll(run.getNoteId(), address, messages(out));
       }
     }
   }

@@ -40,6 +40,7 @@ import org.apache.zeppelin.clustering.runs.RunPlan;
 import org.apache.zeppelin.clustering.runs.Step;
 import org.apache.zeppelin.clustering.zeppelin.jobs.Jobs;
 import org.apache.zeppelin.clustering.zeppelin.jobs.ParagraphJob;
+import org.apache.zeppelin.clustering.zeppelin.release.SharedParagraphs;
 import org.apache.zeppelin.interpreter.InterpreterException;
 import org.apache.zeppelin.interpreter.InterpreterResult;
 import org.apache.zeppelin.interpreter.InterpreterResultMessage;
@@ -122,7 +123,8 @@ public final class ZeppelinRun implements LocalRun {
   void add(String paragraphId) {
     paragraphIds.add(paragraphId);
     Optional.ofNullable(note.getParagraph(paragraphId))
-        .ifPresent(paragraph -> code.add(paragraphId, Jobs.codeOf(paragraph)));
+        .ifPresent(
+            paragraph -> code.add(paragraphId, Jobs.codeFor(paragraph, nameOfUser(paragraph))));
   }
 
   void add(String paragraphId, PageParagraph content) {
@@ -389,6 +391,20 @@ public final class ZeppelinRun implements LocalRun {
     return isPersonal() ? paragraph.getUserParagraph(user.getUser()) : paragraph;
   }
 
+  /** The name in {@link #userOf}, without a lookup of roles. */
+  private String nameOfUser(Paragraph paragraph) {
+    if (setup.mode != RunSetup.Mode.CALL) {
+      return run.user();
+    }
+    return continued
+        ? setup.users.getOrDefault(paragraph.getId(), run.user())
+        : paragraph.getUser();
+  }
+
+  private InterpreterResult resultOf(Paragraph paragraph) {
+    return SharedParagraphs.forUser(paragraph, nameOfUser(paragraph)).getReturn();
+  }
+
   private AuthenticationInfo userOf(Paragraph paragraph) {
     if (setup.mode != RunSetup.Mode.CALL) {
       return user;
@@ -469,7 +485,7 @@ public final class ZeppelinRun implements LocalRun {
     switch (outcome) {
       case FINISHED:
         // Zeppelin also calls a killed shell finished, and code that breaks off within a statement.
-        InterpreterResult result = paragraph.getReturn();
+        InterpreterResult result = resultOf(paragraph);
         return result != null && result.code() == InterpreterResult.Code.INCOMPLETE
             ? new Step(
                 Step.Kind.ERROR, "The paragraph did not reach its end: " + recordedError(paragraph))
@@ -502,8 +518,8 @@ public final class ZeppelinRun implements LocalRun {
   }
 
   /** The texts of a failed paragraph; at least one. A plot can follow the error. */
-  private static List<String> texts(Paragraph paragraph) {
-    InterpreterResult result = paragraph.getReturn();
+  private List<String> texts(Paragraph paragraph) {
+    InterpreterResult result = resultOf(paragraph);
     List<InterpreterResultMessage> parts = result == null ? List.of() : result.message();
     List<String> texts = new ArrayList<>();
     for (InterpreterResultMessage part : parts) {

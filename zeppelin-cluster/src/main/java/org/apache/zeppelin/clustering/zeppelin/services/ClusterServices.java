@@ -24,6 +24,7 @@ import org.apache.zeppelin.clustering.health.WebProbe;
 import org.apache.zeppelin.clustering.hooks.StartRefusedException;
 import org.apache.zeppelin.clustering.install.InstallReport;
 import org.apache.zeppelin.clustering.install.OriginalFiles;
+import org.apache.zeppelin.clustering.install.OutsideEdits;
 import org.apache.zeppelin.clustering.interpreters.Machine;
 import org.apache.zeppelin.clustering.interpreters.ProcessConnector;
 import org.apache.zeppelin.clustering.interpreters.ProcessTls;
@@ -103,6 +104,7 @@ public final class ClusterServices {
   private final CompletableFuture<Void> directoryChecked = new CompletableFuture<>();
   private final Probe connect = new ConnectProbe(PROBE_TIMEOUT_MILLIS);
   private final InstallReport report;
+  private final OutsideEdits edits;
 
   /** Not a task of the reconciler: health needs the probes while the JVM lacks threads. */
   private final ScheduledExecutorService probeTimer = DaemonThreads.scheduler("cluster-probe");
@@ -118,6 +120,7 @@ public final class ClusterServices {
     this.config = settings.config();
     this.release = release;
     this.report = new InstallReport(originals());
+    this.edits = new OutsideEdits(originals(), report, settings.self());
 
     this.tls = ClusterTls.open(settings.security());
     tls.ifPresent(own -> parts.onClose(own::close));
@@ -473,6 +476,10 @@ public final class ClusterServices {
   /** Zeppelin's files as they were at the first start. */
   public OriginalFiles originals() {
     return new OriginalFiles(config.get(Settings.DIR));
+  }
+
+  public OutsideEdits edits() {
+    return edits;
   }
 
   public InstallReport report() {

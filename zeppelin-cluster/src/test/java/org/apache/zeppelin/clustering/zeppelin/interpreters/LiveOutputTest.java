@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.zeppelin.interpreters;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.anyInt;
 import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
 import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.inOrder;
@@ -26,6 +27,7 @@ import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.zeppelin.browsers.BrowserMessage;
+import org.apache.zeppelin.clustering.zeppelin.release.PersonalOutput;
 import org.apache.zeppelin.interpreter.thrift.OutputAppendEvent;
 import org.apache.zeppelin.interpreter.thrift.OutputUpdateAllEvent;
 import org.apache.zeppelin.interpreter.thrift.OutputUpdateEvent;
@@ -56,7 +58,14 @@ public class LiveOutputTest {
   }
 
   private LiveOutput running(boolean owned, boolean enabled) {
-    LiveOutput live = new LiveOutput(registry, request, () -> server, note -> owned, enabled);
+    LiveOutput live =
+        new LiveOutput(
+            registry,
+            request,
+            () -> server,
+            note -> owned,
+            note -> paragraph.getNote().isPersonalizedMode(),
+            enabled);
     live.begin(paragraph, process, "ann", false);
     live.handle(new OutputUpdateEvent("note", "p", 0, "TEXT", "secret", null), "one");
     return live;
@@ -87,13 +96,19 @@ public class LiveOutputTest {
 
   /** Events do not name their user, so the runs of two users cannot be told apart. */
   @Test
-  public void personalOutputIsNeitherKeptNorRequested() throws Exception {
+  public void personalOutputIsKeptAndRequestedForItsUser() throws Exception {
     when(paragraph.getNote().isPersonalizedMode()).thenReturn(true);
     LiveOutput live = running(true, true);
+    // That event has named no user.
     verify(opens(live, "ann", "note"), never()).send(any());
+    String address = PersonalOutput.address("p", "ann");
+    assertTrue(
+        live.handle(new OutputUpdateEvent("note", address, 0, "TEXT", "secret", null), "one"));
+    verify(opens(live, "ann", "note")).send(SHOWN);
     verify(opens(live, "bob", "note"), never()).send(any());
-    printsThroughAnotherManager(live);
-    verifyNoInteractions(registry, request);
+    assertTrue(live.handle(new OutputAppendEvent("note", address, 0, "next", null), "two"));
+    verify(request, timeout(WAIT_MILLIS)).resend(process, "note", address);
+    verify(server, never()).onOutputUpdated(any(), any(), anyInt(), any(), any());
   }
 
   @Test
