@@ -103,7 +103,7 @@ final class AccessCalls {
           "GET nodes",
           "GET node/x/all",
           "POST servers",
-"POST users/rename",
+          "POST users/rename",
           "POST leader",
           "DELETE servers/x",
           "POST servers/x/drain",

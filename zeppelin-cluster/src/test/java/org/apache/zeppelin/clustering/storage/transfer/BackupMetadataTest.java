@@ -107,6 +107,7 @@ public class BackupMetadataTest {
             "lock/author/",
             "lock/locked-out/",
             "lock/ran/",
+            "lock/rename/",
             "login/",
             "paragraph-users/",
             "token/"),
