@@ -106,7 +106,10 @@ public class PersonalCases {
       List<JsonObject> progress = ofBob.heard("PROGRESS");
       ofBob.say("RUN_PARAGRAPH", content("of-bob"));
       ofBob.awaitHeard(LIVE, "of-bob");
-      ofAnn.bind(note, paragraph, "y", "typed-of-ann");
+      try (Browser second = Browser.open(ann, 1, note)) {
+        ofAnn.bind(note, paragraph, "y", "typed-of-ann");
+        second.awaitHeard("ANGULAR_OBJECT_UPDATE", "typed-of-ann");
+      }
       assertPrivate();
       assertEquals(List.of(), progress);
       try (Browser later = Browser.open(ann, 1, note)) {

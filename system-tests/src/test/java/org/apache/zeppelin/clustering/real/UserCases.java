@@ -85,7 +85,8 @@ public class UserCases {
     assertHas(rename("ann", 5, "cat", "guest"), "role", "--force");
     assertHas(rename("ann", 0, "cat", name, "--dry-run"), "2 notes", "Nothing was changed");
     assertHas(old.raw(1, "/notebook/" + notes.get(0)), "cat-one");
-    assertHas(rename("ann", 0, "cat", name), "2 notes", "2 schedules", "1 home");
+    assertHas(rename("ann", 5, "cat", name), "--same-person");
+    assertHas(rename("ann", 0, "cat", name, "--same-person"), "2 notes", "2 schedules", "1 home");
 
     assertEquals(302, old.call(1, "GET", "/notebook", null).statusCode());
     assertFalse(ann.raw(1, "/cluster/tokens").contains("script"));

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import org.apache.zeppelin.common.Message;
+import org.apache.zeppelin.interpreter.InterpreterGroup;
 import org.apache.zeppelin.interpreter.InterpreterResultMessage;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
@@ -116,6 +117,9 @@ public interface ClusterNotes {
    * @param except the page that must not get it; null for none
    */
   boolean narrows(String noteId, Message message, Object except);
+
+  /** Returns the group of the same interpreter setting for the user of the present message. */
+  InterpreterGroup groupOfSender(Note note, InterpreterGroup other);
 
   /** Like {@link #narrows}, for the progress of a paragraph. */
   boolean narrowsProgress(Paragraph paragraph, int percent);

@@ -208,6 +208,11 @@ public final class Hooks {
             .method("broadcastExcept")
             .advice("SocketHooks$Others"));
     hooks.add(
+        Hook.forPurpose("bind a page's variable in the process of its user")
+            .in("socket.NotebookServer")
+            .method("findInterpreterGroupForParagraph")
+            .advice("SocketHooks$Bound"));
+    hooks.add(
         Hook.forPurpose("send the progress of a personal job only to its user")
             .in("socket.NotebookServer")
             .method("onProgressUpdate")

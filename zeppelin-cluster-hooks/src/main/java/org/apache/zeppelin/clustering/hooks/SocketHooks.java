@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.hooks;
 import java.util.Map;
 import javax.websocket.Session;
 import net.bytebuddy.asm.Advice;
+import org.apache.zeppelin.interpreter.InterpreterGroup;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.socket.NotebookServer;
@@ -182,6 +183,18 @@ final class SocketHooks {
         @Advice.Argument(2) Object except) {
       Cluster cluster = ClusterHooks.cluster();
       return cluster != null && cluster.notes().narrows(noteId, message, except);
+    }
+  }
+
+  /** Zeppelin takes the group of the paragraph's last user. */
+  static final class Bound {
+    @Advice.OnMethodExit
+    static void exit(
+        @Advice.Argument(0) Note note, @Advice.Return(readOnly = false) InterpreterGroup group) {
+      Cluster cluster = ClusterHooks.cluster();
+      if (cluster != null && note.isPersonalizedMode()) {
+        group = cluster.notes().groupOfSender(note, group);
+      }
     }
   }
 

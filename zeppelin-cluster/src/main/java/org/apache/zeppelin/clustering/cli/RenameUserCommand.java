@@ -35,6 +35,9 @@ final class RenameUserCommand extends ClusterCommand {
   @Option(names = "--hand-over", description = "NEW is another person, even if the name is unused")
   private boolean handOver;
 
+  @Option(names = "--same-person", description = "confirm that an unused name gets the credentials")
+  private boolean samePerson;
+
   @Option(names = "--force", description = "go on although one of the names is also a role")
   private boolean force;
 
@@ -45,6 +48,7 @@ final class RenameUserCommand extends ClusterCommand {
             .with("to", to)
             .with("dryRun", Boolean.toString(dryRun))
             .with("handOver", Boolean.toString(handOver))
+            .with("samePerson", Boolean.toString(samePerson))
             .with("force", Boolean.toString(force));
     client.postToFirst("users/rename", request, TIMEOUT).message().lines().forEach(this::say);
     return ExitStatus.OK;

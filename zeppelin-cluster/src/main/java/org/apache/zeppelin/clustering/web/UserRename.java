@@ -54,6 +54,7 @@ final class UserRename {
   private final String to;
   private final boolean dryRun;
   private final boolean force;
+  private final boolean samePerson;
   private boolean handOver;
 
   /**
@@ -69,6 +70,10 @@ final class UserRename {
     this.dryRun = ClusterActions.flag(body, "dryRun");
     this.force = ClusterActions.flag(body, "force");
     this.handOver = ClusterActions.flag(body, "handOver");
+    this.samePerson = ClusterActions.flag(body, "samePerson");
+    if (handOver && samePerson) {
+      throw new IllegalArgumentException("Use either --hand-over or --same-person");
+    }
     if (from.equals(to)) {
       throw new IllegalArgumentException("The old and the new name are the same");
     }
@@ -103,6 +108,16 @@ final class UserRename {
     handOver |=
         begun.isPresent() ? Boolean.parseBoolean(begun.get().getOwnerSession()) : exists(to, names);
     boolean credentials = hasCredentials(from);
+    if (credentials && !handOver && !samePerson && !dryRun && begun.isEmpty()) {
+      // A colleague who has only read notes has left no trace.
+      return Outcome.conflict(
+          from
+              + " has credentials, and the cluster does not know "
+              + to
+              + ". Add --same-person to move them, or --hand-over if "
+              + to
+              + " is another person");
+    }
     String summary = summary(names, credentials);
     if (!dryRun) {
       change(view, names);
@@ -119,8 +134,10 @@ final class UserRename {
   }
 
   private Optional<Outcome> refusal(LockEntry begun) {
+    // A rename has moved the credentials first.
+    boolean otherKind = handOver && !Boolean.parseBoolean(begun.getOwnerSession());
     return Optional.of(begun.getOwner())
-        .filter(other -> !other.equals(to))
+        .filter(other -> otherKind || !other.equals(to))
         .map(
             other ->
                 Outcome.conflict(

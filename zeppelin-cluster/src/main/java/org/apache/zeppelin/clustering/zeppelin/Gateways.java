@@ -247,7 +247,7 @@ final class Gateways implements AutoCloseable {
             user -> logins().requireRoles(user),
             () -> services.unready().isEmpty(),
             new StoredExports(services, storages, joined),
-            new RenamedUsers(joined, user -> logins().roles(user))::apply);
+            new RenamedUsers(joined, user -> logins().requireRoles(user))::apply);
     this.logins =
         parts.add(
             new LoginGateway(services, rest::configuredRoles, this::detached), LoginGateway::close);

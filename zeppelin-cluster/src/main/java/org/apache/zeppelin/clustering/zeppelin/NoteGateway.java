@@ -29,7 +29,9 @@ import org.apache.zeppelin.clustering.zeppelin.release.SharedParagraphs;
 import org.apache.zeppelin.clustering.zeppelin.release.StoredJobs;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.common.Message;
+import org.apache.zeppelin.interpreter.InterpreterGroup;
 import org.apache.zeppelin.interpreter.InterpreterResultMessage;
+import org.apache.zeppelin.interpreter.ManagedInterpreterGroup;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.user.AuthenticationInfo;
@@ -283,6 +285,14 @@ final class NoteGateway implements ClusterNotes {
                 .notebookServer()
                 .ifPresent(server -> PersonalPages.narrow(server, own, message, except)));
     return note.isPresent();
+  }
+
+  @Override
+  public InterpreterGroup groupOfSender(Note note, InterpreterGroup other) {
+    String user = joined.await().contexts().current().requester().orElseThrow().user();
+    return ((ManagedInterpreterGroup) other)
+        .getInterpreterSetting()
+        .getOrCreateInterpreterGroup(user, note.getId());
   }
 
   @Override

@@ -62,7 +62,11 @@ public class UserRenameTest {
   }
 
   private Outcome rename(String to, boolean handOver) throws IOException {
-    String json = new Gson().toJson(Map.of("from", "ann", "to", to, "handOver", handOver));
+    return rename(Map.of("from", "ann", "to", to, handOver ? "handOver" : "samePerson", true));
+  }
+
+  private Outcome rename(Map<String, Object> request) throws IOException {
+    String json = new Gson().toJson(request);
     return new UserRename(
             metadata, cluster, new JsonBody(json.getBytes(StandardCharsets.UTF_8)), "dan")
         .run();
@@ -74,6 +78,7 @@ public class UserRenameTest {
     String error = assertThrows(IOException.class, () -> rename("anna", false)).getMessage();
     assertTrue(error, error.endsWith("Repeat the same command. Note A: no owner"));
     assertEquals(409, rename("bob", false).status);
+    assertEquals(409, rename("anna", true).status);
     broken = "";
     String summary = rename("anna", false).message;
     assertTrue(summary, summary.startsWith("Rename") && summary.contains("Permissions: 1 note."));
@@ -89,6 +94,19 @@ public class UserRenameTest {
     broken = "";
     assertEquals(200, rename("bob", false).status);
     assertFalse(stored.containsKey("bob"));
+  }
+
+  @Test
+  public void anUnknownNameGetsNoCredentialsWithoutAConfirmation() throws IOException {
+    assertEquals(409, rename(Map.of("from", "ann", "to", "bob")).status);
+    assertEquals(Map.of("ann", SECRET), stored);
+  }
+
+  @Test
+  public void aKnownNameGetsNoCredentialsEvenWithAConfirmation() throws IOException {
+    metadata.setOwners("B", "bob");
+    assertEquals(200, rename("bob", false).status);
+    assertEquals(Map.of("ann", SECRET), stored);
   }
 
   @Test

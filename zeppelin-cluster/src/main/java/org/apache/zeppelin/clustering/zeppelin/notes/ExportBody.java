@@ -11,6 +11,8 @@ import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.hooks.BodyParts;
 import org.apache.zeppelin.clustering.hooks.ClusterNotes;
@@ -29,6 +31,13 @@ public final class ExportBody implements BodyParts {
   private static final List<String> PRIVATE =
       List.of("  " + PERSONAL + ":", FieldFilter.JOBS, FieldFilter.RECEIPTS);
 
+  private static final String PERSONALISED = "\"personalizedMode\": \"true\"";
+
+  /** In a personalised note, also the state that the processes of all users have left. */
+  private static final List<String> PRIVATE_IF_PERSONALISED =
+      Stream.concat(PRIVATE.stream(), Stream.of("  \"angularObjects\":", "      \"apps\":"))
+          .collect(Collectors.toList());
+
   private final RandomAccessFile file;
   private final long bytes;
 
@@ -38,15 +47,26 @@ public final class ExportBody implements BodyParts {
   public ExportBody(Streamed stored, Charset encoding) throws IOException {
     Path name = Files.createTempFile("zeppelin-export-", null);
     try {
-      try (OutputStream out = Files.newOutputStream(name)) {
-        out.write("{\"status\":\"OK\",\"message\":\"\",\"body\":\"".getBytes(UTF_8));
-        FieldFilter.without(PRIVATE, AsciiJson.of(stored, encoding)).writeTo(new Quoted(out));
-        out.write("\"}".getBytes(UTF_8));
+      // The mode follows these fields in the text.
+      if (write(name, AsciiJson.of(stored, encoding), PRIVATE)) {
+        write(name, AsciiJson.of(stored, encoding), PRIVATE_IF_PERSONALISED);
       }
       this.bytes = Files.size(name);
       this.file = new RandomAccessFile(name.toFile(), "r");
     } finally {
       Files.delete(name);
+    }
+  }
+
+  /** Returns true if the note is personalised. */
+  private static boolean write(Path name, Streamed.Producer note, List<String> without)
+      throws IOException {
+    try (OutputStream out = Files.newOutputStream(name)) {
+      out.write("{\"status\":\"OK\",\"message\":\"\",\"body\":\"".getBytes(UTF_8));
+      Quoted body = new Quoted(out);
+      FieldFilter.without(without, note).writeTo(body);
+      out.write("\"}".getBytes(UTF_8));
+      return body.personalised;
     }
   }
 
@@ -79,6 +99,8 @@ public final class ExportBody implements BodyParts {
     /** The end of the last part, in which the name of a field can have begun. */
     private String tail = "";
 
+    private boolean personalised;
+
     private Quoted(OutputStream out) {
       this.out = out;
     }
@@ -97,7 +119,9 @@ public final class ExportBody implements BodyParts {
             "The note is not exported: its file has another layout than Zeppelin's, so the personal"
                 + " results of users cannot be left out. Ask an administrator for the file");
       }
-      tail = seen.substring(Math.max(0, seen.length() - PERSONAL.length()));
+      personalised |= seen.contains(PERSONALISED);
+      int longest = Math.max(PERSONAL.length(), PERSONALISED.length());
+      tail = seen.substring(Math.max(0, seen.length() - longest));
       byte[] quoted = new JsonPrimitive(text).toString().getBytes(UTF_8);
       out.write(quoted, 1, quoted.length - 2);
     }

@@ -74,6 +74,23 @@ public class ExportBodyTest {
   }
 
   @Test
+  public void onlyAPersonalisedNoteLosesTheStateOfProcesses() throws IOException {
+    String note = "{paragraphs:[{%s id:p}], %s config:{personalizedMode:'%s'}}";
+    for (boolean personalised : List.of(false, true)) {
+      JsonObject whole =
+          PRETTY.fromJson(
+              String.format(
+                  note, "apps:[{output:a}],", "angularObjects:{g:[{x:a}]},", personalised),
+              JsonObject.class);
+      JsonObject without =
+          PRETTY.fromJson(String.format(note, "", "", personalised), JsonObject.class);
+      assertEquals(
+          personalised ? without : whole,
+          PRETTY.fromJson(exported(PRETTY.toJson(whole)), JsonObject.class));
+    }
+  }
+
+  @Test
   public void aCutFileIsExportedWithoutPersonalCopies() throws IOException {
     String open = "{\n  \"name\": \"kept\",\n";
     String stored = open + "  \"clusterPersonal\": [\n<<<<<<<\n    \"secret\"\n  ]\n}";
