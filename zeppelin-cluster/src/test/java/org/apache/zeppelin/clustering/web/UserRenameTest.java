@@ -1,4 +1,4 @@
-/* SPDX-License-Identifier: Apache-2.0 */
+// SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.web;
 
 import static org.junit.Assert.assertEquals;

@@ -226,7 +226,7 @@ public final class LiveOutput implements MetadataListener {
       return false;
     }
     Stream stream = streams.get(Arrays.asList(noteId, address));
-    return stream != null && stream.isRun()
+    return (stream != null && stream.isRun())
         ? stream.paragraph.getNote().isPersonalizedMode()
         : personalised.test(noteId);
   }
