@@ -174,8 +174,19 @@ final class NoteSync {
     Command found = EntryCommands.found(noteId, view.version(Keys.path(noteId)), file.place);
     CopyRecord next = new CopyRecord(file.place, file.digest, digest, CopyRecord.DOUBTED);
     LOG.info("Change in the storage taken note={}", noteId);
-    // After a conflict, the writer finds that the note has the text of the file.
-    return commit(Optional.of(next), moved ? List.of(found) : List.of()) || !moved;
+    while (!commit(Optional.of(next), moved ? List.of(found) : List.of())) {
+      // The revision of the former text is a new version, which the writer can have recorded.
+      Optional<Entry> present = Blocking.await(sides.metadata.get(CopyRecord.key(noteId)));
+      if (!present.map(CopyRecord::of).map(NoteSync::ofFile).equals(record.map(NoteSync::ofFile))) {
+        return !moved;
+      }
+      recordVersion = EntryCommands.version(present);
+    }
+    return true;
+  }
+
+  private static List<String> ofFile(CopyRecord last) {
+    return List.of(last.place, last.file);
   }
 
   /** Returns the digest of the note's new text, or NO_TEXT if the note is in use. */
