@@ -54,6 +54,7 @@ import org.apache.zeppelin.clustering.zeppelin.interpreters.YarnClient;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinGroups;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinIdle;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinProcesses;
+import org.apache.zeppelin.clustering.zeppelin.jobs.UnknownRoles;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
 import org.apache.zeppelin.clustering.zeppelin.settings.SettingsOfMember;
@@ -193,6 +194,9 @@ final class MemberInterpreters implements AutoCloseable {
                 () -> services.metadata().local().list(Keys.PROCESS_PREFIX),
                 cluster.runs().ofProcesses(),
                 permissions::mayRun,
+                user ->
+                    Optional.of(UnknownRoles.reason(user))
+                        .filter(any -> gateways.logins.knownUserAndRoles(user).isEmpty()),
                 new ProcessUsers(
                     manager,
                     cluster.processes()::running,

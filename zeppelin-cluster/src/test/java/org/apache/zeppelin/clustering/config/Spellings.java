@@ -17,6 +17,7 @@ public final class Spellings {
   private static final Map<String, List<String>> CHOICES =
       Map.of(
           "zeppelin.cluster.notes.storage", List.of("own", "shared"),
+          "zeppelin.cluster.notes.remote.copy", List.of("true", "false"),
           "zeppelin.cluster.interpreter.tls", List.of("require", "off"),
           "zeppelin.cluster.placement.policy",
               List.of("least-loaded", "spread", "pack", "local-first"),
@@ -130,7 +131,7 @@ public final class Spellings {
           "@|\"@\"|"
               + choice.toUpperCase(Locale.ROOT).replace('-', '_')
               + (otherwise instanceof Set ? "|@,|@, @" : ""),
-          "@s|true|@,other|@ # comment");
+          "@s|@,other|@ # comment" + (CHOICES.get(key).contains("true") ? "" : "|true"));
     }
     return ofText(key, n, home);
   }
@@ -161,6 +162,9 @@ public final class Spellings {
             n,
             "[fd00::a]:@|[FD00::A]:@|'[fd00::a]:@'|[fd00:0:0:0:0:0:0:000a]:@",
             "a|http://a:@|a:@,b:@|fd00::a:@");
+      case "owner":
+        return new Spellings(
+            "data/pods" + n, "pods" + n, "data/@|\"data/@\"", "@|data/|/@|a/b/@|data/@ # comment");
       case "bind":
         return new Spellings("10.0.0." + n, "10.0.0." + n, "@|\"@\"", "@:6000|@/24|*|http://@|@,@");
       case "labels":

@@ -120,7 +120,7 @@ public class SharedStoragesTest {
     note.getParagraph(0).getUserParagraph("ann").setText("secret");
     NoteGateway hooks = new NoteGateway(Releases.present(), new ThreadFlag(), new JoinedMember());
     String file = PersonalCopies.transfer(() -> hooks.serialized(note, note.toJson()));
-    assertEquals("shown", hooks.serialized(note, "shown"));
+    assertEquals(note.toJson(), hooks.serialized(note, note.toJson()));
 
     Note read = Note.fromJson(NOTE, file);
     hooks.parsed(read, file);

@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.thrift.TApplicationException;
@@ -46,6 +47,7 @@ public final class EventGuard {
   /**
    * @param processes the entries of all processes in the cluster
    * @param mayRun tests whether a user may run a note
+   * @param unknownRoles says why the roles of a user are unknown; empty if they are known
    * @param users checks who can run paragraphs in a process
    */
   public EventGuard(
@@ -55,13 +57,14 @@ public final class EventGuard {
       Supplier<? extends Collection<Entry>> processes,
       ProcessRuns runs,
       BiPredicate<String, String> mayRun,
+      Function<String, Optional<String>> unknownRoles,
       ProcessUsers users,
       LongSupplier nanoTicker) {
     this.connections = connections;
     this.launches = launches;
     this.identity =
         new CallerIdentity(new LocalSockets(), launches, processes, new Machine(settings));
-    this.rules = new EventRules(launches, runs, mayRun, users);
+    this.rules = new EventRules(launches, runs, mayRun, unknownRoles, users);
     this.refusals = new Repeats(nanoTicker);
   }
 

@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.ProcessRuns;
 import org.apache.zeppelin.clustering.interpreters.applications.LaunchMark;
@@ -27,13 +28,20 @@ final class EventRules {
   private final Launches launches;
   private final ProcessRuns runs;
   private final BiPredicate<String, String> mayRun;
+  private final Function<String, Optional<String>> unknownRoles;
   private final ProcessUsers users;
 
   /**
    * @param mayRun tests whether the permissions of a note let a user run it; the user comes first
+   * @param unknownRoles says why the roles of a user are unknown; empty if they are known
    */
   EventRules(
-      Launches launches, ProcessRuns runs, BiPredicate<String, String> mayRun, ProcessUsers users) {
+      Launches launches,
+      ProcessRuns runs,
+      BiPredicate<String, String> mayRun,
+      Function<String, Optional<String>> unknownRoles,
+      ProcessUsers users) {
+    this.unknownRoles = unknownRoles;
     this.launches = launches;
     this.runs = runs;
     this.mayRun = mayRun;
@@ -188,7 +196,8 @@ final class EventRules {
     if (user.isEmpty()) {
       return Optional.of("paragraph " + current + " does not run in the process of the caller");
     }
-    return when(!mayRun.test(user.get(), note), "user " + user.get() + " may not run note " + note);
+    return when(!mayRun.test(user.get(), note), "user " + user.get() + " may not run note " + note)
+        .map(refusal -> unknownRoles.apply(user.get()).orElse(refusal));
   }
 
   /** The user for whom the caller runs the paragraph. */

@@ -97,6 +97,7 @@ public class EventGatewayTest {
               List::of,
               runs,
               (user, note) -> false,
+              user -> Optional.empty(),
               users,
               System::nanoTime),
           values,

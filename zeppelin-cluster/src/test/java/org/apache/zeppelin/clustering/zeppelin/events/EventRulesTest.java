@@ -52,7 +52,11 @@ public class EventRulesTest {
   private final ProcessUsers users = mock(ProcessUsers.class);
   private final EventRules rules =
       new EventRules(
-          launches, runs, (user, note) -> note.equals(user) || note.equals("everybody's"), users);
+          launches,
+          runs,
+          (user, note) -> note.equals(user) || note.equals("everybody's"),
+          user -> Optional.of("no directory").filter(any -> user.equals("bob")),
+          users);
 
   @Before
   public void threeProcesses() {
@@ -166,6 +170,17 @@ public class EventRulesTest {
     assertFalse(allows(BOBS, "runParagraphs", run("ann", "b")));
     assertFalse("paragraph of anns", allows(BOBS, "runParagraphs", run("everybody's", "a")));
     assertFalse("no paragraph", allows(BOBS, "runParagraphs", run("everybody's", null)));
+  }
+
+  @Test
+  public void unknownRolesDoNotReadAsAMissingRight() {
+    assertEquals(
+        Optional.of("no directory"),
+        rules.refusal(BOBS, "runParagraphs", of(run("ann", "b")), Optional.empty()));
+    assertEquals(
+        Optional.of("user ann may not run note bob"),
+        rules.refusal(
+            EventCaller.certainly("anns"), "runParagraphs", of(run("bob", "a")), Optional.empty()));
   }
 
   private static RunParagraphsEvent run(String note, String paragraph) {
