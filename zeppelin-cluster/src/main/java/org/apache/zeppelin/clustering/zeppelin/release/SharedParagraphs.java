@@ -19,10 +19,16 @@ import org.apache.zeppelin.notebook.Paragraph;
 public final class SharedParagraphs {
 
   static final String PURPOSE = "keep a user's values and output out of a shared paragraph";
-  static final NamedMember VARIABLES =
-      NamedMember.field(PURPOSE, "org.apache.zeppelin.notebook.Note", "angularObjects");
-  static final NamedMember APPLICATIONS =
-      NamedMember.field(PURPOSE, "org.apache.zeppelin.notebook.Paragraph", "apps");
+
+  /** A class of its own, because {@code verify} reads them without Zeppelin on its class path. */
+  static final class Members {
+    static final NamedMember VARIABLES =
+        NamedMember.field(PURPOSE, "org.apache.zeppelin.notebook.Note", "angularObjects");
+    static final NamedMember APPLICATIONS =
+        NamedMember.field(PURPOSE, "org.apache.zeppelin.notebook.Paragraph", "apps");
+
+    private Members() {}
+  }
 
   private SharedParagraphs() {}
 
@@ -88,7 +94,7 @@ public final class SharedParagraphs {
       return note;
     }
     Note copy = ShallowCopies.of(note, SharedParagraphs::withoutApplications);
-    VARIABLES.write(copy, new HashMap<>());
+    Members.VARIABLES.write(copy, new HashMap<>());
     return copy;
   }
 
@@ -106,7 +112,7 @@ public final class SharedParagraphs {
       return paragraph;
     }
     Paragraph copy = ShallowCopies.of(paragraph);
-    APPLICATIONS.write(copy, new ArrayList<>());
+    Members.APPLICATIONS.write(copy, new ArrayList<>());
     return copy;
   }
 }
