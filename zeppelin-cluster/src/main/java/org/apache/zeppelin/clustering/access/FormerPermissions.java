@@ -86,6 +86,15 @@ public final class FormerPermissions {
         .orElse(false);
   }
 
+  /**
+   * True if the file calls a note public that can have had other permissions in a cluster since.
+   */
+  public boolean isOutdated(MetadataView view, String noteId) {
+    return !makePublic
+        && view.version(Keys.COPY_REMOVED_PREFIX + noteId) != 0
+        && Permission.PUBLIC.equals(recorded.get(noteId));
+  }
+
   /** Returns the entry of the file for a note. */
   public Optional<Permission> recorded(String noteId) {
     return Optional.ofNullable(recorded.get(noteId));

@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.access;
 
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
@@ -31,6 +32,7 @@ public final class PermissionFollower implements AutoCloseable {
 
   private final Metadata metadata;
   private final LocalPermissions local;
+  private final BooleanSupplier onlyFlushes;
   private final Task copies;
   private final Task lists;
   private final Task file;
@@ -41,24 +43,44 @@ public final class PermissionFollower implements AutoCloseable {
   private MetadataView flushed;
 
   public PermissionFollower(Metadata metadata, Reconciler reconciler, LocalPermissions local) {
+    this(metadata, reconciler, local, () -> false);
+  }
+
+  /**
+   * @param onlyFlushes true while the file belongs to a copy in a remote storage. Another cluster
+   *     can own that, so only the writer of the copy saves it, with {@link #flush}
+   */
+  public PermissionFollower(
+      Metadata metadata,
+      Reconciler reconciler,
+      LocalPermissions local,
+      BooleanSupplier onlyFlushes) {
+    this.onlyFlushes = onlyFlushes;
     this.metadata = metadata;
     this.local = local;
     this.copies = reconciler.task("permissions", this::copy);
     this.lists = reconciler.action("permitted-notes", local::show);
-    this.file = reconciler.action("permissions-file", this::save).uninterrupted();
+    this.file = reconciler.action("permissions-file", this::saveOwnFile).uninterrupted();
   }
 
   public void start() {
     copies.onEntries(Keys.PERMISSION_PREFIX);
   }
 
-  /** Returns when Zeppelin's file has all permissions that this server has applied. */
-  public synchronized void flush() throws IOException {
+  /**
+   * Returns when Zeppelin's file has all permissions that this server has applied.
+   *
+   * @param doubted true if another server or cluster can have written a shared file since
+   */
+  public synchronized void flush(boolean doubted) throws IOException {
     MetadataView view = metadata.local();
     for (String noteId : view.changedSince(flushed, Keys.PERMISSION_PREFIX)) {
       copy(noteId);
     }
     flushed = view;
+    if (doubted && onlyFlushes.getAsBoolean()) {
+      unsaved++;
+    }
     save();
   }
 
@@ -86,6 +108,12 @@ public final class PermissionFollower implements AutoCloseable {
     long permitted = EntryCommands.version(view.get(Keys.permission(noteId)));
     return view.get(Keys.draft(noteId)).isPresent()
         || (permitted > 0 && EntryCommands.version(view.get(Keys.path(noteId))) > permitted);
+  }
+
+  private void saveOwnFile() throws IOException {
+    if (!onlyFlushes.getAsBoolean()) {
+      save();
+    }
   }
 
   private synchronized void save() throws IOException {

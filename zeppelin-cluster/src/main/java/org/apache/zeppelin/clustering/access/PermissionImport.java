@@ -117,6 +117,7 @@ public final class PermissionImport {
         if (present.filter(FormerPermissions.LOCKED::equals).isPresent()) {
           former
               .unlocked(noteId)
+              .filter(any -> !former.isOutdated(view, noteId))
               .map(p -> AccessCommands.permission(servers.requireSession(), noteId, entry, p))
               .ifPresent(batch::addAll);
         } else if (present.isPresent()

@@ -34,7 +34,15 @@ final class OwnerMark {
 
   final long renewal;
 
+  /** The log index that the writer had applied; 0 if unknown. */
+  final long index;
+
   OwnerMark(String cluster, String name, long leaseMillis, long renewal) {
+    this(cluster, name, leaseMillis, renewal, 0);
+  }
+
+  OwnerMark(String cluster, String name, long leaseMillis, long renewal, long index) {
+    this.index = index;
     this.cluster = cluster;
     this.name = name;
     this.leaseMillis = leaseMillis;
@@ -49,7 +57,8 @@ final class OwnerMark {
           shown(json.get("cluster").getAsString()),
           shown(json.get("name").getAsString()),
           Math.max(FOREVER, json.get("leaseMillis").getAsLong()),
-          json.get("renewal").getAsLong());
+          json.get("renewal").getAsLong(),
+          json.has("index") ? json.get("index").getAsLong() : 0);
     } catch (RuntimeException e) {
       return UNKNOWN;
     }
@@ -66,6 +75,9 @@ final class OwnerMark {
     json.addProperty("name", name);
     json.addProperty("leaseMillis", leaseMillis);
     json.addProperty("renewal", renewal);
+    if (index > 0) {
+      json.addProperty("index", index);
+    }
     return json.toString();
   }
 }

@@ -129,6 +129,17 @@ public final class PlaceGuard {
     }
   }
 
+  /**
+   * Whether a server of this cluster has written the mark with a newer state. Needs no majority.
+   */
+  public synchronized boolean isBehind() throws IOException {
+    Optional<OwnerMark> found = read();
+    MetadataView view = metadata.local();
+    return found
+        .filter(mark -> mark.cluster.equals(Standings.identity(view)) && mark.index > view.index())
+        .isPresent();
+  }
+
   private boolean look(String self) throws IOException {
     Standing standing = decide(self);
     if (standing.kind == Standing.Kind.CLAIMING) {
@@ -202,7 +213,8 @@ public final class PlaceGuard {
 
   private void write(String self, long lease) throws IOException {
     long begin = now();
-    store.writeMark(new OwnerMark(self, name, lease, lastMark().renewal + 1).text());
+    long index = place == Place.COPY ? metadata.local().index() : 0;
+    store.writeMark(new OwnerMark(self, name, lease, lastMark().renewal + 1, index).text());
     nextRenewalMillis = begin + leaseMillis / RENEWALS_PER_LEASE;
   }
 

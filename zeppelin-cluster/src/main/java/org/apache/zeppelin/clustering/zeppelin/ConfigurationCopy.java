@@ -91,6 +91,10 @@ final class ConfigurationCopy {
   }
 
   private boolean isLocal() {
+    return isLocal(configuration);
+  }
+
+  static boolean isLocal(ZeppelinConfiguration configuration) {
     return configuration.getString(ConfVars.ZEPPELIN_CONFIG_STORAGE_CLASS).equals(LOCAL);
   }
 

@@ -25,6 +25,7 @@ import org.apache.zeppelin.clustering.interpreters.HomeEntries;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.reconcile.Task;
+import org.apache.zeppelin.clustering.storage.remote.RemoteCopy;
 import org.apache.zeppelin.clustering.zeppelin.access.CredentialGateway;
 import org.apache.zeppelin.clustering.zeppelin.access.PermissionGateway;
 import org.apache.zeppelin.clustering.zeppelin.access.ZeppelinCipher;
@@ -89,9 +90,16 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
         new Permissions(services.metadata(), services.servers(), owners, subscriptions::check);
     this.permissionImport = new PermissionImport(services.metadata(), services.servers());
     this.permissionGateway = new PermissionGateway(permissions, notes, configuration);
+    boolean fileBesideCopy =
+        services.settings().allowsRemoteCopy() && !ConfigurationCopy.isLocal(configuration);
     this.permissionFollower =
         new PermissionFollower(
-            services.metadata(), services.servers().reconciler(), ownPermissions);
+            services.metadata(),
+            services.servers().reconciler(),
+            ownPermissions,
+            () ->
+                fileBesideCopy
+                    && RemoteCopy.isExpected(services.metadata().local(), services.config()));
     SharedCredentials shared =
         new SharedCredentials(
             services.metadata(),
@@ -163,7 +171,12 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
    * Gives a file that has appeared in the remote storage permissions, as {@link #adoptAll} does.
    */
   void adoptNew(String noteId, Permission otherwise) throws IOException {
-    permitNew(noteId, former().of(noteId, former().unlocked(noteId).orElse(otherwise)));
+    FormerPermissions file = former();
+    permitNew(
+        noteId,
+        file.isOutdated(services.metadata().local(), noteId)
+            ? FormerPermissions.LOCKED
+            : file.of(noteId, file.unlocked(noteId).orElse(otherwise)));
   }
 
   /** For a note of a former cluster: Zeppelin's file can be older than the note. */
@@ -183,8 +196,8 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
     permissionImport.run(services.metadata().local(), List.of(noteId), id -> first);
   }
 
-  void savePermissions() throws IOException {
-    permissionFollower.flush();
+  void savePermissions(boolean doubted) throws IOException {
+    permissionFollower.flush(doubted);
   }
 
   /** Applies a file that an administrator has supplied to the notes of this server. */

@@ -40,7 +40,7 @@ final class MemberCopy implements OutsideNotes.Member {
   }
 
   @Override
-  public void savePermissions() throws IOException {
-    member.get().access().savePermissions();
+  public void savePermissions(boolean doubted) throws IOException {
+    member.get().access().savePermissions(doubted);
   }
 }

@@ -14,6 +14,7 @@ import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.health.OwnFacts;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.zeppelin.access.ZeppelinCipher;
+import org.apache.zeppelin.clustering.zeppelin.config.ComparedSettings;
 import org.apache.zeppelin.clustering.zeppelin.release.Releases;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
@@ -36,6 +37,9 @@ final class MemberFacts implements Supplier<Map<String, String>> {
     fixed.put(OwnFacts.TIME_ZONE, zone.equals(ZoneOffset.UTC) ? "UTC" : zone.getId());
     fixed.put(ZeppelinCipher.KEY, OwnFacts.ofSecret(zeppelin.getCredentialsEncryptKey()));
     fixed.putAll(services.config().sameOnAllServers());
+    if (services.settings().allowsRemoteCopy()) {
+      fixed.putAll(ComparedSettings.location(zeppelin));
+    }
     ConfVars limit = ConfVars.ZEPPELIN_INTERPRETER_OUTPUT_LIMIT;
     fixed.put(limit.getVarName(), String.valueOf(zeppelin.getInt(limit)));
     for (ConfVars flag :

@@ -31,6 +31,7 @@ public class PermissionFollowerTest {
   private final LocalPermissions local = mock(LocalPermissions.class);
   private MetadataListener listener;
   private int saves;
+  private boolean besideCopy;
 
   private PermissionFollower start() throws IOException {
     Watch watch = mock(Watch.class);
@@ -43,7 +44,8 @@ public class PermissionFollowerTest {
             });
 
     doAnswer(call -> saves++).when(local).save();
-    PermissionFollower follower = new PermissionFollower(log.metadata(), clock.reconciler, local);
+    PermissionFollower follower =
+        new PermissionFollower(log.metadata(), clock.reconciler, local, () -> besideCopy);
     follower.start();
     clock.pass(5_000);
     return follower;
@@ -64,6 +66,22 @@ public class PermissionFollowerTest {
     assertEquals(3, saves);
     clock.runDuring(follower::close);
     assertEquals(4, saves);
+  }
+
+  @Test
+  public void onlyTheWriterOfACopySavesASharedFile() throws IOException {
+    besideCopy = true;
+    log.permit("note");
+    PermissionFollower follower = start();
+    assertEquals(0, saves);
+    follower.flush(false);
+    follower.flush(false);
+    assertEquals(1, saves);
+    follower.flush(true);
+    assertEquals(2, saves);
+    follow("note");
+    clock.runDuring(follower::close);
+    assertEquals(2, saves);
   }
 
   private void follow(String noteId) {

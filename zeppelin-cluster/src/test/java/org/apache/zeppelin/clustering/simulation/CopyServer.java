@@ -111,7 +111,7 @@ final class CopyServer extends Member implements CopiedNotes {
   }
 
   @Override
-  public void savePermissions() {
+  public void savePermissions(boolean doubted) {
     // Simulated notes have none.
   }
 

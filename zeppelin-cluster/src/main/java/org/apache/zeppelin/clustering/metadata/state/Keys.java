@@ -63,6 +63,9 @@ public final class Keys {
   /** What a note and its file in the remote storage had when they last agreed. It locks nothing. */
   public static final String COPIED_PREFIX = LOCK_PREFIX + "copied/";
 
+  /** Followed by the id of a note whose permissions are gone, while the copy can have a file. */
+  public static final String COPY_REMOVED_PREFIX = LOCK_PREFIX + "copy-removed/";
+
   /** Long enough for ids of interpreter groups, which contain names of users and settings. */
   public static final int MAX_KEY_BYTES = 1024;
 

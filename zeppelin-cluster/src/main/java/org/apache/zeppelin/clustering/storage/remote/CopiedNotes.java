@@ -36,6 +36,10 @@ public interface CopiedNotes {
    */
   boolean replace(String noteId, String text, String digest) throws IOException;
 
-  /** Returns when Zeppelin's file has all permissions that this server has applied. */
-  void savePermissions() throws IOException;
+  /**
+   * Returns when Zeppelin's file has all permissions that this server has applied.
+   *
+   * @param doubted true if another server or cluster can have written a shared file since
+   */
+  void savePermissions(boolean doubted) throws IOException;
 }

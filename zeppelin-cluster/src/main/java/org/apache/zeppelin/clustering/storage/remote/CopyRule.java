@@ -29,7 +29,7 @@ final class CopyRule {
     /** Write the note to its place. */
     WRITE,
     REMOVE,
-    /** Both sides have changed. Add the text of the file as another note, and record the file. */
+    /** Both have changed, or the file is damaged. Add its text as another note, and record it. */
     KEEP,
     /** Record a file whose text the cluster has, so that the next steps can replace it. */
     ACCEPT,
@@ -50,15 +50,19 @@ final class CopyRule {
     /** The digest of the text that the cluster would store for it, if that is known. */
     final String asNote;
 
+    /** True if it is known to be no note, so that no reload can take it. */
+    final boolean damaged;
+
     File(String place, String digest, Origin origin) {
-      this(place, digest, origin, digest);
+      this(place, digest, origin, digest, false);
     }
 
-    File(String place, String digest, Origin origin, String asNote) {
+    File(String place, String digest, Origin origin, String asNote, boolean damaged) {
       this.place = place;
       this.digest = digest;
       this.origin = origin;
       this.asNote = asNote;
+      this.damaged = damaged;
     }
   }
 
@@ -112,7 +116,8 @@ final class CopyRule {
     Optional<File> outside = first(file -> isAtHome(file) && !isKnown(file)).or(this::moved);
     if (outside.isPresent()) {
       Action both = isKnown(outside.get()) ? Action.ACCEPT : Action.KEEP;
-      return new Move(unchanged ? Action.LEAVE : both, outside.get());
+      boolean broken = outside.get().damaged && isAtHome(outside.get());
+      return new Move(unchanged && !broken ? Action.LEAVE : both, outside.get());
     }
     Optional<File> current =
         first(

@@ -84,6 +84,12 @@ final class LastWrites {
 
   private boolean round() throws IOException {
     if (!owner) {
+      if (guard.isBehind()) {
+        LOG.warn(
+            "Copy in the storage not completed by this server, another one has had a newer state");
+        end.countDown();
+        return true;
+      }
       owner = guard.mayWrite();
       if (!owner) {
         end.countDown();
@@ -105,7 +111,7 @@ final class LastWrites {
       List.copyOf(left).forEach(copies::wake);
       return false;
     }
-    sides.notes.savePermissions();
+    sides.notes.savePermissions(true);
     guard.release();
     LOG.info("Copy in the storage is complete");
     end.countDown();

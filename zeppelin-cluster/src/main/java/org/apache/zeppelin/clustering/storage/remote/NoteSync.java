@@ -25,6 +25,7 @@ import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
+import org.apache.zeppelin.clustering.words.Words;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -145,7 +146,11 @@ final class NoteSync {
           break;
         default:
           left = move.action == CopyRule.Action.LEAVE ? Optional.of(move.file.place) : left;
-          return !commits || commit(settled(move), List.of());
+          // The listing shows only one file of each id, so another one can still appear.
+          boolean removed = wanted.isEmpty() && record.isPresent();
+          return !commits
+              || commit(
+                  settled(move), removed ? List.of(RemovedNotes.remember(noteId)) : List.of());
       }
     }
     throw new IOException("the storage does not remove a former file of the note");
@@ -161,6 +166,9 @@ final class NoteSync {
       return true;
     }
     CopyRule.Move move = decide();
+    if (move.action == CopyRule.Action.KEEP && move.file.damaged) {
+      throw new DamagedFileException(move.file.place);
+    }
     if (move.action != CopyRule.Action.LEAVE) {
       return move.action != CopyRule.Action.KEEP;
     }
@@ -195,8 +203,15 @@ final class NoteSync {
         asNote(file.place, outside.getOrDefault(file.place, ""))
             .orElseThrow(() -> new DamagedFileException(file.place));
     if (wanted.isEmpty()) {
-      sides.notes.add(
-          noteId, file.place, note, Stamp.isFromACluster(noteId, outside.get(file.place)));
+      boolean hadPermissions =
+          Stamp.isFromACluster(noteId, outside.get(file.place))
+              || RemovedNotes.mayHaveBeenPrivate(view, noteId);
+      if (hadPermissions) {
+        Result result =
+            Blocking.await(sides.metadata.commit(List.of(RemovedNotes.remember(noteId))));
+        Blocking.await(sides.metadata.applied(result.getIndex()));
+      }
+      sides.notes.add(noteId, file.place, note, hadPermissions);
     } else if (!sides.notes.replace(noteId, note, wanted.get().digest)) {
       return CopyRecord.NO_TEXT;
     }
@@ -246,10 +261,17 @@ final class NoteSync {
         || record.filter(last -> last.file.equals(file.digest)).isPresent()) {
       return file;
     }
+    if (RemovedNotes.isLeftByShared(view, noteId)) {
+      return new CopyRule.File(place, file.digest, CopyRule.Origin.OURS);
+    }
     outside.put(place, read);
     Optional<String> note = wanted.isPresent() ? asNote(place, read) : Optional.empty();
     return new CopyRule.File(
-        place, file.digest, file.origin, note.map(Stamp::digest).orElse(file.digest));
+        place,
+        file.digest,
+        file.origin,
+        note.map(Stamp::digest).orElse(file.digest),
+        wanted.isPresent() && note.isEmpty());
   }
 
   private Optional<String> asNote(String place, String file) throws IOException {
@@ -275,7 +297,7 @@ final class NoteSync {
     }
     if (writes && record.isEmpty()) {
       // Zeppelin makes a file without permissions public.
-      sides.notes.savePermissions();
+      sides.notes.savePermissions(false);
     }
     if (!permit.isValid()) {
       return false;
@@ -285,6 +307,12 @@ final class NoteSync {
       written = true;
       HeapRoom.OWN.load(text.length, this::writeFile);
     } else {
+      if (wanted.isEmpty() && record.isEmpty()) {
+        LOG.warn(
+            "File of a removed note is deleted. To bring the note back, use zeppelin-cluster import note={} path={}",
+            noteId,
+            Words.printable(move.file.place));
+      }
       sides.storage.remove(noteId, move.file.place);
       readFile(move.file.place);
     }

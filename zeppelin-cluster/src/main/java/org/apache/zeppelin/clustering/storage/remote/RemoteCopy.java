@@ -6,6 +6,7 @@ import com.google.common.base.Throwables;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -98,6 +99,9 @@ public final class RemoteCopy {
   private long nextSweepMillis;
   private long nextPermissionsMillis;
 
+  /** True if another server or cluster can have written the file of permissions last. */
+  private boolean permissionsDoubted;
+
   /**
    * @param session of this server, if it has one
    * @param nanoTime a monotonic clock
@@ -156,11 +160,23 @@ public final class RemoteCopy {
     return view.version(KEY) != 0;
   }
 
+  /** False only if it is certain that the cluster has no copy, although its storage allows one. */
+  public static boolean isExpected(MetadataView view, Config settings) {
+    return isWanted(view, settings) || !hasAllNotes(view);
+  }
+
+  private static boolean isWanted(MetadataView view, Config settings) {
+    return view.format().number() >= Format.SITES
+        && (hasBegun(view) || settings.get(Settings.NOTES_REMOTE_COPY).equals("true"));
+  }
+
+  private static boolean hasAllNotes(MetadataView view) {
+    return view.read(Keys.NOTE_STORE, store -> new ImportOrder(store).isComplete()).orElse(false);
+  }
+
   /** False during the import: the files of the notes that have not arrived would be removed. */
   private boolean isOn(MetadataView view) {
-    return (hasBegun(view) || settings.get(Settings.NOTES_REMOTE_COPY).equals("true"))
-        && view.format().number() >= Format.SITES
-        && view.read(Keys.NOTE_STORE, store -> new ImportOrder(store).isComplete()).orElse(false);
+    return isWanted(view, settings) && hasAllNotes(view);
   }
 
   public void start() {
@@ -296,9 +312,11 @@ public final class RemoteCopy {
       nextListingMillis = now;
       nextSweepMillis = now;
       nextPermissionsMillis = now;
+      permissionsDoubted = true;
     }
     try {
       open = mayWrite();
+      permissionsDoubted |= !open;
       if (open) {
         checkFiles(own, now);
       }
@@ -335,6 +353,7 @@ public final class RemoteCopy {
       sides.listing.differences(view).stream()
           .filter(noteId -> !own.isOutside(noteId, sides.listing.last().get(noteId)))
           .forEach(copies::wake);
+      RemovedNotes.forget(metadata, view, sides.listing.last().keySet());
       nextListingMillis = now + interval * (1 + view.notes().size() / NOTES_PER_LISTING);
     }
     if (now >= nextSweepMillis) {
@@ -342,7 +361,8 @@ public final class RemoteCopy {
       nextSweepMillis = now + interval;
     }
     if (now >= nextPermissionsMillis) {
-      sides.notes.savePermissions();
+      sides.notes.savePermissions(permissionsDoubted);
+      permissionsDoubted = false;
       nextPermissionsMillis = now + PERMISSIONS_MILLIS;
     }
   }
@@ -385,18 +405,22 @@ public final class RemoteCopy {
    * Takes all files that other programs have added, moved or changed. That reads every file, so it
    * continues in the background after 10 s.
    *
-   * @throws IOException if the storage cannot be listed
+   * @throws IOException if the storage cannot be listed, or no file can be read
    */
   public void reload() throws IOException {
     if (!takesChanges()) {
       return;
     }
+    CompletableFuture<?>[] ends = beginReload();
     try {
-      CompletableFuture.allOf(beginReload()).get(RELOAD_SECONDS, TimeUnit.SECONDS);
+      CompletableFuture.allOf(ends).get(RELOAD_SECONDS, TimeUnit.SECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException e) {
-      throw new IOException(e.getCause());
+      // The log names each file that has failed. It must not keep users from the others.
+      if (Arrays.stream(ends).allMatch(CompletableFuture::isCompletedExceptionally)) {
+        throw new IOException(e.getCause());
+      }
     } catch (TimeoutException e) {
       LOG.info("Reload of the notes continues left={}", reloading.size());
     }
@@ -447,6 +471,10 @@ public final class RemoteCopy {
         copies.awaitEnd();
         backlog.follow(metadata.local(), millis.getAsLong());
         new LastWrites(sides, backlog, guard, reconciler).run(doubted);
+      } else {
+        LOG.info(
+            "Copy in the storage is left to the servers that still count as running behind={}",
+            backlog.notes().size());
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -76,6 +76,7 @@ final class BackupMetadata {
           "lock/copy-writer",
           "lock/copy-leaving/",
           Keys.COPIED_PREFIX,
+          Keys.COPY_REMOVED_PREFIX,
           "lock/place/",
           "lock/rehearsal",
           // Their work in progress.

@@ -9,8 +9,10 @@ import java.util.TreeMap;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Setting;
 import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.health.OwnFacts;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
+import org.apache.zeppelin.conf.ZeppelinConfiguration.ConfVars;
 
 /** The settings that must be the same on all servers, and the directories of an installation. */
 @TouchesZeppelin("read the settings")
@@ -25,6 +27,17 @@ public final class ComparedSettings {
           "zeppelin.notebook.storage",
           "zeppelin.username.force.lowercase",
           "zeppelin.websocket.max.text.message.size");
+
+  /** The settings that say where a plugin keeps the notes, by the name of its class. */
+  private static final Map<String, List<ConfVars>> LOCATIONS =
+      Map.of(
+          "S3NotebookRepo",
+              List.of(ConfVars.ZEPPELIN_NOTEBOOK_S3_BUCKET, ConfVars.ZEPPELIN_NOTEBOOK_S3_USER),
+          "FileSystemNotebookRepo", List.of(ConfVars.ZEPPELIN_NOTEBOOK_DIR),
+          "GCSNotebookRepo", List.of(ConfVars.ZEPPELIN_NOTEBOOK_GCS_STORAGE_DIR),
+          "AzureNotebookRepo",
+              List.of(
+                  ConfVars.ZEPPELIN_NOTEBOOK_AZURE_SHARE, ConfVars.ZEPPELIN_NOTEBOOK_AZURE_USER));
 
   private final SettingReader reader;
   private final Path home;
@@ -42,6 +55,17 @@ public final class ComparedSettings {
     Settings.all().filter(Setting::isSameOnAllServers).forEach(each -> values.put(each.key(), ""));
     values.putAll(module.sameOnAllServers());
     NAMES.forEach(name -> values.put(name, reader.text(name, "")));
+    return values;
+  }
+
+  /** Where a remote storage has the notes: checksums by setting, as a URL can have a password. */
+  public static Map<String, String> location(ZeppelinConfiguration configuration) {
+    String storage = configuration.getString(ConfVars.ZEPPELIN_NOTEBOOK_STORAGE).trim();
+    Map<String, String> values = new TreeMap<>();
+    for (ConfVars each :
+        LOCATIONS.getOrDefault(storage.substring(storage.lastIndexOf('.') + 1), List.of())) {
+      values.put(each.getVarName(), OwnFacts.ofSecret(configuration.getString(each)));
+    }
     return values;
   }
 

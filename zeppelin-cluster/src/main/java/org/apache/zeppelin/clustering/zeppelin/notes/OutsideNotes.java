@@ -45,7 +45,7 @@ public final class OutsideNotes implements CopiedNotes {
 
     void schedule(String noteId) throws IOException;
 
-    void savePermissions() throws IOException;
+    void savePermissions(boolean doubted) throws IOException;
   }
 
   public OutsideNotes(
@@ -142,7 +142,7 @@ public final class OutsideNotes implements CopiedNotes {
   }
 
   @Override
-  public void savePermissions() throws IOException {
-    member.savePermissions();
+  public void savePermissions(boolean doubted) throws IOException {
+    member.savePermissions(doubted);
   }
 }

@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.storage.remote;
+
+import com.google.common.collect.Lists;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.apache.zeppelin.clustering.metadata.Blocking;
+import org.apache.zeppelin.clustering.metadata.EntryCommands;
+import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.state.RecoveryMark;
+import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
+import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
+
+/** Remembers removed notes until the storage has no file with their ids. */
+final class RemovedNotes {
+
+  private static final int BATCH = 200;
+
+  private RemovedNotes() {}
+
+  static Command remember(String noteId) {
+    return Command.put(
+        new PutCommand(
+            Keys.COPY_REMOVED_PREFIX + noteId, EntryValue.lock(new LockEntry("copy", ""))));
+  }
+
+  /** Whether a file without a note can be that of a private note, whatever it contains. */
+  static boolean mayHaveBeenPrivate(MetadataView view, String noteId) {
+    boolean restored = RemoteCopy.hasBegun(view) && !RemoteCopy.isImported(view);
+    return restored
+        || !RecoveryMark.suffix(view).isEmpty()
+        || view.version(Keys.COPY_REMOVED_PREFIX + noteId) != 0;
+  }
+
+  /** Whether a user has removed the note from a shared storage, whose file had not followed. */
+  static boolean isLeftByShared(MetadataView view, String noteId) {
+    return view.notes().path(noteId).isEmpty()
+        && view.version(Keys.permission(noteId)) == 0
+        && view.read(Keys.file(noteId), entry -> entry.getValue().getFile().getPlaces().isEmpty())
+            .orElse(false);
+  }
+
+  /**
+   * Forgets the notes without a file. Blocks.
+   *
+   * @param listed the ids in a listing that is newer than the view
+   */
+  static void forget(Metadata metadata, MetadataView view, Set<String> listed) {
+    List<Command> commands = new ArrayList<>();
+    view.versions(Keys.COPY_REMOVED_PREFIX)
+        .forEach(
+            (noteId, version) -> {
+              if (!listed.contains(noteId) && view.notes().path(noteId).isEmpty()) {
+                commands.add(EntryCommands.remove(Keys.COPY_REMOVED_PREFIX + noteId, version));
+              }
+            });
+    view.versions(Keys.FILE_PREFIX)
+        .forEach(
+            (noteId, version) -> {
+              if (!listed.contains(noteId) && isLeftByShared(view, noteId)) {
+                commands.add(EntryCommands.remove(Keys.file(noteId), version));
+              }
+            });
+    // After a conflict, the next listing tries again.
+    Lists.partition(commands, BATCH).forEach(batch -> Blocking.await(metadata.commit(batch)));
+  }
+}
