@@ -27,6 +27,10 @@ public final class LocalPlace implements OutsideEdits.Place {
 
   @Override
   public Optional<byte[]> read(String file) throws IOException {
+    if (Files.isDirectory(Path.of(file))) {
+      // It has no text to keep, and the next write reports it.
+      return Optional.empty();
+    }
     try {
       return Optional.of(Files.readAllBytes(Path.of(file)));
     } catch (NoSuchFileException e) {
