@@ -240,6 +240,22 @@ public class HadoopIT {
     assertHas(hadoop.application(id).diagnostics, "its interpreter is being stopped");
   }
 
+  /** A suspended process accepts connections, but no request to stop. */
+  @Test
+  public void hangingProcessIsKilledAtARestart() throws Exception {
+    startWithVariable(SAMPLE);
+    moveToAnotherManager();
+    Path begun = hadoop.disk().resolve("tmp/" + setting);
+    StartedParagraph hanging = start(2, "sh touch /tmp/" + setting + "; kill -STOP $PPID");
+    cluster.await("the begin of the paragraph", () -> Files.exists(begun), is -> is);
+
+    cluster.put(3, "/interpreter/setting/restart/" + setting, null);
+
+    hanging.awaitEnd("ERROR|ABORT");
+    assertEquals("again", start(1, "echo again").awaitEnd("FINISHED"));
+    assertStates("KILLED", "RUNNING");
+  }
+
   @Test
   public void idleDriverIsStopped() throws Exception {
     createSetting(SPARK, Map.of("zeppelin.cluster.idle.timeout.ms", "5s"));
@@ -256,14 +272,7 @@ public class HadoopIT {
     createSetting(SAMPLE, Map.of("sample.concurrency", "1"));
     start(1, "share mine 42").awaitEnd("FINISHED");
     new StartedParagraph(cluster, 2, "%sample share theirs 7").awaitEnd("FINISHED");
-    int manager = cluster.manager(1, setting);
-    try {
-      cluster.script("drain", String.valueOf(manager));
-    } finally {
-      cluster.script("undrain", String.valueOf(manager));
-    }
-    cluster.awaitOnline(3);
-    assertNotEquals(manager, cluster.manager(1, setting));
+    moveToAnotherManager();
 
     assertEquals(
         "42", new StartedParagraph(cluster, 3, "%sample shared mine").awaitEnd("FINISHED"));
@@ -557,6 +566,17 @@ public class HadoopIT {
         "the end of the orphan", () -> hadoop.application(orphan), it -> it.state.equals("KILLED"));
     assertEquals("ACCEPTED", hadoop.application(untagged).state);
     assertEquals("ACCEPTED", hadoop.application(other).state);
+  }
+
+  private void moveToAnotherManager() throws Exception {
+    int manager = cluster.manager(1, setting);
+    try {
+      cluster.script("drain", String.valueOf(manager));
+    } finally {
+      cluster.script("undrain", String.valueOf(manager));
+    }
+    cluster.awaitOnline(3);
+    assertNotEquals(manager, cluster.manager(1, setting));
   }
 
   private static int next(int server) {

@@ -302,8 +302,11 @@ final class PodsScenario {
         PlayedPod asking = server(server);
         await("a failed check", () -> asking.log().contains("Applications not listed"), is -> is);
       }
-      assertEquals("42", run(1, "kept", "get x"));
-      assertEquals("false", run(1, "changed", "sh echo $" + InterpreterPod.TOO_LARGE));
+      // One of them has launched the pod, and Zeppelin's launcher would ask the API server.
+      for (int server = 1; server <= 3; server++) {
+        assertEquals("42", run(server, "kept", "get x"));
+        assertEquals("false", run(server, "changed", "sh echo $" + InterpreterPod.TOO_LARGE));
+      }
     } finally {
       firewall("delete table ip api");
     }

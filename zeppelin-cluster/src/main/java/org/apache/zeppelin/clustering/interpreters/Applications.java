@@ -18,7 +18,6 @@ import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.words.Repeats;
 import org.slf4j.Logger;
@@ -121,13 +120,6 @@ final class Applications {
   /** See {@link ResourceManager#ended}. */
   Optional<Application> ended(Application seen) {
     return find(manager -> manager.ended(seen).map(List::of).orElse(List.of())).stream().findAny();
-  }
-
-  /** Why the process has ended, if its resource manager proves that. */
-  Optional<String> endOf(Entry process) {
-    return ApplicationRecords.of(metadata.local(), process)
-        .flatMap(this::ended)
-        .map(Application::describe);
   }
 
   private List<Application> find(Query query) {

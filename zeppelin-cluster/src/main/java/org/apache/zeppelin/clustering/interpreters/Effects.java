@@ -30,6 +30,7 @@ final class Effects {
 
   private final Metadata metadata;
   private final LocalInterpreters local;
+  private final Handles handles;
   private final TerminationBroadcaster terminations;
   private final ProcessEnds ends;
   private final ProcessRuns runs;
@@ -38,11 +39,13 @@ final class Effects {
   Effects(
       Metadata metadata,
       LocalInterpreters local,
+      Handles handles,
       TerminationBroadcaster terminations,
       ProcessRuns runs,
       Supplier<UseCheck> useCheck) {
     this.metadata = metadata;
     this.local = local;
+    this.handles = handles;
     this.terminations = terminations;
     this.ends = new ProcessEnds(metadata);
     this.runs = runs;
@@ -147,7 +150,8 @@ final class Effects {
   private Outcome connect(Entry entry, boolean lost, Consumer<LocalProcess> connected)
       throws IOException {
     ProcessEntry process = entry.getValue().getProcess();
-    Outcome outcome = hasLostItsAddress(entry) ? Outcome.REFUSED : outcome(local.probe(process));
+    Outcome outcome =
+        hasLostItsAddress(entry) ? Outcome.REFUSED : outcome(handles.of(entry).probe());
     if (outcome == Outcome.DONE) {
       connected.accept(local.adopt(process, lost));
     }
@@ -177,7 +181,7 @@ final class Effects {
       throw new IOException("The entry " + entry.getKey() + " has changed during the stop");
     }
     if (!hasLostItsAddress(entry)) {
-      local.retire(entry.getValue().getProcess());
+      handles.of(entry).end();
     }
   }
 

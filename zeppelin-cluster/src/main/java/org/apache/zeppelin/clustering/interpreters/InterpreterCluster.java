@@ -117,11 +117,12 @@ public final class InterpreterCluster implements AutoCloseable {
     ProcessRuns recent = new ProcessRuns(REMEMBERED_GROUPS, REMEMBERED_RUNS_OF_GROUP);
     TerminationBroadcaster terminations =
         new TerminationBroadcaster(id, peers, local.groups(), callMillis);
-    Effects effects = new Effects(metadata, local, terminations, recent, () -> useCheck);
     this.applications = new Applications(metadata, local, nanoTicker);
+    Handles handles = new Handles(metadata, local, applications);
+    Effects effects = new Effects(metadata, local, handles, terminations, recent, () -> useCheck);
     this.supervisor =
         new Supervisor(
-            metadata, servers, effects, applications, executor, settings, metrics, nanoTicker);
+            metadata, servers, effects, handles, executor, settings, metrics, nanoTicker);
     this.submitted = new ApplicationLaunches(metadata, local, applications, retryingWriter);
     ProcessLauncher launcher =
         new ProcessLauncher(metadata, local, submitted, supervisor, metrics.starts());
@@ -181,7 +182,7 @@ public final class InterpreterCluster implements AutoCloseable {
         new ProcessControl(metadata, servers, peers, use, supervisor, runs, settings, local);
     servers.details().add(control::addTo);
     this.late = new LateApplications(metadata, id, peers, supervisor, control, applications);
-    this.stop = new ServerStop(metadata, id, peers, supervisor, local, applications);
+    this.stop = new ServerStop(metadata, id, peers, supervisor, handles, applications);
     this.homecoming = new Homecoming(metadata, servers, local, control);
     this.machine =
         new MachineWatch(

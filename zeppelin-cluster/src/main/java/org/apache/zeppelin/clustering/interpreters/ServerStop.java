@@ -40,7 +40,7 @@ final class ServerStop {
   private final String serverId;
   private final Peers peers;
   private final Supervisor supervisor;
-  private final LocalInterpreters local;
+  private final Handles handles;
   private final Applications applications;
   private final Set<String> stoppedSessions = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean stopping = new AtomicBoolean();
@@ -50,13 +50,13 @@ final class ServerStop {
       String serverId,
       Peers peers,
       Supervisor supervisor,
-      LocalInterpreters local,
+      Handles handles,
       Applications applications) {
     this.metadata = metadata;
     this.serverId = serverId;
     this.peers = peers;
     this.supervisor = supervisor;
-    this.local = local;
+    this.handles = handles;
     this.applications = applications;
   }
 
@@ -118,12 +118,11 @@ final class ServerStop {
   }
 
   /** The processes that no manager ends: it has left them, or has not connected to them yet. */
-  private List<ProcessEntry> unattended() {
+  private List<Entry> unattended() {
     MetadataView view = metadata.local();
     return view.list(Keys.PROCESS_PREFIX).stream()
         .filter(entry -> !supervisor.isStopping(ProcessCommands.ref(entry).getInterpreterGroupId()))
         .filter(entry -> outlivesManager(view, entry))
-        .map(entry -> entry.getValue().getProcess())
         .collect(Collectors.toList());
   }
 
@@ -150,12 +149,14 @@ final class ServerStop {
         : ApplicationRecords.isRecorded(view, entry);
   }
 
-  private void retire(ProcessEntry process) {
+  private void retire(Entry entry) {
     try {
-      local.retire(process);
+      handles.of(entry).end();
     } catch (IOException e) {
       LOGGER.warn(
-          "Process not stopped group={}: {}", process.getInterpreterGroupId(), e.getMessage());
+          "Process not stopped group={}: {}",
+          ProcessCommands.ref(entry).getInterpreterGroupId(),
+          e.getMessage());
     }
   }
 }

@@ -73,7 +73,7 @@ public final class Supervisor {
   private final Metadata metadata;
   private final Servers servers;
   private final Effects effects;
-  private final Applications applications;
+  private final Handles handles;
   private final Executor executor;
   private final Config settings;
   private final ProcessMetrics metrics;
@@ -88,7 +88,7 @@ public final class Supervisor {
       Metadata metadata,
       Servers servers,
       Effects effects,
-      Applications applications,
+      Handles handles,
       Executor executor,
       Config settings,
       ProcessMetrics metrics,
@@ -96,7 +96,7 @@ public final class Supervisor {
     this.metadata = metadata;
     this.servers = servers;
     this.effects = effects;
-    this.applications = applications;
+    this.handles = handles;
     this.executor = executor;
     this.settings = settings;
     this.metrics = metrics;
@@ -172,7 +172,7 @@ public final class Supervisor {
       outcome = effects.execute(effect, process -> connected(effect, process));
       if (outcome != Outcome.DONE && CHECKS.contains(effect.kind)) {
         // The address of an ended pod is as silent as that of a machine that may come back.
-        applications.endOf(effect.entry).ifPresent(why -> ended(effect.ref, why));
+        handles.of(effect.entry).whyEnded().ifPresent(why -> ended(effect.ref, why));
       }
     } catch (IOException | MetadataException e) {
       LOGGER.info("Step of a process failed step={}: {}", effect, e.getMessage());

@@ -227,6 +227,38 @@ public class ApplicationLaunchesTest extends ProcessServers {
     assertEquals(List.of(), nodes.get(0).metadata.latest().list(Keys.APPLICATION_PREFIX));
   }
 
+  @Test
+  public void aProcessThatHangsIsKilledByItsResourceManager() throws Exception {
+    Waiter waiter = start(0).awaitReason(0);
+    yarn.set(0, RUNNING, "");
+    waiter.process.get();
+    nodes.get(0).crash();
+    String key = ProcessCommands.key(GROUP);
+    TestNodes.await(
+        "a takeover",
+        () ->
+            !nodes
+                .get(1)
+                .applied(key)
+                .orElseThrow()
+                .getProcess()
+                .getManager()
+                .equals(nodes.get(0).id));
+    world.hang(true);
+
+    Future<?> stop =
+        threads.submit(
+            () -> {
+              nodes.get(1).cluster.use().stop(GROUP);
+              return null;
+            });
+
+    awaitStates(ENDED);
+    world.hang(false);
+    stop.get();
+    TestNodes.await("no entry", () -> nodes.get(1).applied(key).isEmpty());
+  }
+
   private void checkTwice() {
     for (TestNode node : nodes) {
       node.metadata.latest();

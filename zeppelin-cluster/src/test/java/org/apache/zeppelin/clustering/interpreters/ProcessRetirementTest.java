@@ -25,7 +25,9 @@ public class ProcessRetirementTest {
   private final AppliedLog log = new AppliedLog();
 
   private final LocalInterpreters local = mock(LocalInterpreters.class);
-  private final Effects effects = new Effects(log.metadata(), local, null, null, null);
+  private final Effects effects =
+      new Effects(
+          log.metadata(), local, new Handles(log.metadata(), local, null), null, null, null);
   private final Entry old = put("old", 4000);
 
   private Entry put(String group, int port) {

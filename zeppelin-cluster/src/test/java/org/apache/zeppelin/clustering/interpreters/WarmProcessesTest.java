@@ -240,7 +240,7 @@ public class WarmProcessesTest extends ProcessServers {
 
     Entry moved = entry.deepCopy();
     moved.getValue().getProcess().setManager(nodes.get(2).id).setManagerSession(session);
-    new Effects(overtaken, null, null, null, null).write(moved);
+    new Effects(overtaken, null, null, null, null, null).write(moved);
 
     assertEquals(1, unused());
     assertEquals(3, WarmProcesses.keepMillis(real.local(), moved));

@@ -88,8 +88,9 @@ public final class ProcessLinks {
   }
 
   /**
-   * Returns Zeppelin's own object for a process that was started here, otherwise an {@link
-   * AttachedProcess}.
+   * Returns Zeppelin's own object for a process that this server has started on its machine,
+   * otherwise an {@link AttachedProcess}. A launcher's object does not wait for a silent machine,
+   * and that for pods fails each paragraph while the API server is away.
    */
   RemoteInterpreterProcess to(
       ManagedInterpreterGroup group,
@@ -111,13 +112,10 @@ public final class ProcessLinks {
                         poolSize,
                         wanted -> silence.connect(process.ref(), opener, wanted),
                         System::nanoTime));
-    // A process that an administrator started may be on another machine than its manager.
-    boolean distant =
-        calls.isPresent() && group.getInterpreterSetting().getOption().isExistingProcess();
     if (own != null
         && own.getPort() == process.port()
         && !(own instanceof AttachedProcess)
-        && !distant) {
+        && calls.isEmpty()) {
       return own;
     }
     return new AttachedProcess(
