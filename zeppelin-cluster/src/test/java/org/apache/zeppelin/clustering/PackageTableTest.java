@@ -48,7 +48,7 @@ public class PackageTableTest {
   @Before
   public void read() throws IOException {
     String page = Files.readString(ROOT.resolve("docs/architecture.md"));
-    String section = page.substring(page.indexOf("\n## Packages"), page.indexOf("\n## Invariants"));
+    String section = page.substring(page.indexOf("\n## Packages"), page.indexOf("\n## Threads"));
     table = groups(ROW, section).flatMap(row -> groups(NAME, row)).collect(Collectors.toList());
     for (String module : MODULES) {
       Path top = ROOT.resolve(module).resolve("src/main/java");
