@@ -38,7 +38,7 @@ public class SettingsDocumentedTest {
                 otherwise,
                 SCOPES.get(row.scope),
                 row.description.replace("*", "\\*"),
-                row.type.forms));
+                withoutExamples(row.type.forms)));
       }
     }
     assertGenerated(
@@ -56,6 +56,11 @@ public class SettingsDocumentedTest {
     }
     assertGenerated(
         "conf/zeppelin-cluster-site.xml", "<configuration>\n", xml + "</configuration>\n");
+  }
+
+  /** The top of the page has the examples of times and sizes. */
+  private static String withoutExamples(String forms) {
+    return forms.replaceFirst(", or a (time|size) such as .+? or \\w+", " or a $1");
   }
 
   private static String property(Setting<?> row) {
