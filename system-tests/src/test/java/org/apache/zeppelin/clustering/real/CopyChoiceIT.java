@@ -108,12 +108,25 @@ public class CopyChoiceIT {
   }
 
   @Test
-  public void serverWithAutoJoinsAClusterThatSharesTheStorage() throws Exception {
+  public void serverWithAutoJoinsASharedStorageUntilThatIsChanged() throws Exception {
     try (RealCluster cluster = up(2, "--set", "1:" + RealCluster.SHARED_STORAGE)) {
       String id = cluster.note(2, "shared", "%md at once");
       assertTrue(hdfs.read(hdfs.fileOf(id)).contains("%md at once"));
       assertTrue(cluster.get(1, "/notebook/" + id).toString().contains("%md at once"));
       assertEquals(Set.of(FILE, hdfs.fileOf(id)), hdfs.files());
+
+      // The servers crash between the delete and the rename of a save.
+      cluster.close();
+      String file = hdfs.fileOf(id);
+      hdfs.write(file + ".tmp", hdfs.read(file));
+      hdfs.delete(file);
+      cluster.up(2, hdfs.options("--set", "zeppelin.cluster.notes.storage=own"));
+      Released.awaitImport(cluster);
+      assertEquals(Map.of(OLD, "/Old", id, "/shared"), cluster.notePaths(2));
+      try (StorageRelay.Rule outage = hdfs.relay().refuse(call -> true)) {
+        cluster.paragraph(2, id, "%md without HDFS");
+      }
+      cluster.awaitText("the copy", () -> hdfs.read(file), "%md at once", "%md without HDFS");
     }
   }
 

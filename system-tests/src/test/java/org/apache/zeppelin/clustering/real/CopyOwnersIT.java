@@ -6,31 +6,28 @@ import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.After;
-import org.junit.Before;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
 
-/** Two clusters have the same bucket in their settings, and one at a time writes it. */
+/** Two clusters have the same storage in their settings, and one at a time writes it. */
 public class CopyOwnersIT {
 
   private static final String AUTO = "zeppelin.cluster.notes.storage=auto";
   private static final String TAKEN = "Another cluster owns the copy";
+  private static final String CONFIG_CLASS =
+      "zeppelin.config.storage.class=org.apache.zeppelin.storage.FileSystemConfigStorage";
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
 
   private RemoteStorage storage;
-
-  @Before
-  public void up() throws Exception {
-    storage = RemoteStorage.s3(folder.newFolder().toPath());
-  }
 
   @After
   public void down() throws IOException {
@@ -39,40 +36,71 @@ public class CopyOwnersIT {
     }
   }
 
+  /** The site also has Zeppelin's settings and permissions in HDFS. */
   @Test
+  @SuppressWarnings("try") // The restored cluster starts twice.
   public void aRestoredClusterWaitsForTheCommandAlthoughTheOwnerIsOff() throws Exception {
+    storage = RemoteStorage.hdfs(folder.newFolder().toPath());
     Path backup = folder.getRoot().toPath().resolve("backup");
+    Path shiro = folder.getRoot().toPath().resolve("shiro.ini");
+    Logins.writeShared(shiro);
+    String conf =
+        "zeppelin.config.fs.dir=hdfs://" + storage.relay().address() + "/zeppelin/notebook/conf";
+    String[] site = {"--shiro", shiro.toString(), "--set", CONFIG_CLASS, "--set", conf};
     String old;
     String newer;
-    try (RealCluster first = start(folder.newFolder().toPath())) {
-      old = first.note(1, "old", "%md in the backup");
-      CommandLine.run(first, 1, "backup", backup.toString());
-      first.paragraph(1, old, "%md after the backup");
-      newer = first.note(1, "newer");
+    try (RealCluster first = start(folder.newFolder().toPath(), site)) {
+      RealCluster ann = first.as(1, "ann", "spring");
+      old = ann.note(1, "old", "%md in the backup");
+      ann.permit(1, old, List.of("ann"));
+      ann.sampleSetting("saved", Map.of());
+      ann.post(1, "/cluster/backup", Map.of("directory", backup.toString()));
+      ann.paragraph(1, old, "%md after the backup");
+      ann.delete(1, "/interpreter/setting/saved");
+      newer = ann.note(1, "newer");
+      ann.permit(1, newer, List.of("ann"));
       first.script("stop", "1");
     }
     Map<String, String> evening = files();
     assertTrue(evening.toString(), evening.toString().contains("after the backup"));
 
-    try (RealCluster restored = start(restoreForRehearsal(backup))) {
-      assertEquals(Map.of(old, "/old"), restored.notePaths(1));
-      String own = restored.note(1, "only-restored");
-      restored.awaitHealth(1, "the rehearsal of a restore");
-      assertFalse(restored.findings(1), restored.findings(1).contains(TAKEN));
-      CommandLine.run(restored, 1, "end-rehearsal");
-      restored.awaitHealth(1, "'zeppelin-cluster take-over copy'");
+    try (RealCluster restored =
+        start(restoreForRehearsal(backup, conf), "--shiro", shiro.toString())) {
+      RealCluster ann = restored.as(1, "ann", "spring");
+      assertEquals(Map.of(old, "/old"), ann.notePaths(1));
+      String own = ann.note(1, "only-restored");
+      ann.permit(1, own, List.of("ann"));
+      ann.awaitHealth(1, "the rehearsal of a restore");
+      assertFalse(ann.findings(1), ann.findings(1).contains(TAKEN));
+      command(restored, "end-rehearsal");
+      ann.awaitHealth(1, "'zeppelin-cluster take-over copy'");
       assertEquals(evening, files());
 
-      CommandLine.run(restored, 1, "take-over", "copy");
+      command(restored, "take-over", "copy");
       awaitFile(restored, own);
       restored.script("stop", "1");
+      assertEquals(1, storage.filesOf(newer).size());
+      assertTrue(files().toString(), files().toString().contains("after the backup"));
+
+      restored.close();
+      restored.up(1, options(site));
+      restored.as(1, "ann", "spring").awaitSetting(1, "saved");
+      restored.awaitText(
+          "the permissions",
+          () -> storage.read("/conf/notebook-authorization.json"),
+          old,
+          own,
+          newer);
+      restored.awaitText("the settings", () -> storage.read("/conf/interpreter.json"), "\"saved\"");
+      RealCluster owner = restored.as(1, "ann", "spring");
+      owner.awaitText("the newer note", () -> owner.notePaths(1), newer);
+      assertEquals(Map.of(), restored.as(1, "bob", "autumn").notePaths(1));
     }
-    assertEquals(1, storage.filesOf(newer).size());
-    assertTrue(files().toString(), files().toString().contains("after the backup"));
   }
 
   @Test
   public void aNewClusterWaitsForALiveOwnerWhichStopsWritingAfterTheCommand() throws Exception {
+    storage = RemoteStorage.s3(folder.newFolder().toPath());
     try (RealCluster first = start(folder.newFolder().toPath())) {
       awaitFile(first, first.note(1, "old"));
       try (RealCluster next = start(folder.newFolder().toPath())) {
@@ -93,21 +121,42 @@ public class CopyOwnersIT {
     }
   }
 
-  private Path restoreForRehearsal(Path backup) throws Exception {
+  private Path restoreForRehearsal(Path backup, String conf) throws Exception {
     Path dir = folder.newFolder().toPath();
     List<String> settings = new ArrayList<>(storage.settings());
-    settings.add("zeppelin.notebook.storage=org.apache.zeppelin.notebook.repo.S3NotebookRepo");
+    settings.add(
+        "zeppelin.notebook.storage=org.apache.zeppelin.notebook.repo.FileSystemNotebookRepo");
     settings.add("zeppelin.cluster.addr=127.0.0.1:6000");
+    List<String> copied = new ArrayList<>(settings);
+    copied.addAll(List.of(CONFIG_CLASS, conf));
+    CommandLine.configure(dir, "n1/notebook", copied);
+    String refusal = CommandLine.at(dir, 1, 2, "restore", backup.toString());
+    assertTrue(refusal, refusal.contains("this setting and zeppelin.config.fs.dir"));
+
     CommandLine.configure(dir, "n1/notebook", settings);
     String output = CommandLine.at(dir, 1, 0, "restore", backup.toString(), "--rehearsal");
     assertTrue(output, output.contains("\n  the copy in zeppelin.notebook.storage"));
     return dir;
   }
 
-  private RealCluster start(Path dir) throws Exception {
+  private void command(RealCluster cluster, String... words) throws Exception {
+    // Only the owner can read a temporary file.
+    Path login = Files.createTempFile(folder.getRoot().toPath(), "login", "");
+    List<String> all = new ArrayList<>(List.of(words));
+    all.addAll(List.of("--login", Files.writeString(login, "ann:spring").toString()));
+    CommandLine.run(cluster, 1, all.toArray(new String[0]));
+  }
+
+  private RealCluster start(Path dir, String... more) throws Exception {
+    return Launcher.with(Unusual.NO_WARMING).up(dir, 1, options(more));
+  }
+
+  private String[] options(String... more) {
     // The mark is read and renewed in shorter intervals than with the default.
     String lease = "zeppelin.cluster.notes.owner.lease.ms=12000";
-    return Launcher.USUAL.up(dir, 1, storage.options("--set", AUTO, "--set", lease));
+    List<String> all = new ArrayList<>(List.of("--set", AUTO, "--set", lease));
+    all.addAll(List.of(more));
+    return storage.options(all.toArray(new String[0]));
   }
 
   private void awaitFile(RealCluster writer, String noteId) throws Exception {

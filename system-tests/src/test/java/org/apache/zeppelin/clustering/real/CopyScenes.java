@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.apache.zeppelin.clustering.real.StorageCall.Kind;
@@ -119,8 +120,9 @@ public abstract class CopyScenes {
     ann.await("the removal", () -> storage.filesOf(kept), List::isEmpty);
     ann.await("health", () -> ann.findings(1), all -> !all.contains("nother program"));
 
-    // A script has kept a copy of the private note, whose permissions are gone.
-    storage.write("/saved_" + kept + ".zpln", leftover);
+    // An administrator puts the file of the private note back, whose permissions are gone.
+    storage.write("/out/both" + KEPT + "_" + kept + ".zpln", leftover);
+    ann.awaitHealth(1, "changed 1 file");
     reloadAll();
     ann.awaitHealth(1, "locked");
     assertEquals(
@@ -234,6 +236,7 @@ public abstract class CopyScenes {
     Map<String, List<String>> texts = CopyTrial.texts(ann, paths.keySet());
     // No writer has copied these changes when the servers stop, so the last one must.
     String last;
+    int hung = servers.hdfs ? servers.writer() : 0;
     try (StorageRelay.Rule outage = storage.relay().refuse(call -> call.file.contains("zpln"))) {
       last = ann.note(1, "last", "%md last");
       ann.permit(1, last, List.of("ann"));
@@ -242,11 +245,18 @@ public abstract class CopyScenes {
       ann.delete(1, "/notebook/" + CopyServers.PUBLIC);
       paths.remove(CopyServers.PUBLIC);
       texts.remove(CopyServers.PUBLIC);
-      cluster.script("stop", "1");
-      cluster.script("stop", "2");
+      if (servers.hdfs) {
+        cluster.script("pause", String.valueOf(hung));
+      } else {
+        cluster.script("stop", "1");
+        cluster.script("kill", "2");
+      }
     }
-    cluster.script("stop", "3");
-    assertTrue(cluster.log(3).contains("Copy in the storage is complete"));
+    // In HDFS, two servers stop together while the writer hangs. In S3, one has no majority.
+    List<Integer> rest = new ArrayList<>(servers.hdfs ? List.of(1, 2, 3) : List.of(3));
+    rest.remove(Integer.valueOf(hung));
+    String logs = stopTogether(rest);
+    assertTrue(logs, logs.contains("Copy in the storage is complete"));
 
     String[] options = servers.options("plain.ini", "--plain");
     try (RealCluster plain = Launcher.USUAL.up(servers.newFolder(), 1, options)) {
@@ -258,5 +268,24 @@ public abstract class CopyScenes {
       Set<String> forBob = plain.as(1, "bob", "autumn").notePaths(1).keySet();
       assertFalse(forBob.contains(last) || forBob.contains(CopyServers.PRIVATE));
     }
+  }
+
+  /** Returns what the servers have logged during their stop. */
+  private String stopTogether(List<Integer> numbers) throws Exception {
+    Map<Integer, Integer> before = new TreeMap<>();
+    List<ProcessHandle> processes = new ArrayList<>();
+    for (int server : numbers) {
+      before.put(server, cluster.log(server).length());
+      processes.add(ProcessHandle.of(cluster.pid(server)).orElseThrow());
+    }
+    processes.forEach(ProcessHandle::destroy);
+    for (ProcessHandle process : processes) {
+      process.onExit().get(60, TimeUnit.SECONDS);
+    }
+    StringBuilder logs = new StringBuilder();
+    for (int server : numbers) {
+      logs.append(cluster.log(server).substring(before.get(server)));
+    }
+    return logs.toString();
   }
 }

@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.real;
 
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 
 import java.io.IOException;
@@ -197,6 +198,26 @@ public class SharedS3IT {
       ann.paragraph(2, late, "%md without S3");
     }
     ann.awaitText("the copy", () -> s3.read("/late_" + late + ".zpln"), "%md without S3");
+
+    leavesOutAServerWithAnotherFolder(late);
+  }
+
+  private static void leavesOutAServerWithAnotherFolder(String id) throws Exception {
+    cluster.script("stop", "3");
+    assertTrue(cluster.log(3).contains("Copy in the storage is left to another server"));
+    Path site = dir.resolve("n3/conf/zeppelin-site.xml");
+    Files.writeString(site, Files.readString(site).replace(">user<", ">other<"));
+    int before = cluster.log(3).length();
+    cluster.script("start", "3");
+    cluster.awaitOnline(SERVERS);
+    ann.awaitHealth(1, "name another bucket or folder");
+
+    cluster.script("stop", "1");
+    ann.await("an edit", () -> ann.paragraph(3, id, "%md last"), any -> true);
+    cluster.script("stop", "2");
+    assertTrue(cluster.log(2).contains("Copy in the storage is complete"));
+    assertTrue(s3.read(s3.fileOf(id)).contains("%md last"));
+    assertFalse(cluster.log(3).substring(before).contains("This server writes the copy"));
   }
 
   private static void restart(String... options) throws Exception {

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.storage.remote.CopyStatus;
 import org.apache.zeppelin.clustering.web.Statement.Level;
 import org.apache.zeppelin.clustering.words.Words;
@@ -22,6 +23,20 @@ final class CopyHealth {
    */
   static List<Statement> of(CopyStatus copy, Map<String, String> names) {
     List<Statement> all = new ArrayList<>(List.of(lag(copy, names)));
+    List<String> elsewhere =
+        copy.elsewhere.stream()
+            .filter(names::containsKey)
+            .map(names::get)
+            .collect(Collectors.toList());
+    if (!elsewhere.isEmpty()) {
+      all.add(
+          Statement.of(
+              Level.WARNING,
+              Words.names(elsewhere, "and")
+                  + " cannot write the copy in zeppelin.notebook.storage.",
+              "The settings there name another bucket or folder than that of the copy.",
+              "Correct them, and restart. To move the copy, give all servers the new settings."));
+    }
     if (!copy.kept.isEmpty()) {
       all.add(
           Statement.of(

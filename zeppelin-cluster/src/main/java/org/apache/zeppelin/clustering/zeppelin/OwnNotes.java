@@ -95,7 +95,7 @@ final class OwnNotes {
 
   /** The remote storage. Call this only if the settings allow a copy there. */
   PluginFiles files() {
-    return new PluginFiles(repo.former(), services.settings().zeppelin().getNotebookStorageClass());
+    return new PluginFiles(repo.former(), services.settings().zeppelin());
   }
 
   private RemoteImport remoteImport() {

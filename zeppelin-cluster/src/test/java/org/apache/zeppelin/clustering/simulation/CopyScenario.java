@@ -81,7 +81,9 @@ public final class CopyScenario implements LongConsumer, Faults.Target<CopyServe
 
   private void begin(CopyServer server) {
     EntryValue identity = EntryValue.lock(new LockEntry("simulated", ""));
-    EntryValue store = EntryValue.store(new StoreEntry("store", List.of()));
+    List<String> voters = new ArrayList<>();
+    servers.values().forEach(each -> voters.add(each.metadata.serverId()));
+    EntryValue store = EntryValue.store(new StoreEntry("store", voters));
     server.commit(
         EntryCommands.set(Keys.IDENTITY, 0, identity),
         EntryCommands.set(Keys.NOTE_STORE, 0, store));
@@ -106,6 +108,8 @@ public final class CopyScenario implements LongConsumer, Faults.Target<CopyServe
     Map<String, String> paths = new TreeMap<>(newest.notes().in("/"));
     Map<String, String> listed = bucket.places();
     listed.remove(CopyMark.NOTE_ID);
+    // After a change of the writer, a late file of a removed note counts as one that was put back.
+    listed.keySet().removeIf(id -> alone && !paths.containsKey(id) && bucket.late.contains(id));
     Trace.say("notes " + paths + ", files " + listed);
     return (alone ? listed.equals(paths) : listed.keySet().equals(paths.keySet()))
         && paths.keySet().stream()

@@ -34,6 +34,9 @@ final class SimulatedBucket implements RemoteFiles {
   /** The words that the cluster has stored. */
   final Set<String> taken = new TreeSet<>();
 
+  /** The notes for which a call has taken effect after its failure. */
+  final Set<String> late = new TreeSet<>();
+
   boolean faulty;
 
   private final Scheduler scheduler = Scheduler.current();
@@ -153,6 +156,7 @@ final class SimulatedBucket implements RemoteFiles {
           TimeUnit.SECONDS.toNanos(scheduler.random(LATE_SECONDS)),
           () -> {
             pending--;
+            late.add(noteId);
             effect.run();
           });
       throw new IOException("The call has timed out");
@@ -168,5 +172,10 @@ final class SimulatedBucket implements RemoteFiles {
   @Override
   public String place(String path) {
     return path;
+  }
+
+  @Override
+  public String location() {
+    return "bucket";
   }
 }

@@ -30,6 +30,9 @@ public final class CopyStatus {
   /** The paths of the notes that have the other text of a conflict. */
   public final List<String> kept;
 
+  /** Ids of the servers that do not write, because their settings name another location. */
+  public final List<String> elsewhere;
+
   CopyStatus(Duration lag, int waiting, CopyWriter.State writer, List<String> kept) {
     this.lag = lag;
     this.waiting = waiting;
@@ -38,5 +41,6 @@ public final class CopyStatus {
     this.outside = List.copyOf(writer.outside);
     this.outsideCount = writer.outsideCount;
     this.kept = kept;
+    this.elsewhere = writer.location.isEmpty() ? List.of() : List.copyOf(writer.elsewhere.keySet());
   }
 }

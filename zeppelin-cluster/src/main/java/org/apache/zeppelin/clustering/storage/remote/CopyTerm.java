@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.storage.remote;
 
+import com.google.common.collect.Maps;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -47,6 +48,7 @@ final class CopyTerm {
   /** A write of the note can still arrive at these places. */
   private static final class Doubt {
     private final Set<String> places = new TreeSet<>();
+    private long index;
     private long sinceMillis;
   }
 
@@ -77,14 +79,24 @@ final class CopyTerm {
     return last == null ? 0 : last + WRITE_PAUSE_MILLIS - nowMillis;
   }
 
-  synchronized void doubt(String noteId, Set<String> places, long nowMillis) {
+  /**
+   * @param index the stamp of the write that can still arrive has at most this log index
+   */
+  synchronized void doubt(String noteId, Set<String> places, long index, long nowMillis) {
     Doubt doubt = doubts.computeIfAbsent(noteId, id -> new Doubt());
     doubt.places.addAll(places);
+    doubt.index = index;
     doubt.sinceMillis = nowMillis;
   }
 
-  synchronized Set<String> doubted() {
-    return new TreeSet<>(doubts.keySet());
+  /** The {@link #lateIndex} by note. */
+  synchronized Map<String, Long> doubted() {
+    return new TreeMap<>(Maps.transformValues(doubts, doubt -> doubt.index));
+  }
+
+  /** The highest log index in a write of the note that can still arrive; 0 if there is none. */
+  synchronized long lateIndex(String noteId) {
+    return doubts.containsKey(noteId) ? doubts.get(noteId).index : 0;
   }
 
   synchronized Set<String> doubtedPlaces(String noteId) {

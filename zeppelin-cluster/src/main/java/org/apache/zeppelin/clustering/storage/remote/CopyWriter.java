@@ -3,13 +3,13 @@ package org.apache.zeppelin.clustering.storage.remote;
 
 import com.google.gson.Gson;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
+import org.apache.zeppelin.clustering.content.Replicas;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
@@ -26,8 +26,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Chooses the one server that writes the copy, and publishes what it reports. A writer that keeps
- * failing resigns, until every server has tried. One thread calls {@link #elect} and {@link
- * #report}; any thread may read.
+ * failing resigns, until every server has tried. A server whose settings name another location is
+ * never chosen. One thread calls {@link #elect} and {@link #report}; any thread may read.
  */
 final class CopyWriter {
 
@@ -35,7 +35,7 @@ final class CopyWriter {
   private static final String KEY = Keys.LOCK_PREFIX + "copy-writer";
 
   /** Followed by a server that stops, and tied to its session. */
-  private static final String LEAVING = Keys.LOCK_PREFIX + "copy-leaving/";
+  static final String LEAVING = Keys.LOCK_PREFIX + "copy-leaving/";
 
   private static final Gson GSON = new Gson();
 
@@ -45,10 +45,9 @@ final class CopyWriter {
   /** When all have failed, they try again after this time. */
   private static final long ROUND_MILLIS = 60_000;
 
-  private static final long LEAVE_SECONDS = 3;
-
   private final Metadata metadata;
   private final Supplier<Optional<String>> session;
+  private final String location;
 
   /** When this server last saw a writer, and when it last became one. */
   private long writerSeenMillis;
@@ -63,6 +62,15 @@ final class CopyWriter {
 
     String server = "";
 
+    /** True when the writer has done all that it found at its election. */
+    boolean proven;
+
+    /** Where the copy is; empty until a majority of the voters has named the same location. */
+    String location = "";
+
+    /** The other locations that servers have in their settings, by server. */
+    Map<String, String> elsewhere = new TreeMap<>();
+
     /** The servers that have resigned since the copy last worked. */
     Set<String> failed = new TreeSet<>();
 
@@ -75,8 +83,9 @@ final class CopyWriter {
     int outsideCount;
   }
 
-  CopyWriter(Metadata metadata, Supplier<Optional<String>> session) {
+  CopyWriter(Metadata metadata, Supplier<Optional<String>> session, String location) {
     this.metadata = metadata;
+    this.location = location;
     this.session = session;
   }
 
@@ -99,22 +108,53 @@ final class CopyWriter {
     return joined || session.get().isPresent();
   }
 
+  /** Whether the settings of this server name another location than that of the copy. */
+  boolean isElsewhere(MetadataView view) {
+    String chosen = state(view).location;
+    return !chosen.isEmpty() && !chosen.equals(location);
+  }
+
   /** Makes this server the writer if there is none. */
   void elect(MetadataView view, long nowMillis) {
     Optional<String> own = session.get();
     joined |= own.isPresent();
     State state = state(view);
-    if (exists(view)) {
+    if (own.isPresent() && register(view, state)) {
+      commit(view, state);
+    } else if (exists(view)) {
       writerSeenMillis = nowMillis;
     } else if (own.isPresent()
+        && state.location.equals(location)
         && (!state.failed.contains(metadata.serverId())
             || nowMillis - writerSeenMillis >= PATIENCE_MILLIS)) {
       state.session = own.get();
+      state.proven = false;
       if (commit(view, state)) {
         electedMillis = nowMillis;
         LOG.info("This server writes the copy in the storage session={}", own.get());
       }
     }
+  }
+
+  /**
+   * Enters the location of this server. The copy moves there when all voters have it, also those
+   * that are offline. Returns false if the state is unchanged.
+   */
+  private boolean register(MetadataView view, State state) {
+    String self = metadata.serverId();
+    if (state.location.equals(location)) {
+      return state.elsewhere.remove(self) != null;
+    }
+    boolean changed = !location.equals(state.elsewhere.put(self, location));
+    Set<String> voters = new Replicas(view.get(Keys.NOTE_STORE).orElseThrow()).servers();
+    long same = voters.stream().map(state.elsewhere::get).filter(location::equals).count();
+    if (same <= (state.location.isEmpty() ? voters.size() / 2 : voters.size() - 1)) {
+      return changed;
+    }
+    state.location = location;
+    state.elsewhere.values().removeIf(location::equals);
+    state.session = "";
+    return true;
   }
 
   /**
@@ -132,6 +172,7 @@ final class CopyWriter {
     String before = GSON.toJson(state);
     state.outside = outside.subList(0, Math.min(outside.size(), CopyStatus.NAMED));
     state.outsideCount = outside.size();
+    state.proven |= proven;
     if (proven || !problems.isEmpty()) {
       state.server = metadata.serverId();
       state.problems = problems;
@@ -151,37 +192,19 @@ final class CopyWriter {
     }
   }
 
-  /** Resigns for a stop. Returns true if no server stays, or if there is no majority. */
-  @SuppressWarnings("FutureReturnValueIgnored") // Without a majority, nothing answers.
-  boolean leave() throws InterruptedException {
-    Optional<String> own = session.get();
-    if (own.isEmpty()) {
-      return true;
-    }
-    MetadataView view = metadata.local();
-    if (isSelf(view)) {
-      State state = state(view);
-      state.session = "";
-      // If this fails, the end of the session has the same effect.
-      metadata.commit(List.of(set(view, state)));
-    }
-    EntryValue mark = EntryValue.lock(new LockEntry(metadata.serverId(), own.get()));
-    PutCommand leaving = new PutCommand(LEAVING + metadata.serverId(), mark).setSession(own.get());
-    try {
-      return others(
-              metadata
-                  .commit(List.of(Command.put(leaving)))
-                  .thenCompose(result -> metadata.applied(result.getIndex()))
-                  .get(LEAVE_SECONDS, TimeUnit.SECONDS))
-          .isEmpty();
-    } catch (ExecutionException | TimeoutException e) {
-      return true;
-    }
+  /** Ends the term of the present writer, whichever server that is. */
+  static Command dismiss(MetadataView view) {
+    State state = state(view);
+    state.session = "";
+    state.failed.clear();
+    return Command.put(new PutCommand(KEY, value(state)));
   }
 
-  private Set<String> others(MetadataView view) {
+  /** The other servers that can become the writer. */
+  Set<String> others(MetadataView view) {
     Set<String> others = new TreeSet<>(view.versions(Keys.SERVER_PREFIX).keySet());
     others.removeAll(view.versions(LEAVING).keySet());
+    others.removeAll(state(view).elsewhere.keySet());
     others.remove(metadata.serverId());
     return others;
   }
@@ -193,7 +216,10 @@ final class CopyWriter {
   }
 
   private static Command set(MetadataView view, State state) {
-    return EntryCommands.set(
-        KEY, view.version(KEY), EntryValue.lock(new LockEntry(state.server, GSON.toJson(state))));
+    return EntryCommands.set(KEY, view.version(KEY), value(state));
+  }
+
+  private static EntryValue value(State state) {
+    return EntryValue.lock(new LockEntry(state.server, GSON.toJson(state)));
   }
 }

@@ -35,7 +35,7 @@ final class LastWrites {
   private final NoteSync.Sides sides;
   private final Backlog backlog;
   private final PlaceGuard guard;
-
+  private final Map<String, Long> doubted;
   private final Task copies;
   private final Task rounds;
   private final Set<String> left = ConcurrentHashMap.newKeySet();
@@ -47,11 +47,20 @@ final class LastWrites {
   private volatile boolean owner;
   private volatile String cause = "the storage does not answer";
 
-  LastWrites(NoteSync.Sides sides, Backlog backlog, PlaceGuard guard, Reconciler reconciler) {
+  /**
+   * @param doubted notes to compare although they agree with their records, see {@link
+   *     CopyTerm#doubted}
+   */
+  LastWrites(
+      NoteSync.Sides sides,
+      Backlog backlog,
+      PlaceGuard guard,
+      Reconciler reconciler,
+      Map<String, Long> doubted) {
     this.sides = sides;
     this.backlog = backlog;
     this.guard = guard;
-
+    this.doubted = doubted;
     this.copies =
         reconciler
             .task("copy-last", noteId -> attempt(() -> copy(noteId)))
@@ -61,13 +70,9 @@ final class LastWrites {
     this.rounds = reconciler.single("copy-end", () -> attempt(this::round)).uninterrupted();
   }
 
-  /**
-   * Returns when the copy is complete, or after 20 s.
-   *
-   * @param doubted notes to compare although they agree with their records
-   */
-  void run(Set<String> doubted) throws InterruptedException {
-    left.addAll(doubted);
+  /** Returns when the copy is complete, or after 20 s. */
+  void run() throws InterruptedException {
+    left.addAll(doubted.keySet());
     left.addAll(backlog.notes());
     rounds.backOff(100, 400).wake();
     if (!end.await(SECONDS, TimeUnit.SECONDS)) {
@@ -121,7 +126,7 @@ final class LastWrites {
   private boolean copy(String noteId) throws IOException {
     // If another server has written a newer state, that one counts.
     // The state is read anew, because a fold deletes the segments of a former pointer.
-    new NoteSync(sides, sides.metadata.local(), noteId)
+    new NoteSync(sides, sides.metadata.local(), noteId, doubted.getOrDefault(noteId, 0L))
         .write(backlog.places(noteId), () -> true, false);
     left.remove(noteId);
     return true;

@@ -46,11 +46,15 @@ final class NoteSync {
   private final Sides sides;
   private final MetadataView view;
   private final String noteId;
+  private final long lateIndex;
   private final Optional<String> path;
   private final Optional<Entry> content;
 
   /** Where files of the note can be, with those that were read and exist. */
   private final Map<String, Optional<CopyRule.File>> files = new LinkedHashMap<>();
+
+  /** The hashes of those files, by place. */
+  private final Map<String, Optional<String>> examined = new HashMap<>();
 
   /** The texts of the files of other programs, by place. */
   private final Map<String, String> outside = new HashMap<>();
@@ -86,8 +90,10 @@ final class NoteSync {
 
   /**
    * @param view must be older than all reads of the storage
+   * @param lateIndex see {@link CopyTerm#lateIndex}
    */
-  NoteSync(Sides sides, MetadataView view, String noteId) {
+  NoteSync(Sides sides, MetadataView view, String noteId, long lateIndex) {
+    this.lateIndex = lateIndex;
     this.sides = sides;
     this.view = view;
     this.noteId = noteId;
@@ -134,7 +140,7 @@ final class NoteSync {
           return false;
         case WRITE:
         case REMOVE:
-          if (!change(move, permit)) {
+          if (!change(move, permit, commits)) {
             return false;
           }
           break;
@@ -252,12 +258,21 @@ final class NoteSync {
 
   private void readFile(String place) throws IOException {
     Optional<String> read = HeapRoom.OWN.load(text.length, () -> sides.storage.read(noteId, place));
+    examined.put(place, read.map(Stamp::hash));
     files.put(place, read.isPresent() ? Optional.of(examine(place, read.get())) : Optional.empty());
   }
 
   private CopyRule.File examine(String place, String read) throws IOException {
+    // Nothing is left of a removed note. Unless a write can be late, somebody has put the file
+    // back.
+    boolean forgotten = wanted.isEmpty() && record.isEmpty();
     CopyRule.File file = Stamp.examine(cluster(), view.index(), noteId, place, read);
-    if (file.origin != CopyRule.Origin.OUTSIDE
+    boolean putBack =
+        forgotten
+            && file.origin == CopyRule.Origin.OURS
+            && Stamp.examine(cluster(), lateIndex, noteId, place, read).origin
+                == CopyRule.Origin.NEWER;
+    if ((file.origin != CopyRule.Origin.OUTSIDE && !putBack)
         || record.filter(last -> last.file.equals(file.digest)).isPresent()) {
       return file;
     }
@@ -269,7 +284,7 @@ final class NoteSync {
     return new CopyRule.File(
         place,
         file.digest,
-        file.origin,
+        CopyRule.Origin.OUTSIDE,
         note.map(Stamp::digest).orElse(file.digest),
         wanted.isPresent() && note.isEmpty());
   }
@@ -290,31 +305,29 @@ final class NoteSync {
     return CopyRule.next(wanted, record, existing());
   }
 
-  private boolean change(CopyRule.Move move, Permit permit) throws IOException {
+  private boolean change(CopyRule.Move move, Permit permit, boolean commits) throws IOException {
     boolean writes = move.action == CopyRule.Action.WRITE;
+    String place = writes ? wanted.orElseThrow().place : move.file.place;
     if (writes && written) {
       throw new IOException("the storage has not kept the file that was written");
     }
     if (writes && record.isEmpty()) {
       // Zeppelin makes a file without permissions public.
       sides.notes.savePermissions(false);
-    }
-    if (!permit.isValid()) {
-      return false;
-    }
-    touched = true;
-    if (writes) {
-      written = true;
-      HeapRoom.OWN.load(text.length, this::writeFile);
-    } else {
-      if (wanted.isEmpty() && record.isEmpty()) {
-        LOG.warn(
-            "File of a removed note is deleted. To bring the note back, use zeppelin-cluster import note={} path={}",
-            noteId,
-            Words.printable(move.file.place));
+      // Without a record, the file would stay if this server crashes and the note is removed.
+      record =
+          Optional.of(
+              new CopyRecord(place, CopyRecord.NO_TEXT, CopyRecord.NO_TEXT, CopyRecord.DOUBTED));
+      if (commits && !commit(record, List.of())) {
+        return false;
       }
-      sides.storage.remove(noteId, move.file.place);
-      readFile(move.file.place);
+    }
+    if (!HeapRoom.OWN.load(text.length, () -> replace(place, writes, permit))) {
+      readFile(place);
+      return permit.isValid();
+    }
+    if (!writes) {
+      readFile(place);
     }
     if (wanted.isPresent()) {
       // Also after a removal: MongoDB's plugin removes by the id alone.
@@ -323,10 +336,27 @@ final class NoteSync {
     return true;
   }
 
-  private Void writeFile() throws IOException {
-    String place = wanted.orElseThrow().place;
-    sides.storage.write(noteId, place, Stamp.stamped(cluster(), view.index(), noteId, place, text));
-    return null;
+  /**
+   * Writes or removes a file, unless it has changed since it was examined. No plugin has a
+   * conditional write, so nothing slow may come between this read and the change.
+   */
+  private boolean replace(String place, boolean writes, Permit permit) throws IOException {
+    String stamped = writes ? Stamp.stamped(cluster(), view.index(), noteId, place, text) : "";
+    if (!sides.storage.read(noteId, place).map(Stamp::hash).equals(examined.get(place))
+        || !permit.isValid()) {
+      return false;
+    }
+    touched = true;
+    if (writes) {
+      written = true;
+      sides.storage.write(noteId, place, stamped);
+    } else {
+      sides.storage.remove(noteId, place);
+      if (wanted.isEmpty() && record.isEmpty()) {
+        LOG.info("File of a removed note deleted note={} path={}", noteId, Words.printable(place));
+      }
+    }
+    return true;
   }
 
   private boolean accept(CopyRule.Move move, boolean commits) throws IOException {

@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -59,6 +60,8 @@ public final class RemoteCopy {
   private static final String KEY = Keys.LOCK_PREFIX + "copy";
 
   private static final String FROM_STORAGE = "storage";
+  private static final String ELSEWHERE =
+      "the settings of this server name another bucket or folder than that of the copy";
   private static final long FOLLOW_MILLIS = 500;
   private static final long CHECK_MILLIS = 1_000;
   private static final long PERMISSIONS_MILLIS = 5_000;
@@ -76,6 +79,7 @@ public final class RemoteCopy {
   private final PlaceGuard guard;
   private final Backlog backlog;
   private final CopyWriter writer;
+  private final Handover handover;
   private final Task follows;
   private final Task checks;
   private final Task copies;
@@ -122,7 +126,8 @@ public final class RemoteCopy {
     CopyMark mark = new CopyMark(metadata, storage, sides.listing);
     this.guard = new PlaceGuard(metadata, settings, Place.COPY, mark, nanoTime);
     this.backlog = new Backlog(storage::place);
-    this.writer = new CopyWriter(metadata, session);
+    this.writer = new CopyWriter(metadata, session, storage.location());
+    this.handover = new Handover(metadata, reconciler, session, writer, millis);
     this.follows = reconciler.action("copy-writer", this::follow);
     this.checks = reconciler.action("copy-check", this::check).uninterrupted();
     this.copies = keyed("copy", this::copy).backOff(CHECK_MILLIS, LONGEST_RETRY_MILLIS);
@@ -213,7 +218,7 @@ public final class RemoteCopy {
         first &= !writer.hasJoined() || !CopyWriter.exists(view);
         writer.elect(view, now);
       } else if (term.isEmpty()) {
-        beginTerm(now);
+        beginTerm(view, now);
       } else {
         changed.forEach(copies::wake);
         CopyTerm own = term.get();
@@ -226,13 +231,13 @@ public final class RemoteCopy {
     }
   }
 
-  private void beginTerm(long now) {
+  private void beginTerm(MetadataView view, long now) {
     CopyTerm own = new CopyTerm(now);
     // The former writer can have begun to write any of these notes.
-    backlog.notes().forEach(noteId -> own.doubt(noteId, backlog.places(noteId), now));
+    backlog.notes().forEach(noteId -> own.doubt(noteId, backlog.places(noteId), view.index(), now));
     open = true;
     term = Optional.of(own);
-    own.doubted().forEach(copies::wake);
+    own.doubted().keySet().forEach(copies::wake);
     checks.wake();
   }
 
@@ -260,7 +265,7 @@ public final class RemoteCopy {
     Set<String> places = backlog.places(noteId);
     places.addAll(own.doubtedPlaces(noteId));
     MetadataView view = metadata.latest();
-    NoteSync sync = new NoteSync(sides, view, noteId);
+    NoteSync sync = new NoteSync(sides, view, noteId, own.lateIndex(noteId));
     boolean done = false;
     try {
       done = sync.write(places, () -> writer.isSelf(metadata.local()), true);
@@ -268,7 +273,7 @@ public final class RemoteCopy {
       if (sync.hasTouched()) {
         own.touched(noteId, millis.getAsLong());
         if (!done) {
-          own.doubt(noteId, sync.places(), millis.getAsLong());
+          own.doubt(noteId, sync.places(), view.index(), millis.getAsLong());
         }
         if (!writer.isSelf(metadata.local())) {
           tellNextWriter(noteId);
@@ -391,6 +396,13 @@ public final class RemoteCopy {
     return isOn(view) && !Rehearsal.isOn(view) && Standings.otherOwner(view, Place.COPY).isEmpty();
   }
 
+  private boolean mayReload() throws IOException {
+    if (takesChanges() && writer.isElsewhere(metadata.local())) {
+      throw new IOException(ELSEWHERE);
+    }
+    return takesChanges();
+  }
+
   /**
    * Takes the text that another program has given the file of a note. Blocks.
    *
@@ -398,7 +410,7 @@ public final class RemoteCopy {
    * @throws IOException if the file is damaged or cannot be read
    */
   public boolean reload(String noteId) throws IOException {
-    return !takesChanges() || new NoteSync(sides, metadata.latest(), noteId).reload();
+    return !mayReload() || new NoteSync(sides, metadata.latest(), noteId, 0).reload();
   }
 
   /**
@@ -408,7 +420,7 @@ public final class RemoteCopy {
    * @throws IOException if the storage cannot be listed, or no file can be read
    */
   public void reload() throws IOException {
-    if (!takesChanges()) {
+    if (!mayReload()) {
       return;
     }
     CompletableFuture<?>[] ends = beginReload();
@@ -460,24 +472,37 @@ public final class RemoteCopy {
    * copy, also without a majority, and then releases it for the next cluster.
    */
   public void finish() {
-    Set<String> doubted = term.map(CopyTerm::doubted).orElse(Set.of());
-    List.of(follows, checks, copies, reloads).forEach(Task::close);
     // A server that has never had a session can have any old state.
-    if (!takesChanges() || !writer.hasJoined()) {
-      return;
-    }
+    boolean writes = takesChanges() && writer.hasJoined();
     try {
-      if (writer.leave()) {
-        copies.awaitEnd();
-        backlog.follow(metadata.local(), millis.getAsLong());
-        new LastWrites(sides, backlog, guard, reconciler).run(doubted);
-      } else {
-        LOG.info(
-            "Copy in the storage is left to the servers that still count as running behind={}",
-            backlog.notes().size());
+      if (writes && writer.isElsewhere(metadata.local())) {
+        LOG.warn("Copy in the storage not completed by this server reason={}", ELSEWHERE);
+      } else if (writes) {
+        complete();
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+    } finally {
+      closeTasks();
     }
+  }
+
+  private void complete() throws InterruptedException {
+    Map<String, Long> doubted = new TreeMap<>();
+    term.ifPresent(own -> doubted.putAll(own.doubted()));
+    boolean majority = handover.awaitRound();
+    term.ifPresent(own -> doubted.putAll(own.doubted()));
+    closeTasks();
+    if (!majority || handover.leave()) {
+      copies.awaitEnd();
+      backlog.follow(metadata.local(), millis.getAsLong());
+      new LastWrites(sides, backlog, guard, reconciler, doubted).run();
+    } else {
+      LOG.info("Copy in the storage is left to another server behind={}", backlog.notes().size());
+    }
+  }
+
+  private void closeTasks() {
+    List.of(follows, checks, copies, reloads).forEach(Task::close);
   }
 }

@@ -26,4 +26,7 @@ public interface RemoteFiles {
 
   /** Returns the place for a path, without characters that the storage refuses. */
   String place(String path);
+
+  /** Is equal on all servers whose settings name the same bucket or folder. Not empty. */
+  String location();
 }

@@ -56,7 +56,11 @@ public final class DataPlaces implements BackupRestore.Places {
             () ->
                 Optional.of(StorageChoice.restoredDirectory(cluster()))
                     .filter(any -> keepsRemoteCopy()))
-        .orElseThrow(() -> notLocal("zeppelin.notebook.storage"))
+        .orElseThrow(
+            () ->
+                notLocal(
+                    "zeppelin.notebook.storage",
+                    "use Zeppelin's default, or copy notebook and conf of the backup to this storage"))
         .normalize();
   }
 
@@ -70,7 +74,10 @@ public final class DataPlaces implements BackupRestore.Places {
   @Override
   public Path conf() {
     if (!reader.text("zeppelin.config.storage.class", LOCAL).equals(LOCAL)) {
-      throw notLocal("zeppelin.config.storage.class");
+      throw notLocal(
+          "zeppelin.config.storage.class",
+          "remove this setting and zeppelin.config.fs.dir on all servers, and restore the backup."
+              + " Set both again when the cluster has imported the notes, but not for a rehearsal");
     }
     return home().resolve(configuration.getConfigFSDir(true)).normalize();
   }
@@ -101,11 +108,11 @@ public final class DataPlaces implements BackupRestore.Places {
     return ClusterSettings.wanted(configuration) && !reader.text(setting.key(), "").isEmpty();
   }
 
-  private InvalidSettingException notLocal(String name) {
+  private InvalidSettingException notLocal(String name, String remedy) {
     return new InvalidSettingException(
         name,
         reader.text(name, ""),
         "a backup can only be restored to a directory of this machine",
-        "use Zeppelin's default, or copy notebook and conf of the backup to this storage");
+        remedy);
   }
 }

@@ -13,6 +13,8 @@ import java.util.Set;
 import java.util.concurrent.CancellationException;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.storage.remote.RemoteFiles;
+import org.apache.zeppelin.clustering.zeppelin.config.ComparedSettings;
+import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.repo.NotebookRepo;
 import org.apache.zeppelin.user.AuthenticationInfo;
@@ -35,6 +37,7 @@ public final class PluginFiles implements RemoteFiles {
 
   private final NotebookRepo plugin;
   private final String setting;
+  private final String location;
 
   private static final class Text extends Note {
     private final transient String json;
@@ -51,12 +54,10 @@ public final class PluginFiles implements RemoteFiles {
     }
   }
 
-  /**
-   * @param setting the value of zeppelin.notebook.storage
-   */
-  public PluginFiles(NotebookRepo plugin, String setting) {
+  public PluginFiles(NotebookRepo plugin, ZeppelinConfiguration configuration) {
     this.plugin = plugin;
-    this.setting = setting;
+    this.setting = configuration.getNotebookStorageClass();
+    this.location = setting.trim() + ComparedSettings.location(configuration);
   }
 
   /** Zeppelin 0.10 uses a directory if its plugin fails. That must not be taken for the storage. */
@@ -136,5 +137,10 @@ public final class PluginFiles implements RemoteFiles {
   @Override
   public String place(String path) {
     return isHadoop(plugin) ? path.replace(":", "(colon)") : path;
+  }
+
+  @Override
+  public String location() {
+    return location;
   }
 }

@@ -6,7 +6,12 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
+import static org.mockito.AdditionalAnswers.delegatesTo;
+import static org.mockito.Mockito.doReturn;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.withSettings;
 
+import com.google.common.collect.Lists;
 import com.google.common.collect.TreeBasedTable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -26,29 +31,59 @@ import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
+import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.FileEntry;
 import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
+import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
 import org.apache.zeppelin.clustering.metadata.wire.SegmentPointer;
+import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
+import org.apache.zeppelin.clustering.metadata.wire.ServerState;
 import org.apache.zeppelin.clustering.metadata.wire.StoreEntry;
 import org.apache.zeppelin.clustering.metadata.wire.TreeCommand;
 import org.apache.zeppelin.clustering.metadata.wire.TreeStep;
 import org.apache.zeppelin.clustering.reconcile.ManualReconciler;
 import org.junit.Test;
 
-/** Single stories of one server and a storage in memory. */
+/** Single stories of servers and a storage in memory. */
 public class RemoteCopyTest {
 
-  private static final String TEXT = "{\"text\":\"a\"}";
+  private static final String TEXT = "{\"id\":\"A\",\"text\":\"a\"}";
   private static final long LISTINGS_MILLIS = 30_000;
 
   private final TreeBasedTable<String, String, String> files = TreeBasedTable.create();
 
-  private final class Bucket implements RemoteFiles {
+  private final TreeBasedTable<String, String, String> otherFiles = TreeBasedTable.create();
+
+  /** The storage as one server reaches it. */
+  private static final class Bucket implements RemoteFiles {
+    final String name;
+    final TreeBasedTable<String, String, String> files;
+    volatile boolean expired;
+    Runnable afterWrite = () -> {};
+
+    Bucket(String name, TreeBasedTable<String, String, String> files) {
+      this.name = name;
+      this.files = files;
+    }
+
     @Override
-    public Map<String, String> list() {
+    public String location() {
+      return name;
+    }
+
+    private void authorize() throws IOException {
+      if (expired) {
+        throw new IOException("The keys have expired");
+      }
+    }
+
+    @Override
+    public Map<String, String> list() throws IOException {
+      authorize();
       Map<String, String> places = new TreeMap<>();
       files.cellSet().forEach(file -> places.put(file.getRowKey(), file.getColumnKey()));
       return places;
@@ -56,6 +91,7 @@ public class RemoteCopyTest {
 
     @Override
     public Optional<String> read(String noteId, String place) throws IOException {
+      authorize();
       if (place.equals("/denied")) {
         throw new IOException("Access denied");
       }
@@ -63,12 +99,17 @@ public class RemoteCopyTest {
     }
 
     @Override
-    public void write(String noteId, String place, String text) {
+    public void write(String noteId, String place, String text) throws IOException {
+      authorize();
       files.put(noteId, place, text);
+      if (!noteId.equals(CopyMark.NOTE_ID)) {
+        afterWrite.run();
+      }
     }
 
     @Override
-    public void remove(String noteId, String place) {
+    public void remove(String noteId, String place) throws IOException {
+      authorize();
       files.remove(noteId, place);
     }
 
@@ -78,30 +119,73 @@ public class RemoteCopyTest {
     }
   }
 
-  private final class Server implements CopiedNotes {
+  /** Servers with one log and one clock. */
+  private static final class Cluster {
     final InMemoryMetadata metadata = new InMemoryMetadata(Format.UNDERSTOOD);
     final ManualReconciler clock = new ManualReconciler();
+
+    Cluster(boolean fromStorage, String... voters) {
+      metadata.apply(
+          Commands.put(Keys.IDENTITY, EntryValue.lock(new LockEntry("cluster", ""))),
+          Commands.put(
+              Keys.NOTE_STORE, EntryValue.store(new StoreEntry("store", List.of(voters)))));
+      RemoteCopy.begin(metadata, fromStorage);
+    }
+
+    /** Opens a session. Returns the metadata as that server sees it. */
+    Metadata join(String id, String session) {
+      ServerEntry entry =
+          new ServerEntry()
+              .setId(id)
+              .setHost(id)
+              .setState(ServerState.ONLINE)
+              .setLabels(List.of())
+              .setRelease("test");
+      metadata.apply(
+          Commands.open(session, id),
+          Command.put(
+              new PutCommand(Keys.server(id), EntryValue.server(entry)).setSession(session)));
+      Metadata own =
+          mock(Metadata.class, withSettings().stubOnly().defaultAnswer(delegatesTo(metadata)));
+      doReturn(id).when(own).serverId();
+      return own;
+    }
+  }
+
+  private final class Server implements CopiedNotes {
+    final InMemoryMetadata metadata;
+    final ManualReconciler clock;
+    final Bucket bucket;
     final Map<String, Boolean> locked = new TreeMap<>();
     final List<String> kept = new ArrayList<>();
     final RemoteCopy copy;
-    volatile Optional<String> session = Optional.of(InMemoryMetadata.SESSION);
+    volatile Optional<String> session;
+    Runnable duringSave = () -> {};
 
     /** Without those that save only what has changed. */
     int saves;
 
     Server(boolean fromStorage) {
-      metadata.apply(
-          Commands.put(Keys.IDENTITY, EntryValue.lock(new LockEntry("cluster", ""))),
-          Commands.put(Keys.NOTE_STORE, EntryValue.store(new StoreEntry("store", List.of()))));
-      RemoteCopy.begin(metadata, fromStorage);
+      this(new Cluster(fromStorage, "a"), "a", new Bucket("ours", files));
+    }
+
+    Server(Cluster cluster, String id) {
+      this(cluster, id, new Bucket("ours", files));
+    }
+
+    Server(Cluster cluster, String id, Bucket bucket) {
+      this.metadata = cluster.metadata;
+      this.clock = cluster.clock;
+      this.bucket = bucket;
+      this.session = Optional.of(id + metadata.local().index());
       Config settings = Config.DEFAULTS.with(Settings.NOTES_FORMER_CHECK_MS, 10_000L);
       copy =
           new RemoteCopy(
-              metadata,
+              cluster.join(id, session.orElseThrow()),
               clock.reconciler,
               () -> session,
               settings,
-              new Bucket(),
+              bucket,
               this,
               clock::nanos);
       copy.start();
@@ -121,12 +205,34 @@ public class RemoteCopyTest {
           EntryCommands.found(noteId, 0, path));
     }
 
-    void stop() {
-      CompletableFuture<Void> end = CompletableFuture.runAsync(copy::finish);
-      while (!end.isDone()) {
-        clock.pass(1);
+    void remove(String noteId) {
+      metadata.apply(new TreeCommand(TreeStep.REMOVE_NOTE, noteId));
+    }
+
+    /** Stops this server, and these at the same time. */
+    void stop(Server... others) {
+      List<Thread> threads = new ArrayList<>();
+      CompletableFuture<?>[] ends =
+          Lists.asList(this, others).stream()
+              .map(
+                  server ->
+                      CompletableFuture.runAsync(
+                          server::end, work -> threads.add(new Thread(work))))
+              .toArray(CompletableFuture<?>[]::new);
+      threads.forEach(Thread::start);
+      while (threads.stream().anyMatch(Thread::isAlive)) {
+        // Time passes only while a stop waits.
+        if (threads.stream()
+            .allMatch(it -> !it.isAlive() || it.getState() == Thread.State.TIMED_WAITING)) {
+          clock.pass(1);
+        }
       }
-      end.join();
+      CompletableFuture.allOf(ends).join();
+    }
+
+    private void end() {
+      copy.finish();
+      session.map(Commands::expire).ifPresent(metadata::apply);
     }
 
     void reload() {
@@ -169,6 +275,7 @@ public class RemoteCopyTest {
     @Override
     public void savePermissions(boolean doubted) {
       saves += doubted ? 1 : 0;
+      duringSave.run();
     }
   }
 
@@ -188,8 +295,8 @@ public class RemoteCopyTest {
     server.settle();
     files.put("A", "/hidden", TEXT);
     files.put("C", "/new", TEXT);
-    server.metadata.apply(new TreeCommand(TreeStep.REMOVE_NOTE, "A"));
-    server.metadata.apply(new TreeCommand(TreeStep.REMOVE_NOTE, "B"));
+    server.remove("A");
+    server.remove("B");
     server.settle().reload();
     server.settle();
     assertEquals(Map.of("A", true, "C", false), server.locked);
@@ -214,6 +321,8 @@ public class RemoteCopyTest {
     while (current.metadata.local().index() <= stale.metadata.local().index()) {
       current.metadata.apply(EntryCommands.remove(Keys.content("A")));
     }
+    current.create("A", "/a");
+    current.settle().remove("A");
     current.settle();
     int saves = current.saves;
     current.stop();
@@ -255,5 +364,158 @@ public class RemoteCopyTest {
     files.put("B", "/b", TEXT);
     server.reload();
     assertEquals(Set.of("B"), server.locked.keySet());
+  }
+
+  private boolean isReleased() {
+    return files.row(CopyMark.NOTE_ID).toString().contains("leaseMillis\\\":0,");
+  }
+
+  @Test
+  public void aServerWithAnotherBucketWritesNothingAndIsNamed() {
+    Cluster cluster = new Cluster(true, "a", "b", "c");
+    Server odd = new Server(cluster, "c", new Bucket("other", otherFiles));
+    Server first = new Server(cluster, "a");
+    Server second = new Server(cluster, "b");
+    first.create("A", "/a");
+    first.settle();
+    assertEquals(Set.of(), otherFiles.rowKeySet());
+    assertEquals(List.of("c"), second.copy.status().orElseThrow().elsewhere);
+    assertThrows(IOException.class, () -> odd.copy.reload("A"));
+
+    first.bucket.expired = true;
+    second.bucket.expired = true;
+    first.create("B", "/b");
+    first.settle().bucket.expired = false;
+    second.bucket.expired = false;
+    first.stop(second);
+    assertTrue(files.containsRow("B") && isReleased());
+    odd.settle().stop();
+    assertEquals(Set.of(), otherFiles.rowKeySet());
+  }
+
+  @Test
+  public void theCopyMovesOnlyWhenAllVotersHaveTheOtherBucket() {
+    Cluster cluster = new Cluster(true, "a", "b", "c");
+    Server first = new Server(cluster, "a");
+    Server second = new Server(cluster, "b");
+    first.create("A", "/a");
+    first.settle().stop(second);
+    new Server(cluster, "a", new Bucket("other", otherFiles));
+    new Server(cluster, "b", new Bucket("other", otherFiles)).settle();
+    assertEquals(Set.of(), otherFiles.rowKeySet());
+
+    Server third = new Server(cluster, "c", new Bucket("other", otherFiles)).settle();
+    assertTrue(otherFiles.containsRow("A"));
+    assertEquals(List.of(), third.copy.status().orElseThrow().elsewhere);
+  }
+
+  @Test
+  public void serversThatStopAfterTheWriterHasHungCompleteTheCopy() {
+    for (boolean together : List.of(true, false)) {
+      files.clear();
+      Cluster cluster = new Cluster(true, "a");
+      // It does nothing more, and its session stays open.
+      new Server(cluster, "a").settle().session = Optional.empty();
+      Server second = new Server(cluster, "b");
+      Server third = new Server(cluster, "c");
+      second.create("A", "/a");
+      if (together) {
+        second.stop(third);
+      } else {
+        second.stop();
+        third.stop();
+      }
+      assertTrue(files.toString(), files.containsRow("A") && isReleased());
+    }
+  }
+
+  @Test
+  public void theCopyIsCompleteAlthoughTheKeysOfTheLastServerHaveExpired() {
+    Cluster cluster = new Cluster(true, "a");
+    Server last = new Server(cluster, "a").settle();
+    Server other = new Server(cluster, "b").settle();
+    last.bucket.expired = true;
+    other.create("A", "/a");
+    other.stop();
+    assertTrue(files.containsRow("A"));
+    assertTrue(other.saves > 0);
+    assertFalse(isReleased());
+  }
+
+  @Test
+  public void theFileOfARemovedNoteThatIsPutBackStaysAndIsLocked() {
+    Server server = new Server(true).settle();
+    // A failure long ago does not put the later versions in doubt.
+    server.bucket.afterWrite = RemoteCopyTest::timeOut;
+    server.create("A", "/a");
+    server.clock.pass(1_000);
+    server.bucket.afterWrite = () -> {};
+    server.settle().metadata.apply(new TreeCommand(TreeStep.MOVE_NOTE, "A").setPath("/b"));
+    server.settle();
+    String version = files.get("A", "/b");
+    server.remove("A");
+    server.settle();
+    assertFalse(files.containsRow("A"));
+
+    files.put("A", "/b", version);
+    server.settle();
+    assertEquals(version, files.get("A", "/b"));
+    server.reload();
+    assertEquals(Map.of("A", true), server.locked);
+  }
+
+  private static void timeOut() {
+    throw new IllegalStateException("The call has timed out");
+  }
+
+  @Test
+  public void aLateWriteOfARemovedNoteIsDeleted() {
+    Server server = new Server(true).settle();
+    server.bucket.afterWrite = RemoteCopyTest::timeOut;
+    server.create("A", "/a");
+    server.clock.pass(1_000);
+    String late = files.remove("A", "/a");
+    server.remove("A");
+    server.settle();
+    files.put("A", "/a", late);
+    server.settle();
+    assertFalse(files.containsRow("A"));
+  }
+
+  @Test
+  public void theFirstFileOfANoteIsDeletedAlthoughItsWriterHasCrashed() {
+    Cluster cluster = new Cluster(true, "a");
+    Server crashed = new Server(cluster, "a").settle();
+    crashed.bucket.afterWrite =
+        () -> {
+          crashed.session = Optional.empty();
+          timeOut();
+        };
+    crashed.create("A", "/a");
+    crashed.settle().remove("A");
+    assertTrue(files.containsRow("A"));
+    new Server(cluster, "a").settle();
+    assertFalse(files.containsRow("A"));
+  }
+
+  @Test
+  public void aFileIsReadAgainJustBeforeItIsReplacedOrDeleted() {
+    Server server = new Server(true);
+    server.create("A", "/a");
+    server.settle().bucket.afterWrite = () -> files.put("A", "/a", "{\"text\":\"during a move\"}");
+    server.metadata.apply(new TreeCommand(TreeStep.MOVE_NOTE, "A").setPath("/moved"));
+    server.settle().bucket.afterWrite = () -> {};
+    assertEquals(List.of("{\"text\":\"during a move\"}"), server.kept);
+
+    server.kept.clear();
+    server.clock.pass(1_000);
+    server.duringSave =
+        () -> {
+          files.put("B", "/b", "{\"text\":\"during a save\"}");
+          server.duringSave = () -> {};
+        };
+    server.create("B", "/b");
+    server.settle();
+    assertEquals(List.of("{\"text\":\"during a save\"}"), server.kept);
   }
 }
