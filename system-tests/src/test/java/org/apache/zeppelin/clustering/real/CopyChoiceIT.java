@@ -56,9 +56,18 @@ public class CopyChoiceIT {
   }
 
   @Test
-  public void nextClusterContinuesTheCopyAtOnce() throws Exception {
+  public void nextClusterContinuesTheCopyAtOnceWithItsPermissions() throws Exception {
     String id;
-    try (RealCluster evening = up(1)) {
+    Path shiro = FOLDER.newFolder().toPath().resolve("shiro.ini");
+    Logins.writeShared(shiro);
+    String[] site = {
+      "--shiro", shiro.toString(),
+      "--set", "zeppelin.config.storage.class=org.apache.zeppelin.storage.FileSystemConfigStorage",
+      "--set", "zeppelin.config.fs.dir=hdfs://" + hdfs.relay().address() + "/zeppelin/notebook/conf",
+      "--set", "zeppelin.cluster.notes.owner.lease.ms=1h"
+    };
+    try (RealCluster first = up(1, site)) {
+      RealCluster evening = first.as(1, "ann", "spring");
       evening.awaitHealth(1, "storage is up to date");
       hdfs.write(FILE, CopyServers.file(OLD, "%md of a script"));
       assertTrue(evening.get(1, "/notebook/" + OLD + "?reload=true").toString().contains("script"));
@@ -66,13 +75,16 @@ public class CopyChoiceIT {
       evening.get(1, "/notebook-repositories/reload");
       id = evening.note(1, "of today", "%md evening");
       evening.put(1, "/notebook/" + OLD + "/rename", Map.of("name", "/Renamed"));
+      evening.permit(1, id, List.of("ann"));
       // Meanwhile, the leader folds the patches of the released notes.
       try (StorageRelay.Rule slow = hdfs.relay().delay(call -> call.kind == Kind.LIST, 1_000)) {
         evening.script("stop", "1");
       }
       assertTrue(evening.log(1).contains("Copy in the storage is complete"));
     }
-    try (RealCluster morning = up(1, "--set", "zeppelin.cluster.notes.owner.lease.ms=1h")) {
+    try (RealCluster next = up(1, site)) {
+      RealCluster morning = next.as(1, "ann", "spring");
+      assertEquals(Set.of(OLD, "2OUTSIDE1"), next.as(1, "bob", "autumn").notePaths(1).keySet());
       assertEquals(
           Map.of(id, "/of today", OLD, "/Renamed", "2OUTSIDE1", "/New"), morning.notePaths(1));
       morning.paragraph(1, id, "%md morning");
