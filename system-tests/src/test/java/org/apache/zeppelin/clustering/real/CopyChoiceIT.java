@@ -61,10 +61,14 @@ public class CopyChoiceIT {
     Path shiro = FOLDER.newFolder().toPath().resolve("shiro.ini");
     Logins.writeShared(shiro);
     String[] site = {
-      "--shiro", shiro.toString(),
-      "--set", "zeppelin.config.storage.class=org.apache.zeppelin.storage.FileSystemConfigStorage",
-      "--set", "zeppelin.config.fs.dir=hdfs://" + hdfs.relay().address() + "/zeppelin/notebook/conf",
-      "--set", "zeppelin.cluster.notes.owner.lease.ms=1h"
+      "--shiro",
+      shiro.toString(),
+      "--set",
+      "zeppelin.config.storage.class=org.apache.zeppelin.storage.FileSystemConfigStorage",
+      "--set",
+      "zeppelin.config.fs.dir=hdfs://" + hdfs.relay().address() + "/zeppelin/notebook/conf",
+      "--set",
+      "zeppelin.cluster.notes.owner.lease.ms=1h"
     };
     try (RealCluster first = up(1, site)) {
       RealCluster evening = first.as(1, "ann", "spring");

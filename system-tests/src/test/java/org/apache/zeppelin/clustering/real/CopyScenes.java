@@ -114,14 +114,17 @@ public abstract class CopyScenes {
         403, cluster.as(1, "bob", "autumn").call(1, "GET", "/notebook/" + kept, null).statusCode());
     servers.awaitFile(kept, "/out/both" + KEPT, "%md theirs");
 
+    ann.put(1, "/notebook/" + kept + "/rename", Map.of("name", "/out/theirs"));
+    servers.awaitFile(kept, "/out/theirs", "%md theirs");
     String leftover = storage.read(storage.fileOf(kept));
     ann.delete(1, "/notebook/" + kept);
     ann.delete(1, "/notebook/" + byPath.get("/out/damaged" + KEPT));
     ann.await("the removal", () -> storage.filesOf(kept), List::isEmpty);
     ann.await("health", () -> ann.findings(1), all -> !all.contains("nother program"));
+    servers.awaitUpToDate();
 
     // An administrator puts the file of the private note back, whose permissions are gone.
-    storage.write("/out/both" + KEPT + "_" + kept + ".zpln", leftover);
+    storage.write("/out/theirs_" + kept + ".zpln", leftover);
     ann.awaitHealth(1, "changed 1 file");
     reloadAll();
     ann.awaitHealth(1, "locked");

@@ -40,6 +40,7 @@ final class CopyTerm {
   private final Map<String, Doubt> doubts = new TreeMap<>();
   private final Map<String, Failure> failures = new TreeMap<>();
   private final Map<String, String> outside = new TreeMap<>();
+  private final Set<String> conflicts = new TreeSet<>();
   private final Queue<String> unswept = new ArrayDeque<>();
   private long progressMillis;
   private boolean checked;
@@ -71,6 +72,18 @@ final class CopyTerm {
   synchronized void touched(String noteId, long nowMillis) {
     touchedMillis.values().removeIf(time -> nowMillis - time >= WRITE_PAUSE_MILLIS);
     touchedMillis.put(noteId, nowMillis);
+  }
+
+  /**
+   * Returns false for the first sight of a conflict, and pauses the note. A reload changes a note
+   * before its record, which looks like a conflict for a moment.
+   */
+  synchronized boolean confirmsConflict(String noteId, long nowMillis) {
+    if (conflicts.add(noteId)) {
+      touched(noteId, nowMillis);
+      return false;
+    }
+    return true;
   }
 
   /** Positive while the note must not be written again. */
@@ -111,6 +124,7 @@ final class CopyTerm {
    */
   synchronized OptionalLong compared(String noteId, Optional<String> changed, long nowMillis) {
     failures.remove(noteId);
+    conflicts.remove(noteId);
     outside.compute(noteId, (id, former) -> changed.orElse(null));
     progressMillis = nowMillis;
     doubts.computeIfPresent(

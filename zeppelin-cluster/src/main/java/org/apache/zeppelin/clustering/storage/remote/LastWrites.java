@@ -127,7 +127,7 @@ final class LastWrites {
     // If another server has written a newer state, that one counts.
     // The state is read anew, because a fold deletes the segments of a former pointer.
     new NoteSync(sides, sides.metadata.local(), noteId, doubted.getOrDefault(noteId, 0L))
-        .write(backlog.places(noteId), () -> true, false);
+        .write(backlog.places(noteId), () -> true, () -> true, false);
     left.remove(noteId);
     return true;
   }

@@ -82,7 +82,7 @@ final class NoteSync {
     }
   }
 
-  /** Is asked before each change of the storage. */
+  /** Says whether a step may be taken now. */
   @FunctionalInterface
   interface Permit {
     boolean isValid() throws IOException;
@@ -126,10 +126,13 @@ final class NoteSync {
    * Brings the storage in order. Writes the note at most once.
    *
    * @param places further ones at which a file may be
+   * @param permit is asked before each change of the storage
+   * @param keeps is asked before the text of a conflict is added as a note
    * @param commits false if there may be no majority
    * @return false if the state was out of date
    */
-  boolean write(Collection<String> places, Permit permit, boolean commits) throws IOException {
+  boolean write(Collection<String> places, Permit permit, Permit keeps, boolean commits)
+      throws IOException {
     if (!read(places)) {
       return true;
     }
@@ -146,7 +149,7 @@ final class NoteSync {
           break;
         case KEEP:
         case ACCEPT:
-          if (!accept(move, commits)) {
+          if ((move.action == CopyRule.Action.KEEP && !keeps.isValid()) || !accept(move, commits)) {
             return false;
           }
           break;
@@ -263,8 +266,7 @@ final class NoteSync {
   }
 
   private CopyRule.File examine(String place, String read) throws IOException {
-    // Nothing is left of a removed note. Unless a write can be late, somebody has put the file
-    // back.
+    // Somebody has put back the file of a removed note, unless this write can be late.
     boolean forgotten = wanted.isEmpty() && record.isEmpty();
     CopyRule.File file = Stamp.examine(cluster(), view.index(), noteId, place, read);
     boolean putBack =

@@ -268,7 +268,12 @@ public final class RemoteCopy {
     NoteSync sync = new NoteSync(sides, view, noteId, own.lateIndex(noteId));
     boolean done = false;
     try {
-      done = sync.write(places, () -> writer.isSelf(metadata.local()), true);
+      done =
+          sync.write(
+              places,
+              () -> writer.isSelf(metadata.local()),
+              () -> own.confirmsConflict(noteId, millis.getAsLong()),
+              true);
     } finally {
       if (sync.hasTouched()) {
         own.touched(noteId, millis.getAsLong());

@@ -161,6 +161,7 @@ public class RemoteCopyTest {
     final RemoteCopy copy;
     volatile Optional<String> session;
     Runnable duringSave = () -> {};
+    Runnable afterAdd = () -> {};
 
     /** Without those that save only what has changed. */
     int saves;
@@ -253,13 +254,16 @@ public class RemoteCopyTest {
 
     @Override
     public Optional<String> asNote(String noteId, String path, String file) {
-      return Optional.of(file).filter(text -> text.endsWith("}"));
+      // Zeppelin fills in missing fields, such as the time.
+      return Optional.of(file.replace("NOW", "" + clock.millis()))
+          .filter(text -> text.endsWith("}"));
     }
 
     @Override
     public void add(String noteId, String path, String text, boolean hadPermissions) {
       locked.put(noteId, hadPermissions);
       create(noteId, path);
+      afterAdd.run();
     }
 
     @Override
@@ -364,6 +368,15 @@ public class RemoteCopyTest {
     files.put("B", "/b", TEXT);
     server.reload();
     assertEquals(Set.of("B"), server.locked.keySet());
+  }
+
+  @Test
+  public void aFileThatAReloadIsTakingIsNoConflict() throws IOException {
+    Server server = new Server(true);
+    files.put("A", "/a", "{\"dateCreated\":\"NOW\"}");
+    server.settle().afterAdd = () -> server.clock.pass(1_500);
+    assertTrue(server.copy.reload("A"));
+    assertEquals(List.of(), server.settle().kept);
   }
 
   private boolean isReleased() {
