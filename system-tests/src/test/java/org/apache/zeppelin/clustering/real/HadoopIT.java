@@ -240,11 +240,21 @@ public class HadoopIT {
     assertHas(hadoop.application(id).diagnostics, "its interpreter is being stopped");
   }
 
-  /** A suspended process accepts connections, but no request to stop. */
   @Test
-  public void hangingProcessIsKilledAtARestart() throws Exception {
+  public void hangingProcessIsKilledByItsLauncher() throws Exception {
+    startWithVariable(SAMPLE);
+    restartAHangingProcess();
+  }
+
+  @Test
+  public void hangingProcessIsKilledAfterATakeover() throws Exception {
     startWithVariable(SAMPLE);
     moveToAnotherManager();
+    restartAHangingProcess();
+  }
+
+  /** A suspended process accepts connections, but no request to stop. */
+  private void restartAHangingProcess() throws Exception {
     Path begun = hadoop.disk().resolve("tmp/" + setting);
     StartedParagraph hanging = start(2, "sh touch /tmp/" + setting + "; kill -STOP $PPID");
     cluster.await("the begin of the paragraph", () -> Files.exists(begun), is -> is);
@@ -302,7 +312,11 @@ public class HadoopIT {
     awaitWaiting(2);
     int[] logged = {cluster.log(1).length(), cluster.log(2).length(), cluster.log(3).length()};
 
-    cluster.script("unplug", "hadoop");
+    cluster.script(
+        "run",
+        "hadoop",
+        "nft 'add table ip rm; add chain ip rm in { type filter hook input priority 0; };"
+            + " add rule ip rm in iifname != lo tcp dport 8032 reject with tcp reset'");
     try {
       for (int server : List.of(1, 2, 3)) {
         cluster.awaitText(
@@ -311,7 +325,7 @@ public class HadoopIT {
             "Applications not listed");
       }
     } finally {
-      cluster.script("plug", "hadoop");
+      cluster.script("run", "hadoop", "nft delete table ip rm");
     }
     hadoop.kill(filler);
 

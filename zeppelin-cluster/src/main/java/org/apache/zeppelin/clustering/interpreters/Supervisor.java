@@ -476,7 +476,7 @@ public final class Supervisor {
 
   /** Waits no longer than a stop takes. Ignores interrupts, which a stopping server sends. */
   private <T> T await(CompletableFuture<T> reply) throws StaleException, UnavailableException {
-    long millis = stopTimeoutMillis(settings) + END_MILLIS;
+    long millis = stopTimeoutMillis(settings);
     try {
       return Uninterruptibles.getUninterruptibly(reply, millis, TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
@@ -572,6 +572,7 @@ public final class Supervisor {
   /** Time limit for calls that close a session or stop a process. */
   static long stopTimeoutMillis(Config settings) {
     return settings.get(Settings.INTERPRETER_CLOSE_TIMEOUT_MS)
+        + END_MILLIS
         + settings.get(Settings.CALL_TIMEOUT_MS);
   }
 }

@@ -42,7 +42,10 @@ public final class YarnClient implements ResourceManager {
   private static final String HIDDEN = "N/A";
   private static final Set<String> ENDED = Set.of("FINISHED", "FAILED", "KILLED");
 
-  /** By default, a call is repeated for 15 minutes. The callers repeat it themselves. */
+  /**
+   * By default, a call is repeated for 15 minutes. The callers repeat it themselves. Hadoop keeps
+   * the connect timeout of its first client in the JVM, so a silent host can still take 90 s.
+   */
   private static final Map<String, String> OPTIONS =
       Map.of(
           "yarn.resourcemanager.connect.max-wait.ms", "500",

@@ -29,7 +29,7 @@ final class ZeppelinProcess implements LocalProcess {
   private static final Logger LOGGER = LoggerFactory.getLogger(ZeppelinProcess.class);
   private static final int CONNECT_MILLIS = 1_000;
 
-  /** Twice the time that Kubernetes gives a pod to end. */
+  /** For a container that nothing but its launcher can end. */
   private static final long STOP_SECONDS = 60;
 
   /**
@@ -45,10 +45,12 @@ final class ZeppelinProcess implements LocalProcess {
   private final RemoteInterpreterProcess process;
   private final Optional<ProcessHandle> handle;
   private final boolean existing;
+  private final boolean marked;
   private final PropertyDiff properties;
   private final Consumer<RemoteInterpreterProcess> disconnect;
 
   /**
+   * @param marked true for an application that is killed if it outlives its entry
    * @param disconnect closes Zeppelin's connections to a process
    */
   ZeppelinProcess(
@@ -56,6 +58,7 @@ final class ZeppelinProcess implements LocalProcess {
       RemoteInterpreterProcess process,
       Optional<ProcessHandle> handle,
       boolean existing,
+      boolean marked,
       PropertyDiff properties,
       Consumer<RemoteInterpreterProcess> disconnect) {
     this.properties = properties;
@@ -65,6 +68,7 @@ final class ZeppelinProcess implements LocalProcess {
     this.process = process;
     this.handle = handle;
     this.existing = existing;
+    this.marked = marked;
   }
 
   @Override
@@ -167,7 +171,9 @@ final class ZeppelinProcess implements LocalProcess {
       // Without a process handle, only Zeppelin's stop request can end the process. For a
       // container, the request returns when the container has ended. It has no timeout.
       long seconds =
-          probe() == Probe.Outcome.ANSWERS ? STOP_SECONDS : ProcessTermination.WAIT_SECONDS;
+          !marked && probe() == Probe.Outcome.ANSWERS
+              ? STOP_SECONDS
+              : ProcessTermination.WAIT_SECONDS;
       CompletableFuture.runAsync(
               this::requestStop, task -> DaemonThreads.start("cluster-process-stop", task))
           .completeOnTimeout(null, seconds, TimeUnit.SECONDS)

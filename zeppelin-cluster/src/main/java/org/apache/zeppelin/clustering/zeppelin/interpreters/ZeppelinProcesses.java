@@ -165,6 +165,7 @@ public final class ZeppelinProcesses implements LocalInterpreters {
           process,
           handle,
           existing,
+          !request.tags().isEmpty(),
           PropertyDiffs.between(ofSetting, InterpreterProcessProvider.strings(properties)),
           links::disconnect);
     } catch (IOException | RuntimeException e) {
@@ -219,7 +220,7 @@ public final class ZeppelinProcesses implements LocalInterpreters {
             ? ProcessHandle.of(process.getPid())
             : Optional.empty();
     return new ZeppelinProcess(
-        group, link, handle, false, RunningProcess.propertiesOf(process), links::disconnect);
+        group, link, handle, false, false, RunningProcess.propertiesOf(process), links::disconnect);
   }
 
   /** See {@link LiveOutput.Request}. */

@@ -68,7 +68,13 @@ public class ZeppelinProcessTest {
 
   private static ZeppelinProcess withoutPid(ExecRemoteInterpreterProcess process, Runnable atEnd) {
     return new ZeppelinProcess(
-        "spark", process, Optional.empty(), false, PropertyDiffs.none(), ended -> atEnd.run());
+        "spark",
+        process,
+        Optional.empty(),
+        false,
+        false,
+        PropertyDiffs.none(),
+        ended -> atEnd.run());
   }
 
   private static final class Exit extends CompletableFuture<ProcessHandle> {
@@ -108,7 +114,7 @@ public class ZeppelinProcessTest {
 
   private static void stop(ProcessHandle handle, RemoteInterpreterRunningProcess process) {
     new ZeppelinProcess(
-            "python", process, Optional.of(handle), false, PropertyDiffs.none(), ended -> {})
+            "python", process, Optional.of(handle), false, false, PropertyDiffs.none(), ended -> {})
         .stop();
   }
 
