@@ -23,6 +23,8 @@ usage: dev/bench.sh BENCHMARK [OPTION]...
                    settled    as all, after 1,500 such paragraphs
                    large      a short paragraph, an edit and the opening of notes of 1 MB and 10 MB,
                               which have tables of 50 kB
+                   readers    twenty pages show such a note of 5 MB, spread over the servers: 180
+                              more open it in turn; a rename, until all 200 have it
                    elsewhere  browser on the owner, process on another server: short %python
                               paragraphs, and the first one after a restart of the interpreter
                    spark      as md, with Spark; reads until the process is warm, at most a minute
@@ -200,7 +202,7 @@ while (($#)); do
       ;;
     --rows)
       (($# > 1)) || fail "$1 needs a value"
-      [[ $2, =~ ^((cold|md|code|short|all|short-md|all-md|settled|large|elsewhere|spark|yarn),)+$ ]] ||
+      [[ $2, =~ ^((cold|md|code|short|all|short-md|all-md|settled|large|readers|elsewhere|spark|yarn),)+$ ]] ||
         fail "--rows $2: --help lists the rows"
       rows=$2
       shift

@@ -42,7 +42,9 @@ struct BrowserAnswer {
  */
 struct BrowserText {
   1: required i64 number,
-  2: required string text
+  2: required string text,
+  /** Further browsers that get the same text. From format 10 on. */
+  3: optional list<i64> others
 }
 
 /** Messages to browsers of the server that is called, in their order. */

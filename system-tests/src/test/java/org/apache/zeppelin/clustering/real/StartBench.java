@@ -45,6 +45,7 @@ public final class StartBench {
     ALL_MD,
     SETTLED,
     LARGE,
+    READERS,
     ELSEWHERE,
     SPARK,
     YARN
@@ -63,10 +64,12 @@ public final class StartBench {
     SETTLED("\"Run all\" of 40 short " + ShortText.CODE + " paragraphs, after 1,500 runs", 0.25),
     EDIT_1("edit in a note of 1 MB", 1),
     RUN_1("short " + ShortText.CODE + " paragraph in a note of 1 MB", 1.3),
-    OPEN_1("open a note of 1 MB", 1.2),
+    OPEN_1("open a note of 1 MB", 0.7),
     EDIT_10("edit in a note of 10 MB", 0.3),
     RUN_10("short " + ShortText.CODE + " paragraph in a note of 10 MB", 0.4),
-    OPEN_10("open a note of 10 MB", 1),
+    OPEN_10("open a note of 10 MB", 0.5),
+    READERS("180 more pages open one note of 5 MB in turn", 0.5),
+    RENAME("rename that note, until all 200 pages have it", 0.3),
     COLD("open and run Spark at once, nothing prepared", 0.9),
     FIRST("first " + ShortText.CODE + " paragraph, process started", 1.10),
     WARM("warm " + ShortText.CODE + " paragraph, process on another server", 1.15);
@@ -89,6 +92,10 @@ public final class StartBench {
   private static final int SETTLING_RUNS = 1_500;
   private static final int TABLE_CHARS = 50_000;
   private static final int OPENINGS = 25;
+  private static final int FIRST_READERS = 20;
+  private static final int ALL_READERS = 200;
+  private static final int READ_MEGABYTES = 5;
+  private static final int RENAMES = 3;
 
   /** Outlasts the sleep of a plain Zeppelin between two paragraphs. */
   private static final int PAUSE_MILLIS = 150;
@@ -301,6 +308,9 @@ public final class StartBench {
           large(1, Figure.EDIT_1, Figure.RUN_1, Figure.OPEN_1);
           large(10, Figure.EDIT_10, Figure.RUN_10, Figure.OPEN_10);
           break;
+        case READERS:
+          readers();
+          break;
         case ELSEWHERE:
           processElsewhere();
           break;
@@ -423,6 +433,50 @@ public final class StartBench {
         }
         millis.put(open, new Samples(openings).median());
       }
+    }
+
+    /** Each of the first users has ten pages. The author's page is not on the owner. */
+    private void readers() throws IOException, InterruptedException {
+      String id = noteWithTables(READ_MEGABYTES);
+      List<RealCluster> users = new ArrayList<>(List.of(zeppelin));
+      while (users.size() < FIRST_READERS) {
+        users.add(BenchServers.user(zeppelin, servers.size(), users.size()));
+      }
+      List<NoteReader> pages = new ArrayList<>();
+      try {
+        long openings = 0;
+        for (int i = 0; i < ALL_READERS; i++) {
+          int server = browser - i % servers.size();
+          pages.add(new NoteReader(users.get(i % users.size()), server, !plain));
+          CompletableFuture<Long> shown = pages.get(i).next(READ_MEGABYTES, id);
+          long begin = System.nanoTime();
+          pages.get(i).say("GET_NOTE", Map.of("id", id));
+          long nanos = Watcher.at(shown) - begin;
+          openings += i < FIRST_READERS ? 0 : nanos;
+        }
+        millis.put(Figure.READERS, ServedNote.millis(openings));
+        long[] renames = new long[RENAMES];
+        for (int i = 0; i < renames.length; i++) {
+          renames[i] = rename(id, pages);
+        }
+        millis.put(Figure.RENAME, new Samples(renames).median());
+      } finally {
+        pages.forEach(NoteReader::close);
+      }
+    }
+
+    private long rename(String id, List<NoteReader> pages)
+        throws IOException, InterruptedException {
+      String name = "mark-" + ++marks;
+      List<CompletableFuture<Long>> shown = new ArrayList<>();
+      pages.forEach(page -> shown.add(page.next(READ_MEGABYTES, name)));
+      long begin = System.nanoTime();
+      pages.get(0).say("NOTE_RENAME", Map.of("id", id, "name", name));
+      long longest = 0;
+      for (CompletableFuture<Long> each : shown) {
+        longest = Math.max(longest, Watcher.at(each) - begin);
+      }
+      return longest;
     }
 
     private String noteWithTables(int megabytes) throws IOException, InterruptedException {

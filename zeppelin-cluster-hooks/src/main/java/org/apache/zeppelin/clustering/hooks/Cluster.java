@@ -16,6 +16,7 @@ import org.apache.zeppelin.search.SearchService;
 import org.apache.zeppelin.service.JobManagerService.NoteJobInfo;
 import org.apache.zeppelin.service.ServiceCallback;
 import org.apache.zeppelin.service.ServiceContext;
+import org.apache.zeppelin.socket.ConnectionManager;
 import org.apache.zeppelin.socket.NotebookServer;
 import org.apache.zeppelin.socket.NotebookSocket;
 import org.quartz.Scheduler;
@@ -129,9 +130,10 @@ public interface Cluster {
    * Called when Zeppelin sends a message to the browsers that show a note or page.
    *
    * @param noteId id of a note, or of the job manager page
+   * @param except the browser that must not get it; null for none
    * @return true when the module sends the message itself
    */
-  boolean broadcast(String noteId, Message message);
+  boolean broadcast(ConnectionManager connections, String noteId, Message message, Object except);
 
   /** Called when Zeppelin has created its search index. */
   void searchMade(SearchService index);

@@ -4,7 +4,6 @@ package org.apache.zeppelin.clustering.hooks;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import org.apache.zeppelin.common.Message;
 import org.apache.zeppelin.interpreter.InterpreterGroup;
 import org.apache.zeppelin.interpreter.InterpreterResultMessage;
 import org.apache.zeppelin.notebook.Note;
@@ -101,7 +100,7 @@ public interface ClusterNotes {
   boolean lacksRoom(Paragraph paragraph, List<InterpreterResultMessage> output);
 
   /**
-   * Returns the JSON of an answer that contains a whole note.
+   * Returns the JSON of an answer that contains a whole note or a paragraph.
    *
    * @param gson that of Zeppelin's websocket; null for an answer of the REST API
    */
@@ -110,17 +109,9 @@ public interface ClusterNotes {
   /** Called before Zeppelin or the module uses a paragraph of a personalised note. */
   void foundPersonalised(Note note, Paragraph paragraph);
 
-  /**
-   * Called before a message goes to all pages of a note. Returns true if it is not for all users,
-   * and has been sent.
-   *
-   * @param except the page that must not get it; null for none
-   */
-  boolean narrows(String noteId, Message message, Object except);
-
   /** Returns the group of the same interpreter setting for the user of the present message. */
   InterpreterGroup groupOfSender(Note note, InterpreterGroup other);
 
-  /** Like {@link #narrows}, for the progress of a paragraph. */
+  /** Returns true if the progress of a paragraph is not for all users, and has been sent. */
   boolean narrowsProgress(Paragraph paragraph, int percent);
 }

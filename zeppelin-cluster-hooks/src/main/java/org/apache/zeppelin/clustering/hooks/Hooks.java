@@ -165,6 +165,16 @@ public final class Hooks {
             .method("serializeMessage", "org.apache.zeppelin.common.Message")
             .advice("SocketHooks$Broadcast"));
     hooks.add(
+        Hook.forPurpose("send a message once to the pages that it concerns, on all servers")
+            .in("socket.ConnectionManager")
+            .method("broadcast", STRING, "org.apache.zeppelin.common.Message")
+            .advice("SocketHooks$ToPages"));
+    hooks.add(
+        Hook.forPurpose("send a page's change once to the other pages that it concerns")
+            .in("socket.ConnectionManager")
+            .method("broadcastExcept")
+            .advice("SocketHooks$ToPages"));
+    hooks.add(
         Hook.forPurpose("answer from the records of jobs, and with few copies of a large note")
             .in("server.JsonResponse")
             .method("toString")
@@ -202,11 +212,6 @@ public final class Hooks {
             .in("notebook.Note")
             .method("getParagraph", STRING)
             .advice("NotebookHooks$Found"));
-    hooks.add(
-        Hook.forPurpose("send a user's angular variables only to the users of their process")
-            .in("socket.ConnectionManager")
-            .method("broadcastExcept")
-            .advice("SocketHooks$Others"));
     hooks.add(
         Hook.forPurpose("bind a page's variable in the process of its user")
             .in("socket.NotebookServer")
@@ -686,11 +691,6 @@ public final class Hooks {
             .in("service.JobManagerService")
             .method("getNoteJobInfoByUnixTime", "long", CONTEXT, CALLBACK)
             .advice("JobHooks$Jobs"));
-    hooks.add(
-        Hook.forPurpose("tell the job manager pages of all servers")
-            .in("socket.ConnectionManager")
-            .method("broadcast", STRING, "org.apache.zeppelin.common.Message")
-            .advice("JobHooks$Broadcast"));
   }
 
   private static void search(List<Hook> hooks) {

@@ -9,7 +9,7 @@ import org.apache.zeppelin.service.JobManagerService.NoteJobInfo;
 import org.apache.zeppelin.service.ServiceCallback;
 import org.apache.zeppelin.service.ServiceContext;
 
-/** Advice for {@code JobManagerService} and {@code ConnectionManager}: the job manager page. */
+/** Advice for {@code JobManagerService}: the job manager page. */
 final class JobHooks {
 
   private JobHooks() {}
@@ -33,17 +33,6 @@ final class JobHooks {
       if (jobs != null) {
         answer = jobs;
       }
-    }
-  }
-
-  static final class Broadcast {
-    @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
-    static boolean enter(
-        @Advice.Argument(0) String noteId,
-        @Advice.Argument(1) org.apache.zeppelin.common.Message message) {
-      Cluster cluster = ClusterHooks.cluster();
-      return cluster != null
-          && (cluster.broadcast(noteId, message) || cluster.notes().narrows(noteId, message, null));
     }
   }
 }

@@ -7,6 +7,7 @@ import net.bytebuddy.asm.Advice;
 import org.apache.zeppelin.interpreter.InterpreterGroup;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
+import org.apache.zeppelin.socket.ConnectionManager;
 import org.apache.zeppelin.socket.NotebookServer;
 import org.apache.zeppelin.socket.NotebookSocket;
 
@@ -64,14 +65,14 @@ final class SocketHooks {
     }
   }
 
-  /** Serializes a note with less memory, as {@link Answer} does. */
+  /** Serializes a note or a paragraph with less memory and work, as {@link Answer} does. */
   static final class Broadcast {
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static String enter(
         @Advice.FieldValue("gson") Object gson,
         @Advice.Argument(0) org.apache.zeppelin.common.Message message) {
       Cluster cluster = ClusterHooks.cluster();
-      return cluster != null && message.get("note") != null
+      return cluster != null && (message.get("note") != null || message.get("paragraph") != null)
           ? cluster.notes().json(gson, message)
           : null;
     }
@@ -175,14 +176,16 @@ final class SocketHooks {
     }
   }
 
-  static final class Others {
+  /** A message for the pages of a note, or of the job manager. */
+  static final class ToPages {
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static boolean enter(
+        @Advice.This ConnectionManager connections,
         @Advice.Argument(0) String noteId,
         @Advice.Argument(1) org.apache.zeppelin.common.Message message,
-        @Advice.Argument(2) Object except) {
+        @Advice.Argument(value = 2, optional = true) Object except) {
       Cluster cluster = ClusterHooks.cluster();
-      return cluster != null && cluster.notes().narrows(noteId, message, except);
+      return cluster != null && cluster.broadcast(connections, noteId, message, except);
     }
   }
 

@@ -24,7 +24,7 @@ import org.apache.zeppelin.clustering.config.Setting;
  *   <tr><td>8</td><td>6 with the records of jobs</td></tr>
  *   <tr><td>9</td><td>7 and 8 together</td></tr>
  *   <tr><td>10</td><td>8 with the records about what is outside the cluster; the names of
- *       processes, and the calls for applications; renames of users</td></tr>
+ *       processes, and the calls for applications; renames of users; one message for several browsers</td></tr>
  *   <tr><td>11</td><td>9 and 10 together</td></tr>
  * </table>
  */

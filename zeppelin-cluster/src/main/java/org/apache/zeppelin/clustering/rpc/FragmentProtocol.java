@@ -19,7 +19,8 @@ import org.apache.zeppelin.clustering.shaded.thrift.protocol.TProtocolException;
  */
 final class FragmentProtocol extends TBinaryProtocol {
 
-  private static final int PART_BYTES = 1024 * 1024;
+  /** Below half of the smallest region of G1, beyond which an array can start a collection. */
+  private static final int PART_BYTES = 256 * 1024;
 
   private final FragmentTransport transport;
   private final int maxStringBytes;

@@ -22,6 +22,7 @@ import org.apache.zeppelin.clustering.servers.ServerChangeException;
 import org.apache.zeppelin.clustering.storage.OwnStorage;
 import org.apache.zeppelin.clustering.storage.remote.RemoteCopy;
 import org.apache.zeppelin.clustering.threads.Parts;
+import org.apache.zeppelin.clustering.zeppelin.browsers.Broadcasts;
 import org.apache.zeppelin.clustering.zeppelin.browsers.Browsers;
 import org.apache.zeppelin.clustering.zeppelin.browsers.MessageRouter;
 import org.apache.zeppelin.clustering.zeppelin.browsers.ParagraphNotices;
@@ -59,6 +60,7 @@ final class ClusterMember {
   private final Recovery recovery;
   private final ZeppelinNotes localNotes;
   private final OpenNotes openNotes;
+  private final Broadcasts broadcasts;
   private final MemberAccess access;
   private final NoteLists lists;
   private final NoteCleanup cleanup;
@@ -89,6 +91,7 @@ final class ClusterMember {
     localNotes = make.localNotes(tree, pages.browsers, recovery);
     openNotes =
         parts.add(make.openNotes(localNotes, pages.browsers), OpenNotes::start, OpenNotes::close);
+    broadcasts = new Broadcasts(pages.browsers::isRemote, openNotes::sendTogether);
     parts.onClose(
         localNotes.repeatLoads(services.servers().reconciler(), openNotes.owners()::keeps)::close);
     access =
@@ -206,6 +209,10 @@ final class ClusterMember {
 
   MemberTree tree() {
     return tree;
+  }
+
+  Broadcasts broadcasts() {
+    return broadcasts;
   }
 
   Browsers browsers() {

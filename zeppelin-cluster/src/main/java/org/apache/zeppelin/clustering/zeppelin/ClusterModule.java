@@ -46,6 +46,7 @@ import org.apache.zeppelin.search.SearchService;
 import org.apache.zeppelin.service.JobManagerService.NoteJobInfo;
 import org.apache.zeppelin.service.ServiceCallback;
 import org.apache.zeppelin.service.ServiceContext;
+import org.apache.zeppelin.socket.ConnectionManager;
 import org.apache.zeppelin.socket.NotebookServer;
 import org.apache.zeppelin.socket.NotebookSocket;
 import org.eclipse.jetty.server.handler.ContextHandler;
@@ -346,8 +347,15 @@ public final class ClusterModule implements Cluster {
   }
 
   @Override
-  public boolean broadcast(String noteId, Message message) {
-    return joined.present().filter(member -> member.jobs().tell(noteId, message)).isPresent();
+  public boolean broadcast(
+      ConnectionManager connections, String noteId, Message message, Object except) {
+    Optional<ClusterMember> member = joined.present().filter(any -> noteId != null);
+    if (member.isPresent()
+        && !member.get().jobs().tell(noteId, message)
+        && !gateways.notes.narrows(noteId, message, except)) {
+      member.get().broadcasts().send(connections, noteId, message, except);
+    }
+    return member.isPresent();
   }
 
   @Override

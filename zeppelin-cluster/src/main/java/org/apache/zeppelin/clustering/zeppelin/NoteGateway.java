@@ -275,8 +275,8 @@ final class NoteGateway implements ClusterNotes {
     SharedParagraphs.fixForms(note, paragraph);
   }
 
-  @Override
-  public boolean narrows(String noteId, Message message, Object except) {
+  /** Returns true if a message for all pages of a note is not for all users, and has been sent. */
+  boolean narrows(String noteId, Message message, Object except) {
     Optional<Note> note = PersonalPages.concerns(message) ? personalised(noteId) : Optional.empty();
     note.ifPresent(
         own ->

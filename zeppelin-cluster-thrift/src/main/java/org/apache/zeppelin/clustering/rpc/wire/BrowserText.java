@@ -16,17 +16,23 @@ public class BrowserText implements org.apache.thrift.TBase<BrowserText, Browser
 
   private static final org.apache.thrift.protocol.TField NUMBER_FIELD_DESC = new org.apache.thrift.protocol.TField("number", org.apache.thrift.protocol.TType.I64, (short)1);
   private static final org.apache.thrift.protocol.TField TEXT_FIELD_DESC = new org.apache.thrift.protocol.TField("text", org.apache.thrift.protocol.TType.STRING, (short)2);
+  private static final org.apache.thrift.protocol.TField OTHERS_FIELD_DESC = new org.apache.thrift.protocol.TField("others", org.apache.thrift.protocol.TType.LIST, (short)3);
 
   private static final org.apache.thrift.scheme.SchemeFactory STANDARD_SCHEME_FACTORY = new BrowserTextStandardSchemeFactory();
   private static final org.apache.thrift.scheme.SchemeFactory TUPLE_SCHEME_FACTORY = new BrowserTextTupleSchemeFactory();
 
   private long number; // required
   private @org.apache.thrift.annotation.Nullable java.lang.String text; // required
+  private @org.apache.thrift.annotation.Nullable java.util.List<java.lang.Long> others; // optional
 
   /** The set of fields this struct contains, along with convenience methods for finding and manipulating them. */
   public enum _Fields implements org.apache.thrift.TFieldIdEnum {
     NUMBER((short)1, "number"),
-    TEXT((short)2, "text");
+    TEXT((short)2, "text"),
+    /**
+     * Further browsers that get the same text. From format 10 on.
+     */
+    OTHERS((short)3, "others");
 
     private static final java.util.Map<java.lang.String, _Fields> byName = new java.util.HashMap<java.lang.String, _Fields>();
 
@@ -46,6 +52,8 @@ public class BrowserText implements org.apache.thrift.TBase<BrowserText, Browser
           return NUMBER;
         case 2: // TEXT
           return TEXT;
+        case 3: // OTHERS
+          return OTHERS;
         default:
           return null;
       }
@@ -91,6 +99,7 @@ public class BrowserText implements org.apache.thrift.TBase<BrowserText, Browser
   // isset id assignments
   private static final int __NUMBER_ISSET_ID = 0;
   private byte __isset_bitfield = 0;
+  private static final _Fields[] optionals = {_Fields.OTHERS};
   public static final java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> metaDataMap;
   static {
     java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> tmpMap = new java.util.EnumMap<_Fields, org.apache.thrift.meta_data.FieldMetaData>(_Fields.class);
@@ -98,6 +107,9 @@ public class BrowserText implements org.apache.thrift.TBase<BrowserText, Browser
         new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.I64)));
     tmpMap.put(_Fields.TEXT, new org.apache.thrift.meta_data.FieldMetaData("text", org.apache.thrift.TFieldRequirementType.REQUIRED, 
         new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.STRING)));
+    tmpMap.put(_Fields.OTHERS, new org.apache.thrift.meta_data.FieldMetaData("others", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.ListMetaData(org.apache.thrift.protocol.TType.LIST, 
+            new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.I64))));
     metaDataMap = java.util.Collections.unmodifiableMap(tmpMap);
     org.apache.thrift.meta_data.FieldMetaData.addStructMetaDataMap(BrowserText.class, metaDataMap);
   }
@@ -124,6 +136,10 @@ public class BrowserText implements org.apache.thrift.TBase<BrowserText, Browser
     if (other.isSetText()) {
       this.text = other.text;
     }
+    if (other.isSetOthers()) {
+      java.util.List<java.lang.Long> __this__others = new java.util.ArrayList<java.lang.Long>(other.others);
+      this.others = __this__others;
+    }
   }
 
   @Override
@@ -136,6 +152,7 @@ public class BrowserText implements org.apache.thrift.TBase<BrowserText, Browser
     setNumberIsSet(false);
     this.number = 0;
     this.text = null;
+    this.others = null;
   }
 
   public long getNumber() {
@@ -186,6 +203,53 @@ public class BrowserText implements org.apache.thrift.TBase<BrowserText, Browser
     }
   }
 
+  public int getOthersSize() {
+    return (this.others == null) ? 0 : this.others.size();
+  }
+
+  @org.apache.thrift.annotation.Nullable
+  public java.util.Iterator<java.lang.Long> getOthersIterator() {
+    return (this.others == null) ? null : this.others.iterator();
+  }
+
+  public void addToOthers(long elem) {
+    if (this.others == null) {
+      this.others = new java.util.ArrayList<java.lang.Long>();
+    }
+    this.others.add(elem);
+  }
+
+  /**
+   * Further browsers that get the same text. From format 10 on.
+   */
+  @org.apache.thrift.annotation.Nullable
+  public java.util.List<java.lang.Long> getOthers() {
+    return this.others;
+  }
+
+  /**
+   * Further browsers that get the same text. From format 10 on.
+   */
+  public BrowserText setOthers(@org.apache.thrift.annotation.Nullable java.util.List<java.lang.Long> others) {
+    this.others = others;
+    return this;
+  }
+
+  public void unsetOthers() {
+    this.others = null;
+  }
+
+  /** Returns true if field others is set (has been assigned a value) and false otherwise */
+  public boolean isSetOthers() {
+    return this.others != null;
+  }
+
+  public void setOthersIsSet(boolean value) {
+    if (!value) {
+      this.others = null;
+    }
+  }
+
   @Override
   public void setFieldValue(_Fields field, @org.apache.thrift.annotation.Nullable java.lang.Object value) {
     switch (field) {
@@ -205,6 +269,14 @@ public class BrowserText implements org.apache.thrift.TBase<BrowserText, Browser
       }
       break;
 
+    case OTHERS:
+      if (value == null) {
+        unsetOthers();
+      } else {
+        setOthers((java.util.List<java.lang.Long>)value);
+      }
+      break;
+
     }
   }
 
@@ -217,6 +289,9 @@ public class BrowserText implements org.apache.thrift.TBase<BrowserText, Browser
 
     case TEXT:
       return getText();
+
+    case OTHERS:
+      return getOthers();
 
     }
     throw new java.lang.IllegalStateException();
@@ -234,6 +309,8 @@ public class BrowserText implements org.apache.thrift.TBase<BrowserText, Browser
       return isSetNumber();
     case TEXT:
       return isSetText();
+    case OTHERS:
+      return isSetOthers();
     }
     throw new java.lang.IllegalStateException();
   }
@@ -269,6 +346,15 @@ public class BrowserText implements org.apache.thrift.TBase<BrowserText, Browser
         return false;
     }
 
+    boolean this_present_others = true && this.isSetOthers();
+    boolean that_present_others = true && that.isSetOthers();
+    if (this_present_others || that_present_others) {
+      if (!(this_present_others && that_present_others))
+        return false;
+      if (!this.others.equals(that.others))
+        return false;
+    }
+
     return true;
   }
 
@@ -281,6 +367,10 @@ public class BrowserText implements org.apache.thrift.TBase<BrowserText, Browser
     hashCode = hashCode * 8191 + ((isSetText()) ? 131071 : 524287);
     if (isSetText())
       hashCode = hashCode * 8191 + text.hashCode();
+
+    hashCode = hashCode * 8191 + ((isSetOthers()) ? 131071 : 524287);
+    if (isSetOthers())
+      hashCode = hashCode * 8191 + others.hashCode();
 
     return hashCode;
   }
@@ -309,6 +399,16 @@ public class BrowserText implements org.apache.thrift.TBase<BrowserText, Browser
     }
     if (isSetText()) {
       lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.text, other.text);
+      if (lastComparison != 0) {
+        return lastComparison;
+      }
+    }
+    lastComparison = java.lang.Boolean.compare(isSetOthers(), other.isSetOthers());
+    if (lastComparison != 0) {
+      return lastComparison;
+    }
+    if (isSetOthers()) {
+      lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.others, other.others);
       if (lastComparison != 0) {
         return lastComparison;
       }
@@ -348,6 +448,16 @@ public class BrowserText implements org.apache.thrift.TBase<BrowserText, Browser
       sb.append(this.text);
     }
     first = false;
+    if (isSetOthers()) {
+      if (!first) sb.append(", ");
+      sb.append("others:");
+      if (this.others == null) {
+        sb.append("null");
+      } else {
+        sb.append(this.others);
+      }
+      first = false;
+    }
     sb.append(")");
     return sb.toString();
   }
@@ -415,6 +525,24 @@ public class BrowserText implements org.apache.thrift.TBase<BrowserText, Browser
               org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
             }
             break;
+          case 3: // OTHERS
+            if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
+              {
+                org.apache.thrift.protocol.TList _list0 = iprot.readListBegin();
+                struct.others = new java.util.ArrayList<java.lang.Long>(_list0.size);
+                long _elem1;
+                for (int _i2 = 0; _i2 < _list0.size; ++_i2)
+                {
+                  _elem1 = iprot.readI64();
+                  struct.others.add(_elem1);
+                }
+                iprot.readListEnd();
+              }
+              struct.setOthersIsSet(true);
+            } else { 
+              org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+            }
+            break;
           default:
             org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
         }
@@ -442,6 +570,20 @@ public class BrowserText implements org.apache.thrift.TBase<BrowserText, Browser
         oprot.writeString(struct.text);
         oprot.writeFieldEnd();
       }
+      if (struct.others != null) {
+        if (struct.isSetOthers()) {
+          oprot.writeFieldBegin(OTHERS_FIELD_DESC);
+          {
+            oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.I64, struct.others.size()));
+            for (long _iter3 : struct.others)
+            {
+              oprot.writeI64(_iter3);
+            }
+            oprot.writeListEnd();
+          }
+          oprot.writeFieldEnd();
+        }
+      }
       oprot.writeFieldStop();
       oprot.writeStructEnd();
     }
@@ -462,6 +604,20 @@ public class BrowserText implements org.apache.thrift.TBase<BrowserText, Browser
       org.apache.thrift.protocol.TTupleProtocol oprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
       oprot.writeI64(struct.number);
       oprot.writeString(struct.text);
+      java.util.BitSet optionals = new java.util.BitSet();
+      if (struct.isSetOthers()) {
+        optionals.set(0);
+      }
+      oprot.writeBitSet(optionals, 1);
+      if (struct.isSetOthers()) {
+        {
+          oprot.writeI32(struct.others.size());
+          for (long _iter4 : struct.others)
+          {
+            oprot.writeI64(_iter4);
+          }
+        }
+      }
     }
 
     @Override
@@ -471,6 +627,20 @@ public class BrowserText implements org.apache.thrift.TBase<BrowserText, Browser
       struct.setNumberIsSet(true);
       struct.text = iprot.readString();
       struct.setTextIsSet(true);
+      java.util.BitSet incoming = iprot.readBitSet(1);
+      if (incoming.get(0)) {
+        {
+          org.apache.thrift.protocol.TList _list5 = iprot.readListBegin(org.apache.thrift.protocol.TType.I64);
+          struct.others = new java.util.ArrayList<java.lang.Long>(_list5.size);
+          long _elem6;
+          for (int _i7 = 0; _i7 < _list5.size; ++_i7)
+          {
+            _elem6 = iprot.readI64();
+            struct.others.add(_elem6);
+          }
+        }
+        struct.setOthersIsSet(true);
+      }
     }
   }
 

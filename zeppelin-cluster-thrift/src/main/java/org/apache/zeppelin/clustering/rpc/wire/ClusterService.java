@@ -17207,14 +17207,14 @@ public class ClusterService {
             case 0: // SUCCESS
               if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
                 {
-                  org.apache.thrift.protocol.TList _list44 = iprot.readListBegin();
-                  struct.success = new java.util.ArrayList<SearchHit>(_list44.size);
-                  @org.apache.thrift.annotation.Nullable SearchHit _elem45;
-                  for (int _i46 = 0; _i46 < _list44.size; ++_i46)
+                  org.apache.thrift.protocol.TList _list52 = iprot.readListBegin();
+                  struct.success = new java.util.ArrayList<SearchHit>(_list52.size);
+                  @org.apache.thrift.annotation.Nullable SearchHit _elem53;
+                  for (int _i54 = 0; _i54 < _list52.size; ++_i54)
                   {
-                    _elem45 = new SearchHit();
-                    _elem45.read(iprot);
-                    struct.success.add(_elem45);
+                    _elem53 = new SearchHit();
+                    _elem53.read(iprot);
+                    struct.success.add(_elem53);
                   }
                   iprot.readListEnd();
                 }
@@ -17252,9 +17252,9 @@ public class ClusterService {
           oprot.writeFieldBegin(SUCCESS_FIELD_DESC);
           {
             oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.success.size()));
-            for (SearchHit _iter47 : struct.success)
+            for (SearchHit _iter55 : struct.success)
             {
-              _iter47.write(oprot);
+              _iter55.write(oprot);
             }
             oprot.writeListEnd();
           }
@@ -17294,9 +17294,9 @@ public class ClusterService {
         if (struct.isSetSuccess()) {
           {
             oprot.writeI32(struct.success.size());
-            for (SearchHit _iter48 : struct.success)
+            for (SearchHit _iter56 : struct.success)
             {
-              _iter48.write(oprot);
+              _iter56.write(oprot);
             }
           }
         }
@@ -17311,14 +17311,14 @@ public class ClusterService {
         java.util.BitSet incoming = iprot.readBitSet(2);
         if (incoming.get(0)) {
           {
-            org.apache.thrift.protocol.TList _list49 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-            struct.success = new java.util.ArrayList<SearchHit>(_list49.size);
-            @org.apache.thrift.annotation.Nullable SearchHit _elem50;
-            for (int _i51 = 0; _i51 < _list49.size; ++_i51)
+            org.apache.thrift.protocol.TList _list57 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+            struct.success = new java.util.ArrayList<SearchHit>(_list57.size);
+            @org.apache.thrift.annotation.Nullable SearchHit _elem58;
+            for (int _i59 = 0; _i59 < _list57.size; ++_i59)
             {
-              _elem50 = new SearchHit();
-              _elem50.read(iprot);
-              struct.success.add(_elem50);
+              _elem58 = new SearchHit();
+              _elem58.read(iprot);
+              struct.success.add(_elem58);
             }
           }
           struct.setSuccessIsSet(true);
@@ -18537,14 +18537,14 @@ public class ClusterService {
             case 1: // CALLS
               if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
                 {
-                  org.apache.thrift.protocol.TList _list52 = iprot.readListBegin();
-                  struct.calls = new java.util.ArrayList<SegmentCall>(_list52.size);
-                  @org.apache.thrift.annotation.Nullable SegmentCall _elem53;
-                  for (int _i54 = 0; _i54 < _list52.size; ++_i54)
+                  org.apache.thrift.protocol.TList _list60 = iprot.readListBegin();
+                  struct.calls = new java.util.ArrayList<SegmentCall>(_list60.size);
+                  @org.apache.thrift.annotation.Nullable SegmentCall _elem61;
+                  for (int _i62 = 0; _i62 < _list60.size; ++_i62)
                   {
-                    _elem53 = new SegmentCall();
-                    _elem53.read(iprot);
-                    struct.calls.add(_elem53);
+                    _elem61 = new SegmentCall();
+                    _elem61.read(iprot);
+                    struct.calls.add(_elem61);
                   }
                   iprot.readListEnd();
                 }
@@ -18573,9 +18573,9 @@ public class ClusterService {
           oprot.writeFieldBegin(CALLS_FIELD_DESC);
           {
             oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.calls.size()));
-            for (SegmentCall _iter55 : struct.calls)
+            for (SegmentCall _iter63 : struct.calls)
             {
-              _iter55.write(oprot);
+              _iter63.write(oprot);
             }
             oprot.writeListEnd();
           }
@@ -18607,9 +18607,9 @@ public class ClusterService {
         if (struct.isSetCalls()) {
           {
             oprot.writeI32(struct.calls.size());
-            for (SegmentCall _iter56 : struct.calls)
+            for (SegmentCall _iter64 : struct.calls)
             {
-              _iter56.write(oprot);
+              _iter64.write(oprot);
             }
           }
         }
@@ -18621,14 +18621,14 @@ public class ClusterService {
         java.util.BitSet incoming = iprot.readBitSet(1);
         if (incoming.get(0)) {
           {
-            org.apache.thrift.protocol.TList _list57 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-            struct.calls = new java.util.ArrayList<SegmentCall>(_list57.size);
-            @org.apache.thrift.annotation.Nullable SegmentCall _elem58;
-            for (int _i59 = 0; _i59 < _list57.size; ++_i59)
+            org.apache.thrift.protocol.TList _list65 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+            struct.calls = new java.util.ArrayList<SegmentCall>(_list65.size);
+            @org.apache.thrift.annotation.Nullable SegmentCall _elem66;
+            for (int _i67 = 0; _i67 < _list65.size; ++_i67)
             {
-              _elem58 = new SegmentCall();
-              _elem58.read(iprot);
-              struct.calls.add(_elem58);
+              _elem66 = new SegmentCall();
+              _elem66.read(iprot);
+              struct.calls.add(_elem66);
             }
           }
           struct.setCallsIsSet(true);
@@ -20652,14 +20652,14 @@ public class ClusterService {
             case 1: // SEGMENTS
               if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
                 {
-                  org.apache.thrift.protocol.TList _list60 = iprot.readListBegin();
-                  struct.segments = new java.util.ArrayList<SegmentCall>(_list60.size);
-                  @org.apache.thrift.annotation.Nullable SegmentCall _elem61;
-                  for (int _i62 = 0; _i62 < _list60.size; ++_i62)
+                  org.apache.thrift.protocol.TList _list68 = iprot.readListBegin();
+                  struct.segments = new java.util.ArrayList<SegmentCall>(_list68.size);
+                  @org.apache.thrift.annotation.Nullable SegmentCall _elem69;
+                  for (int _i70 = 0; _i70 < _list68.size; ++_i70)
                   {
-                    _elem61 = new SegmentCall();
-                    _elem61.read(iprot);
-                    struct.segments.add(_elem61);
+                    _elem69 = new SegmentCall();
+                    _elem69.read(iprot);
+                    struct.segments.add(_elem69);
                   }
                   iprot.readListEnd();
                 }
@@ -20688,9 +20688,9 @@ public class ClusterService {
           oprot.writeFieldBegin(SEGMENTS_FIELD_DESC);
           {
             oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.segments.size()));
-            for (SegmentCall _iter63 : struct.segments)
+            for (SegmentCall _iter71 : struct.segments)
             {
-              _iter63.write(oprot);
+              _iter71.write(oprot);
             }
             oprot.writeListEnd();
           }
@@ -20722,9 +20722,9 @@ public class ClusterService {
         if (struct.isSetSegments()) {
           {
             oprot.writeI32(struct.segments.size());
-            for (SegmentCall _iter64 : struct.segments)
+            for (SegmentCall _iter72 : struct.segments)
             {
-              _iter64.write(oprot);
+              _iter72.write(oprot);
             }
           }
         }
@@ -20736,14 +20736,14 @@ public class ClusterService {
         java.util.BitSet incoming = iprot.readBitSet(1);
         if (incoming.get(0)) {
           {
-            org.apache.thrift.protocol.TList _list65 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-            struct.segments = new java.util.ArrayList<SegmentCall>(_list65.size);
-            @org.apache.thrift.annotation.Nullable SegmentCall _elem66;
-            for (int _i67 = 0; _i67 < _list65.size; ++_i67)
+            org.apache.thrift.protocol.TList _list73 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+            struct.segments = new java.util.ArrayList<SegmentCall>(_list73.size);
+            @org.apache.thrift.annotation.Nullable SegmentCall _elem74;
+            for (int _i75 = 0; _i75 < _list73.size; ++_i75)
             {
-              _elem66 = new SegmentCall();
-              _elem66.read(iprot);
-              struct.segments.add(_elem66);
+              _elem74 = new SegmentCall();
+              _elem74.read(iprot);
+              struct.segments.add(_elem74);
             }
           }
           struct.setSegmentsIsSet(true);
@@ -21246,13 +21246,13 @@ public class ClusterService {
             case 0: // SUCCESS
               if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
                 {
-                  org.apache.thrift.protocol.TList _list68 = iprot.readListBegin();
-                  struct.success = new java.util.ArrayList<java.nio.ByteBuffer>(_list68.size);
-                  @org.apache.thrift.annotation.Nullable java.nio.ByteBuffer _elem69;
-                  for (int _i70 = 0; _i70 < _list68.size; ++_i70)
+                  org.apache.thrift.protocol.TList _list76 = iprot.readListBegin();
+                  struct.success = new java.util.ArrayList<java.nio.ByteBuffer>(_list76.size);
+                  @org.apache.thrift.annotation.Nullable java.nio.ByteBuffer _elem77;
+                  for (int _i78 = 0; _i78 < _list76.size; ++_i78)
                   {
-                    _elem69 = iprot.readBinary();
-                    struct.success.add(_elem69);
+                    _elem77 = iprot.readBinary();
+                    struct.success.add(_elem77);
                   }
                   iprot.readListEnd();
                 }
@@ -21299,9 +21299,9 @@ public class ClusterService {
           oprot.writeFieldBegin(SUCCESS_FIELD_DESC);
           {
             oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRING, struct.success.size()));
-            for (java.nio.ByteBuffer _iter71 : struct.success)
+            for (java.nio.ByteBuffer _iter79 : struct.success)
             {
-              oprot.writeBinary(_iter71);
+              oprot.writeBinary(_iter79);
             }
             oprot.writeListEnd();
           }
@@ -21349,9 +21349,9 @@ public class ClusterService {
         if (struct.isSetSuccess()) {
           {
             oprot.writeI32(struct.success.size());
-            for (java.nio.ByteBuffer _iter72 : struct.success)
+            for (java.nio.ByteBuffer _iter80 : struct.success)
             {
-              oprot.writeBinary(_iter72);
+              oprot.writeBinary(_iter80);
             }
           }
         }
@@ -21369,13 +21369,13 @@ public class ClusterService {
         java.util.BitSet incoming = iprot.readBitSet(3);
         if (incoming.get(0)) {
           {
-            org.apache.thrift.protocol.TList _list73 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRING);
-            struct.success = new java.util.ArrayList<java.nio.ByteBuffer>(_list73.size);
-            @org.apache.thrift.annotation.Nullable java.nio.ByteBuffer _elem74;
-            for (int _i75 = 0; _i75 < _list73.size; ++_i75)
+            org.apache.thrift.protocol.TList _list81 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRING);
+            struct.success = new java.util.ArrayList<java.nio.ByteBuffer>(_list81.size);
+            @org.apache.thrift.annotation.Nullable java.nio.ByteBuffer _elem82;
+            for (int _i83 = 0; _i83 < _list81.size; ++_i83)
             {
-              _elem74 = iprot.readBinary();
-              struct.success.add(_elem74);
+              _elem82 = iprot.readBinary();
+              struct.success.add(_elem82);
             }
           }
           struct.setSuccessIsSet(true);

@@ -548,13 +548,13 @@ public class ProcessUsage implements org.apache.thrift.TBase<ProcessUsage, Proce
           case 2: // NOTE_IDS
             if (schemeField.type == org.apache.thrift.protocol.TType.SET) {
               {
-                org.apache.thrift.protocol.TSet _set28 = iprot.readSetBegin();
-                struct.noteIds = new java.util.HashSet<java.lang.String>(2*_set28.size);
-                @org.apache.thrift.annotation.Nullable java.lang.String _elem29;
-                for (int _i30 = 0; _i30 < _set28.size; ++_i30)
+                org.apache.thrift.protocol.TSet _set36 = iprot.readSetBegin();
+                struct.noteIds = new java.util.HashSet<java.lang.String>(2*_set36.size);
+                @org.apache.thrift.annotation.Nullable java.lang.String _elem37;
+                for (int _i38 = 0; _i38 < _set36.size; ++_i38)
                 {
-                  _elem29 = iprot.readString();
-                  struct.noteIds.add(_elem29);
+                  _elem37 = iprot.readString();
+                  struct.noteIds.add(_elem37);
                 }
                 iprot.readSetEnd();
               }
@@ -566,13 +566,13 @@ public class ProcessUsage implements org.apache.thrift.TBase<ProcessUsage, Proce
           case 3: // USER_NAMES
             if (schemeField.type == org.apache.thrift.protocol.TType.SET) {
               {
-                org.apache.thrift.protocol.TSet _set31 = iprot.readSetBegin();
-                struct.userNames = new java.util.HashSet<java.lang.String>(2*_set31.size);
-                @org.apache.thrift.annotation.Nullable java.lang.String _elem32;
-                for (int _i33 = 0; _i33 < _set31.size; ++_i33)
+                org.apache.thrift.protocol.TSet _set39 = iprot.readSetBegin();
+                struct.userNames = new java.util.HashSet<java.lang.String>(2*_set39.size);
+                @org.apache.thrift.annotation.Nullable java.lang.String _elem40;
+                for (int _i41 = 0; _i41 < _set39.size; ++_i41)
                 {
-                  _elem32 = iprot.readString();
-                  struct.userNames.add(_elem32);
+                  _elem40 = iprot.readString();
+                  struct.userNames.add(_elem40);
                 }
                 iprot.readSetEnd();
               }
@@ -607,9 +607,9 @@ public class ProcessUsage implements org.apache.thrift.TBase<ProcessUsage, Proce
         oprot.writeFieldBegin(NOTE_IDS_FIELD_DESC);
         {
           oprot.writeSetBegin(new org.apache.thrift.protocol.TSet(org.apache.thrift.protocol.TType.STRING, struct.noteIds.size()));
-          for (java.lang.String _iter34 : struct.noteIds)
+          for (java.lang.String _iter42 : struct.noteIds)
           {
-            oprot.writeString(_iter34);
+            oprot.writeString(_iter42);
           }
           oprot.writeSetEnd();
         }
@@ -619,9 +619,9 @@ public class ProcessUsage implements org.apache.thrift.TBase<ProcessUsage, Proce
         oprot.writeFieldBegin(USER_NAMES_FIELD_DESC);
         {
           oprot.writeSetBegin(new org.apache.thrift.protocol.TSet(org.apache.thrift.protocol.TType.STRING, struct.userNames.size()));
-          for (java.lang.String _iter35 : struct.userNames)
+          for (java.lang.String _iter43 : struct.userNames)
           {
-            oprot.writeString(_iter35);
+            oprot.writeString(_iter43);
           }
           oprot.writeSetEnd();
         }
@@ -648,16 +648,16 @@ public class ProcessUsage implements org.apache.thrift.TBase<ProcessUsage, Proce
       oprot.writeBool(struct.inUse);
       {
         oprot.writeI32(struct.noteIds.size());
-        for (java.lang.String _iter36 : struct.noteIds)
+        for (java.lang.String _iter44 : struct.noteIds)
         {
-          oprot.writeString(_iter36);
+          oprot.writeString(_iter44);
         }
       }
       {
         oprot.writeI32(struct.userNames.size());
-        for (java.lang.String _iter37 : struct.userNames)
+        for (java.lang.String _iter45 : struct.userNames)
         {
-          oprot.writeString(_iter37);
+          oprot.writeString(_iter45);
         }
       }
     }
@@ -668,24 +668,24 @@ public class ProcessUsage implements org.apache.thrift.TBase<ProcessUsage, Proce
       struct.inUse = iprot.readBool();
       struct.setInUseIsSet(true);
       {
-        org.apache.thrift.protocol.TSet _set38 = iprot.readSetBegin(org.apache.thrift.protocol.TType.STRING);
-        struct.noteIds = new java.util.HashSet<java.lang.String>(2*_set38.size);
-        @org.apache.thrift.annotation.Nullable java.lang.String _elem39;
-        for (int _i40 = 0; _i40 < _set38.size; ++_i40)
+        org.apache.thrift.protocol.TSet _set46 = iprot.readSetBegin(org.apache.thrift.protocol.TType.STRING);
+        struct.noteIds = new java.util.HashSet<java.lang.String>(2*_set46.size);
+        @org.apache.thrift.annotation.Nullable java.lang.String _elem47;
+        for (int _i48 = 0; _i48 < _set46.size; ++_i48)
         {
-          _elem39 = iprot.readString();
-          struct.noteIds.add(_elem39);
+          _elem47 = iprot.readString();
+          struct.noteIds.add(_elem47);
         }
       }
       struct.setNoteIdsIsSet(true);
       {
-        org.apache.thrift.protocol.TSet _set41 = iprot.readSetBegin(org.apache.thrift.protocol.TType.STRING);
-        struct.userNames = new java.util.HashSet<java.lang.String>(2*_set41.size);
-        @org.apache.thrift.annotation.Nullable java.lang.String _elem42;
-        for (int _i43 = 0; _i43 < _set41.size; ++_i43)
+        org.apache.thrift.protocol.TSet _set49 = iprot.readSetBegin(org.apache.thrift.protocol.TType.STRING);
+        struct.userNames = new java.util.HashSet<java.lang.String>(2*_set49.size);
+        @org.apache.thrift.annotation.Nullable java.lang.String _elem50;
+        for (int _i51 = 0; _i51 < _set49.size; ++_i51)
         {
-          _elem42 = iprot.readString();
-          struct.userNames.add(_elem42);
+          _elem50 = iprot.readString();
+          struct.userNames.add(_elem50);
         }
       }
       struct.setUserNamesIsSet(true);

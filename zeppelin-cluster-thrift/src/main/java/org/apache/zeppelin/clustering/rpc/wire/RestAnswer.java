@@ -713,15 +713,15 @@ public class RestAnswer implements org.apache.thrift.TBase<RestAnswer, RestAnswe
           case 5: // HEADERS
             if (schemeField.type == org.apache.thrift.protocol.TType.MAP) {
               {
-                org.apache.thrift.protocol.TMap _map8 = iprot.readMapBegin();
-                struct.headers = new java.util.HashMap<java.lang.String,java.lang.String>(2*_map8.size);
-                @org.apache.thrift.annotation.Nullable java.lang.String _key9;
-                @org.apache.thrift.annotation.Nullable java.lang.String _val10;
-                for (int _i11 = 0; _i11 < _map8.size; ++_i11)
+                org.apache.thrift.protocol.TMap _map16 = iprot.readMapBegin();
+                struct.headers = new java.util.HashMap<java.lang.String,java.lang.String>(2*_map16.size);
+                @org.apache.thrift.annotation.Nullable java.lang.String _key17;
+                @org.apache.thrift.annotation.Nullable java.lang.String _val18;
+                for (int _i19 = 0; _i19 < _map16.size; ++_i19)
                 {
-                  _key9 = iprot.readString();
-                  _val10 = iprot.readString();
-                  struct.headers.put(_key9, _val10);
+                  _key17 = iprot.readString();
+                  _val18 = iprot.readString();
+                  struct.headers.put(_key17, _val18);
                 }
                 iprot.readMapEnd();
               }
@@ -776,10 +776,10 @@ public class RestAnswer implements org.apache.thrift.TBase<RestAnswer, RestAnswe
           oprot.writeFieldBegin(HEADERS_FIELD_DESC);
           {
             oprot.writeMapBegin(new org.apache.thrift.protocol.TMap(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRING, struct.headers.size()));
-            for (java.util.Map.Entry<java.lang.String, java.lang.String> _iter12 : struct.headers.entrySet())
+            for (java.util.Map.Entry<java.lang.String, java.lang.String> _iter20 : struct.headers.entrySet())
             {
-              oprot.writeString(_iter12.getKey());
-              oprot.writeString(_iter12.getValue());
+              oprot.writeString(_iter20.getKey());
+              oprot.writeString(_iter20.getValue());
             }
             oprot.writeMapEnd();
           }
@@ -826,10 +826,10 @@ public class RestAnswer implements org.apache.thrift.TBase<RestAnswer, RestAnswe
       if (struct.isSetHeaders()) {
         {
           oprot.writeI32(struct.headers.size());
-          for (java.util.Map.Entry<java.lang.String, java.lang.String> _iter13 : struct.headers.entrySet())
+          for (java.util.Map.Entry<java.lang.String, java.lang.String> _iter21 : struct.headers.entrySet())
           {
-            oprot.writeString(_iter13.getKey());
-            oprot.writeString(_iter13.getValue());
+            oprot.writeString(_iter21.getKey());
+            oprot.writeString(_iter21.getValue());
           }
         }
       }
@@ -853,15 +853,15 @@ public class RestAnswer implements org.apache.thrift.TBase<RestAnswer, RestAnswe
       }
       if (incoming.get(2)) {
         {
-          org.apache.thrift.protocol.TMap _map14 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRING); 
-          struct.headers = new java.util.HashMap<java.lang.String,java.lang.String>(2*_map14.size);
-          @org.apache.thrift.annotation.Nullable java.lang.String _key15;
-          @org.apache.thrift.annotation.Nullable java.lang.String _val16;
-          for (int _i17 = 0; _i17 < _map14.size; ++_i17)
+          org.apache.thrift.protocol.TMap _map22 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRING); 
+          struct.headers = new java.util.HashMap<java.lang.String,java.lang.String>(2*_map22.size);
+          @org.apache.thrift.annotation.Nullable java.lang.String _key23;
+          @org.apache.thrift.annotation.Nullable java.lang.String _val24;
+          for (int _i25 = 0; _i25 < _map22.size; ++_i25)
           {
-            _key15 = iprot.readString();
-            _val16 = iprot.readString();
-            struct.headers.put(_key15, _val16);
+            _key23 = iprot.readString();
+            _val24 = iprot.readString();
+            struct.headers.put(_key23, _val24);
           }
         }
         struct.setHeadersIsSet(true);

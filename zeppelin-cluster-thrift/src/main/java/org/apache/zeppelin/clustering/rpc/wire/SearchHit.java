@@ -804,15 +804,15 @@ public class SearchHit implements org.apache.thrift.TBase<SearchHit, SearchHit._
           case 6: // OTHERS
             if (schemeField.type == org.apache.thrift.protocol.TType.MAP) {
               {
-                org.apache.thrift.protocol.TMap _map18 = iprot.readMapBegin();
-                struct.others = new java.util.HashMap<java.lang.String,java.lang.String>(2*_map18.size);
-                @org.apache.thrift.annotation.Nullable java.lang.String _key19;
-                @org.apache.thrift.annotation.Nullable java.lang.String _val20;
-                for (int _i21 = 0; _i21 < _map18.size; ++_i21)
+                org.apache.thrift.protocol.TMap _map26 = iprot.readMapBegin();
+                struct.others = new java.util.HashMap<java.lang.String,java.lang.String>(2*_map26.size);
+                @org.apache.thrift.annotation.Nullable java.lang.String _key27;
+                @org.apache.thrift.annotation.Nullable java.lang.String _val28;
+                for (int _i29 = 0; _i29 < _map26.size; ++_i29)
                 {
-                  _key19 = iprot.readString();
-                  _val20 = iprot.readString();
-                  struct.others.put(_key19, _val20);
+                  _key27 = iprot.readString();
+                  _val28 = iprot.readString();
+                  struct.others.put(_key27, _val28);
                 }
                 iprot.readMapEnd();
               }
@@ -875,10 +875,10 @@ public class SearchHit implements org.apache.thrift.TBase<SearchHit, SearchHit._
           oprot.writeFieldBegin(OTHERS_FIELD_DESC);
           {
             oprot.writeMapBegin(new org.apache.thrift.protocol.TMap(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRING, struct.others.size()));
-            for (java.util.Map.Entry<java.lang.String, java.lang.String> _iter22 : struct.others.entrySet())
+            for (java.util.Map.Entry<java.lang.String, java.lang.String> _iter30 : struct.others.entrySet())
             {
-              oprot.writeString(_iter22.getKey());
-              oprot.writeString(_iter22.getValue());
+              oprot.writeString(_iter30.getKey());
+              oprot.writeString(_iter30.getValue());
             }
             oprot.writeMapEnd();
           }
@@ -936,10 +936,10 @@ public class SearchHit implements org.apache.thrift.TBase<SearchHit, SearchHit._
       if (struct.isSetOthers()) {
         {
           oprot.writeI32(struct.others.size());
-          for (java.util.Map.Entry<java.lang.String, java.lang.String> _iter23 : struct.others.entrySet())
+          for (java.util.Map.Entry<java.lang.String, java.lang.String> _iter31 : struct.others.entrySet())
           {
-            oprot.writeString(_iter23.getKey());
-            oprot.writeString(_iter23.getValue());
+            oprot.writeString(_iter31.getKey());
+            oprot.writeString(_iter31.getValue());
           }
         }
       }
@@ -969,15 +969,15 @@ public class SearchHit implements org.apache.thrift.TBase<SearchHit, SearchHit._
       }
       if (incoming.get(4)) {
         {
-          org.apache.thrift.protocol.TMap _map24 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRING); 
-          struct.others = new java.util.HashMap<java.lang.String,java.lang.String>(2*_map24.size);
-          @org.apache.thrift.annotation.Nullable java.lang.String _key25;
-          @org.apache.thrift.annotation.Nullable java.lang.String _val26;
-          for (int _i27 = 0; _i27 < _map24.size; ++_i27)
+          org.apache.thrift.protocol.TMap _map32 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRING); 
+          struct.others = new java.util.HashMap<java.lang.String,java.lang.String>(2*_map32.size);
+          @org.apache.thrift.annotation.Nullable java.lang.String _key33;
+          @org.apache.thrift.annotation.Nullable java.lang.String _val34;
+          for (int _i35 = 0; _i35 < _map32.size; ++_i35)
           {
-            _key25 = iprot.readString();
-            _val26 = iprot.readString();
-            struct.others.put(_key25, _val26);
+            _key33 = iprot.readString();
+            _val34 = iprot.readString();
+            struct.others.put(_key33, _val34);
           }
         }
         struct.setOthersIsSet(true);

@@ -40,7 +40,9 @@ final class BrowserInbox {
   boolean take(BrowserTexts texts) {
     Map<Long, List<String>> byVisit = new LinkedHashMap<>();
     for (BrowserText text : texts.getTexts()) {
-      byVisit.computeIfAbsent(text.getNumber(), n -> new ArrayList<>()).add(text.getText());
+      for (long number : TextQueue.browsers(text)) {
+        byVisit.computeIfAbsent(number, n -> new ArrayList<>()).add(text.getText());
+      }
     }
     byVisit.forEach((number, its) -> take(texts, number, its));
     return texts.isGap() && isNewGap(texts);

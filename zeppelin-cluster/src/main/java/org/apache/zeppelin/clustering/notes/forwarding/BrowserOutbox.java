@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Sends messages to the browsers of one other server, once and in order for each browser. Retries
- * while the session of that server is open. {@link #add} does not block.
+ * while the session of that server is open. No method blocks.
  *
  * <p>Events of processes do not use this queue: they need answers, and none may be dropped.
  */
@@ -37,6 +37,7 @@ final class BrowserOutbox {
   private final String life;
   private final Peers peers;
   private final BooleanSupplier present;
+  private final BooleanSupplier shares;
   private final Executor executor;
   private final long callMillis;
   private final TextQueue queue;
@@ -47,6 +48,7 @@ final class BrowserOutbox {
    * @param self id of this server
    * @param life unique id of this queue; the receiver uses it to recognize repeated calls
    * @param present false once the session of the browsers' server has ended, or this server stops
+   * @param shares true once all servers accept one message for several browsers
    * @param errors converts a sentence for the user to a message for the browser
    */
   BrowserOutbox(
@@ -55,6 +57,7 @@ final class BrowserOutbox {
       String life,
       Peers peers,
       BooleanSupplier present,
+      BooleanSupplier shares,
       Executor executor,
       Config settings,
       UnaryOperator<String> errors) {
@@ -63,6 +66,7 @@ final class BrowserOutbox {
     this.life = life;
     this.peers = peers;
     this.present = present;
+    this.shares = shares;
     this.executor = executor;
     this.callMillis = settings.get(Fixed.NOTE_CALL_MS);
     this.queue =
@@ -75,9 +79,9 @@ final class BrowserOutbox {
     this.errors = errors;
   }
 
+  /** Call {@link #send} after the last message. */
   synchronized void add(BrowserText text) {
     queue.add(text);
-    sendMore();
   }
 
   synchronized boolean isDelivered(long number) {
@@ -85,7 +89,7 @@ final class BrowserOutbox {
   }
 
   /** Starts a call for each batch that can be sent at this time. */
-  private void sendMore() {
+  synchronized void send() {
     for (BrowserTexts texts = next(); texts != null; texts = next()) {
       BrowserTexts batch = texts;
       try {
@@ -103,7 +107,7 @@ final class BrowserOutbox {
   }
 
   private BrowserTexts next() {
-    List<BrowserText> batch = queue.takeBatch();
+    List<BrowserText> batch = queue.takeBatch(shares.getAsBoolean());
     return batch.isEmpty()
         ? null
         : new BrowserTexts(self, life, ++sequence, batch, queue.takeGap());
@@ -122,7 +126,7 @@ final class BrowserOutbox {
   private synchronized BrowserTexts after(BrowserTexts done) {
     queue.done(done.getTexts());
     BrowserTexts texts = next();
-    sendMore();
+    send();
     return texts;
   }
 
@@ -171,7 +175,8 @@ final class BrowserOutbox {
       }
     }
     if (large) {
-      add(new BrowserText(first.getNumber(), errors.apply(reason.getMessage())));
+      String error = errors.apply(reason.getMessage());
+      TextQueue.browsers(first).forEach(number -> add(new BrowserText(number, error)));
     }
   }
 }

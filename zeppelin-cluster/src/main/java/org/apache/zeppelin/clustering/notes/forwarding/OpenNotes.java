@@ -352,6 +352,11 @@ public final class OpenNotes implements AutoCloseable {
     return releaser;
   }
 
+  /** Runs an action whose messages for browsers go to each other server in one call. */
+  public void sendTogether(Runnable sending) {
+    remoteBrowsers.together(sending);
+  }
+
   /** Handles the requests of this server's users. */
   public UserRequests requests() {
     return requests;

@@ -11,6 +11,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
 import org.apache.zeppelin.clustering.metadata.wire.Session;
@@ -21,6 +22,7 @@ import org.apache.zeppelin.clustering.rpc.wire.BrowserText;
 import org.apache.zeppelin.clustering.rpc.wire.RefusedException;
 import org.apache.zeppelin.clustering.rpc.wire.UnavailableException;
 import org.apache.zeppelin.clustering.servers.Peers;
+import org.apache.zeppelin.clustering.threads.ThreadFlag;
 
 /** Represents browsers of other servers that use notes of this server. */
 final class RemoteBrowsers implements MetadataListener {
@@ -34,6 +36,7 @@ final class RemoteBrowsers implements MetadataListener {
   private final BoundedWait wait;
   private final Map<BrowserRef, Seat> seats = new ConcurrentHashMap<>();
   private final Map<String, BrowserOutbox> outboxes = new ConcurrentHashMap<>();
+  private final ThreadFlag collecting = new ThreadFlag();
 
   RemoteBrowsers(
       String self,
@@ -127,12 +130,28 @@ final class RemoteBrowsers implements MetadataListener {
                     UUID.randomUUID().toString(),
                     peers,
                     () -> !executor.isShutdown() && isOpen(session),
+                    () -> metadata.local().format().number() >= Format.SITES,
                     executor,
                     settings,
                     factory::error));
     String name = browser.getServer() + "#" + browser.getNumber();
-    Consumer<String> out = text -> outbox.add(new BrowserText(browser.getNumber(), text));
+    Consumer<String> out =
+        text -> {
+          outbox.add(new BrowserText(browser.getNumber(), text));
+          if (!collecting.isSet()) {
+            outbox.send();
+          }
+        };
     return new Seat(factory.open(name, out), out, new SequentialExecutor(executor));
+  }
+
+  /** Begins no call for the messages of the action before it has ended. */
+  void together(Runnable sending) {
+    try {
+      collecting.run(sending::run);
+    } finally {
+      outboxes.values().forEach(BrowserOutbox::send);
+    }
   }
 
   /** True if the browser shows the note, and no message for it is on its way. */

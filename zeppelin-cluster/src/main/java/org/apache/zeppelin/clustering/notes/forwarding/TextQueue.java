@@ -1,15 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.notes.forwarding;
 
-import com.google.common.collect.HashMultiset;
-import com.google.common.collect.Interner;
-import com.google.common.collect.Interners;
-import com.google.common.collect.Multiset;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.zeppelin.clustering.rpc.wire.BrowserText;
@@ -30,9 +28,8 @@ final class TextQueue {
   private final OutputBacklog output;
 
   /** The pages of a note get equal messages, which wait as one string and count once. */
-  private final Interner<String> copies = Interners.newWeakInterner();
+  private final Map<Content, Content> contents = new HashMap<>();
 
-  private final Multiset<String> contents = HashMultiset.create();
   private long bytes;
   private boolean gap;
   private boolean smallSent;
@@ -69,16 +66,20 @@ final class TextQueue {
     }
     Optional<String> admitted = output.admit(text.getText());
     if (admitted.isPresent()) {
-      String content = copies.intern(admitted.get());
-      waiting.add(text.setText(content));
-      bytes += contents.add(content, 1) == 0 ? weight(content) : 0;
+      Content content = contents.computeIfAbsent(new Content(admitted.get()), first -> first);
+      waiting.add(text.setText(content.text));
+      bytes += content.waiting++ == 0 ? weight(content.text) : 0;
       largeWaiting += isLarge(text) ? 1 : 0;
     }
   }
 
   private void left(BrowserText text) {
     output.left(text.getText());
-    bytes -= contents.remove(text.getText(), 1) == 1 ? weight(text.getText()) : 0;
+    Content content = contents.get(new Content(text.getText()));
+    if (--content.waiting == 0) {
+      contents.remove(content);
+      bytes -= weight(content.text);
+    }
   }
 
   /** One character beyond Latin-1 gives all characters of a string two bytes. */
@@ -112,8 +113,10 @@ final class TextQueue {
   /**
    * Takes the next messages to send together. Call {@link #done} when they are sent. Empty if
    * nothing can be sent before another batch is done.
+   *
+   * @param shares whether equal messages in a row become one message for several browsers
    */
-  List<BrowserText> takeBatch() {
+  List<BrowserText> takeBatch(boolean shares) {
     List<BrowserText> batch = new ArrayList<>();
     if (smallSent && (largeWaiting == 0 || largeSent == maxLarge)) {
       return batch;
@@ -126,28 +129,36 @@ final class TextQueue {
         continue;
       }
       boolean large = isLarge(text);
-      if (large ? !batch.isEmpty() || largeSent == maxLarge : smallSent) {
+      BrowserText last = batch.isEmpty() ? null : batch.get(batch.size() - 1);
+      if (shares && last != null && last.getText().equals(text.getText())) {
+        last.addToOthers(text.getNumber());
+      } else if (large ? last != null || largeSent == maxLarge : smallSent || isLargeBatch(batch)) {
         held.add(text.getNumber());
         continue;
-      }
-      chars += text.getText().length();
-      if (!large && chars > maxBatchChars) {
-        break;
+      } else {
+        chars += text.getText().length();
+        if (!large && chars > maxBatchChars) {
+          break;
+        }
+        batch.add(text);
       }
       texts.remove();
       left(text);
-      batch.add(text);
-      if (large) {
-        largeWaiting--;
-        break;
-      }
+      largeWaiting -= large ? 1 : 0;
     }
     began(batch);
     return batch;
   }
 
+  /** The numbers of all browsers that get a message of a batch. */
+  static List<Long> browsers(BrowserText text) {
+    List<Long> all = new ArrayList<>(List.of(text.getNumber()));
+    all.addAll(text.isSetOthers() ? text.getOthers() : List.of());
+    return all;
+  }
+
   private void began(List<BrowserText> batch) {
-    batch.forEach(text -> busy.add(text.getNumber()));
+    batch.forEach(text -> busy.addAll(browsers(text)));
     if (isLargeBatch(batch)) {
       largeSent++;
     } else if (!batch.isEmpty()) {
@@ -161,11 +172,32 @@ final class TextQueue {
 
   /** Call this when the batch has arrived, or is lost. */
   void done(List<BrowserText> batch) {
-    batch.forEach(text -> busy.remove(text.getNumber()));
+    batch.forEach(text -> browsers(text).forEach(busy::remove));
     if (isLargeBatch(batch)) {
       largeSent--;
     } else {
       smallSent = false;
+    }
+  }
+
+  /** A text, and how often it waits. */
+  private final class Content {
+    private final String text;
+    private int waiting;
+
+    Content(String text) {
+      this.text = text;
+    }
+
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof Content && text.equals(((Content) other).text);
+    }
+
+    /** Hashing a large note takes longer than serializing it. */
+    @Override
+    public int hashCode() {
+      return text.length() > maxBatchChars ? text.length() : text.hashCode();
     }
   }
 }

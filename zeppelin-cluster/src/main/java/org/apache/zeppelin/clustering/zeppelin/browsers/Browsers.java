@@ -80,7 +80,7 @@ public final class Browsers implements RemoteBrowser.Factory {
     this.audit = audit;
   }
 
-  boolean isRemote(NotebookSocket socket) {
+  public boolean isRemote(NotebookSocket socket) {
     return remoteBrowsers.contains(socket);
   }
 
@@ -214,7 +214,7 @@ public final class Browsers implements RemoteBrowser.Factory {
       links.reopens(socket);
       return true;
     }
-    if (links.withholds(socket, text) && !isRemote(socket)) {
+    if (!isRemote(socket) && links.withholds(socket, text)) {
       return true;
     }
     return (opening.contains(socket)

@@ -193,7 +193,7 @@ public final class PageLinks implements AutoCloseable {
 
   /** True if the message is only for the script, and the page has none. */
   public boolean withholds(NotebookSocket socket, String text) {
-    return text.contains(FOR_SCRIPT) && SCRIPT_ONLY.matcher(text).find() && !link(socket).scripted;
+    return !link(socket).scripted && text.contains(FOR_SCRIPT) && SCRIPT_ONLY.matcher(text).find();
   }
 
   /** Asks the page to open its note again. Returns false if the caller must do that for it. */

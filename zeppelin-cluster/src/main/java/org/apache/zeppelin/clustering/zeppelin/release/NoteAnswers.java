@@ -1,23 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.release;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.google.gson.Gson;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.io.Writer;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 
 /**
- * Serializes an answer that contains a whole note, to the same text as Zeppelin. The buffer of
- * Zeppelin doubles, and so needs up to three times the text in contiguous heap. Any thread may
- * call.
+ * Serializes an answer that contains a note or a paragraph, to the same text as Zeppelin. Unchanged
+ * results come from {@link NoteBytes}. The buffer of Zeppelin doubles, and so needs up to three
+ * times the text in contiguous heap. Any thread may call.
  */
 @TouchesZeppelin("send a large note with few copies")
 public final class NoteAnswers {
-
-  private static final int PIECE_CHARS = 32 << 10;
 
   /** From this release of Java on, a join needs one large array, and a builder still needs two. */
   private static final int JOINS_IN_PLACE = 17;
@@ -33,6 +33,8 @@ public final class NoteAnswers {
   public static String json(Object gson, Object answer) {
     try {
       return inPieces(gson, answer);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     } catch (OutOfMemoryError e) {
       String message =
           "The note cannot be sent: the server has no memory for it now. Try again, download it from"
@@ -41,47 +43,20 @@ public final class NoteAnswers {
     }
   }
 
-  private static String inPieces(Object gson, Object answer) {
-    Pieces pieces = new Pieces();
-    (gson == null ? REST : (Gson) gson).toJson(answer, pieces);
-    pieces.flush();
-    if (Runtime.version().feature() >= JOINS_IN_PLACE) {
-      return String.join("", pieces.all);
+  private static String inPieces(Object gson, Object answer) throws IOException {
+    List<byte[]> bytes = NoteBytes.pieces(gson == null ? REST : (Gson) gson, answer, UTF_8);
+    // Small strings, which the garbage collector can move. Each frees its bytes.
+    Deque<String> pieces = new ArrayDeque<>();
+    for (int i = 0; i < bytes.size(); i++) {
+      pieces.add(new String(bytes.set(i, null), UTF_8));
     }
-    StringBuilder whole = new StringBuilder(pieces.all.stream().mapToInt(String::length).sum());
-    while (!pieces.all.isEmpty()) {
-      whole.append(pieces.all.remove());
+    if (Runtime.version().feature() >= JOINS_IN_PLACE) {
+      return String.join("", pieces);
+    }
+    StringBuilder whole = new StringBuilder(pieces.stream().mapToInt(String::length).sum());
+    while (!pieces.isEmpty()) {
+      whole.append(pieces.remove());
     }
     return whole.toString();
-  }
-
-  /** Small strings, which the garbage collector can move. */
-  private static final class Pieces extends Writer {
-    private final Deque<String> all = new ArrayDeque<>();
-    private final StringBuilder last = new StringBuilder();
-
-    @Override
-    public void write(String text, int offset, int length) {
-      for (int at = offset; at < offset + length; at += PIECE_CHARS) {
-        last.append(text, at, Math.min(at + PIECE_CHARS, offset + length));
-        if (last.length() >= PIECE_CHARS) {
-          flush();
-        }
-      }
-    }
-
-    @Override
-    public void write(char[] text, int offset, int length) {
-      last.append(text, offset, length);
-    }
-
-    @Override
-    public void flush() {
-      all.add(last.toString());
-      last.setLength(0);
-    }
-
-    @Override
-    public void close() {}
   }
 }

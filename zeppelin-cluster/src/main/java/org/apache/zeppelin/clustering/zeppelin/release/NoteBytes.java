@@ -28,8 +28,9 @@ import org.apache.zeppelin.notebook.Note;
  * allocates a doubling buffer, a string and the bytes. Each needs contiguous heap, and twice as
  * much or more if the note has one character beyond Latin-1. Any thread may call.
  *
- * <p>Most of a large note is results, which few saves change. The bytes of a long string are reused
- * if a later save meets the same object. Strings are immutable, so no change can be missed.
+ * <p>Most of a large note is results, which seldom change. The bytes of a long string are reused if
+ * a later save or {@linkplain NoteAnswers answer} meets the same object. Strings are immutable, so
+ * no change can be missed, and nobody gets a text that the serialized object lacks.
  */
 @TouchesZeppelin("be the storage of notes")
 public final class NoteBytes {
@@ -43,7 +44,7 @@ public final class NoteBytes {
   /** For a shorter string, the entry would cost more than it saves. */
   private static final int LONG_CHARS = 1024;
 
-  /** Long strings as JSON in UTF-8. Weak keys are compared by identity. */
+  /** Long strings as HTML-safe JSON in UTF-8. Weak keys are compared by identity. */
   private static final Cache<String, List<byte[]>> WRITTEN =
       CacheBuilder.newBuilder()
           .weakKeys()
@@ -72,22 +73,27 @@ public final class NoteBytes {
     if (gson.isEmpty()) {
       return note.toJson().getBytes(charset);
     }
-    Pieces pieces = new Pieces();
+    List<byte[]> pieces;
     // As the hook in Note.toJson: no page may be halfway through a change.
     Runnable end = cluster == null ? () -> {} : cluster.notes().serializes(note);
-    try (JsonWriter writer = new ReusingWriter(pieces, charset)) {
-      // Gson configures a given writer, except for its indent.
-      writer.setIndent(gson.get().toJson(new int[1]).contains("\n") ? "  " : "");
+    try {
       Optional<JsonElement> extended = StoredJobs.stored(note, gson.get());
-      if (extended.isPresent()) {
-        gson.get().toJson(extended.get(), writer);
-      } else {
-        gson.get().toJson(note, Note.class, writer);
-      }
+      pieces = pieces(gson.get(), extended.isPresent() ? extended.get() : note, charset);
     } finally {
       end.run();
     }
-    return Bytes.concat(pieces.all.toArray(new byte[0][]));
+    return Bytes.concat(pieces.toArray(new byte[0][]));
+  }
+
+  /** Returns {@code gson.toJson(value).getBytes(charset)} in pieces of whole characters. */
+  static List<byte[]> pieces(Gson gson, Object value, Charset charset) throws IOException {
+    Pieces pieces = new Pieces();
+    try (JsonWriter writer = new ReusingWriter(pieces, charset)) {
+      // Gson configures a given writer, except for its indent.
+      writer.setIndent(gson.toJson(new int[1]).contains("\n") ? "  " : "");
+      gson.toJson(value, value.getClass(), writer);
+    }
+    return pieces.all;
   }
 
   /** Empty for a subclass, which can have another {@code toJson}. */
@@ -127,7 +133,7 @@ public final class NoteBytes {
 
     @Override
     public JsonWriter value(String text) throws IOException {
-      if (text == null || text.length() < LONG_CHARS || !utf8) {
+      if (text == null || text.length() < LONG_CHARS || !utf8 || !isHtmlSafe()) {
         return super.value(text);
       }
       List<byte[]> bytes = WRITTEN.getIfPresent(text);
@@ -146,7 +152,7 @@ public final class NoteBytes {
       try (JsonWriter alone =
           new JsonWriter(
               new BufferedWriter(new OutputStreamWriter(pieces, StandardCharsets.UTF_8)))) {
-        alone.setHtmlSafe(isHtmlSafe());
+        alone.setHtmlSafe(true);
         alone.value(text);
       }
       return pieces.all;

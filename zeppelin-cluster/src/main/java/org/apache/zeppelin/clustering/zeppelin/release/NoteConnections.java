@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.release;
 
+import com.google.common.base.Throwables;
+import java.lang.reflect.InvocationTargetException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.common.Message;
 import org.apache.zeppelin.socket.ConnectionManager;
 import org.apache.zeppelin.socket.NotebookSocket;
 
@@ -18,13 +21,38 @@ import org.apache.zeppelin.socket.NotebookSocket;
 @TouchesZeppelin("know who looks at a note")
 public final class NoteConnections {
 
+  private static final String TO_SEND = "serialize a message once for all pages of a note";
+  private static final String MANAGER = "org.apache.zeppelin.socket.ConnectionManager";
+  private static final String MESSAGE = "org.apache.zeppelin.common.Message";
+  private static final String STRING = "java.lang.String";
+
   static final NamedMember TABLE =
-      NamedMember.field(
-          "know who looks at a note",
-          "org.apache.zeppelin.socket.ConnectionManager",
-          "noteSocketMap");
+      NamedMember.field("know who looks at a note", MANAGER, "noteSocketMap");
+  static final NamedMember SERIALIZE =
+      new NamedMember(TO_SEND, MANAGER, "serializeMessage", MESSAGE);
+  static final NamedMember TO_WATCHERS =
+      new NamedMember(TO_SEND, MANAGER, "broadcastToWatchers", STRING, STRING, MESSAGE);
 
   private NoteConnections() {}
+
+  /** The text that Zeppelin would send to a connection. */
+  public static String text(ConnectionManager connections, Message message) {
+    return (String) call(SERIALIZE, connections, message);
+  }
+
+  /** Sends a message about a note to the connections that watch all notes. */
+  public static void tellWatchers(ConnectionManager connections, String noteId, Message message) {
+    call(TO_WATCHERS, connections, noteId, "", message);
+  }
+
+  private static Object call(NamedMember method, Object target, Object... arguments) {
+    try {
+      return method.call(target, arguments);
+    } catch (InvocationTargetException e) {
+      Throwables.throwIfUnchecked(e.getCause());
+      throw new IllegalStateException(e.getCause());
+    }
+  }
 
   /** The connections that show the note. */
   public static List<NotebookSocket> of(ConnectionManager connections, String noteId) {

@@ -45,6 +45,8 @@ public final class Releases {
     members.addAll(
         List.of(
             NoteConnections.TABLE,
+            NoteConnections.SERIALIZE,
+            NoteConnections.TO_WATCHERS,
             ShallowCopies.PARAGRAPHS,
             ShallowCopies.INFO,
             Websockets.ALL,

@@ -56,6 +56,16 @@ public class BrowserInboxTest {
   }
 
   @Test
+  public void eachBrowserOfASharedMessageGetsItOnceAndInOrder() {
+    BrowserText shared = new BrowserText(99, "b").setOthers(List.of(98L, number));
+    List<BrowserText> texts =
+        List.of(new BrowserText(number, "a"), shared, new BrowserText(number, "c"));
+    inbox.take(new BrowserTexts("s", "life", 1, texts, false));
+    inbox.take(new BrowserTexts("s", "life", 1, texts, false));
+    assertEquals(List.of("a", "b", "c"), heard);
+  }
+
+  @Test
   public void lateCallsOfAFormerQueueAreDropped() {
     take("one", 7, false, "a");
     take("two", 1, false, "b");

@@ -57,7 +57,7 @@ public class BrowserOutboxTest {
         refusals.incrementAndGet();
         throw new RefusedException("too large");
       }
-      received.add(text.getNumber() + " " + text.getText());
+      TextQueue.browsers(text).forEach(number -> received.add(number + " " + text.getText()));
     }
   }
 
@@ -90,28 +90,35 @@ public class BrowserOutboxTest {
         "life",
         peers,
         () -> true,
+        () -> true,
         this::execute,
         Config.DEFAULTS.with(Fixed.NOTE_CALL_MS, 1_000).with(Fixed.WAITING_TEXTS_MAX, 1_000),
         sentence -> "error: " + sentence);
   }
 
+  private static void send(BrowserOutbox outbox, long number, String text) {
+    outbox.add(new BrowserText(number, text));
+    outbox.send();
+  }
+
   @Test
-  public void aRefusedLargeMessageIsReplacedByAnError() throws Exception {
+  public void aRefusedLargeMessageIsReplacedByAnErrorForEachOfItsBrowsers() throws Exception {
     BrowserOutbox outbox = outbox();
-    outbox.add(new BrowserText(1, LARGE));
-    Await.until("the texts", () -> received.size() >= 1);
-    outbox.add(new BrowserText(1, "next"));
+    outbox.add(new BrowserText(2, LARGE));
+    send(outbox, 1, LARGE);
     Await.until("the texts", () -> received.size() >= 2);
-    assertEquals(List.of("1 error: too large", "1 next"), received);
+    send(outbox, 1, "next");
+    Await.until("the texts", () -> received.size() >= 3);
+    assertEquals(List.of("2 error: too large", "1 error: too large", "1 next"), received);
     assertEquals(1, refusals.get());
   }
 
   @Test
   public void theNextBatchReportsThatSmallMessagesWereRefused() throws Exception {
     BrowserOutbox outbox = outbox();
-    outbox.add(new BrowserText(1, "refused"));
+    send(outbox, 1, "refused");
     Await.until("the refusal", () -> refusals.get() >= 1);
-    outbox.add(new BrowserText(2, "next"));
+    send(outbox, 2, "next");
     Await.until("the texts", () -> received.size() >= 1);
     assertEquals(List.of("2 next"), received);
     assertTrue(gap);
@@ -121,8 +128,8 @@ public class BrowserOutboxTest {
   public void deliveryIsRetriedWhileTheServerIsStarting() throws Exception {
     failures = 2;
     BrowserOutbox outbox = outbox();
-    outbox.add(new BrowserText(1, "a"));
-    outbox.add(new BrowserText(1, "b"));
+    send(outbox, 1, "a");
+    send(outbox, 1, "b");
     Await.until("the texts", () -> received.size() >= 2);
     assertEquals(List.of("1 a", "1 b"), received);
   }
@@ -133,10 +140,10 @@ public class BrowserOutboxTest {
     threads = MoreExecutors.newDirectExecutorService();
     errors = 1;
     BrowserOutbox outbox = outbox();
-    outbox.add(new BrowserText(1, "lost"));
+    send(outbox, 1, "lost");
     missingThreads = 1;
-    outbox.add(new BrowserText(2, "lost"));
-    outbox.add(new BrowserText(3, "next"));
+    send(outbox, 2, "lost");
+    send(outbox, 3, "next");
     Await.until("the texts", () -> received.size() >= 1);
     assertEquals("3 next", received.get(received.size() - 1));
     assertTrue("the next batch reports the gap", gap);

@@ -5,12 +5,13 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.ListMultimap;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -34,10 +35,12 @@ public class TextQueueTest {
       queue.add(text(i, 4));
     }
     List<Long> numbers = new ArrayList<>();
-    for (List<BrowserText> batch = queue.takeBatch(); !batch.isEmpty(); batch = queue.takeBatch()) {
+    for (List<BrowserText> batch = queue.takeBatch(false);
+        !batch.isEmpty();
+        batch = queue.takeBatch(false)) {
       assertEquals(2, batch.size());
       numbers.addAll(numbers(batch));
-      assertEquals(List.of(), queue.takeBatch());
+      assertEquals(List.of(), queue.takeBatch(false));
       queue.done(batch);
     }
     assertEquals(List.of(0L, 1L, 2L, 3L, 4L, 5L), numbers);
@@ -47,19 +50,19 @@ public class TextQueueTest {
   public void smallMessagesOvertakeTheLargeOnesOfOtherBrowsers() {
     TextQueue queue = new TextQueue(100, Long.MAX_VALUE, 10, 1, new OutputBacklog());
     queue.add(text(1, 50));
-    List<BrowserText> large = queue.takeBatch();
+    List<BrowserText> large = queue.takeBatch(false);
     queue.add(text(1, 1));
     queue.add(text(2, 60));
     queue.add(text(2, 2));
     queue.add(text(3, 3));
-    List<BrowserText> small = queue.takeBatch();
+    List<BrowserText> small = queue.takeBatch(false);
     assertEquals(List.of(1L), numbers(large));
     assertEquals(List.of(3L), numbers(small));
     queue.done(small);
-    assertEquals(List.of(), queue.takeBatch());
+    assertEquals(List.of(), queue.takeBatch(false));
     queue.done(large);
-    assertEquals(List.of(text(1, 1)), queue.takeBatch());
-    assertEquals(List.of(text(2, 60)), queue.takeBatch());
+    assertEquals(List.of(text(1, 1)), queue.takeBatch(false));
+    assertEquals(List.of(text(2, 60)), queue.takeBatch(false));
   }
 
   @Test
@@ -70,7 +73,7 @@ public class TextQueueTest {
     }
     assertTrue(queue.takeGap());
     assertFalse(queue.takeGap());
-    assertEquals(List.of(text(3, 1)), queue.takeBatch());
+    assertEquals(List.of(text(3, 1)), queue.takeBatch(false));
   }
 
   /**
@@ -79,25 +82,30 @@ public class TextQueueTest {
    */
   @Test
   public void eachBrowserGetsItsMessagesInOrder() {
-    for (int seed = 0; seed < 2_000; seed++) {
+    for (int seed = 0; seed < 800; seed++) {
       Random random = new Random(seed);
       int maxLarge = 1 + random.nextInt(3);
       int maxWaiting = random.nextBoolean() ? 6 : 10_000;
       TextQueue queue =
           new TextQueue(maxWaiting, Long.MAX_VALUE, 12, maxLarge, new OutputBacklog());
       List<List<BrowserText>> sent = new ArrayList<>();
-      Map<Long, Integer> added = new HashMap<>();
-      Map<Long, Integer> arrived = new HashMap<>();
+      ListMultimap<Long, Integer> added = ArrayListMultimap.create();
+      ListMultimap<Long, Integer> arrived = ArrayListMultimap.create();
       boolean gap = false;
-      for (int step = 0; step < 2_000; step++) {
+      int count = 0;
+      for (int step = 0; step < 3_000; step++) {
         int choice = step < 200 ? random.nextInt(4) : 2 + random.nextInt(2);
         if (choice < 2) {
-          long browser = random.nextInt(4);
-          int count = added.merge(browser, 1, Integer::sum);
-          String filling = "x".repeat(random.nextInt(4) == 0 ? 20 : random.nextInt(5));
-          queue.add(new BrowserText(browser, count + ":" + filling));
+          String text = ++count + ":" + "x".repeat(random.nextInt(4) == 0 ? 20 : random.nextInt(5));
+          for (long browser : random.longs(1 + random.nextInt(4), 0, 4).distinct().toArray()) {
+            added.put(browser, count);
+            queue.add(new BrowserText(browser, text));
+          }
         } else if (choice == 2) {
-          List<BrowserText> batch = queue.takeBatch();
+          // The format is raised at some step.
+          boolean shares = step > seed % 400;
+          List<BrowserText> batch = queue.takeBatch(shares);
+          assertTrue(shares || batch.stream().noneMatch(BrowserText::isSetOthers));
           if (!batch.isEmpty()) {
             gap |= queue.takeGap();
             sent.add(batch);
@@ -105,10 +113,12 @@ public class TextQueueTest {
         } else if (!sent.isEmpty()) {
           List<BrowserText> batch = sent.remove(random.nextInt(sent.size()));
           for (BrowserText text : batch) {
-            int count = Integer.parseInt(text.getText().split(":")[0]);
-            int before = arrived.getOrDefault(text.getNumber(), 0);
-            assertTrue("seed " + seed, gap ? count > before : count == before + 1);
-            arrived.put(text.getNumber(), count);
+            int got = Integer.parseInt(text.getText().split(":")[0]);
+            for (long browser : TextQueue.browsers(text)) {
+              assertTrue("seed " + seed, got > Iterables.getLast(arrived.get(browser), 0));
+              assertTrue("seed " + seed, added.containsEntry(browser, got));
+              arrived.put(browser, got);
+            }
           }
           queue.done(batch);
         }
@@ -118,6 +128,26 @@ public class TextQueueTest {
       if (!gap) {
         assertEquals("seed " + seed, added, arrived);
       }
+    }
+  }
+
+  @Test
+  public void aMessageForManyBrowsersIsSentOnceButOvertakesNoneOfTheirMessages() {
+    for (int length : List.of(8, 50)) {
+      TextQueue queue = new TextQueue(100, Long.MAX_VALUE, 10, 2, new OutputBacklog());
+      queue.add(text(2, 60));
+      List<BrowserText> earlier = queue.takeBatch(true);
+      for (int page = 0; page < 4; page++) {
+        queue.add(text(page, length));
+      }
+      List<BrowserText> shared = queue.takeBatch(true);
+      assertEquals(List.of(text(0, length).setOthers(List.of(1L, 3L))), shared);
+      assertFalse(queue.isDelivered(3));
+      queue.done(shared);
+      assertTrue(queue.isDelivered(3));
+      assertEquals(List.of(), queue.takeBatch(true));
+      queue.done(earlier);
+      assertEquals(List.of(text(2, length)), queue.takeBatch(true));
     }
   }
 
@@ -138,7 +168,7 @@ public class TextQueueTest {
     for (int round = 0; round < 2; round++) {
       List.of(result, flood, flood, flood, line, result)
           .forEach(text -> queue.add(new BrowserText(1, text)));
-      List<BrowserText> batch = queue.takeBatch();
+      List<BrowserText> batch = queue.takeBatch(false);
       queue.done(batch);
       List<String> sent = new ArrayList<>();
       batch.forEach(text -> sent.add(text.getText()));
@@ -154,7 +184,7 @@ public class TextQueueTest {
     queue.add(text(1, 4));
     assertFalse(queue.isDelivered(1));
     assertTrue(queue.isDelivered(2));
-    List<BrowserText> batch = queue.takeBatch();
+    List<BrowserText> batch = queue.takeBatch(false);
     assertFalse(queue.isDelivered(1));
     queue.done(batch);
     assertTrue(queue.isDelivered(1));
@@ -171,7 +201,7 @@ public class TextQueueTest {
         queue.add(text(i, 1_000 + i));
       }
       assertTrue(queue.takeGap());
-      List<BrowserText> batch = queue.takeBatch();
+      List<BrowserText> batch = queue.takeBatch(false);
       assertEquals(List.of(3L), numbers(batch));
       queue.done(batch);
     }
@@ -186,7 +216,7 @@ public class TextQueueTest {
     queue.add(text(0, 1));
     Set<String> copies = Collections.newSetFromMap(new IdentityHashMap<>());
     for (long page = 0; page < 20; page++) {
-      List<BrowserText> batch = queue.takeBatch();
+      List<BrowserText> batch = queue.takeBatch(false);
       assertEquals(List.of(page), numbers(batch));
       copies.add(batch.get(0).getText());
       queue.done(batch);
