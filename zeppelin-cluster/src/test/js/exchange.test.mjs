@@ -199,6 +199,42 @@ scenario('results arrive while a slow request blocks the connection', (world, ta
   assert.deepEqual(tab.shown, ['PARAGRAPH']);
 });
 
+/** The classic interface takes the next answer for all requests of an editor that have none yet. */
+test('an editor that asks twice for its language gets the answer for its last text', () => {
+  for (let served = 0; served <= 2; served++) {
+    for (let received = 0; received <= 2 * served; received++) {
+      for (const fault of ['none', 'connection', 'majority']) {
+        const world = new World(1);
+        const [tab] = world.tabs;
+        const languages = {};
+        const waiting = new Set();
+        const ask = (paragraphId, paragraphText) => {
+          waiting.add(paragraphId);
+          tab.send('EDITOR_SETTING', {paragraphId, paragraphText});
+        };
+        tab.show = ({op, data}) => {
+          if (op === 'EDITOR_SETTING' && waiting.delete(data.paragraphId)) {
+            languages[data.paragraphId] = data.editor.language;
+          }
+        };
+        ask('n1', '');
+        ask('n2', '');
+        world.owner.majority = fault !== 'majority';
+        world.serve(tab.connection, served);
+        world.owner.majority = true;
+        tab.receive(received);
+        ask('n1', '%md');
+        ask('n2', '%python');
+        if (fault === 'connection') {
+          tab.connect();
+        }
+        world.settle();
+        assert.deepEqual(languages, {n1: 'md', n2: 'python'}, `served=${served} received=${received} fault=${fault}`);
+      }
+    }
+  }
+});
+
 scenario('the text of a revision is not taken for a draft', (world, tab) => {
   tab.send('GET_NOTE', {id: 'n'});
   tab.send('NOTE_REVISION', {noteId: 'n'});

@@ -103,7 +103,11 @@ export class Owner {
       if (op === 'NOTE_RENAME') {
         this.broadcast('NOTE', {note: Object.assign(this.note, {name: data.name})});
       }
-      send(`ANSWER_${op}`, {});
+      if (op === 'EDITOR_SETTING') {
+        send(op, {paragraphId: data.paragraphId, editor: {language: data.paragraphText.slice(1) || 'text'}});
+      } else {
+        send(`ANSWER_${op}`, {});
+      }
       return tell('done');
     }
     if (this.rights[ticket] === 'none' || (this.rights[ticket] && kind === 'change')) {

@@ -6,6 +6,8 @@ import static org.apache.zeppelin.clustering.transcript.Audience.ONE;
 import static org.apache.zeppelin.clustering.transcript.Audience.THREE;
 import static org.apache.zeppelin.clustering.transcript.Audience.TWO;
 
+import java.util.List;
+
 /** Steps for completion, editor settings and interpreter bindings, and for invalid messages. */
 final class HelpGroup extends OpenNote {
 
@@ -42,6 +44,18 @@ final class HelpGroup extends OpenNote {
                   text);
               play.hears(browser, "EDITOR_SETTING", i + 1);
             }
+          }
+        });
+    script.step(
+        "editor-loads",
+        play -> {
+          // An editor of the classic interface asks before and after it has got its text.
+          String id = paragraphs.get(1);
+          for (String browser : ALL) {
+            for (String text : List.of("", "%md x")) {
+              play.say(browser, "EDITOR_SETTING", "paragraphId", id, "paragraphText", text);
+            }
+            play.hears(browser, "EDITOR_SETTING", 2);
           }
         });
     script.step(

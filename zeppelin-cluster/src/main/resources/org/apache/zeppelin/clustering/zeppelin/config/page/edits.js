@@ -41,6 +41,7 @@ import {applyPatch, digest, makePatch, merge, sameLines} from './text.js';
  * @property {boolean} [early] it sets a variable that an earlier run may not have read yet
  * @property {string} [refusal] why it must not be sent, or sent again; empty if the user need not know
  * @property {boolean} [withdrawn]
+ * @property {Message} [answer] the page gets it with the receipt
  */
 
 const MOVE_FOCUS = new Set(['PARAGRAPH_ADDED', 'PARAGRAPH_REMOVED', 'PARAGRAPH_MOVED', 'NOTE_UPDATED']);

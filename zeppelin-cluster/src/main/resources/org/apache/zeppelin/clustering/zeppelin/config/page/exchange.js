@@ -138,10 +138,24 @@ export class Exchange {
       const kind = VIEWS.has(op) ? 'view' : READS.test(op) ? 'read' : 'command';
       const premise = op === 'NOTE_RENAME' && this.edits?.note.id === data.id && edits ? premiseOf(message, edits) : undefined;
       const early = BINDS.test(op) && edits && overtakes(message, edits);
+      const outdated = this.askingEditor(message);
+      if (outdated) {
+        this.remove(outdated);
+      }
       this.requests.push({message, kind, state: 'new', number: 0, attempts: 0, since: this.now(), premise, early});
       this.binds = [...this.recentBinds(), ...BINDS.test(op) ? this.requests.slice(-1) : []];
     }
     this.proceed();
+  }
+
+  /**
+   * The open request for the setting of the editor that this request or answer is about. An answer names only
+   * the paragraph, so an editor has one such request, and gets the last answer before its receipt.
+   * @param {Message} other
+   */
+  askingEditor({op, data}) {
+    return this.requests.find(({message}) =>
+      op === 'EDITOR_SETTING' && message.op === op && message.data?.paragraphId === data?.paragraphId);
   }
 
   recentBinds() {
@@ -403,7 +417,10 @@ export class Exchange {
     if (this.edits && op === 'NOTE_REVISION') {
       this.edits.hidden = true;
     }
-    if (op === 'CLUSTER_RECEIPT') {
+    const asking = this.askingEditor(message);
+    if (asking) {
+      asking.answer = message;
+    } else if (op === 'CLUSTER_RECEIPT') {
       this.receive(data);
     } else if (op === 'CLUSTER_REOPEN') {
       this.errors = [];
@@ -551,6 +568,9 @@ export class Exchange {
         refuseBehind(request, this.requests);
       }
       this.remove(request);
+      if (request.answer) {
+        this.page.show(request.answer);
+      }
     } else if (outcome === 'saved') {
       this.remove(request);
       this.reason = '';
