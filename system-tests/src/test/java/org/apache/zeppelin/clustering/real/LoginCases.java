@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.real;
 
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertNotEquals;
 import static org.junit.Assert.assertTrue;
 
@@ -102,6 +103,18 @@ public class LoginCases {
     assertTrue("metadata files with logins: " + logs, logs >= SERVERS);
   }
 
+  /** It asks for the address at each load, and hides a link if the answer is empty. */
+  @Test
+  public void theClassicInterfaceLoadsWithoutARefusal() throws Exception {
+    RealCluster bob = cluster.as(1, "bob", "autumn");
+    RealCluster dan = cluster.as(1, "dan", "summer");
+
+    assertEquals("{\"clusterAddr\":\"\"}", bob.get(1, "/cluster/address").toString());
+
+    Texts.assertHas(dan.get(1, "/cluster/address").toString(), cluster.id(1), cluster.id(SERVERS));
+    assertFalse(cluster.log(1).contains("path=/cluster/address"));
+  }
+
   @Test
   public void onlyAdministratorsCanViewAndChangeTheServers() throws Exception {
     RealCluster bob = cluster.as(SERVERS, "bob", "autumn");
@@ -110,7 +123,7 @@ public class LoginCases {
     String drain = "/cluster/servers/" + last + "/drain";
     Map<String, String> stay = Map.of("processes", "stay");
     for (int server = 1; server <= SERVERS; server++) {
-      for (String path : List.of("servers", "address", "nodes", "node/" + last + "/all")) {
+      for (String path : List.of("servers", "nodes", "node/" + last + "/all")) {
         assertEquals(path, 403, bob.call(server, "GET", "/cluster/" + path, null).statusCode());
       }
       HttpResponse<String> refused = bob.call(server, "POST", drain, stay);

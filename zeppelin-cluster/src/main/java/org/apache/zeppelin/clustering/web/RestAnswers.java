@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.web;
 
 import static org.apache.zeppelin.clustering.web.Route.Access.ADMINS;
+import static org.apache.zeppelin.clustering.web.Route.Access.EVERYBODY;
 import static org.apache.zeppelin.clustering.web.Route.Access.USERS;
 
 import java.io.IOException;
@@ -57,7 +58,7 @@ public final class RestAnswers {
 
     add("GET", "status", USERS, r -> status.status(r));
     add("GET", "events", ADMINS, r -> status.events(r));
-    add("GET", "address", ADMINS, r -> Outcome.done("", Map.of("clusterAddr", api.address())));
+    add("GET", "address", EVERYBODY, r -> address(api, r));
     add("GET", "notes", USERS, r -> Outcome.done("", api.notes(r)));
     add("GET", "nodes", ADMINS, r -> Outcome.done("", api.nodes()));
     add(
@@ -127,6 +128,13 @@ public final class RestAnswers {
     add("POST", "give-up", ADMINS, r -> outside.giveUp(r.body().text("note", ""), r.who()));
     add("POST", "take-over", ADMINS, r -> outside.takeOver(r.body().text("place", ""), r.who()));
     add("DELETE", "rehearsal", ADMINS, r -> outside.endRehearsal(r.who()));
+  }
+
+  /** The classic interface asks at each load of a page, also before the login. */
+  private static Outcome address(ClusterApi api, Request request) {
+    return request.admin
+        ? Outcome.done("", Map.of("clusterAddr", api.address()))
+        : Outcome.done("Only administrators see the addresses", Map.of("clusterAddr", ""));
   }
 
   private void add(String method, String path, Route.Access access, Route.Handler handler) {

@@ -24,7 +24,7 @@ public final class Rights {
 
   /** Returns the reason to refuse a call; empty if the call is allowed. */
   Optional<Outcome> refusal(Route.Access access, Asker asker) {
-    if (!asker.hasToLogIn()) {
+    if (!asker.hasToLogIn() || access == Route.Access.EVERYBODY) {
       return Optional.empty();
     }
     if (!asker.loggedIn()) {
@@ -44,7 +44,7 @@ public final class Rights {
 
   /** Returns whether the user may view and change everything. */
   boolean administers(Asker asker) {
-    return !asker.hasToLogIn() || asker.roles().contains(adminRole);
+    return !asker.hasToLogIn() || (asker.loggedIn() && asker.roles().contains(adminRole));
   }
 
   /** Returns the user's name and roles. */

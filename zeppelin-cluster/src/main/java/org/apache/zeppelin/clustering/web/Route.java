@@ -14,6 +14,8 @@ final class Route {
 
   /** Who may call a route if Zeppelin has logins. */
   enum Access {
+    /** Also a caller without a login, if shiro.ini lets the request pass. */
+    EVERYBODY,
     /** Every user who is logged in. The handler shows or changes only that user's part. */
     USERS,
     ADMINS

@@ -78,7 +78,6 @@ public class RestAnswersTest {
   private static final List<String> OF_ADMINS =
       List.of(
           "GET events",
-          "GET address",
           "GET nodes",
           "GET node/a:1/all",
           "GET servers",
@@ -151,6 +150,24 @@ public class RestAnswersTest {
 
   private static Stream<String> all() {
     return Stream.concat(OF_USERS.stream(), OF_ADMINS.stream());
+  }
+
+  /** The classic interface asks at each load, also before the login. */
+  @Test
+  public void everybodyMayAskForTheAddressButOnlyAdministratorsGetIt() {
+    RestAnswers answers = handlers(Optional.empty());
+    Map.of(
+            RightsTest.asker(true, false, "admin"), "",
+            RightsTest.asker(true, true, "clerk"), "",
+            RightsTest.asker(true, true, "admin"), "a:1",
+            RightsTest.asker(false, false), "a:1")
+        .forEach(
+            (asker, address) -> {
+              Answer answer = answers.answer("GET", "address", "", new byte[0], asker);
+              assertEquals(answer.json(), 200, answer.status());
+              assertTrue(
+                  answer.json(), answer.json().contains("\"clusterAddr\":\"" + address + '"'));
+            });
   }
 
   @Test
