@@ -60,6 +60,10 @@ public class CopyChoiceIT {
     String id;
     Path shiro = FOLDER.newFolder().toPath().resolve("shiro.ini");
     Logins.writeShared(shiro);
+    String all = "{'owners':[],'readers':[],'writers':[],'runners':[]}";
+    hdfs.write(
+        "/conf/notebook-authorization.json",
+        ("{'authInfo':{'" + OLD + "':" + all + "}}").replace('\'', '"'));
     String[] site = {
       "--shiro",
       shiro.toString(),
