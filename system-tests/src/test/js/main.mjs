@@ -106,6 +106,12 @@ async function playLane(lane) {
         console.log([`FAILED ${name()}`, ...details].join('\n  '));
       }
     }
+    if (seeds.length > 0) {
+      const usual = await plain.failedRequests();
+      const more = (await cluster.failedRequests()).filter((request) => !usual.includes(request));
+      process.exitCode ||= Number(more.length > 0);
+      console.log(`${more.length > 0 ? 'FAILED' : 'passed'} ${program} ${look} requests that fail only in the cluster: [${more}]; on plain: [${usual}]`);
+    }
   } finally {
     await Promise.all([cluster.stop(), plain.stop()]);
   }

@@ -29,6 +29,9 @@ export async function until(check, seconds = Number(process.env.PATIENCE_SECONDS
 
 /** A page in a browser of its own, which therefore always has the focus. */
 export class Seat {
+  /** Status and path of each request that a server has answered with an error. Ids are left out. */
+  failed = new Set();
+
   async start(server, program, classic) {
     this.relay = await Relay.to(server);
     this.classic = classic;
@@ -66,11 +69,18 @@ export class Seat {
     return until(async () => assert.ok(await this.ask(...call), call.join(' ')));
   }
 
+  async collectFailed() {
+    for (const request of await this.page.evaluate('window.eyes?.failed() ?? []')) {
+      this.failed.add(request.replace(/\/[^/]*\d[^/]*/g, '/ID'));
+    }
+  }
+
   async show(noteId, user) {
     const url = `http://localhost:${this.relay.port}${this.classic ? '/classic' : ''}`;
     if (this.user === user) {
       await this.page.evaluate(`location.hash = '#/notebook/${noteId}'`);
     } else {
+      await this.collectFailed();
       await this.page.goto(`${url}/api/version`);
       const value = JSON.stringify({userName: user, password: PASSWORDS[user]});
       await this.page.evaluate(`fetch('login', {method: 'POST', body: new URLSearchParams(${value})}).then(({ok}) => ok)`);

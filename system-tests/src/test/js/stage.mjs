@@ -141,6 +141,16 @@ export class BrowserStage {
     return this[page].ask('notices');
   }
 
+  /** A last request shows that the browser reports failures, and that the earlier reports have arrived. */
+  async failedRequests() {
+    await this.a.page.evaluate('fetch("/api/missing").then((answer) => answer.text())');
+    await until(async () => {
+      await Promise.all([this.a.collectFailed(), this.b.collectFailed()]);
+      assert.match([...this.a.failed].join(), /api\/missing/);
+    });
+    return [...new Set([...this.a.failed, ...this.b.failed])];
+  }
+
   status(page) {
     return this[page].ask('status');
   }

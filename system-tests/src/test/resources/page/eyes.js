@@ -21,6 +21,7 @@
   const idOf = (box) => box.dataset.testid ?? box.id.replace('_container', '');
   const part = (name, id) => (id ? boxes().find((box) => idOf(box) === id) : document)?.querySelector(PARTS[name]);
   const log = [];
+  const failed = [];
   let wire;
   let seen = 0;
   let beats = 0;
@@ -46,6 +47,7 @@
     log: (keep) => keep ? log.filter((line) => !line.includes('"done"')).slice(-keep) : log.splice(0),
     has: (name, id) => Boolean(part(name, id)),
     beats: () => beats,
+    failed: () => failed.splice(0),
     ids: () => boxes().map(idOf),
 
     view: () => ({
@@ -118,6 +120,10 @@
       return text;
     }).join('\n'),
   };
+
+  /* A request that the network has lost has the status 0. */
+  new PerformanceObserver((list) => failed.push(...list.getEntries().filter(({responseStatus}) => responseStatus >= 400)
+    .map(({name, responseStatus}) => `${responseStatus} ${new URL(name).pathname}`))).observe({type: 'resource'});
 
   console.log = console.debug = () => {};
   console.warn = (...parts) => /^zeppelin-cluster/.test(parts[0]) && log.push(`ASIDE ${parts[1]?.stack ?? parts[1]}`);

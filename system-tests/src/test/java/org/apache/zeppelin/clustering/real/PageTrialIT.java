@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.real;
 
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
 import static org.junit.Assume.assumeFalse;
 import static org.junit.Assume.assumeTrue;
 
@@ -10,7 +11,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
@@ -24,6 +30,16 @@ public class PageTrialIT {
       System.getProperty("trial.pages", "chromium:new:cases,1-4 chromium:classic:cases,5-6");
   private static final Path SCRIPTS = Path.of("src/test/js").toAbsolutePath();
   private static final int SERVERS = 2;
+
+  /** A line in the format of a release, and the first line of its exception. */
+  private static final Pattern WARNING =
+      Pattern.compile("(?m)^ ?(?:WARN|ERROR) .*?} (\\S+\\[\\S+]):.*(?:\\n[a-z].*)?");
+
+  /** Caused by the faults and cases, which only the cluster gets. */
+  private static final Pattern PROVOKED =
+      Pattern.compile(
+          "Client \\S+ is gone|Closing connection that is absent"
+              + "|Two people have changed the same lines|Note is now running sequentially");
 
   /** With Git, a plain server fails one of two renames at the same moment. */
   private static final String WITHOUT_GIT =
@@ -67,10 +83,31 @@ public class PageTrialIT {
       command.addAll(lanes);
       // The faults are between pages and servers, so the cluster must stay green.
       HealthWitness health = new HealthWitness(ann, SERVERS);
+      int[] ofStart = {cluster.log(1).length(), cluster.log(2).length()};
       try (health) {
         run(dir, command);
       }
+      // Only seeds are played on the plain server too.
+      if (LANES.matches(".*[:,]\\d.*")) {
+        Map<String, String> more = new TreeMap<>();
+        for (int server = 1; server <= SERVERS; server++) {
+          more.putAll(warnings(cluster.log(server).substring(ofStart[server - 1])));
+        }
+        Set<String> usual = warnings(plain.log(1)).keySet();
+        assertFalse("no warning of the plain server matches " + WARNING, usual.isEmpty());
+        more.keySet().removeAll(usual);
+        assertEquals("warnings that only the cluster has logged", Map.of(), more);
+      }
     }
+  }
+
+  /** One warning or error for each method that has logged some. */
+  private static Map<String, String> warnings(String log) {
+    return WARNING
+        .matcher(log)
+        .results()
+        .filter(warning -> !PROVOKED.matcher(warning.group()).find())
+        .collect(Collectors.toMap(it -> it.group(1), it -> it.group(), (first, later) -> first));
   }
 
   private static void run(Path dir, List<String> command) throws IOException, InterruptedException {
