@@ -253,7 +253,7 @@ public class HadoopIT {
     restartAHangingProcess();
   }
 
-  /** A suspended process accepts connections, but no request to stop. */
+  /** A suspended process answers no request to stop. Its port is open until its backlog is full. */
   private void restartAHangingProcess() throws Exception {
     Path begun = hadoop.disk().resolve("tmp/" + setting);
     StartedParagraph hanging = start(2, "sh touch /tmp/" + setting + "; kill -STOP $PPID");
@@ -263,6 +263,7 @@ public class HadoopIT {
 
     hanging.awaitEnd("ERROR|ABORT");
     assertEquals("again", start(1, "echo again").awaitEnd("FINISHED"));
+    awaitKilled(launched().get(0).id);
     assertStates("KILLED", "RUNNING");
   }
 
