@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.real;
 
+import org.apache.zeppelin.clustering.chaos.Shell;
 import static org.apache.zeppelin.clustering.real.FileSearch.filesWith;
 import static org.apache.zeppelin.clustering.real.OnYarn.SAMPLE;
 import static org.apache.zeppelin.clustering.real.OnYarn.SPARK;
@@ -313,11 +314,9 @@ public class HadoopIT {
     awaitWaiting(2);
     int[] logged = {cluster.log(1).length(), cluster.log(2).length(), cluster.log(3).length()};
 
-    cluster.script(
-        "run",
-        "hadoop",
-        "nft 'add table ip rm; add chain ip rm in { type filter hook input priority 0; };"
-            + " add rule ip rm in iifname != lo tcp dport 8032 reject with tcp reset'");
+    firewall(
+        "add table ip rm; add chain ip rm in { type filter hook input priority 0; };"
+            + " add rule ip rm in iifname != lo tcp dport 8032 reject with tcp reset");
     try {
       for (int server : List.of(1, 2, 3)) {
         cluster.awaitText(
@@ -326,7 +325,7 @@ public class HadoopIT {
             "Applications not listed");
       }
     } finally {
-      cluster.script("run", "hadoop", "nft delete table ip rm");
+      firewall("delete table ip rm");
     }
     hadoop.kill(filler);
 
@@ -374,6 +373,12 @@ public class HadoopIT {
     assertHas(cluster.log(1) + cluster.log(2) + cluster.log(3), "is being started here");
     assertEquals("true", after.awaitEnd("FINISHED"));
     assertEquals("RUNNING", hadoop.application(present).state);
+  }
+
+  /** Changes the firewall of Hadoop's machine. */
+  private static void firewall(String commands) throws Exception {
+    String machine = SHARED.dir().resolve("machines/hadoop").toString();
+    Shell.run(RealCluster.machineScript(), "run-as-root", machine, LocalProgram.require("nft"), commands);
   }
 
   private static String doctor(String... variables) throws Exception {
