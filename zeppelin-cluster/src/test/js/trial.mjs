@@ -14,6 +14,7 @@ export function castOf(seed) {
 }
 
 const content = ({name, paragraphs}) => [name, ...paragraphs.map(({title, text, value}) => [title, text, value])];
+const withoutValues = ({name, paragraphs}) => ({name, paragraphs: paragraphs.map(({title, text}) => ({title, text}))});
 const wordsOf = (value) => [value].flat(9).join(' ').split(/\s+/);
 
 class Trial {
@@ -80,8 +81,10 @@ class Trial {
 
   async compare() {
     await this.both((stage) => this.rest(stage));
+    /* A plain Zeppelin leaks form values into the shared note, and from there into the copy of a user without a page. */
+    const leaks = (at) => this.personal && (at === 0 || (at === 2 && this.second !== 'bob'));
     await this.cluster.until(async () => assert.deepEqual(...await this.both(async (stage) =>
-      (await this.everything(stage)).map((view) => JSON.stringify(content(view))))));
+      (await this.everything(stage)).map((view, at) => JSON.stringify(content(leaks(at) ? withoutValues(view) : view))))));
     for (const page of this.pages) {
       assert.equal(await this.cluster.notices(page), '');
     }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.real;
 
-import org.apache.zeppelin.clustering.chaos.Shell;
 import static org.apache.zeppelin.clustering.real.FileSearch.filesWith;
 import static org.apache.zeppelin.clustering.real.OnYarn.SAMPLE;
 import static org.apache.zeppelin.clustering.real.OnYarn.SPARK;
@@ -25,6 +24,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.chaos.Shell;
 import org.apache.zeppelin.clustering.real.Hadoop.Application;
 import org.junit.Before;
 import org.junit.BeforeClass;
@@ -378,7 +378,8 @@ public class HadoopIT {
   /** Changes the firewall of Hadoop's machine. */
   private static void firewall(String commands) throws Exception {
     String machine = SHARED.dir().resolve("machines/hadoop").toString();
-    Shell.run(RealCluster.machineScript(), "run-as-root", machine, LocalProgram.require("nft"), commands);
+    Shell.run(
+        RealCluster.machineScript(), "run-as-root", machine, LocalProgram.require("nft"), commands);
   }
 
   private static String doctor(String... variables) throws Exception {
