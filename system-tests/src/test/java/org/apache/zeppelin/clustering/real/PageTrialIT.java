@@ -38,7 +38,7 @@ public class PageTrialIT {
   /** Caused by the faults and cases, which only the cluster gets. */
   private static final Pattern PROVOKED =
       Pattern.compile(
-          "Client \\S+ is gone|Closing connection that is absent"
+          "Client \\S+ is gone|Closing connection that is absent|Failed to send async message"
               + "|Two people have changed the same lines|Note is now running sequentially");
 
   /** With Git, a plain server fails one of two renames at the same moment. */

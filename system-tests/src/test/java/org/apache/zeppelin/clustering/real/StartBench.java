@@ -357,9 +357,9 @@ public final class StartBench {
     }
 
     private void sparkOnYarn() throws IOException, InterruptedException {
-      Map<String, String> warm = Map.of("spark.executor.instances", "1", "zeppelin.cluster.warm", "true");
-      zeppelin.post(
-          OWNER, "/interpreter/setting", OnYarn.SPARK.setting(zeppelin, "yarn", warm));
+      Map<String, String> warm =
+          Map.of("spark.executor.instances", "1", "zeppelin.cluster.warm", "true");
+      zeppelin.post(OWNER, "/interpreter/setting", OnYarn.SPARK.setting(zeppelin, "yarn", warm));
       String count = COUNT.replace("%spark", "%yarn");
       Page page = new Page(List.of(count));
       try (Watcher user = page.open(browser)) {
