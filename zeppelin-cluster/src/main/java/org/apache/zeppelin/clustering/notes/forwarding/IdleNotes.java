@@ -81,6 +81,8 @@ final class IdleNotes {
         release.add(noteId);
       }
     }
+    // A note can be claimed again before the next check.
+    release.forEach(quietSince::remove);
     return release;
   }
 }

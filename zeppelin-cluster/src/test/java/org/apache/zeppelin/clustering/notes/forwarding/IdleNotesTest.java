@@ -34,6 +34,15 @@ public class IdleNotesTest {
   }
 
   @Test
+  public void theIdleTimeRestartsAfterAReleaseAndAClaimBetweenTwoChecks() {
+    Set<String> note = Set.of("n");
+    at(0, note, note);
+    assertEquals(List.of("n"), at(100, note, note));
+    assertEquals(List.of(), at(110, note, note));
+    assertEquals(List.of("n"), at(210, note, note));
+  }
+
+  @Test
   public void beyondTheLimitTheLeastRecentlyUsedNotesGoButNotTheNewest() {
     idle.unused("a", 400);
     idle.unused("b", 400);
