@@ -99,7 +99,6 @@ final class AccessCalls {
   private static final List<String> FOR_ADMINISTRATORS =
       List.of(
           "GET servers",
-          "GET address",
           "GET nodes",
           "GET node/x/all",
           "POST servers",
@@ -215,6 +214,9 @@ final class AccessCalls {
       if (method.equals("GET")) {
         expect(AccessRole.ADMINISTRATOR, method, path, 200);
       }
+    }
+    if (!expect(AccessRole.OWNER, "GET", "/cluster/address", 200).contains("Addr\":\"\"")) {
+      wrong.add("/cluster/address reveals the servers");
     }
     for (String path : List.of("/cluster/notes", "/cluster/processes", "/cluster/runs")) {
       visit("GET", path, null);

@@ -23,7 +23,10 @@ final class TextQueue {
   private final long maxBytes;
   private final int maxBatchChars;
   private final int maxLarge;
+
+  @SuppressWarnings("JdkObsolete") // A batch removes messages from the middle.
   private final List<BrowserText> waiting = new LinkedList<>();
+
   private final Set<Long> busy = new HashSet<>();
   private final OutputBacklog output;
 

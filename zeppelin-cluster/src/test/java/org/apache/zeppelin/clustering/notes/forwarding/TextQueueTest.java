@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.rpc.wire.BrowserText;
 import org.junit.Test;
 
+/** Tests the order, the batches and the limits of the messages for another server. */
 public class TextQueueTest {
 
   private static BrowserText text(int number, int length) {
