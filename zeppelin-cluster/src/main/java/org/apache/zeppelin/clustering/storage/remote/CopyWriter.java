@@ -65,6 +65,8 @@ final class CopyWriter {
     /** True when the writer has done all that it found at its election. */
     boolean proven;
 
+    long elections;
+
     /** Where the copy is; empty until a majority of the voters has named the same location. */
     String location = "";
 
@@ -129,6 +131,7 @@ final class CopyWriter {
             || nowMillis - writerSeenMillis >= PATIENCE_MILLIS)) {
       state.session = own.get();
       state.proven = false;
+      state.elections++;
       if (commit(view, state)) {
         electedMillis = nowMillis;
         LOG.info("This server writes the copy in the storage session={}", own.get());

@@ -353,8 +353,9 @@ public final class RemoteCopy {
     long interval = settings.get(Settings.NOTES_FORMER_CHECK_MS);
     if (first) {
       // The whole cluster has started. A plain Zeppelin would now show what the storage has.
-      // Before the first report of a writer, the import has just read all files.
-      if (!CopyWriter.state(view).server.isEmpty()) {
+      // Before the first report of the first writer, the import has just read all files.
+      CopyWriter.State state = CopyWriter.state(view);
+      if (state.elections > 1 || !state.server.isEmpty()) {
         beginReload();
       }
       first = false;

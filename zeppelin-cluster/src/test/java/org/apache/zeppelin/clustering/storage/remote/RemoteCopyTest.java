@@ -292,6 +292,20 @@ public class RemoteCopyTest {
   }
 
   @Test
+  public void theSecondStartReloadsHoweverShortTheFirstLifeWas() {
+    Cluster cluster = new Cluster(true, "a");
+    Server first = new Server(cluster, "a");
+    while (!CopyWriter.exists(cluster.metadata.local())) {
+      cluster.clock.pass(1);
+    }
+    cluster.metadata.apply(Commands.expire(first.session.orElseThrow()));
+    first.session = Optional.empty();
+    files.put("A", "/a", TEXT);
+
+    assertEquals(Map.of("A", false), new Server(cluster, "a").settle().locked);
+  }
+
+  @Test
   public void aSecondFileOfARemovedNoteIsLocked() {
     Server server = new Server(true);
     server.create("A", "/z");
