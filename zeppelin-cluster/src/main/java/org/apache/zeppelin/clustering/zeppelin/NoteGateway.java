@@ -250,10 +250,6 @@ final class NoteGateway implements ClusterNotes {
 
   @Override
   public String json(Object gson, Object answer) {
-    if (answer instanceof Message && ((Message) answer).get("note") instanceof Note) {
-      Message message = (Message) answer;
-      message.put("note", SharedParagraphs.forReaders((Note) message.get("note")));
-    }
     return NoteAnswers.json(gson, answer);
   }
 

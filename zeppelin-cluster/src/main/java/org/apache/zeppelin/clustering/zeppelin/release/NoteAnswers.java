@@ -10,11 +10,14 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.common.Message;
+import org.apache.zeppelin.notebook.Note;
 
 /**
- * Serializes an answer that contains a note or a paragraph, to the same text as Zeppelin. Unchanged
- * results come from {@link NoteBytes}. The buffer of Zeppelin doubles, and so needs up to three
- * times the text in contiguous heap. Any thread may call.
+ * Serializes an answer that contains a note or a paragraph, to the same text as Zeppelin, but
+ * without what {@link SharedParagraphs} keeps from readers. Unchanged results come from {@link
+ * NoteBytes}. The buffer of Zeppelin doubles, and so needs up to three times the text in contiguous
+ * heap. Any thread may call.
  */
 @TouchesZeppelin("send a large note with few copies")
 public final class NoteAnswers {
@@ -32,7 +35,7 @@ public final class NoteAnswers {
    */
   public static String json(Object gson, Object answer) {
     try {
-      return inPieces(gson, answer);
+      return inPieces(gson, answer instanceof Message ? forReaders((Message) answer) : answer);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (OutOfMemoryError e) {
@@ -41,6 +44,14 @@ public final class NoteAnswers {
               + " /api/notebook/export/ID, or raise -Xmx in ZEPPELIN_MEM";
       throw new UncheckedIOException(message, new IOException(message, e));
     }
+  }
+
+  /** The message keeps its live note, because a broadcast may serialize it again. */
+  private static Message forReaders(Message message) {
+    Object note = message.get("note");
+    return note instanceof Note
+        ? ShallowCopies.of(message).put("note", SharedParagraphs.forReaders((Note) note))
+        : message;
   }
 
   private static String inPieces(Object gson, Object answer) throws IOException {

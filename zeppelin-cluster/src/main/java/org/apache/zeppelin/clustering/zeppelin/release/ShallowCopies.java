@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.common.Message;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
 
@@ -43,6 +44,13 @@ public final class ShallowCopies {
       paragraphs.add(replacement.apply((Paragraph) each));
     }
     PARAGRAPHS.write(copy, new CopyOnWriteArrayList<>(paragraphs));
+    return copy;
+  }
+
+  static Message of(Message message) {
+    Message copy = new Message(message.op);
+    copy(Message.class, message, copy);
+    copy.data = new HashMap<>(message.data);
     return copy;
   }
 

@@ -186,15 +186,20 @@ public class BroadcastsTest {
   public void aBroadcastThatIsOvertakenDoesNotUndoTheLaterChange() {
     Page first = open(false);
     Page last = open(false);
-    Message message = new Message(OP.NOTE).put("note", note);
-    first.onSend =
-        () -> {
-          first.onSend = () -> {};
-          note.setInfo(Map.of("state", "later"));
-          broadcasts.send(connections, NOTE, message, null);
-        };
-    received(true, () -> broadcasts.send(connections, NOTE, message, null));
-    assertTrue(Iterables.getLast(last.received).contains("later"));
+    Runnable broadcast =
+        () -> broadcasts.send(connections, NOTE, new Message(OP.NOTE).put("note", note), null);
+    for (boolean personalised : List.of(false, true)) {
+      note.setPersonalizedMode(personalised);
+      String later = "later, personalised: " + personalised;
+      first.onSend =
+          () -> {
+            first.onSend = () -> {};
+            note.setInfo(Map.of("state", later));
+            broadcast.run();
+          };
+      received(true, broadcast);
+      assertTrue(later, Iterables.getLast(last.received).contains(later));
+    }
   }
 
   @Test
