@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
@@ -25,13 +26,18 @@ final class TextQueue {
   private final int maxLarge;
 
   @SuppressWarnings("JdkObsolete") // A batch removes messages from the middle.
-  private final List<BrowserText> waiting = new LinkedList<>();
+  private final List<Waiting> waiting = new LinkedList<>();
 
   private final Set<Long> busy = new HashSet<>();
   private final OutputBacklog output;
 
-  /** The pages of a note get equal messages, which wait as one string and count once. */
+  /** Pages that open a note get equal messages, which wait as one string and weigh once. */
   private final Map<Content, Content> contents = new HashMap<>();
+
+  /** The last of {@link #waiting}, and its text before {@link #output} admitted it; or null. */
+  private Waiting newest;
+
+  private String newestText;
 
   private long bytes;
   private boolean gap;
@@ -57,31 +63,40 @@ final class TextQueue {
   }
 
   /**
-   * Adds a message. If the queue is full, all waiting messages are dropped, and the next batch
-   * reports that.
+   * Adds a message. If it follows an equal one for other browsers, as in a broadcast, both count as
+   * one. If the queue is full, all waiting messages are dropped, and the next batch reports that.
    */
   void add(BrowserText text) {
+    if (text.getText().equals(newestText) && newest.browsers.add(text.getNumber())) {
+      return;
+    }
     if (waiting.size() >= maxWaiting || bytes > maxBytes) {
       waiting.forEach(this::left);
       waiting.clear();
-      largeWaiting = 0;
       gap = true;
     }
     Optional<String> admitted = output.admit(text.getText());
     if (admitted.isPresent()) {
       Content content = contents.computeIfAbsent(new Content(admitted.get()), first -> first);
-      waiting.add(text.setText(content.text));
+      newest = new Waiting(content, text.getNumber());
+      newestText = text.getText();
+      waiting.add(newest);
       bytes += content.waiting++ == 0 ? weight(content.text) : 0;
-      largeWaiting += isLarge(text) ? 1 : 0;
+      largeWaiting += isLarge(content.text) ? 1 : 0;
     }
   }
 
-  private void left(BrowserText text) {
-    output.left(text.getText());
-    Content content = contents.get(new Content(text.getText()));
+  private void left(Waiting message) {
+    Content content = message.content;
+    output.left(content.text);
+    largeWaiting -= isLarge(content.text) ? 1 : 0;
     if (--content.waiting == 0) {
       contents.remove(content);
       bytes -= weight(content.text);
+    }
+    if (message.equals(newest)) {
+      newest = null;
+      newestText = null;
     }
   }
 
@@ -90,15 +105,15 @@ final class TextQueue {
     return Math.min((long) Character.BYTES * content.length(), maxBytes / 2);
   }
 
-  private boolean isLarge(BrowserText text) {
-    return text.getText().length() > maxBatchChars;
+  private boolean isLarge(String text) {
+    return text.length() > maxBatchChars;
   }
 
   /** True if all messages for the browser have arrived at its server. */
   boolean isDelivered(long number) {
     return !gap
         && !busy.contains(number)
-        && waiting.stream().noneMatch(text -> text.getNumber() == number);
+        && waiting.stream().noneMatch(message -> message.browsers.contains(number));
   }
 
   /** Records that a batch was lost after it was taken. */
@@ -126,28 +141,38 @@ final class TextQueue {
     }
     Set<Long> held = new HashSet<>(busy);
     long chars = 0;
-    for (Iterator<BrowserText> texts = waiting.iterator(); texts.hasNext(); ) {
-      BrowserText text = texts.next();
-      if (held.contains(text.getNumber())) {
-        continue;
-      }
+    boolean full = false;
+    for (Iterator<Waiting> messages = waiting.iterator(); !full && messages.hasNext(); ) {
+      Waiting message = messages.next();
+      String text = message.content.text;
       boolean large = isLarge(text);
-      BrowserText last = batch.isEmpty() ? null : batch.get(batch.size() - 1);
-      if (shares && last != null && last.getText().equals(text.getText())) {
-        last.addToOthers(text.getNumber());
-      } else if (large ? last != null || largeSent == maxLarge : smallSent || isLargeBatch(batch)) {
-        held.add(text.getNumber());
-        continue;
-      } else {
-        chars += text.getText().length();
-        if (!large && chars > maxBatchChars) {
-          break;
+      for (Iterator<Long> numbers = message.browsers.iterator(); numbers.hasNext(); ) {
+        long number = numbers.next();
+        if (held.contains(number)) {
+          continue;
         }
-        batch.add(text);
+        BrowserText last = batch.isEmpty() ? null : batch.get(batch.size() - 1);
+        if (shares && last != null && last.getText().equals(text)) {
+          last.addToOthers(number);
+        } else if (large
+            ? last != null || largeSent == maxLarge
+            : smallSent || isLargeBatch(batch)) {
+          held.add(number);
+          continue;
+        } else {
+          chars += text.length();
+          full = !large && chars > maxBatchChars;
+          if (full) {
+            break;
+          }
+          batch.add(new BrowserText(number, text));
+        }
+        numbers.remove();
       }
-      texts.remove();
-      left(text);
-      largeWaiting -= large ? 1 : 0;
+      if (message.browsers.isEmpty()) {
+        messages.remove();
+        left(message);
+      }
     }
     began(batch);
     return batch;
@@ -170,7 +195,7 @@ final class TextQueue {
   }
 
   private boolean isLargeBatch(List<BrowserText> batch) {
-    return batch.size() == 1 && isLarge(batch.get(0));
+    return batch.size() == 1 && isLarge(batch.get(0).getText());
   }
 
   /** Call this when the batch has arrived, or is lost. */
@@ -180,6 +205,17 @@ final class TextQueue {
       largeSent--;
     } else {
       smallSent = false;
+    }
+  }
+
+  /** A message, and the browsers for which it is not yet in a batch. */
+  private static final class Waiting {
+    private final Content content;
+    private final Set<Long> browsers = new LinkedHashSet<>();
+
+    Waiting(Content content, long browser) {
+      this.content = content;
+      browsers.add(browser);
     }
   }
 

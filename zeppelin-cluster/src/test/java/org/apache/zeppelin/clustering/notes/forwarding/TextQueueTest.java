@@ -8,6 +8,7 @@ import static org.junit.Assert.assertTrue;
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Lists;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.apache.zeppelin.clustering.rpc.wire.BrowserText;
 import org.junit.Test;
 
@@ -70,11 +72,28 @@ public class TextQueueTest {
   public void aFullQueueDropsAllMessagesAndReportsTheGapOnce() {
     TextQueue queue = new TextQueue(3, Long.MAX_VALUE, 1_000, 1, new OutputBacklog());
     for (int i = 0; i < 4; i++) {
-      queue.add(text(i, 1));
+      queue.add(text(1, 1));
     }
     assertTrue(queue.takeGap());
     assertFalse(queue.takeGap());
-    assertEquals(List.of(text(3, 1)), queue.takeBatch(false));
+    assertEquals(List.of(text(1, 1)), queue.takeBatch(false));
+  }
+
+  @Test
+  public void aMessageForManyBrowsersCountsOnceInEachLimit() {
+    TextQueue queue = new TextQueue(3, 50_000, 1_000_000, 1, new OutputBacklog(10_000));
+    List<String> messages =
+        List.of(message("PARAGRAPH_APPEND_OUTPUT", 2_000), message("PROGRESS", 2_000));
+    for (int round = 0; round < 20; round++) {
+      for (String message : messages) {
+        LongStream.range(0, 200).forEach(page -> queue.add(new BrowserText(page, message)));
+      }
+      assertFalse(queue.takeGap());
+      List<BrowserText> batch = queue.takeBatch(true);
+      assertEquals(messages, Lists.transform(batch, BrowserText::getText));
+      batch.forEach(text -> assertEquals(200, TextQueue.browsers(text).size()));
+      queue.done(batch);
+    }
   }
 
   /**
