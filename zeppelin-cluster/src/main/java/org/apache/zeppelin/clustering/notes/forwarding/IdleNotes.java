@@ -3,12 +3,12 @@ package org.apache.zeppelin.clustering.notes.forwarding;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /**
@@ -19,7 +19,7 @@ import java.util.function.Predicate;
 final class IdleNotes {
 
   private final long idleMillis;
-  private final Map<String, Long> quietSince = new HashMap<>();
+  private final Map<String, Long> quietSince = new ConcurrentHashMap<>();
 
   /** The memory of each unused note in bytes, the least recently used note first. */
   private final Map<String, Long> sizes = new LinkedHashMap<>();
@@ -43,8 +43,9 @@ final class IdleNotes {
     bytes += size - Objects.requireNonNullElse(sizes.put(noteId, size), 0L);
   }
 
-  /** No longer counts a note, because it is in use or was released. */
+  /** No longer counts a note, because it is in use or was released. Restarts its idle time. */
   synchronized void remove(String noteId) {
+    quietSince.remove(noteId);
     bytes -= Objects.requireNonNullElse(sizes.remove(noteId), 0L);
   }
 

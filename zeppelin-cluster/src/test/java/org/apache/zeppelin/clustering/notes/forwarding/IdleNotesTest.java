@@ -43,6 +43,25 @@ public class IdleNotesTest {
   }
 
   @Test
+  public void aRequestBetweenTwoChecksRestartsTheIdleTime() {
+    Set<String> note = Set.of("n");
+    at(0, note, note);
+    idle.unused("n", 1);
+    assertEquals(List.of(), at(100, note, note));
+    assertEquals(List.of("n"), at(200, note, note));
+  }
+
+  @Test
+  public void theIdleTimeRestartsAfterAReleaseForLackOfMemory() {
+    Set<String> note = Set.of("n");
+    idle.unused("n", 1);
+    at(0, note, note);
+    idle.unused("large", 5_000);
+    assertEquals(List.of("n"), idle.takeSurplus());
+    assertEquals(List.of(), at(100, note, note));
+  }
+
+  @Test
   public void beyondTheLimitTheLeastRecentlyUsedNotesGoButNotTheNewest() {
     idle.unused("a", 400);
     idle.unused("b", 400);
