@@ -49,6 +49,7 @@ public final class PlaceGuard {
 
   private long nextRenewalMillis;
   private boolean owner;
+  private boolean foundReleased;
 
   /** Whose notes a place has. */
   public enum Notes {
@@ -140,6 +141,16 @@ public final class PlaceGuard {
         .isPresent();
   }
 
+  /**
+   * Whether another server has released the place since the last call, in the belief that it was
+   * the last one.
+   */
+  public synchronized boolean takeRelease() {
+    boolean was = foundReleased;
+    foundReleased = false;
+    return was;
+  }
+
   private boolean look(String self) throws IOException {
     Standing standing = decide(self);
     if (standing.kind == Standing.Kind.CLAIMING) {
@@ -150,6 +161,7 @@ public final class PlaceGuard {
     if (standing.kind != Standing.Kind.OWNER) {
       return false;
     }
+    foundReleased |= lastMark().leaseMillis == OwnerMark.RELEASED;
     if (leaseMillis != OwnerMark.FOREVER
         && (now() >= nextRenewalMillis || lastMark().leaseMillis != leaseMillis)) {
       write(self, leaseMillis);

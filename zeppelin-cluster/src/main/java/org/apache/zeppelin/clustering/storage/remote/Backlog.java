@@ -27,6 +27,9 @@ final class Backlog {
   /** Null before the first view. */
   private MetadataView seen;
 
+  /** See {@link CopyWriter.State#movedIndex}. */
+  private long movedIndex;
+
   private static final class Behind {
     private final Set<String> places = new TreeSet<>();
     private long sinceMillis;
@@ -52,6 +55,11 @@ final class Backlog {
     }
     changed.addAll(view.changedSince(seen, Keys.CONTENT_PREFIX));
     changed.addAll(view.changedSince(seen, Keys.COPIED_PREFIX));
+    long moved = CopyWriter.state(view).movedIndex;
+    if (moved != movedIndex) {
+      movedIndex = moved;
+      changed.addAll(view.versions(Keys.COPIED_PREFIX).keySet());
+    }
     seen = view;
     changed.removeIf(noteId -> !follow(view, noteId, nowMillis));
     return changed;
@@ -61,7 +69,8 @@ final class Backlog {
     Optional<String> wanted = NoteSync.path(view, noteId).map(place);
     Optional<CopyRecord> record = CopyRecord.of(view, noteId);
     if (wanted.equals(record.map(last -> last.place))
-        && record.flatMap(last -> view.read(Keys.content(noteId), last::isOf)).orElse(true)) {
+        && record.flatMap(last -> view.read(Keys.content(noteId), last::isOf)).orElse(true)
+        && (record.isEmpty() || view.version(CopyRecord.key(noteId)) > movedIndex)) {
       notes.remove(noteId);
       return false;
     }

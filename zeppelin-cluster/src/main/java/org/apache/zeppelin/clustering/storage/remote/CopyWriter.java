@@ -70,6 +70,9 @@ final class CopyWriter {
     /** Where the copy is; empty until a majority of the voters has named the same location. */
     String location = "";
 
+    /** The log index of its last move, or 0. Records up to it say nothing about this location. */
+    long movedIndex;
+
     /** The other locations that servers have in their settings, by server. */
     Map<String, String> elsewhere = new TreeMap<>();
 
@@ -154,6 +157,7 @@ final class CopyWriter {
     if (same <= (state.location.isEmpty() ? voters.size() / 2 : voters.size() - 1)) {
       return changed;
     }
+    state.movedIndex = state.location.isEmpty() ? 0 : view.index();
     state.location = location;
     state.elsewhere.values().removeIf(location::equals);
     state.session = "";

@@ -36,6 +36,7 @@ final class LastWrites {
   private final Backlog backlog;
   private final PlaceGuard guard;
   private final Map<String, Long> doubted;
+  private final boolean cutOff;
   private final Task copies;
   private final Task rounds;
   private final Set<String> left = ConcurrentHashMap.newKeySet();
@@ -45,22 +46,29 @@ final class LastWrites {
   private final Map<String, String> listed = new HashMap<>();
 
   private volatile boolean owner;
+
+  /** True if a file shows that other servers can have gone on without this one. */
+  private volatile boolean behind;
+
   private volatile String cause = "the storage does not answer";
 
   /**
    * @param doubted notes to compare although they agree with their records, see {@link
    *     CopyTerm#doubted}
+   * @param cutOff true if this server has reached none of the others that it believes to run
    */
   LastWrites(
       NoteSync.Sides sides,
       Backlog backlog,
       PlaceGuard guard,
       Reconciler reconciler,
-      Map<String, Long> doubted) {
+      Map<String, Long> doubted,
+      boolean cutOff) {
     this.sides = sides;
     this.backlog = backlog;
     this.guard = guard;
     this.doubted = doubted;
+    this.cutOff = cutOff;
     this.copies =
         reconciler
             .task("copy-last", noteId -> attempt(() -> copy(noteId)))
@@ -90,10 +98,7 @@ final class LastWrites {
   private boolean round() throws IOException {
     if (!owner) {
       if (guard.isBehind()) {
-        LOG.warn(
-            "Copy in the storage not completed by this server, another one has had a newer state");
-        end.countDown();
-        return true;
+        return giveUp();
       }
       owner = guard.mayWrite();
       if (!owner) {
@@ -116,6 +121,9 @@ final class LastWrites {
       List.copyOf(left).forEach(copies::wake);
       return false;
     }
+    if (behind) {
+      return giveUp();
+    }
     sides.notes.savePermissions(true);
     guard.release();
     LOG.info("Copy in the storage is complete");
@@ -123,11 +131,22 @@ final class LastWrites {
     return true;
   }
 
+  private boolean giveUp() {
+    LOG.warn(
+        "Copy in the storage not completed by this server, another one may have had a newer state");
+    end.countDown();
+    return true;
+  }
+
   private boolean copy(String noteId) throws IOException {
-    // If another server has written a newer state, that one counts.
     // The state is read anew, because a fold deletes the segments of a former pointer.
-    new NoteSync(sides, sides.metadata.local(), noteId, doubted.getOrDefault(noteId, 0L))
-        .write(backlog.places(noteId), () -> true, () -> true, false);
+    NoteSync sync =
+        new NoteSync(sides, sides.metadata.local(), noteId, doubted.getOrDefault(noteId, 0L));
+    // A removal leaves no stamp, so a missing file can be that of a removed note.
+    NoteSync.Permit permit = () -> !cutOff || !sync.hasVanished();
+    if (!sync.write(backlog.places(noteId), permit, () -> true, false)) {
+      behind = true;
+    }
     left.remove(noteId);
     return true;
   }

@@ -112,6 +112,12 @@ final class NoteSync {
     return touched;
   }
 
+  /** True if the note has had a file, and no place that was read has one. */
+  boolean hasVanished() {
+    return record.filter(last -> !last.file.equals(CopyRecord.NO_TEXT)).isPresent()
+        && existing().isEmpty();
+  }
+
   /** The places that it has read. */
   Set<String> places() {
     return files.keySet();
@@ -409,7 +415,9 @@ final class NoteSync {
   private boolean commit(Optional<CopyRecord> next, List<Command> with) {
     String key = CopyRecord.key(noteId);
     Optional<EntryValue> value = next.map(CopyRecord::value);
-    if (recordVersion == view.version(key) && value.equals(view.get(key).map(Entry::getValue))) {
+    if (recordVersion == view.version(key)
+        && value.equals(view.get(key).map(Entry::getValue))
+        && (next.isEmpty() || recordVersion > CopyWriter.state(view).movedIndex)) {
       return true;
     }
     List<Command> commands = new ArrayList<>(with);

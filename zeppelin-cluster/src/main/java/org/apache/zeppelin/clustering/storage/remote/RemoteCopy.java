@@ -326,7 +326,7 @@ public final class RemoteCopy {
     }
     try {
       open = mayWrite();
-      permissionsDoubted |= !open;
+      permissionsDoubted |= !open || guard.takeRelease();
       if (open) {
         checkFiles(own, now);
       }
@@ -502,7 +502,7 @@ public final class RemoteCopy {
     if (!majority || handover.leave()) {
       copies.awaitEnd();
       backlog.follow(metadata.local(), millis.getAsLong());
-      new LastWrites(sides, backlog, guard, reconciler, doubted).run();
+      new LastWrites(sides, backlog, guard, reconciler, doubted, !majority).run();
     } else {
       LOG.info("Copy in the storage is left to another server behind={}", backlog.notes().size());
     }

@@ -22,6 +22,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.zeppelin.clustering.access.FormerPermissions;
 import org.apache.zeppelin.clustering.access.Permission;
 import org.apache.zeppelin.clustering.config.Config;
@@ -198,12 +201,18 @@ public class RemoteCopyTest {
     }
 
     void create(String noteId, String path) {
+      metadata.apply(content(noteId, TEXT), EntryCommands.found(noteId, 0, path));
+    }
+
+    void save(String noteId, String text) {
+      metadata.apply(content(noteId, text));
+    }
+
+    private Command content(String noteId, String text) {
       SegmentPointer none = new SegmentPointer(1, 1, 1, ByteBuffer.allocate(0));
-      metadata.apply(
-          Commands.put(
-              Keys.content(noteId),
-              EntryValue.content(new ContentEntry(none).setPatch(TEXT.getBytes(UTF_8)))),
-          EntryCommands.found(noteId, 0, path));
+      return Commands.put(
+          Keys.content(noteId),
+          EntryValue.content(new ContentEntry(none).setPatch(text.getBytes(UTF_8))));
     }
 
     void remove(String noteId) {
@@ -350,6 +359,69 @@ public class RemoteCopyTest {
     String before = files.toString() + stale.saves;
     stale.stop();
     assertEquals(before, files.toString() + stale.saves);
+  }
+
+  /** The mark has an index that the stopping server knows, as in the seconds before a renewal. */
+  @Test
+  public void aServerThatWasJustCutOffUndoesNoChangeOfTheOthers() {
+    List<Runnable> changesOfTheOthers =
+        List.of(() -> files.remove("A", "/a"), () -> files.put("B", "/b", newerFile("B", "/b")));
+    for (Runnable change : changesOfTheOthers) {
+      files.clear();
+      Cluster cluster = new Cluster(true, "a");
+      Server stale = new Server(cluster, "a");
+      stale.create("A", "/a");
+      stale.settle().session = Optional.empty();
+      cluster.join("b", "of the others");
+      stale.settle();
+      change.run();
+
+      Supplier<String> written = () -> "" + files.row("A") + files.row("B") + stale.saves;
+      String before = written.get();
+      stale.stop();
+      assertEquals(before, written.get());
+      assertFalse(isReleased());
+    }
+  }
+
+  private static String newerFile(String noteId, String place) {
+    try {
+      return Stamp.stamped("cluster", Long.MAX_VALUE, noteId, place, TEXT.getBytes(UTF_8));
+    } catch (IOException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  @Test
+  public void theWriterSavesThePermissionsAgainAfterACutOffServerHasReleasedTheCopy() {
+    Server writer = new Server(true).settle();
+    Server stale = new Server(true);
+    while (stale.metadata.local().index() <= writer.metadata.local().index()) {
+      stale.metadata.apply(EntryCommands.remove(Keys.content("A")));
+    }
+    stale.settle().stop();
+    assertTrue(isReleased());
+
+    int saves = writer.saves;
+    assertEquals(saves + 1, writer.settle().saves);
+    assertFalse(isReleased());
+  }
+
+  @Test
+  public void aMoveToABucketWithOlderFilesReplacesThemAll() {
+    Cluster cluster = new Cluster(true, "a");
+    Server first = new Server(cluster, "a");
+    List<String> ids = IntStream.range(0, 200).mapToObj(n -> "N" + n).collect(Collectors.toList());
+    ids.forEach(id -> first.create(id, "/" + id));
+    first.settle();
+    otherFiles.putAll(files);
+    String edited = TEXT.replace("\"a\"", "\"edited\"");
+    ids.forEach(id -> first.save(id, edited));
+    first.settle().stop();
+
+    new Server(cluster, "a", new Bucket("other", otherFiles)).settle();
+    ids.forEach(
+        id -> assertEquals(id, Stamp.digest(edited), Stamp.digest(otherFiles.get(id, "/" + id))));
   }
 
   @Test
