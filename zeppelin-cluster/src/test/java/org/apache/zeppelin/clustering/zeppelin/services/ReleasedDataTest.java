@@ -47,12 +47,13 @@ import org.junit.runners.Parameterized.Parameters;
 /**
  * Starts a server with data directories that released jars have written: format 1 by commit
  * 6b85c655, formats 2 and 3 by 59e6c84c, 4 to 7 by the commits that have added them, 8 and 9 by
- * af8c38db. Each is the zeppelin.cluster.dir of a single real server with one note, its permissions
- * and a credential, as a zip file in Base64. Never change them; add one for a new format.
+ * af8c38db, 10 and 11 by release 0.4.0. Each is the zeppelin.cluster.dir of a single real server
+ * with one note, its permissions and a credential, as a zip file in Base64. Never change them; add
+ * one for a new format.
  *
- * <p>The servers of formats 8 and 9 were killed during a run of the note, with a waiting job of its
- * fourth paragraph, after edits of the third and the fourth. Format 8 also has the file of the
- * shared storage, as {@code kept.zpln}.
+ * <p>The servers of formats 8 to 11 were killed during a run of the note, with a waiting job of its
+ * fourth paragraph, after edits of the third and the fourth. Formats 8 and 10 also have the file of
+ * the shared storage, as {@code kept.zpln}.
  */
 @RunWith(Parameterized.class)
 @Category(Slow.class)
@@ -69,7 +70,7 @@ public class ReleasedDataTest {
 
   @Parameters(name = "format {0}")
   public static List<Integer> formats() {
-    return IntStream.range(1, Format.SITES).boxed().collect(Collectors.toList());
+    return IntStream.rangeClosed(1, Format.UNDERSTOOD).boxed().collect(Collectors.toList());
   }
 
   private void unpack(Predicate<String> wanted) throws IOException {
