@@ -106,10 +106,14 @@ boot_machine() {
 
 # The jar in the archive is replaced, because of --module and of builds that leave out the archive.
 install_on_machine() {
-  local jar=$dir/module/$1/zeppelin-cluster.jar said
-  # Processes then load the jar of --module too.
-  [[ ! -f $jar ]] || machine run-as-root "$1" rm -f "$machine_archive/lib/zeppelin-cluster.process"
-  [[ -f $jar ]] || jar=$dir/module/zeppelin-cluster.jar
+  local jar=$dir/module/$1/zeppelin-cluster.jar small=lib/zeppelin-cluster.process said
+  if [[ -f $jar ]]; then
+    # Processes then load the jar of --module too.
+    machine run-as-root "$1" rm -f "$machine_archive/$small"
+  else
+    jar=$dir/module/zeppelin-cluster.jar
+    machine run-as-root "$1" tee "$machine_archive/$small" <"$dir/archive/$small" >/dev/null
+  fi
   said=$(machine run-as-root "$1" bash -ec "cat >$machine_archive/lib/zeppelin-cluster-*.jar
     $machine_archive/bin/install.sh --no-verify --conf $(machine_conf) $machine_home" \
     <"$jar" 2>&1) || fail "cannot install the module on machine $1: $said"
