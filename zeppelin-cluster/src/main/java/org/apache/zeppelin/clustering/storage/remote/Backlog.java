@@ -69,8 +69,7 @@ final class Backlog {
     Optional<String> wanted = NoteSync.path(view, noteId).map(place);
     Optional<CopyRecord> record = CopyRecord.of(view, noteId);
     if (wanted.equals(record.map(last -> last.place))
-        && record.flatMap(last -> view.read(Keys.content(noteId), last::isOf)).orElse(true)
-        && (record.isEmpty() || view.version(CopyRecord.key(noteId)) > movedIndex)) {
+        && record.flatMap(last -> view.read(Keys.content(noteId), last::isOf)).orElse(true)) {
       notes.remove(noteId);
       return false;
     }

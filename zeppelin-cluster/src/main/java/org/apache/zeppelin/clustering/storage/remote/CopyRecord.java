@@ -54,8 +54,20 @@ public final class CopyRecord {
     return Command.put(new PutCommand(key(noteId), record.value()));
   }
 
+  /** A void record agrees with no text, so the note is compared, and no file replaces it. */
   static Optional<CopyRecord> of(MetadataView view, String noteId) {
-    return view.read(key(noteId), CopyRecord::of);
+    return view.read(key(noteId), CopyRecord::of)
+        .map(
+            last ->
+                isVoid(view, noteId)
+                    ? new CopyRecord(last.place, last.file, NO_TEXT, DOUBTED)
+                    : last);
+  }
+
+  /** Whether the note has a record from before the copy moved to its present location. */
+  static boolean isVoid(MetadataView view, String noteId) {
+    long version = view.version(key(noteId));
+    return version != 0 && version <= CopyWriter.state(view).movedIndex;
   }
 
   static CopyRecord of(Entry entry) {

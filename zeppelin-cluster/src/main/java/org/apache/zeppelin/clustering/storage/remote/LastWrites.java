@@ -55,7 +55,7 @@ final class LastWrites {
   /**
    * @param doubted notes to compare although they agree with their records, see {@link
    *     CopyTerm#doubted}
-   * @param cutOff true if this server has reached none of the others that it believes to run
+   * @param cutOff true if other servers may still run, although none has taken the copy over
    */
   LastWrites(
       NoteSync.Sides sides,

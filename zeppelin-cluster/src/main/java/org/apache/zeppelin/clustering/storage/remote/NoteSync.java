@@ -112,9 +112,10 @@ final class NoteSync {
     return touched;
   }
 
-  /** True if the note has had a file, and no place that was read has one. */
+  /** True if the note exists and has had a file, but no place that was read has one. */
   boolean hasVanished() {
-    return record.filter(last -> !last.file.equals(CopyRecord.NO_TEXT)).isPresent()
+    return wanted.isPresent()
+        && record.filter(last -> !last.file.equals(CopyRecord.NO_TEXT)).isPresent()
         && existing().isEmpty();
   }
 
@@ -417,7 +418,7 @@ final class NoteSync {
     Optional<EntryValue> value = next.map(CopyRecord::value);
     if (recordVersion == view.version(key)
         && value.equals(view.get(key).map(Entry::getValue))
-        && (next.isEmpty() || recordVersion > CopyWriter.state(view).movedIndex)) {
+        && !CopyRecord.isVoid(view, noteId)) {
       return true;
     }
     List<Command> commands = new ArrayList<>(with);

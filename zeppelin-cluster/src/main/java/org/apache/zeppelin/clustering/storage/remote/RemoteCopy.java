@@ -502,7 +502,8 @@ public final class RemoteCopy {
     if (!majority || handover.leave()) {
       copies.awaitEnd();
       backlog.follow(metadata.local(), millis.getAsLong());
-      new LastWrites(sides, backlog, guard, reconciler, doubted, !majority).run();
+      boolean cutOff = !writer.others(metadata.local()).isEmpty();
+      new LastWrites(sides, backlog, guard, reconciler, doubted, cutOff).run();
     } else {
       LOG.info("Copy in the storage is left to another server behind={}", backlog.notes().size());
     }

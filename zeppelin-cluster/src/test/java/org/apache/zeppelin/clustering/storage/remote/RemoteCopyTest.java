@@ -15,6 +15,7 @@ import com.google.common.collect.Lists;
 import com.google.common.collect.TreeBasedTable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -415,11 +416,15 @@ public class RemoteCopyTest {
     ids.forEach(id -> first.create(id, "/" + id));
     first.settle();
     otherFiles.putAll(files);
+    // As since an import: without a stamp.
+    otherFiles.put("N7", "/N7", TEXT);
     String edited = TEXT.replace("\"a\"", "\"edited\"");
     ids.forEach(id -> first.save(id, edited));
     first.settle().stop();
 
-    new Server(cluster, "a", new Bucket("other", otherFiles)).settle();
+    Server moved = new Server(cluster, "a", new Bucket("other", otherFiles)).settle();
+    assertEquals(List.of(TEXT), moved.kept);
+    assertEquals(Duration.ZERO, moved.copy.status().orElseThrow().lag);
     ids.forEach(
         id -> assertEquals(id, Stamp.digest(edited), Stamp.digest(otherFiles.get(id, "/" + id))));
   }
