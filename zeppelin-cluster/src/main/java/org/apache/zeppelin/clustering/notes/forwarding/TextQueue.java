@@ -20,6 +20,9 @@ import org.apache.zeppelin.clustering.rpc.wire.BrowserText;
  */
 final class TextQueue {
 
+  /** The heap that one more browser of a message takes. */
+  private static final long BROWSER_BYTES = 64;
+
   private final int maxWaiting;
   private final long maxBytes;
   private final int maxBatchChars;
@@ -67,7 +70,10 @@ final class TextQueue {
    * one. If the queue is full, all waiting messages are dropped, and the next batch reports that.
    */
   void add(BrowserText text) {
-    if (text.getText().equals(newestText) && newest.browsers.add(text.getNumber())) {
+    if (bytes <= maxBytes
+        && text.getText().equals(newestText)
+        && newest.browsers.add(text.getNumber())) {
+      bytes += BROWSER_BYTES;
       return;
     }
     if (waiting.size() >= maxWaiting || bytes > maxBytes) {
@@ -81,7 +87,7 @@ final class TextQueue {
       newest = new Waiting(content, text.getNumber());
       newestText = text.getText();
       waiting.add(newest);
-      bytes += content.waiting++ == 0 ? weight(content.text) : 0;
+      bytes += BROWSER_BYTES + (content.waiting++ == 0 ? weight(content.text) : 0);
       largeWaiting += isLarge(content.text) ? 1 : 0;
     }
   }
@@ -89,6 +95,7 @@ final class TextQueue {
   private void left(Waiting message) {
     Content content = message.content;
     output.left(content.text);
+    bytes -= BROWSER_BYTES * message.browsers.size();
     largeWaiting -= isLarge(content.text) ? 1 : 0;
     if (--content.waiting == 0) {
       contents.remove(content);
@@ -168,6 +175,7 @@ final class TextQueue {
           batch.add(new BrowserText(number, text));
         }
         numbers.remove();
+        bytes -= BROWSER_BYTES;
       }
       if (message.browsers.isEmpty()) {
         messages.remove();

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.apache.zeppelin.clustering.rpc.wire.BrowserText;
 import org.junit.Test;
@@ -94,6 +95,13 @@ public class TextQueueTest {
       batch.forEach(text -> assertEquals(200, TextQueue.browsers(text).size()));
       queue.done(batch);
     }
+  }
+
+  @Test
+  public void theBrowsersOfOneMessageCanFillTheQueue() {
+    TextQueue queue = new TextQueue(100, 5_000, 10, 1, new OutputBacklog());
+    IntStream.range(0, 1_000).forEach(page -> queue.add(text(page, 1)));
+    assertTrue(queue.takeGap());
   }
 
   /**
