@@ -414,8 +414,8 @@
   <property>
     <name>zeppelin.cluster.note.idle.ms</name>
     <value>5min</value>
-    <description>How long a server owns a note that no browser shows and in which nothing runs.
-      Then another server can become the owner.</description>
+    <description>How long a server owns a note that no browser shows, no request uses, and in
+      which nothing runs. Then another server can become the owner.</description>
   </property>
   <property>
     <name>zeppelin.cluster.note.move.ms</name>

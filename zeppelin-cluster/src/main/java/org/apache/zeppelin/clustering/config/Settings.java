@@ -473,8 +473,8 @@ public final class Settings {
       NOTES
           .same("zeppelin.cluster.note.idle.ms", Types.millis(1_000), "5min")
           .text(
-              "How long a server owns a note that no browser shows and in which nothing"
-                  + " runs. Then another server can become the owner.");
+              "How long a server owns a note that no browser shows, no request uses, and in which"
+                  + " nothing runs. Then another server can become the owner.");
 
   public static final Setting<Long> NOTE_MOVE_MS =
       NOTES

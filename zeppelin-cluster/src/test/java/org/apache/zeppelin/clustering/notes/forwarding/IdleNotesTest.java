@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.Test;
 
+/** Tests when unused notes are released. */
 public class IdleNotesTest {
 
   private final IdleNotes idle = new IdleNotes(100, 1_000);
