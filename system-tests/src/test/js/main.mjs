@@ -65,6 +65,13 @@ const CASES = {
     await stage.until(async () => assert.equal((await stage.saved()).paragraphs[0].text, '123'));
   },
 
+  async 'a note that no page has opened gets the highlighting of its languages'(stage) {
+    await stage.open([{text: '%md one'}, {text: '%python 1'}], {});
+    await stage.act('a', {kind: 'run', id: (await stage.view('a')).paragraphs[0].id});
+    await stage.until(async () =>
+      assert.equal((await stage.call('GET', stage.id)).paragraphs[0].config.editorMode, 'ace/mode/markdown'));
+  },
+
   async 'exports and clones have no receipts'(stage) {
     await stage.open([{text: '1'}], {second: 'bob'});
     await stage.act('a', {kind: 'type', id: (await stage.view('a')).paragraphs[0].id, text: '2'});
