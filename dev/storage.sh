@@ -72,9 +72,10 @@ start_s3() {
 ]}
 USERS
   boot --bind "$weed" /opt/bin/weed
+  # With an idle timeout, a busy SeaweedFS closes a connection only minutes after its answer.
   launch weed server -dir=. "-ip=$address" -master.telemetry=false -master.electionTimeout=100ms \
     -master.heartbeatInterval=50ms -master.volumeSizeLimitMB=1000 -volume.max=32 \
-    -volume.minFreeSpace=10MiB -s3 -s3.config=users.json -s3.port.iceberg=0
+    -volume.minFreeSpace=10MiB -s3 -s3.config=users.json -s3.port.iceberg=0 -s3.idleTimeout=0
   await '^HTTP/1.1 (200|409)' 8333/zeppelin --request PUT
   # The first write creates the volumes.
   await '^HTTP/1.1 200' 8333/zeppelin/first --request PUT --data first
