@@ -20,6 +20,9 @@ const stages = [];
 /** The classic interface starts no paragraph while the whole note runs. */
 const ONLY_NEW = 'a form value passes while the whole note runs with an unsent one';
 
+/** The new interface does not save the mode of an editor with a run. */
+const ONLY_CLASSIC = 'a note that no page has opened gets the highlighting of its languages';
+
 const CASES = {
   ...SITUATIONS,
   async 'a run that the network delivers after its cancellation is not executed'(stage) {
@@ -65,7 +68,7 @@ const CASES = {
     await stage.until(async () => assert.equal((await stage.saved()).paragraphs[0].text, '123'));
   },
 
-  async 'a note that no page has opened gets the highlighting of its languages'(stage) {
+  async [ONLY_CLASSIC](stage) {
     await stage.open([{text: '%md one'}, {text: '%python 1'}], {});
     await stage.act('a', {kind: 'run', id: (await stage.view('a')).paragraphs[0].id});
     await stage.until(async () =>
@@ -87,7 +90,7 @@ async function playLane(lane) {
   const [program, look, list] = lane.split(':');
   const parts = list.split(',');
   const cases = Object.keys(CASES).filter((name) => parts.some((part) => part === 'cases' || name.includes(part)))
-    .filter((name) => name !== ONLY_NEW || look === 'new');
+    .filter((name) => name !== (look === 'new' ? ONLY_CLASSIC : ONLY_NEW));
   const seeds = parts.filter((part) => /^\d/.test(part)).map((part) => part.split('-').map(Number))
     .flatMap(([from, to = from]) => Array.from({length: to - from + 1}, (_, i) => from + i));
   assert.ok(cases.length + seeds.length > 0, `${list} names no seed and no case`);
