@@ -39,7 +39,8 @@ public class PageTrialIT {
   private static final Pattern PROVOKED =
       Pattern.compile(
           "Client \\S+ is gone|Closing connection that is absent|Failed to send async message"
-              + "|Two people have changed the same lines|Note is now running sequentially");
+              + "|Two people have changed the same lines|Note is now running sequentially"
+              + "|Multicasting to user \\S+ that is not in connections map");
 
   /** With Git, a plain server fails one of two renames at the same moment. */
   private static final String WITHOUT_GIT =
