@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
@@ -37,8 +38,36 @@ public interface Metadata {
     List<Command> of(Optional<Entry> present) throws E;
   }
 
+  /** Computes a change of a row. */
+  @FunctionalInterface
+  interface Update<V, E extends Exception> {
+
+    /** Returns the commands that change this version of the row, or none to leave it as it is. */
+    List<Command> of(Optional<Row<V>> present) throws E;
+  }
+
   /** Returns the id of this server: its Raft address {@code host:port}. */
   String serverId();
+
+  /** Returns the last committed row. The read is linearizable. */
+  default <V> CompletableFuture<Optional<Row<V>>> row(Table<V> table, String id) {
+    return get(table.key(id)).thenApply(entry -> entry.map(table::row));
+  }
+
+  default <V> CompletableFuture<Optional<Row<V>>> row(Table<V> table) {
+    return row(table, table.onlyId());
+  }
+
+  /** Returns the last committed rows, sorted by id. The read is linearizable. */
+  default <V> CompletableFuture<List<Row<V>>> rows(Table<V> table) {
+    return list(table.key(""))
+        .thenApply(
+            entries ->
+                entries.stream()
+                    .filter(entry -> table.hasKey(entry.getKey()))
+                    .map(table::row)
+                    .collect(Collectors.toList()));
+  }
 
   /** Returns the last committed entry of the key. The read is linearizable. */
   CompletableFuture<Optional<Entry>> get(String key);
@@ -76,6 +105,29 @@ public interface Metadata {
    * @throws MetadataException if the change was refused, or if other changes came first in all
    *     {@link #UPDATE_ATTEMPTS} attempts
    */
+  default <V, E extends Exception> OptionalLong update(
+      Table<V> table, Optional<Row<V>> present, Update<V, E> change) throws E {
+    Optional<Row<V>> entry = present;
+    for (int attempt = 0; attempt < UPDATE_ATTEMPTS; attempt++) {
+      List<Command> commands = change.of(entry);
+      if (commands.isEmpty()) {
+        return OptionalLong.empty();
+      }
+      Result result = Blocking.await(commit(commands));
+      if (result.getCode() == ResultCode.OK) {
+        return OptionalLong.of(result.getIndex());
+      }
+      if (result.getCode() != ResultCode.CONFLICT) {
+        throw new MetadataException(result.getMessage());
+      }
+      entry = table.conflict(result);
+    }
+    throw new MetadataException(
+        "other requests changed the same entry first, in "
+            + UPDATE_ATTEMPTS
+            + " attempts. Try again");
+  }
+
   default <E extends Exception> OptionalLong update(Optional<Entry> present, Change<E> change)
       throws E {
     Optional<Entry> entry = present;

@@ -22,8 +22,13 @@ public interface MetadataListener {
    */
   default void proposed(long index, long leaderMillis) {}
 
-  /** The request at the log index created, changed or deleted an entry. */
-  default void changed(long index, String key, Optional<Entry> before, Optional<Entry> after) {}
+  /** A request created, changed or deleted a row. */
+  default void changed(RowChange change) {}
+
+  /** The same with raw entries. Only the packages of the metadata use it. */
+  default void changed(long index, String key, Optional<Entry> before, Optional<Entry> after) {
+    changed(new RowChange(index, key, before, after));
+  }
 
   default void sessionOpened(long index, Session session) {}
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.metadata;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +21,75 @@ public interface MetadataView {
 
   /** Tells this log from another one that has the same beginning. */
   History history();
+
+  /** Returns the row. No read of a table copies a value: see {@link Row#value}. */
+  default <V> Optional<Row<V>> row(Table<V> table, String id) {
+    return read(table.key(id), table::row);
+  }
+
+  default <V> Optional<Row<V>> row(Table<V> table) {
+    return row(table, table.onlyId());
+  }
+
+  default <V> Optional<V> value(Table<V> table, String id) {
+    return row(table, id).map(Row::value);
+  }
+
+  default <V> Optional<V> value(Table<V> table) {
+    return row(table).map(Row::value);
+  }
+
+  default boolean has(Table<?> table, String id) {
+    return row(table, id).isPresent();
+  }
+
+  default boolean has(Table<?> table) {
+    return row(table).isPresent();
+  }
+
+  /** Returns the version of the row; 0 if there is none. */
+  default long version(Table<?> table, String id) {
+    return version(table.key(id));
+  }
+
+  default long version(Table<?> table) {
+    return version(table, table.onlyId());
+  }
+
+  /** Returns a new list of all rows, sorted by id. */
+  default <V> List<Row<V>> rows(Table<V> table) {
+    return rows(table, "");
+  }
+
+  /** Returns a new list of the rows whose ids begin with the text, sorted by id. */
+  <V> List<Row<V>> rows(Table<V> table, String idPrefix);
+
+  /** Returns a new map with the versions of all rows, sorted by id. */
+  default Map<String, Long> versions(Table<?> table) {
+    Map<String, Long> versions = new LinkedHashMap<>();
+    rows(table).forEach(row -> versions.put(row.id(), row.version()));
+    return versions;
+  }
+
+  /**
+   * Returns the ids of the rows that were created, changed or deleted since an earlier view. The
+   * work depends on the number of changes, not on the number of rows, unless a snapshot was
+   * installed in between. A periodic task needs no {@link Watch} for this.
+   *
+   * @param earlier null for all rows
+   */
+  default Set<String> changedSince(MetadataView earlier, Table<?> table) {
+    Set<String> ids = changedSince(earlier, table.key(""));
+    if (table.hasOneRow()) {
+      ids.retainAll(Set.of(""));
+    }
+    return ids;
+  }
+
+  /** Whether the format of the cluster allows writes to the table. */
+  default boolean supports(Table<?> table) {
+    return format().number() >= table.firstFormat;
+  }
 
   /** Returns a copy of the entry. */
   Optional<Entry> get(String key);

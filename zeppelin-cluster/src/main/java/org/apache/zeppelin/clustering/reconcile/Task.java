@@ -15,6 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
+import org.apache.zeppelin.clustering.metadata.RowChange;
+import org.apache.zeppelin.clustering.metadata.Table;
 import org.apache.zeppelin.clustering.metadata.Watch;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.words.Words;
@@ -112,6 +114,33 @@ public final class Task implements AutoCloseable {
   public Task onNewEntries(String prefix) {
     watch(prefix, true);
     return this;
+  }
+
+  /** Trigger: the id of each present row, and of each row that changes. */
+  public Task onRows(Table<?> table) {
+    watch(table, false).start().rows(table).forEach(row -> wake(row.id()));
+    return this;
+  }
+
+  /** Trigger: the id of each row that is created from now on. */
+  public Task onNewRows(Table<?> table) {
+    watch(table, true);
+    return this;
+  }
+
+  private Watch watch(Table<?> table, boolean onlyNew) {
+    Watch watch =
+        reconciler.metadata.watch(
+            new MetadataListener() {
+              @Override
+              public void changed(RowChange change) {
+                if (!onlyNew || change.creates()) {
+                  change.id(table).ifPresent(Task.this::wake);
+                }
+              }
+            });
+    watches.add(watch);
+    return watch;
   }
 
   private Watch watch(String prefix, boolean onlyNew) {

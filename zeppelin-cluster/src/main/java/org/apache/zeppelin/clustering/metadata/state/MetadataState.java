@@ -13,6 +13,8 @@ import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.History;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.NoteTree;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Table;
 import org.apache.zeppelin.clustering.metadata.wire.ClientResults;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.LogRecord;
@@ -175,6 +177,19 @@ public final class MetadataState implements MetadataView {
   @Override
   public <T> Optional<T> read(String key, Function<Entry, T> reader) {
     return Optional.ofNullable(entries.get(key)).map(reader);
+  }
+
+  @Override
+  public <V> List<Row<V>> rows(Table<V> table, String idPrefix) {
+    String first = table.key(idPrefix);
+    List<Row<V>> found = new ArrayList<>();
+    entries
+        .tree()
+        .visitFrom(
+            first,
+            (key, entry) ->
+                key.startsWith(first) && table.hasKey(key) && found.add(table.row(entry)));
+    return found;
   }
 
   @Override

@@ -1,0 +1,540 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.metadata;
+
+import static org.apache.zeppelin.clustering.metadata.Table.Backup.CARRIED;
+import static org.apache.zeppelin.clustering.metadata.Table.Backup.CARRIED_IN_ORDER;
+import static org.apache.zeppelin.clustering.metadata.Table.Backup.DROPPED;
+import static org.apache.zeppelin.clustering.metadata.Table.Backup.REBUILT;
+import static org.apache.zeppelin.clustering.metadata.ValueCodec.flag;
+import static org.apache.zeppelin.clustering.metadata.ValueCodec.number;
+import static org.apache.zeppelin.clustering.metadata.ValueCodec.struct;
+import static org.apache.zeppelin.clustering.metadata.ValueCodec.text;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import org.apache.zeppelin.clustering.metadata.records.Flag;
+import org.apache.zeppelin.clustering.metadata.wire.ClientSessionEntry;
+import org.apache.zeppelin.clustering.metadata.wire.ConfEntry;
+import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
+import org.apache.zeppelin.clustering.metadata.wire.CredentialEntry;
+import org.apache.zeppelin.clustering.metadata.wire.FileEntry;
+import org.apache.zeppelin.clustering.metadata.wire.FiringEntry;
+import org.apache.zeppelin.clustering.metadata.wire.HomeEntry;
+import org.apache.zeppelin.clustering.metadata.wire.IdleNoticeEntry;
+import org.apache.zeppelin.clustering.metadata.wire.LastUsedEntry;
+import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
+import org.apache.zeppelin.clustering.metadata.wire.LoginEntry;
+import org.apache.zeppelin.clustering.metadata.wire.NoteEntry;
+import org.apache.zeppelin.clustering.metadata.wire.ParagraphUsersEntry;
+import org.apache.zeppelin.clustering.metadata.wire.PathEntry;
+import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessEndEntry;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessUsersEntry;
+import org.apache.zeppelin.clustering.metadata.wire.RepositoryEntry;
+import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
+import org.apache.zeppelin.clustering.metadata.wire.SettingEntry;
+import org.apache.zeppelin.clustering.metadata.wire.StoreEntry;
+import org.apache.zeppelin.clustering.metadata.wire.TicketEntry;
+import org.apache.zeppelin.clustering.metadata.wire.TokenEntry;
+import org.apache.zeppelin.clustering.metadata.wire.WarmEntry;
+import org.apache.zeppelin.clustering.metadata.wire.WarmOfferEntry;
+import org.apache.zeppelin.clustering.metadata.wire.WarmUpEntry;
+
+/**
+ * Declares each kind of record in the replicated state. Backups, the removal of a note, the rename
+ * of a user and the table in docs/design/metadata.md follow from these declarations.
+ *
+ * <p>Keys and encodings never change, because logs, snapshots and backups contain them. That is the
+ * only reason for the prefix {@code lock/}: its rows lock nothing.
+ */
+public final class Schema {
+
+  private static final List<Table<?>> TABLES = new ArrayList<>();
+
+  // Servers and the cluster.
+
+  public static final Table<ServerEntry> SERVERS =
+      table("server/<server>", struct(ServerEntry.class))
+          .since(1)
+          .endsWithSession()
+          .backup(DROPPED)
+          .writtenBy("servers")
+          .about("address, state, release and limits of a server");
+
+  public static final Table<String> IDENTITY =
+      table("lock/identity", text())
+          .since(1)
+          .backup(DROPPED)
+          .writtenBy("metadata.raft")
+          .about("the identity of the cluster");
+
+  public static final Table<LockEntry> RECOVERY =
+      table("lock/recovered", struct(LockEntry.class))
+          .since(1)
+          .backup(DROPPED)
+          .writtenBy("metadata.state")
+          .about("the cluster comes from the disk of one survivor");
+
+  public static final Table<String> LEADER =
+      table("lock/leader", text())
+          .since(Format.JOBS)
+          .backup(DROPPED)
+          .writtenBy("web")
+          .about("the last leader, for the list of events");
+
+  public static final Table<String> ZEPPELIN_LINE =
+      table("lock/zeppelin-line", text())
+          .since(Format.JOBS)
+          .backup(DROPPED)
+          .writtenBy("servers")
+          .about("the line of Zeppelin's releases that the servers run");
+
+  public static final Table<LockEntry> STORAGE_CHANGES =
+      table("lock/change/<server>", struct(LockEntry.class))
+          .since(Format.JOBS)
+          .endsWithSession()
+          .backup(DROPPED)
+          .writtenBy("servers")
+          .about("what keeps a server from changing to own storage");
+
+  public static final Table<LockEntry> INSTALL_REPORTS =
+      table("lock/report/<server>", struct(LockEntry.class))
+          .since(Format.TREE)
+          .backup(DROPPED)
+          .writtenBy("install")
+          .about("what the cluster did not take over from a server");
+
+  public static final Table<LockEntry> SETTING_WARNINGS =
+      table("lock/settings/<server>", struct(LockEntry.class))
+          .since(Format.JOBS)
+          .backup(DROPPED)
+          .writtenBy("install")
+          .about("settings that do not have the effect that they seem to have");
+
+  public static final Table<LockEntry> UNSHARED_LOGINS =
+      table("lock/unshared-logins/<server>", struct(LockEntry.class))
+          .since(Format.SITES)
+          .backup(DROPPED)
+          .writtenBy("install")
+          .about("why logins are valid only on one server");
+
+  public static final Table<LockEntry> NOTE_LIMITS =
+      table("lock/note-limit/<server>", struct(LockEntry.class))
+          .since(Format.JOBS)
+          .backup(DROPPED)
+          .writtenBy("install")
+          .about("the largest note that the heap of a server allows");
+
+  // Notes and their tree.
+
+  public static final Table<NoteEntry> NOTE_CLAIMS =
+      table("note/<note>", struct(NoteEntry.class))
+          .since(1)
+          .endsWithSession()
+          .backup(DROPPED)
+          .writtenBy("notes")
+          .about("the owner of an open note");
+
+  public static final Table<PathEntry> PATHS =
+      table("path/<note>", struct(PathEntry.class))
+          .since(Format.OWN_NOTES)
+          .backup(REBUILT)
+          .writtenBy("metadata.state")
+          .about("the path of a note");
+
+  public static final Table<PathEntry> DRAFTS =
+      table("draft/<note>", struct(PathEntry.class))
+          .since(Format.TREE)
+          .endsWithSession()
+          .backup(DROPPED)
+          .writtenBy("metadata.state")
+          .about("the path of a new note before its first save");
+
+  public static final Table<FileEntry> FILES =
+      table("file/<note>", struct(FileEntry.class))
+          .since(Format.TREE)
+          .backup(DROPPED)
+          .writtenBy("notes.tree")
+          .about("a file in a shared storage that must follow a move or a removal");
+
+  public static final Table<String> STORAGE_LISTED =
+      table("lock/storage-listed", text())
+          .since(Format.TREE)
+          .backup(DROPPED)
+          .writtenBy("notes.tree")
+          .about("the server that last listed a shared storage");
+
+  public static final Table<ParagraphUsersEntry> PARAGRAPH_USERS =
+      table("paragraph-users/<note>", struct(ParagraphUsersEntry.class))
+          .since(Format.RECORDS)
+          .backup(CARRIED)
+          .writtenBy("zeppelin.notes")
+          .about("the last users of the paragraphs");
+
+  public static final Table<Flag> OPENED_NOTES =
+      table("lock/opened/<note>", flag(""))
+          .since(Format.TREE)
+          .backup(REBUILT)
+          .writtenBy("search")
+          .about("a note that has had an owner, and so may have changed");
+
+  public static final Table<LockEntry> IMPORTED_NOTES =
+      table("lock/imported/<note>", struct(LockEntry.class))
+          .since(Format.TREE)
+          .backup(DROPPED)
+          .writtenBy("zeppelin.notes")
+          .about("the server from which a note was imported, and its checksum");
+
+  // Own storage and backups.
+
+  public static final Table<StoreEntry> NOTE_STORE =
+      table("store/notes", struct(StoreEntry.class))
+          .since(Format.OWN_NOTES)
+          .backup(DROPPED)
+          .writtenBy("content")
+          .about("the servers whose disks count for a save");
+
+  public static final Table<ContentEntry> CONTENTS =
+      table("content/<note>", struct(ContentEntry.class))
+          .since(Format.OWN_NOTES)
+          .backup(REBUILT)
+          .writtenBy("content")
+          .about("the segments with the text and the revisions of a note");
+
+  public static final Table<LockEntry> BACKUPS =
+      table("lock/backup/<server>", struct(LockEntry.class))
+          .since(Format.TREE)
+          .backup(DROPPED)
+          .writtenBy("storage.transfer")
+          .about("the last scheduled backup of a server");
+
+  public static final Table<Long> RESTORE_PROGRESS =
+      table("lock/restored", number())
+          .since(Format.RECORDS)
+          .backup(DROPPED)
+          .writtenBy("storage.transfer")
+          .about("how many commits of a restore are done");
+
+  // The Git mirror, and the copy in a remote storage.
+
+  public static final Table<LockEntry> MIRROR =
+      table("lock/mirror", struct(LockEntry.class))
+          .since(Format.TREE)
+          .backup(DROPPED)
+          .writtenBy("storage.transfer")
+          .about("the server that pushes to the mirror, and its last result");
+
+  public static final Table<String> REVISION_AUTHORS =
+      table("lock/author/<revision>", text())
+          .since(Format.TREE)
+          .backup(CARRIED)
+          .writtenBy("storage.transfer")
+          .about("the author of a revision that is not pushed yet");
+
+  public static final Table<LockEntry> COPY =
+      table("lock/copy", struct(LockEntry.class))
+          .since(Format.SITES)
+          .backup(DROPPED)
+          .writtenBy("storage.remote")
+          .about("the cluster has a copy; where its first notes came from");
+
+  public static final Table<LockEntry> COPY_WRITER =
+      table("lock/copy-writer", struct(LockEntry.class))
+          .since(Format.SITES)
+          .backup(DROPPED)
+          .writtenBy("storage.remote")
+          .about("the server that writes the copy, and its progress");
+
+  public static final Table<LockEntry> COPY_LEAVING =
+      table("lock/copy-leaving/<server>", struct(LockEntry.class))
+          .since(Format.SITES)
+          .endsWithSession()
+          .backup(DROPPED)
+          .writtenBy("storage.remote")
+          .about("a stopping server, which must not become the writer");
+
+  public static final Table<LockEntry> COPIED =
+      table("lock/copied/<note>", struct(LockEntry.class))
+          .since(Format.SITES)
+          .backup(DROPPED)
+          .writtenBy("storage.remote")
+          .about("what a note and its file had when they last agreed");
+
+  public static final Table<Flag> COPY_REMOVED =
+      table("lock/copy-removed/<note>", flag("copy"))
+          .since(Format.SITES)
+          .backup(DROPPED)
+          .writtenBy("storage.remote")
+          .about("a removed note of which the copy can have a file");
+
+  public static final Table<LockEntry> PLACES =
+      table("lock/place/<place>", struct(LockEntry.class))
+          .since(Format.SITES)
+          .backup(DROPPED)
+          .writtenBy("outside")
+          .about("whether this cluster owns the mirror or the copy");
+
+  public static final Table<Flag> REHEARSAL =
+      table("lock/rehearsal", flag("restore"))
+          .since(Format.SITES)
+          .backup(DROPPED)
+          .writtenBy("outside")
+          .about("the cluster rehearses a restore, and does not act outside");
+
+  // Permissions, credentials and logins.
+
+  public static final Table<PermissionEntry> PERMISSIONS =
+      table("permission/<note>", struct(PermissionEntry.class))
+          .since(1)
+          .backup(REBUILT)
+          .writtenBy("access")
+          .about("who may do what with a note");
+
+  public static final Table<PermissionEntry> LAST_PERMISSIONS =
+      table("last-permission/<note>", struct(PermissionEntry.class))
+          .since(Format.HISTORIES)
+          .backup(CARRIED)
+          .writtenBy("access")
+          .about("the permissions that a removed note had");
+
+  public static final Table<CredentialEntry> CREDENTIALS =
+      table("credential/<user>", struct(CredentialEntry.class))
+          .since(1)
+          .backup(REBUILT)
+          .writtenBy("access")
+          .about("a user's credentials for data sources");
+
+  public static final Table<LoginEntry> LOGINS =
+      table("login/<digest>", struct(LoginEntry.class))
+          .since(1)
+          .backup(CARRIED)
+          .writtenBy("login")
+          .about("a login");
+
+  public static final Table<TicketEntry> TICKETS =
+      table("ticket/<user>", struct(TicketEntry.class))
+          .since(1)
+          .backup(DROPPED)
+          .writtenBy("login")
+          .about("a ticket of format 1; servers only delete it");
+
+  public static final Table<TokenEntry> TOKENS =
+      table("token/<digest>", struct(TokenEntry.class))
+          .since(Format.RECORDS)
+          .backup(CARRIED_IN_ORDER)
+          .writtenBy("login")
+          .about("an API token");
+
+  public static final Table<LockEntry> TOKEN_REFUSALS =
+      table("lock/refused-token/<digest>/<server>", struct(LockEntry.class))
+          .since(Format.JOBS)
+          .backup(DROPPED)
+          .writtenBy("login")
+          .about("a server refuses a token");
+
+  public static final Table<Flag> LOCKED_OUT_USERS =
+      table("lock/locked-out/<user>", flag(""))
+          .since(Format.SITES)
+          .backup(CARRIED)
+          .writtenBy("login")
+          .about("a user who may not log in");
+
+  public static final Table<LockEntry> RENAMES =
+      table("lock/rename/<user>", struct(LockEntry.class))
+          .since(Format.SITES)
+          .backup(CARRIED)
+          .writtenBy("web")
+          .about("an unfinished rename of a user");
+
+  // Settings of Zeppelin.
+
+  public static final Table<SettingEntry> SETTINGS =
+      table("setting/<id>", struct(SettingEntry.class))
+          .since(1)
+          .backup(REBUILT)
+          .writtenBy("settings")
+          .about("an interpreter setting");
+
+  public static final Table<RepositoryEntry> REPOSITORIES =
+      table("repository/<id>", struct(RepositoryEntry.class))
+          .since(1)
+          .backup(REBUILT)
+          .writtenBy("settings")
+          .about("a repository of dependencies");
+
+  public static final Table<SettingEntry> HELIUM =
+      table("helium/packages", struct(SettingEntry.class))
+          .since(2)
+          .backup(REBUILT)
+          .writtenBy("settings")
+          .about("the content of `helium.json`");
+
+  // Interpreter processes.
+
+  public static final Table<ProcessEntry> PROCESSES =
+      table("process/<group>", struct(ProcessEntry.class))
+          .since(1)
+          .mayEndWithSession()
+          .backup(DROPPED)
+          .writtenBy("interpreters")
+          .about("the claim to start a process, later its address and its manager");
+
+  public static final Table<ConfEntry> CONFS =
+      table("conf/<group>", struct(ConfEntry.class))
+          .since(2)
+          .backup(DROPPED)
+          .writtenBy("interpreters")
+          .about("the properties that `%conf` has set");
+
+  public static final Table<HomeEntry> HOMES =
+      table("home/<scope>", struct(HomeEntry.class))
+          .since(Format.RECORDS)
+          .backup(CARRIED)
+          .writtenBy("interpreters")
+          .about("the machines that may have the files of a user or a note");
+
+  public static final Table<ProcessUsersEntry> PROCESS_USERS =
+      table("process-users/<group>", struct(ProcessUsersEntry.class))
+          .since(Format.RECORDS)
+          .backup(DROPPED)
+          .writtenBy("interpreters")
+          .about("the notes and users of a process");
+
+  public static final Table<ProcessEndEntry> PROCESS_ENDS =
+      table("process-end/<group>", struct(ProcessEndEntry.class))
+          .since(Format.RECORDS)
+          .backup(DROPPED)
+          .writtenBy("interpreters")
+          .about("why the last process of a group has ended");
+
+  public static final Table<IdleNoticeEntry> IDLE_NOTICES =
+      table("idle-notice/<group>", struct(IdleNoticeEntry.class))
+          .since(Format.RECORDS)
+          .endsWithSession()
+          .backup(DROPPED)
+          .writtenBy("idle")
+          .about("the warning before an idle process is stopped");
+
+  public static final Table<WarmEntry> WARM_PROCESSES =
+      table("warm/<group>", struct(WarmEntry.class))
+          .since(Format.RECORDS)
+          .backup(DROPPED)
+          .writtenBy("interpreters")
+          .about("a process that was started ahead of need, and is unused");
+
+  public static final Table<WarmUpEntry> WARM_UPS =
+      table("warm-up/<host>", struct(WarmUpEntry.class))
+          .since(Format.RECORDS)
+          .endsWithSession()
+          .backup(DROPPED)
+          .writtenBy("interpreters")
+          .about("a warm-up occupies a machine");
+
+  public static final Table<WarmOfferEntry> WARM_OFFERS =
+      table("warm-offer/<server>", struct(WarmOfferEntry.class))
+          .since(Format.RECORDS)
+          .endsWithSession()
+          .backup(DROPPED)
+          .writtenBy("interpreters")
+          .about("a server accepts warm processes");
+
+  public static final Table<LastUsedEntry> LAST_USED =
+      table("last-used/<user>", struct(LastUsedEntry.class))
+          .since(Format.RECORDS)
+          .backup(CARRIED)
+          .writtenBy("warm")
+          .about("the interpreters that a user has used lately");
+
+  public static final Table<LockEntry> APPLICATIONS =
+      table("lock/application/<tag>", struct(LockEntry.class))
+          .since(Format.SITES)
+          .backup(DROPPED)
+          .writtenBy("interpreters")
+          .about("what is known of an application on YARN");
+
+  public static final Table<LockEntry> APPLICATIONS_USED =
+      table("lock/applications-used", struct(LockEntry.class))
+          .since(Format.SITES)
+          .backup(DROPPED)
+          .writtenBy("interpreters")
+          .about("the cluster has launched an application");
+
+  // Runs and schedules.
+
+  public static final Table<LockEntry> RUNS =
+      table("lock/run/<note>", struct(LockEntry.class))
+          .since(Format.TREE)
+          .backup(DROPPED)
+          .writtenBy("runs")
+          .about("the present run of a note");
+
+  public static final Table<LockEntry> RUN_PLANS =
+      table("lock/run-plan/<note>", struct(LockEntry.class))
+          .since(Format.TREE)
+          .backup(DROPPED)
+          .writtenBy("runs")
+          .about("the paragraphs and parameters of the present run");
+
+  public static final Table<LockEntry> ENDED_RUNS =
+      table("lock/ran/<note>/<run>", struct(LockEntry.class))
+          .since(Format.TREE)
+          .backup(CARRIED_IN_ORDER)
+          .writtenBy("runs")
+          .about("the outcome of a run");
+
+  public static final Table<FiringEntry> FIRINGS =
+      table("firing/<note>", struct(FiringEntry.class))
+          .since(1)
+          .backup(DROPPED)
+          .writtenBy("cron")
+          .about("the decided firings of a schedule");
+
+  public static final Table<Long> SCHEDULED_NOTES =
+      table("lock/scheduled/<note>", number())
+          .since(Format.TREE)
+          .backup(REBUILT)
+          .writtenBy("cron")
+          .about("a note that has a schedule");
+
+  public static final Table<Long> SCHEDULES_LISTED =
+      table("lock/scheduled-until", number())
+          .since(Format.TREE)
+          .backup(REBUILT)
+          .writtenBy("cron")
+          .about("the log index up to which the list of scheduled notes is complete");
+
+  public static final Table<Long> JOBS_LISTED =
+      table("lock/jobs-listed", number())
+          .since(Format.JOBS)
+          .backup(DROPPED)
+          .writtenBy("notes.forwarding")
+          .about("the log index up to which notes were searched for abandoned jobs");
+
+  public static final Table<ClientSessionEntry> CLIENT_SESSIONS =
+      table("client/<session>", struct(ClientSessionEntry.class))
+          .since(2)
+          .backup(CARRIED)
+          .writtenBy("web")
+          .about("a session of Zeppelin's client API");
+
+  private Schema() {}
+
+  /** Returns all tables, in the order of their declarations. */
+  public static List<Table<?>> tables() {
+    return Collections.unmodifiableList(TABLES);
+  }
+
+  /** Returns the table of a raw key; empty if none is declared. */
+  public static Optional<Table<?>> tableOf(String key) {
+    return TABLES.stream().filter(table -> table.hasKey(key)).findFirst();
+  }
+
+  private static <V> Table<V> table(String key, ValueCodec<V> codec) {
+    Table<V> table = new Table<>(key, codec);
+    TABLES.add(table);
+    return table;
+  }
+}
