@@ -9,16 +9,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.StoreEntry;
 
 /**
  * Determines when each server imports the notes of its former storage, from the entry {@link
- * Keys#NOTE_STORE}. All first members of a cluster do so, one after another. Immutable.
+ * Schema#NOTE_STORE}. All first members of a cluster do so, one after another. Immutable.
  *
  * <p>The server with the most notes and permissions is the first. So if a new server has another
  * text of the same note, such as one of Zeppelin's examples, the text of the old server counts. All
@@ -32,12 +30,9 @@ public final class ImportOrder {
   private final StoreEntry store;
   private final Map<String, Integer> left;
 
-  /**
-   * @param entry the entry {@link Keys#NOTE_STORE}
-   */
-  public ImportOrder(Entry entry) {
-    version = entry.getVersion();
-    store = entry.getValue().getStore();
+  public ImportOrder(Row<StoreEntry> entry) {
+    version = entry.version();
+    store = entry.value();
     left = store.isSetToImport() ? new TreeMap<>(store.getToImport()) : Map.of();
   }
 
@@ -111,6 +106,6 @@ public final class ImportOrder {
     Map<String, Integer> changed = new TreeMap<>(left);
     change.accept(changed);
     StoreEntry next = store.deepCopy().setToImport(changed);
-    return List.of(EntryCommands.set(Keys.NOTE_STORE, version, EntryValue.store(next)));
+    return List.of(Schema.NOTE_STORE.set(version, next));
   }
 }

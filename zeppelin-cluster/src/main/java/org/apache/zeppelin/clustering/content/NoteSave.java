@@ -4,16 +4,16 @@ package org.apache.zeppelin.clustering.content;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.SegmentPointer;
+import org.apache.zeppelin.clustering.metadata.wire.StoreEntry;
 
 /**
  * State machine of one save of a note, or of its list of revisions, on the owner of the note. The
@@ -46,11 +46,6 @@ public final class NoteSave {
     /** This server does not own the note any more, and cannot save it. */
     NOT_OWNER
   }
-
-  // Positions of the commands. The pointer comes first: if an earlier attempt has succeeded, the
-  // result says so even if the claim has ended since.
-  private static final int POINTER = 0;
-  private static final int CLAIM = 1;
 
   private final String noteId;
   private final long claim;
@@ -124,10 +119,12 @@ public final class NoteSave {
   /** The commands that make the segment the content of the note. */
   public List<Command> commands() {
     List<Command> commands = new ArrayList<>();
-    commands.add(EntryCommands.set(Keys.content(noteId), base, EntryValue.content(content)));
-    commands.add(EntryCommands.requireVersion(Keys.note(noteId), claim));
+    // The pointer comes first: if an earlier attempt has succeeded, the result says so even if the
+    // claim has ended since.
+    commands.add(Schema.CONTENTS.set(noteId, base, content));
+    commands.add(Schema.NOTE_CLAIMS.require(noteId, claim));
     if (replicas != null) {
-      commands.add(EntryCommands.requireVersion(Keys.NOTE_STORE, replicas.version()));
+      commands.add(Schema.NOTE_STORE.require(replicas.version()));
     }
     return commands;
   }
@@ -143,24 +140,24 @@ public final class NoteSave {
         outcome = Step.SAVED;
         break;
       case CONFLICT:
-        conflict(result.getFailedCommand(), result.getCurrent());
+        conflict(result);
         break;
       default:
         throw new MetadataException("Note " + noteId + " was not saved: " + result.getMessage());
     }
   }
 
-  /**
-   * @param current the entry that the command found; null if there is none
-   */
-  private void conflict(int command, Entry current) {
-    if (command == CLAIM || current == null) {
-      outcome = Step.NOT_OWNER;
-    } else if (command == POINTER) {
-      outcome = outcome(current.getValue().getContent());
-    } else {
-      replicas = new Replicas(current);
+  private void conflict(Result result) {
+    Optional<Row<ContentEntry>> pointer = Schema.CONTENTS.conflict(result);
+    Optional<Row<StoreEntry>> store = Schema.NOTE_STORE.conflict(result);
+    if (pointer.isPresent()) {
+      outcome = outcome(pointer.get().value());
+    } else if (store.isPresent()) {
+      replicas = new Replicas(store.get());
       stored.clear();
+    } else {
+      // The claim has ended, or the note was removed.
+      outcome = Step.NOT_OWNER;
     }
   }
 

@@ -10,9 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.segments.SegmentId;
 import org.apache.zeppelin.clustering.segments.SegmentRef;
@@ -50,12 +49,11 @@ public final class NoteSegments {
       String noteId,
       Function<SegmentRef, Optional<? extends Collection<SegmentRef>>> older) {
     index = view.index();
-    claim = EntryCommands.version(view.get(Keys.note(noteId)));
-    Optional<ContentEntry> content =
-        view.get(Keys.content(noteId)).map(entry -> entry.getValue().getContent());
+    claim = view.version(Schema.NOTE_CLAIMS, noteId);
+    Optional<ContentEntry> content = view.value(Schema.CONTENTS, noteId);
     patched =
         content.filter(ContentEntry::isSetPatch).isPresent()
-            ? view.version(Keys.content(noteId))
+            ? view.version(Schema.CONTENTS, noteId)
             : -1;
     if (content.isPresent()) {
       add(Pointers.target(content.get().getNote()), older);

@@ -31,10 +31,11 @@ public final class Pointers {
    * @throws IllegalArgumentException if no segment can have these properties
    */
   public static SegmentRef target(SegmentPointer pointer) {
+    // Thrift's getDigest() would write to the pointer, which other threads read.
     return new SegmentRef(
         new SegmentId(pointer.getClaim(), pointer.getNumber()),
         pointer.getLength(),
-        HashCode.fromBytes(pointer.getDigest()));
+        HashCode.fromBytes(pointer.bufferForDigest().array()));
   }
 
   /**

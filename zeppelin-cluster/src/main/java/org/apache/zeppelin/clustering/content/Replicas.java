@@ -10,17 +10,15 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Membership;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.StoreEntry;
 
 /**
- * The servers that count when a note is saved, from the entry {@link Keys#NOTE_STORE}. They follow
- * the voters of the cluster. Immutable.
+ * The servers that count when a note is saved, from the entry {@link Schema#NOTE_STORE}. They
+ * follow the voters of the cluster. Immutable.
  *
  * <p>A save requires the version of the entry under which it counted the replicas. So its commit
  * fails if a replica was replaced or has lost its disk since it answered.
@@ -30,12 +28,9 @@ public final class Replicas {
   private final long version;
   private final StoreEntry store;
 
-  /**
-   * @param entry the entry {@link Keys#NOTE_STORE}
-   */
-  public Replicas(Entry entry) {
-    version = entry.getVersion();
-    store = entry.getValue().getStore();
+  public Replicas(Row<StoreEntry> entry) {
+    version = entry.version();
+    store = entry.value();
   }
 
   /**
@@ -46,7 +41,7 @@ public final class Replicas {
   public static List<Command> create(String id, Membership members) {
     StoreEntry store =
         new StoreEntry(id, members.voters()).setToImport(ImportOrder.of(members.all()));
-    return List.of(EntryCommands.set(Keys.NOTE_STORE, 0, EntryValue.store(store)));
+    return List.of(Schema.NOTE_STORE.set(0, store));
   }
 
   /** Version of the entry. An answer of a replica counts only for the version it was asked with. */
@@ -164,6 +159,6 @@ public final class Replicas {
   }
 
   private List<Command> commands(StoreEntry changed) {
-    return List.of(EntryCommands.set(Keys.NOTE_STORE, version, EntryValue.store(changed)));
+    return List.of(Schema.NOTE_STORE.set(version, changed));
   }
 }

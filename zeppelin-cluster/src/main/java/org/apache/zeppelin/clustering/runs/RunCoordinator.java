@@ -26,6 +26,7 @@ import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.Watch;
 import org.apache.zeppelin.clustering.metadata.retry.RetryingWriter;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
@@ -629,7 +630,7 @@ public final class RunCoordinator implements Runs, MetadataListener, AutoCloseab
     boolean imported =
         metadata
             .local()
-            .get(Keys.NOTE_STORE)
+            .row(Schema.NOTE_STORE)
             .map(ImportOrder::new)
             .map(ImportOrder::isComplete)
             .orElse(true);

@@ -15,15 +15,15 @@ import org.apache.zeppelin.clustering.content.NoteSave;
 import org.apache.zeppelin.clustering.content.Pointers;
 import org.apache.zeppelin.clustering.content.Replicas;
 import org.apache.zeppelin.clustering.metadata.Blocking;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
+import org.apache.zeppelin.clustering.metadata.wire.StoreEntry;
 import org.apache.zeppelin.clustering.segments.NewSegment;
 import org.apache.zeppelin.clustering.segments.SegmentId;
 import org.apache.zeppelin.clustering.segments.StoredText;
@@ -153,8 +153,8 @@ final class NoteCommitter {
 
   /** Whether this server owns the note, and the note has this text. The read is linearizable. */
   private boolean isPresent(String noteId, long claim, CommittedNote last) {
-    return EntryCommands.version(Blocking.await(metadata.get(Keys.note(noteId)))) == claim
-        && EntryCommands.version(metadata.local().get(Keys.content(noteId))) == last.version();
+    return Row.versionOf(Blocking.await(metadata.row(Schema.NOTE_CLAIMS, noteId))) == claim
+        && metadata.local().version(Schema.CONTENTS, noteId) == last.version();
   }
 
   /**
@@ -198,11 +198,11 @@ final class NoteCommitter {
 
   /** Waits for the entry, which the leader creates a second after all servers are online. */
   private Replicas replicas() throws IOException {
-    Optional<Entry> entry = metadata.local().get(Keys.NOTE_STORE);
+    Optional<Row<StoreEntry>> entry = metadata.local().row(Schema.NOTE_STORE);
     try {
       for (int look = 0; entry.isEmpty() && look < LOOKS; look++) {
         TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
-        entry = metadata.local().get(Keys.NOTE_STORE);
+        entry = metadata.local().row(Schema.NOTE_STORE);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

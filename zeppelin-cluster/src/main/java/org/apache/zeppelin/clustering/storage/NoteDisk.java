@@ -14,10 +14,11 @@ import org.apache.zeppelin.clustering.files.DurableFiles;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
+import org.apache.zeppelin.clustering.metadata.wire.StoreEntry;
 import org.apache.zeppelin.clustering.segments.SegmentStore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -86,11 +87,11 @@ final class NoteDisk {
    */
   void open(Metadata metadata) throws IOException {
     // The entry must be read after the loss of the disk, see Replicas.renew().
-    Optional<Entry> entry = Blocking.await(metadata.get(Keys.NOTE_STORE));
+    Optional<Row<StoreEntry>> entry = Blocking.await(metadata.row(Schema.NOTE_STORE));
     if (entry.isEmpty()) {
       return;
     }
-    String id = entry.get().getValue().getStore().getId();
+    String id = entry.get().value().getId();
     Optional<String> former = id();
     if (former.isPresent() && !former.get().equals(id)) {
       Path aside =

@@ -14,7 +14,7 @@ import org.apache.zeppelin.clustering.content.NoteSegments;
 import org.apache.zeppelin.clustering.content.Pointers;
 import org.apache.zeppelin.clustering.content.Replicas;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.segments.SegmentId;
 import org.apache.zeppelin.clustering.segments.SegmentRef;
@@ -54,8 +54,7 @@ final class NoteRepair {
   /** Returns false if a segment that the pointer names is missing. These name all others. */
   static boolean hasNewest(SegmentStore store, MetadataView view, String noteId) {
     try {
-      return view.get(Keys.content(noteId)).stream()
-          .map(entry -> entry.getValue().getContent())
+      return view.value(Schema.CONTENTS, noteId).stream()
           .flatMap(pointer -> Stream.of(pointer.getNote(), pointer.getRevisions()))
           .allMatch(segment -> segment == null || store.has(noteId, Pointers.target(segment)));
     } catch (IllegalArgumentException e) {
@@ -125,7 +124,7 @@ final class NoteRepair {
     try {
       fetch.run();
     } catch (NoCopyException e) {
-      if (view.get(Keys.NOTE_STORE)
+      if (view.row(Schema.NOTE_STORE)
           .map(Replicas::new)
           .filter(r -> r.isLost(e.lacking()))
           .isEmpty()) {
@@ -137,8 +136,7 @@ final class NoteRepair {
 
   /** Returns the segment with the list of revisions, if there is one. */
   private static Optional<SegmentRef> revisions(MetadataView view, String noteId) {
-    return view.get(Keys.content(noteId))
-        .map(entry -> entry.getValue().getContent())
+    return view.value(Schema.CONTENTS, noteId)
         .filter(ContentEntry::isSetRevisions)
         .map(pointer -> Pointers.target(pointer.getRevisions()));
   }

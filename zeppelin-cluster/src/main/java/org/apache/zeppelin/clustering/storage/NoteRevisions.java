@@ -20,11 +20,11 @@ import org.apache.zeppelin.clustering.heap.TooLargeException;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.Codec;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.SegmentPointer;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevisions;
@@ -79,9 +79,9 @@ final class NoteRevisions {
   /** The revisions of a note, the newest last. */
   List<StoredRevision> list(String noteId) throws IOException {
     try {
-      Optional<Entry> entry = Blocking.await(metadata.get(Keys.content(noteId)));
+      Optional<Row<ContentEntry>> entry = Blocking.await(metadata.row(Schema.CONTENTS, noteId));
       return entry.isPresent()
-          ? Pointers.revisions(list(noteId, entry.get().getValue().getContent()).bytes())
+          ? Pointers.revisions(list(noteId, entry.get().value()).bytes())
           : List.of();
     } catch (MetadataException e) {
       throw new IOException("The revisions cannot be read now: " + e.getMessage(), e);

@@ -14,13 +14,12 @@ import org.apache.zeppelin.clustering.heap.NoRoomException;
 import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.heap.TooLargeException;
 import org.apache.zeppelin.clustering.metadata.Blocking;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.segments.NewSegment;
 import org.apache.zeppelin.clustering.segments.SegmentId;
 import org.apache.zeppelin.clustering.segments.SegmentRef;
@@ -76,7 +75,7 @@ final class NoteTexts {
    */
   void save(String noteId, long claim, List<Command> with, byte[] text, boolean mayPatch)
       throws IOException {
-    boolean listed = metadata.local().read(Keys.path(noteId), Entry::getVersion).isPresent();
+    boolean listed = metadata.local().has(Schema.PATHS, noteId);
     if (!listed && recent.get(noteId).filter(former -> former.version() < claim).isPresent()) {
       // A removed note is added again. The segments of its former text may have been deleted.
       recent.remove(noteId);
@@ -143,11 +142,9 @@ final class NoteTexts {
   private void savePart(String noteId, long claim, List<Command> with, NewSegment segment)
       throws IOException {
     try {
-      Optional<Entry> entry = Blocking.await(metadata.get(Keys.content(noteId)));
-      ContentEntry pointer =
-          pointer(segment, entry.map(last -> last.getValue().getContent()).orElse(null));
-      CommittedNote next =
-          new CommittedNote(EntryCommands.version(entry), pointer, StoredText.NONE);
+      Optional<Row<ContentEntry>> entry = Blocking.await(metadata.row(Schema.CONTENTS, noteId));
+      ContentEntry pointer = pointer(segment, entry.map(Row::value).orElse(null));
+      CommittedNote next = new CommittedNote(Row.versionOf(entry), pointer, StoredText.NONE);
       if (!NoteCommitter.isSaved(committer.save(noteId, claim, next, segment, with))) {
         throw new IOException("another save of the note came first");
       }
@@ -173,9 +170,9 @@ final class NoteTexts {
     try {
       return last(noteId, latest);
     } catch (IOException e) {
-      Entry entry = metadata.local().get(Keys.content(noteId)).orElseThrow(() -> e);
+      Row<ContentEntry> entry = metadata.local().row(Schema.CONTENTS, noteId).orElseThrow(() -> e);
       LOG.warn("Last text of the note cannot be read, saving all of the note note={}", noteId, e);
-      return new CommittedNote(entry.getVersion(), entry.getValue().getContent(), StoredText.NONE);
+      return new CommittedNote(entry.version(), entry.value(), StoredText.NONE);
     }
   }
 
@@ -186,23 +183,25 @@ final class NoteTexts {
    * @param latest true if this server's copy of the metadata is too old
    */
   CommittedNote last(String noteId, boolean latest) throws IOException {
-    String key = Keys.content(noteId);
-    Optional<Entry> entry = latest ? Blocking.await(metadata.get(key)) : metadata.local().get(key);
+    Optional<Row<ContentEntry>> entry =
+        latest
+            ? Blocking.await(metadata.row(Schema.CONTENTS, noteId))
+            : metadata.local().row(Schema.CONTENTS, noteId);
     // The text in memory is outdated if an earlier save was committed late. The servers then delete
     // its segments.
     Optional<CommittedNote> known =
-        recent.get(noteId).filter(text -> text.version() >= EntryCommands.version(entry));
+        recent.get(noteId).filter(text -> text.version() >= Row.versionOf(entry));
     if (known.isPresent()) {
       return known.get();
     }
     try {
       return entry.isPresent() ? read(noteId, entry.get()) : CommittedNote.NONE;
     } catch (TooLargeException | OutOfMemoryError e) {
-      ContentEntry pointer = entry.orElseThrow().getValue().getContent();
+      ContentEntry pointer = entry.orElseThrow().value();
       if (pointer.isSetPatch()) {
         throw e;
       }
-      return new CommittedNote(EntryCommands.version(entry), pointer, StoredText.NONE);
+      return new CommittedNote(Row.versionOf(entry), pointer, StoredText.NONE);
     }
   }
 
@@ -268,8 +267,7 @@ final class NoteTexts {
    */
   byte[] read(String noteId) throws IOException {
     awaitSaves();
-    String key = Keys.content(noteId);
-    Optional<Entry> entry = metadata.local().get(key);
+    Optional<Row<ContentEntry>> entry = metadata.local().row(Schema.CONTENTS, noteId);
     while (true) {
       try {
         if (entry.isPresent()) {
@@ -278,8 +276,8 @@ final class NoteTexts {
         throw new IOException("the storage has no note " + noteId);
       } catch (IOException e) {
         // The segments of a former text may have been deleted.
-        Optional<Entry> latest = latest(key, e);
-        if (EntryCommands.version(latest) == EntryCommands.version(entry)) {
+        Optional<Row<ContentEntry>> latest = latest(noteId, e);
+        if (Row.versionOf(latest) == Row.versionOf(entry)) {
           throw e;
         }
         entry = latest;
@@ -296,24 +294,24 @@ final class NoteTexts {
     }
   }
 
-  private Optional<Entry> latest(String key, IOException reason) throws IOException {
+  private Optional<Row<ContentEntry>> latest(String noteId, IOException reason) throws IOException {
     try {
-      return Blocking.await(metadata.get(key));
+      return Blocking.await(metadata.row(Schema.CONTENTS, noteId));
     } catch (MetadataException e) {
       reason.addSuppressed(e);
       throw reason;
     }
   }
 
-  private CommittedNote read(String noteId, Entry entry) throws IOException {
+  private CommittedNote read(String noteId, Row<ContentEntry> entry) throws IOException {
     Optional<CommittedNote> known =
-        recent.get(noteId).filter(text -> text.version() == entry.getVersion());
+        recent.get(noteId).filter(text -> text.version() == entry.version());
     if (known.isPresent()) {
       return known.get();
     }
-    ContentEntry pointer = entry.getValue().getContent();
+    ContentEntry pointer = entry.value();
     StoredText text = read(noteId, Pointers.target(pointer.getNote()));
-    CommittedNote saved = new CommittedNote(entry.getVersion(), pointer, text);
+    CommittedNote saved = new CommittedNote(entry.version(), pointer, text);
     recent.put(noteId, saved);
     return saved;
   }
@@ -339,16 +337,14 @@ final class NoteTexts {
 
   /** The length of a note without its patch; 0 if it is unknown, which a read will explain. */
   long length(String noteId) {
-    Optional<Entry> entry = metadata.local().get(Keys.content(noteId));
+    Optional<Row<ContentEntry>> entry = metadata.local().row(Schema.CONTENTS, noteId);
     Optional<CommittedNote> known =
-        recent.get(noteId).filter(text -> text.version() >= EntryCommands.version(entry));
+        recent.get(noteId).filter(text -> text.version() >= Row.versionOf(entry));
     if (known.isPresent() || entry.isEmpty()) {
       return known.map(text -> text.text().bytes().length).orElse(0);
     }
     try {
-      return reader(noteId)
-          .inParts(Pointers.target(entry.get().getValue().getContent().getNote()))
-          .length();
+      return reader(noteId).inParts(Pointers.target(entry.get().value().getNote())).length();
     } catch (IOException e) {
       LOG.debug("Length of note unknown note={}", noteId, e);
       return 0;

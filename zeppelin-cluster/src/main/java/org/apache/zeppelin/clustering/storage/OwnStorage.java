@@ -23,12 +23,14 @@ import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.RecoveryMark;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.PathEntry;
 import org.apache.zeppelin.clustering.metadata.wire.SegmentPointer;
+import org.apache.zeppelin.clustering.metadata.wire.StoreEntry;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
 import org.apache.zeppelin.clustering.reconcile.Reconciler;
 import org.apache.zeppelin.clustering.reconcile.Task;
@@ -292,9 +294,9 @@ public final class OwnStorage implements AutoCloseable {
   public void imports(Collection<String> noteIds) throws IOException {
     paths.imports(noteIds);
     if (formerDirectory.isPresent()) {
-      Entry store = metadata.local().get(Keys.NOTE_STORE).orElseThrow();
+      Row<StoreEntry> store = metadata.local().row(Schema.NOTE_STORE).orElseThrow();
       ImportMarker marker = new ImportMarker(formerDirectory.get());
-      String id = store.getValue().getStore().getId();
+      String id = store.value().getId();
       importRefused = marker.isOfAnotherStore(id) && !new ImportOrder(store).isComplete();
       marker.mark(id);
       formerPaths = NoteFiles.paths(formerDirectory.get());
@@ -310,7 +312,7 @@ public final class OwnStorage implements AutoCloseable {
 
   /** False until a new cluster can save notes, and while it would be one without the old notes. */
   public boolean isUsable() {
-    return !importRefused && metadata.local().get(Keys.NOTE_STORE).isPresent();
+    return !importRefused && metadata.local().has(Schema.NOTE_STORE);
   }
 
   /**
@@ -319,7 +321,7 @@ public final class OwnStorage implements AutoCloseable {
    */
   public byte[] read(String noteId) throws IOException {
     // A failure counts as a loss only if the pointer has not changed since.
-    Optional<Entry> content = metadata.local().get(Keys.content(noteId));
+    Optional<Row<ContentEntry>> content = metadata.local().row(Schema.CONTENTS, noteId);
     try {
       return texts.read(noteId);
     } catch (NoCopyException e) {
@@ -329,9 +331,8 @@ public final class OwnStorage implements AutoCloseable {
         }
         NoteSalvage state = NoteSalvage.of(source, noteId, content.get());
         LOG.error("Note opened at its newest whole state note={} cause={}", noteId, e.getMessage());
-        Optional<Entry> path = metadata.local().get(Keys.path(noteId));
-        return state.withNotice(
-            noteId, path.map(entry -> entry.getValue().getPath().getPath()).orElse(noteId));
+        Optional<PathEntry> path = metadata.local().value(Schema.PATHS, noteId);
+        return state.withNotice(noteId, path.map(PathEntry::getPath).orElse(noteId));
       } catch (MetadataException noMajority) {
         e.addSuppressed(noMajority);
         throw e;
@@ -393,12 +394,12 @@ public final class OwnStorage implements AutoCloseable {
 
   /** The last committed text of a note in UTF-8, of any length. */
   public Streamed stream(String noteId) throws IOException {
-    Entry content =
+    Row<ContentEntry> content =
         source
             .latest()
-            .get(Keys.content(noteId))
+            .row(Schema.CONTENTS, noteId)
             .orElseThrow(() -> new IOException("There is no note " + noteId));
-    return source.stream(noteId, content.getValue().getContent());
+    return source.stream(noteId, content.value());
   }
 
   /** The text to which a pointer refers. Needs no majority. */
@@ -424,7 +425,7 @@ public final class OwnStorage implements AutoCloseable {
    * @throws org.apache.zeppelin.clustering.metadata.MetadataException if no majority is reachable
    */
   public boolean canSpare(String server, Collection<String> others) {
-    return Blocking.await(metadata.get(Keys.NOTE_STORE))
+    return Blocking.await(metadata.row(Schema.NOTE_STORE))
         .map(entry -> new Replicas(entry).canSpare(server, others, duties::complete))
         .orElse(true);
   }
@@ -474,9 +475,9 @@ public final class OwnStorage implements AutoCloseable {
   private Optional<String> backupFolder() {
     return metadata
         .local()
-        .get(Keys.NOTE_STORE)
+        .row(Schema.NOTE_STORE)
         .filter(entry -> new ImportOrder(entry).isComplete())
-        .map(entry -> metadata.serverId() + "-" + entry.getValue().getStore().getId())
+        .map(entry -> metadata.serverId() + "-" + entry.value().getId())
         .map(name -> name + RecoveryMark.suffix(metadata.local()))
         .map(name -> name.replaceAll("[^A-Za-z0-9.-]", "_"));
   }
@@ -526,7 +527,7 @@ public final class OwnStorage implements AutoCloseable {
 
     @Override
     public MetadataView latest() {
-      Blocking.await(metadata.get(Keys.NOTE_STORE));
+      Blocking.await(metadata.row(Schema.NOTE_STORE));
       return metadata.local();
     }
 
@@ -545,7 +546,7 @@ public final class OwnStorage implements AutoCloseable {
       return failure instanceof NoCopyException
           && metadata
               .local()
-              .get(Keys.NOTE_STORE)
+              .row(Schema.NOTE_STORE)
               .filter(entry -> new Replicas(entry).isLost(((NoCopyException) failure).lacking()))
               .isPresent();
     }

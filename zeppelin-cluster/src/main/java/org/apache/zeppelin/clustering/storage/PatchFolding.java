@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.storage;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -12,7 +13,7 @@ import org.apache.zeppelin.clustering.content.Patch;
 import org.apache.zeppelin.clustering.content.Replicas;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -72,7 +73,7 @@ final class PatchFolding {
   /** Returns true if only a change of the log calls for another run. */
   boolean run() {
     MetadataView view = metadata.local();
-    for (String noteId : view.changedSince(seen, Keys.CONTENT_PREFIX)) {
+    for (String noteId : view.changedSince(seen, Schema.CONTENTS)) {
       if (length(view, noteId) > 0) {
         patched.add(noteId);
       } else {
@@ -85,7 +86,7 @@ final class PatchFolding {
     failed.retainAll(patched);
     boolean finished = true;
     for (String noteId : List.copyOf(patched)) {
-      long claim = view.version(Keys.note(noteId));
+      long claim = view.version(Schema.NOTE_CLAIMS, noteId);
       boolean due =
           claim == 0
               ? patched.size() > MAX_NOTES / 2 || allOnline()
@@ -108,21 +109,21 @@ final class PatchFolding {
    */
   private boolean allOnline() {
     MetadataView view = metadata.local();
-    Set<String> missing = new Replicas(view.get(Keys.NOTE_STORE).orElseThrow()).servers();
+    Set<String> missing = new Replicas(view.row(Schema.NOTE_STORE).orElseThrow()).servers();
     missing.addAll(metadata.status().servers());
     view.sessions().forEach(session -> missing.remove(session.getOwner()));
     return missing.isEmpty();
   }
 
   private static boolean hasEnded(MetadataView view, String noteId, long claim) {
-    return claim <= view.index() && claim != view.version(Keys.note(noteId));
+    return claim <= view.index() && claim != view.version(Schema.NOTE_CLAIMS, noteId);
   }
 
   private boolean fold(String noteId, long claim) {
     try {
       synchronized (writes.of(noteId)) {
         // A refusal would make NoteCommitter forget a save in transit under a new claim.
-        if (metadata.local().version(Keys.note(noteId)) == claim) {
+        if (metadata.local().version(Schema.NOTE_CLAIMS, noteId) == claim) {
           CommittedNote last = texts.last(noteId, false);
           if (last.hasPatch()) {
             texts.fold(noteId, claim, last);
@@ -150,12 +151,9 @@ final class PatchFolding {
   }
 
   private static int length(MetadataView view, String noteId) {
-    return view.read(
-            Keys.content(noteId),
-            entry -> {
-              ContentEntry pointer = entry.getValue().getContent();
-              return pointer.isSetPatch() ? pointer.bufferForPatch().remaining() : 0;
-            })
+    return view.value(Schema.CONTENTS, noteId)
+        .map(ContentEntry::bufferForPatch)
+        .map(ByteBuffer::remaining)
         .orElse(0);
   }
 }

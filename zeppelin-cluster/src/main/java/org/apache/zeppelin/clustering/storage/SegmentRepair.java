@@ -18,7 +18,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.content.Pointers;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.segments.SegmentStore;
 import org.apache.zeppelin.clustering.servers.wire.NoteCopies;
@@ -106,7 +106,7 @@ final class SegmentRepair {
   /** True if all segments of the note's pointer in this view were found on the disk. */
   boolean wasComplete(MetadataView view, String noteId) {
     return scanned
-        && seen.version(Keys.content(noteId)) == view.version(Keys.content(noteId))
+        && seen.version(Schema.CONTENTS, noteId) == view.version(Schema.CONTENTS, noteId)
         && !due.contains(noteId)
         && !incomplete.contains(noteId);
   }
@@ -122,7 +122,7 @@ final class SegmentRepair {
     if (seen == null) {
       findUnchecked(store, view);
     } else {
-      view.changedSince(seen, Keys.CONTENT_PREFIX).stream()
+      view.changedSince(seen, Schema.CONTENTS).stream()
           .filter(noteId -> !segments(view, noteId).equals(segments(seen, noteId)))
           .forEach(due::add);
     }
@@ -138,7 +138,7 @@ final class SegmentRepair {
         view,
         notes,
         noteId -> {
-          long version = view.version(Keys.content(noteId));
+          long version = view.version(Schema.CONTENTS, noteId);
           try {
             if (check(store, view, noteId) == Outcome.LOST) {
               lost.put(noteId, version);
@@ -160,8 +160,7 @@ final class SegmentRepair {
 
   /** A patch changes nothing on the disk. */
   private static Optional<ContentEntry> segments(MetadataView view, String noteId) {
-    return view.read(
-        Keys.content(noteId), entry -> Pointers.segments(entry.getValue().getContent()));
+    return view.value(Schema.CONTENTS, noteId).map(Pointers::segments);
   }
 
   /**
@@ -171,7 +170,7 @@ final class SegmentRepair {
   private void findUnchecked(SegmentStore store, MetadataView view) throws IOException {
     mark = store.checked();
     Predicate<String> changed = store.changedSinceChecked();
-    Map<String, Long> pointers = view.versions(Keys.CONTENT_PREFIX);
+    Map<String, Long> pointers = view.versions(Schema.CONTENTS);
     store.notes().stream().filter(noteId -> !pointers.containsKey(noteId)).forEach(due::add);
     pointers.forEach(
         (noteId, version) -> {
@@ -250,8 +249,7 @@ final class SegmentRepair {
     incomplete.add(noteId);
     // The segments below a patch are older than its version.
     boolean patched =
-        view.read(Keys.content(noteId), entry -> entry.getValue().getContent().isSetPatch())
-            .orElse(false);
+        view.value(Schema.CONTENTS, noteId).map(ContentEntry::isSetPatch).orElse(false);
     if (patched || (version > 0 && version <= complete)) {
       // A segment that was there is damaged.
       complete = 0;

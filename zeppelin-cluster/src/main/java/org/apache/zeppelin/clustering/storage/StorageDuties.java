@@ -15,9 +15,10 @@ import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.StoreEntry;
 import org.apache.zeppelin.clustering.rpc.wire.ClusterService;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.shaded.thrift.TException;
@@ -25,7 +26,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * On the leader, makes the voters the replicas of the notes ({@link Keys#NOTE_STORE}). On every
+ * On the leader, makes the voters the replicas of the notes ({@link Schema#NOTE_STORE}). On every
  * server, opens the disk and runs {@link SegmentRepair}. One thread calls {@link #run}.
  */
 final class StorageDuties {
@@ -60,7 +61,7 @@ final class StorageDuties {
     String problem = "";
     try {
       duties();
-      if (metadata.local().get(Keys.NOTE_STORE).isEmpty()) {
+      if (!metadata.local().has(Schema.NOTE_STORE)) {
         problem = transfer.storageConflict();
         problem = problem.isEmpty() ? missingMembers() : problem;
       }
@@ -79,7 +80,7 @@ final class StorageDuties {
     Membership members = metadata.status().members();
     return metadata
         .local()
-        .get(Keys.NOTE_STORE)
+        .row(Schema.NOTE_STORE)
         .filter(entry -> new ImportOrder(entry).retain(members.all()).isEmpty())
         .filter(
             entry ->
@@ -117,7 +118,7 @@ final class StorageDuties {
 
   private void lead(MetadataView view) {
     Membership members = metadata.status().members();
-    Optional<Entry> entry = view.get(Keys.NOTE_STORE);
+    Optional<Row<StoreEntry>> entry = view.row(Schema.NOTE_STORE);
     List<Command> commands = List.of();
     if (entry.isPresent()) {
       commands = new ImportOrder(entry.get()).retain(members.all());

@@ -7,7 +7,7 @@ import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.NoteTree;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.outside.Place;
@@ -54,7 +54,8 @@ public final class OutsideRequests {
     boolean changing =
         StorageChange.isShared(view)
             ? StorageChange.hasReports(view)
-            : view.read(Keys.NOTE_STORE, store -> !new ImportOrder(store).isComplete())
+            : view.row(Schema.NOTE_STORE)
+                .map(store -> !new ImportOrder(store).isComplete())
                 .orElse(false);
     Map<String, String> awaited = changing ? StorageChange.awaited(view) : Map.of();
     for (Map.Entry<String, String> note : awaited.entrySet()) {

@@ -17,7 +17,7 @@ import org.apache.zeppelin.clustering.hooks.Startup;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.install.FormerDirectory;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.reconcile.Task;
 import org.apache.zeppelin.clustering.storage.transfer.ImportMarker;
 import org.apache.zeppelin.clustering.storage.transfer.RestoredMetadata;
@@ -107,7 +107,7 @@ final class OwnNotes {
     try {
       return !services.report().wasCompared(FormerPermissions.FILE)
           && services.settings().formerDirectory().isEmpty()
-          && services.metadata().latest().versions(Keys.CONTENT_PREFIX).isEmpty()
+          && services.metadata().latest().versions(Schema.CONTENTS).isEmpty()
           && !NoteImport.isComplete(services.metadata());
     } catch (MetadataException e) {
       // A server without a majority must start, and tell its users so.
@@ -216,9 +216,9 @@ final class OwnNotes {
                     services
                         .metadata()
                         .local()
-                        .get(Keys.NOTE_STORE)
+                        .row(Schema.NOTE_STORE)
                         .filter(store -> new ImportOrder(store).isComplete())
-                        .ifPresent(store -> former.check(store.getValue().getStore().getId())));
+                        .ifPresent(store -> former.check(store.value().getId())));
     tasks.add(watcher);
     watcher.every(services.config().get(Settings.NOTES_FORMER_CHECK_MS)).wake();
   }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.zeppelin.clustering.metadata.Membership;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
@@ -21,7 +22,8 @@ public class ImportOrderTest {
   private static final long VERSION = 7;
 
   private static ImportOrder order(EntryValue store) {
-    return new ImportOrder(new Entry(Keys.NOTE_STORE, store, VERSION, VERSION, VERSION));
+    return new ImportOrder(
+        Schema.NOTE_STORE.row(new Entry(Keys.NOTE_STORE, store, VERSION, VERSION, VERSION)));
   }
 
   private static ImportOrder order(Map<String, Integer> toImport) {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Set;
 import org.apache.zeppelin.clustering.content.NoteSave.Step;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
@@ -36,7 +37,7 @@ public class NoteSaveTest {
   }
 
   private static Replicas replicas(long version, String... servers) {
-    return new Replicas(store(version, servers));
+    return new Replicas(Schema.NOTE_STORE.row(store(version, servers)));
   }
 
   /** The result if the command found another entry. */

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
@@ -24,7 +25,8 @@ public class ReplicasTest {
 
   private static Replicas replicas(StoreEntry store) {
     return new Replicas(
-        new Entry(Keys.NOTE_STORE, EntryValue.store(store), VERSION, VERSION, VERSION));
+        Schema.NOTE_STORE.row(
+            new Entry(Keys.NOTE_STORE, EntryValue.store(store), VERSION, VERSION, VERSION)));
   }
 
   private static StoreEntry store(List<String> replicas) {

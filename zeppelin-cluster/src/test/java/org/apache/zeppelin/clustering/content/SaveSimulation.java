@@ -12,6 +12,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.Commands;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
@@ -190,7 +191,10 @@ final class SaveSimulation {
   private void replaceReplicas(SimulatedServer leader) {
     leader
         .store()
-        .map(entry -> new Replicas(entry).follow(voters, id -> complete.getOrDefault(id, 0L)))
+        .map(
+            entry ->
+                new Replicas(Schema.NOTE_STORE.row(entry))
+                    .follow(voters, id -> complete.getOrDefault(id, 0L)))
         .filter(commands -> !commands.isEmpty())
         .ifPresent(
             commands -> {

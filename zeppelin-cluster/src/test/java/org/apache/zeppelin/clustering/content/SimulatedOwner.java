@@ -10,6 +10,7 @@ import java.util.Random;
 import java.util.Set;
 import org.apache.zeppelin.clustering.content.SaveSimulation.Defect;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.CompareAndSetCommand;
@@ -155,7 +156,11 @@ final class SimulatedOwner {
     long version = view.get(Keys.content(SimulatedLog.NOTE)).map(Entry::getVersion).orElse(0L);
     save =
         new NoteSave(
-            SimulatedLog.NOTE, claim, version, content, new Replicas(server.store().orElseThrow()));
+            SimulatedLog.NOTE,
+            claim,
+            version,
+            content,
+            new Replicas(Schema.NOTE_STORE.row(server.store().orElseThrow())));
     return true;
   }
 

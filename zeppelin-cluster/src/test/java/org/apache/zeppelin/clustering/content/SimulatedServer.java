@@ -10,6 +10,7 @@ import java.util.Set;
 import org.apache.zeppelin.clustering.content.SaveSimulation.Defect;
 import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.segments.SegmentRef;
@@ -176,7 +177,7 @@ final class SimulatedServer {
   /** Reports in two steps that the directory is empty. Only then, other servers may use it. */
   private void prepareDisk() {
     if (replicas == null) {
-      replicas = new Replicas(log.latest().get(Keys.NOTE_STORE).orElseThrow());
+      replicas = new Replicas(log.latest().row(Schema.NOTE_STORE).orElseThrow());
       return;
     }
     if (cluster.defect != Defect.EMPTIED_DISK_UNREPORTED) {

@@ -24,6 +24,7 @@ import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.metadata.wire.SegmentPointer;
 import org.apache.zeppelin.clustering.metadata.wire.StoreEntry;
+import org.mockito.Mockito;
 
 /** The real state machine of one server, without Raft. Its metadata records no calls. */
 public final class AppliedLog {
@@ -35,11 +36,12 @@ public final class AppliedLog {
    * @param lags true for a server that applies the log only when it reads or writes
    */
   public Metadata server(boolean lags) {
-    Metadata server = mock(Metadata.class, withSettings().stubOnly());
+    Metadata server =
+        mock(Metadata.class, withSettings().stubOnly().defaultAnswer(Mockito.CALLS_REAL_METHODS));
     AtomicReference<MetadataState> applied = new AtomicReference<>(state);
     Supplier<MetadataState> latest = () -> applied.updateAndGet(former -> state);
     when(server.local()).thenAnswer(call -> lags ? applied.get() : state);
-    when(server.latest()).thenAnswer(call -> latest.get());
+    Mockito.doAnswer(call -> latest.get()).when(server).latest();
     when(server.applied(anyLong())).thenAnswer(call -> completedFuture(latest.get()));
     when(server.get(any()))
         .thenAnswer(call -> completedFuture(latest.get().get(call.getArgument(0))));

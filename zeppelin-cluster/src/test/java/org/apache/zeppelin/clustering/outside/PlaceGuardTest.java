@@ -5,8 +5,6 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
-import static org.mockito.Mockito.doCallRealMethod;
-import static org.mockito.Mockito.when;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -44,8 +42,6 @@ public class PlaceGuardTest {
 
     Cluster(Notes notes, int format) {
       this.notes = notes;
-      when(entries.metadata.latest()).thenAnswer(call -> entries.metadata.local());
-      doCallRealMethod().when(entries.metadata).update(any(), any());
       entries
           .metadata
           .commit(List.of(Commands.raise(format, "test"), Commands.open("a", "a:1")))

@@ -40,6 +40,7 @@ import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
 import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
@@ -557,7 +558,7 @@ public class RunCoordinatorTest {
     sweeps.run();
     assertEquals(1, metadata.local().list("lock/ran/").size());
     metadata
-        .commit(new ImportOrder(metadata.local().get(Keys.NOTE_STORE).get()).imported("a:1"))
+        .commit(new ImportOrder(metadata.local().row(Schema.NOTE_STORE).get()).imported("a:1"))
         .join();
     sweeps.run();
     assertEquals(List.of(), metadata.local().list("lock/ran/"));

@@ -21,11 +21,13 @@ import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.wire.NoteEntry;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.metadata.wire.StoreEntry;
@@ -49,7 +51,8 @@ public class NoteCommitterTest {
   @Test(timeout = 60_000)
   public void aSaveEndsAlthoughTheReplicasChangeEachTime() throws Exception {
     MetadataView view = mock(MetadataView.class);
-    when(view.get(Keys.NOTE_STORE)).thenAnswer(call -> Optional.of(replicas()));
+    when(view.row(Schema.NOTE_STORE))
+        .thenAnswer(call -> Optional.of(Schema.NOTE_STORE.row(replicas())));
     Metadata metadata = mock(Metadata.class);
     when(metadata.local()).thenReturn(view);
     when(metadata.commit(any()))
@@ -85,10 +88,11 @@ public class NoteCommitterTest {
     CommittedNote last =
         new CommittedNote(1, new ContentEntry(Pointers.to(segment.ref())), segment.text());
     // The claim and the pointer both have version 1.
-    Optional<Entry> entry = Optional.of(replicas());
+    Entry claim = new Entry("note/n", EntryValue.note(new NoteEntry("a", "s")), 1, 1, 1);
     Metadata metadata = mock(Metadata.class, RETURNS_DEEP_STUBS);
-    when(metadata.local().get(any())).thenReturn(entry);
-    when(metadata.get(any())).thenReturn(CompletableFuture.completedFuture(entry));
+    when(metadata.local().version(Schema.CONTENTS, "n")).thenReturn(1L);
+    when(metadata.row(Schema.NOTE_CLAIMS, "n"))
+        .thenReturn(CompletableFuture.completedFuture(Optional.of(Schema.NOTE_CLAIMS.row(claim))));
     when(metadata.commit(any()))
         .thenReturn(CompletableFuture.failedFuture(new MetadataException("no answer")))
         .thenReturn(CompletableFuture.completedFuture(new Result(ResultCode.OK, 2)));

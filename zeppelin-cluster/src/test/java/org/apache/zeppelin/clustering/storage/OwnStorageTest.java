@@ -38,6 +38,7 @@ import org.apache.zeppelin.clustering.interpreters.TestNode;
 import org.apache.zeppelin.clustering.interpreters.TestNodes;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Commands;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
@@ -378,7 +379,7 @@ public class OwnStorageTest {
     Path export = folder.newFolder().toPath();
     CredentialsFile credentials = mock(CredentialsFile.class, AdditionalAnswers.returnsFirstArg());
     Entry store = nodes.get(0).metadata.latest().get(Keys.NOTE_STORE).orElseThrow();
-    nodes.get(0).commit(new ImportOrder(store).retain(Set.of()));
+    nodes.get(0).commit(new ImportOrder(Schema.NOTE_STORE.row(store)).retain(Set.of()));
 
     storages.get(1).backUp(backup, credentials);
     new DiskExport(

@@ -19,6 +19,7 @@ import org.apache.zeppelin.clustering.content.Pointers;
 import org.apache.zeppelin.clustering.content.Replicas;
 import org.apache.zeppelin.clustering.interpreters.TestNodes;
 import org.apache.zeppelin.clustering.metadata.Await;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
@@ -72,7 +73,7 @@ public class SegmentReplicationTest {
     StoreEntry store = new StoreEntry("id", List.of("a", "b", "c"));
     Entry entry = new Entry(Keys.NOTE_STORE, EntryValue.store(store), 1, 1, 0);
     ContentEntry content = new ContentEntry(Pointers.to(segment.ref()));
-    return new NoteSave(NOTE, claim, 0, content, new Replicas(entry));
+    return new NoteSave(NOTE, claim, 0, content, new Replicas(Schema.NOTE_STORE.row(entry)));
   }
 
   private void diskOfTheOwnerIsFull() throws IOException {

@@ -14,6 +14,7 @@ import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
@@ -152,7 +153,7 @@ final class CopyWriter {
       return state.elsewhere.remove(self) != null;
     }
     boolean changed = !location.equals(state.elsewhere.put(self, location));
-    Set<String> voters = new Replicas(view.get(Keys.NOTE_STORE).orElseThrow()).servers();
+    Set<String> voters = new Replicas(view.row(Schema.NOTE_STORE).orElseThrow()).servers();
     long same = voters.stream().map(state.elsewhere::get).filter(location::equals).count();
     if (same <= (state.location.isEmpty() ? voters.size() / 2 : voters.size() - 1)) {
       return changed;

@@ -32,6 +32,7 @@ import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
@@ -182,7 +183,9 @@ public final class RemoteCopy {
   }
 
   private static boolean hasAllNotes(MetadataView view) {
-    return view.read(Keys.NOTE_STORE, store -> new ImportOrder(store).isComplete()).orElse(false);
+    return view.row(Schema.NOTE_STORE)
+        .map(store -> new ImportOrder(store).isComplete())
+        .orElse(false);
   }
 
   /** False during the import: the files of the notes that have not arrived would be removed. */

@@ -16,9 +16,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.wire.CredentialEntry;
 import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
+import org.apache.zeppelin.clustering.metadata.wire.RepositoryEntry;
+import org.apache.zeppelin.clustering.metadata.wire.SettingEntry;
 
 /** Converts the metadata to the files in Zeppelin's directory conf. Pure functions. */
 final class BackupConf {
@@ -44,10 +47,7 @@ final class BackupConf {
   static byte[] permissions(MetadataView view, Collection<String> noteIds) {
     Map<String, Map<String, List<String>>> permissions = new TreeMap<>();
     for (String noteId : noteIds) {
-      PermissionEntry names =
-          view.get(Keys.permission(noteId))
-              .map(entry -> entry.getValue().getPermission())
-              .orElse(DENIED);
+      PermissionEntry names = view.value(Schema.PERMISSIONS, noteId).orElse(DENIED);
       permissions.put(
           noteId,
           Map.of(
@@ -70,10 +70,10 @@ final class BackupConf {
     files.put(INTERPRETERS, interpreters(view));
     helium(view).ifPresent(content -> files.put(HELIUM, content));
     Map<String, Object> users = new TreeMap<>();
-    for (Entry entry : view.list(Keys.CREDENTIAL_PREFIX)) {
-      String user = entry.getKey().substring(Keys.CREDENTIAL_PREFIX.length());
+    for (Row<CredentialEntry> entry : view.rows(Schema.CREDENTIALS)) {
+      String user = entry.id();
       try {
-        String json = credentials.open(user, entry.getValue().getCredential());
+        String json = credentials.open(user, entry.value());
         users.put(user, Map.of("userCredentials", GSON.fromJson(json, JsonObject.class)));
       } catch (IOException e) {
         lacks.add(e.getMessage());
@@ -87,15 +87,14 @@ final class BackupConf {
   static byte[] interpreters(MetadataView view) {
     JsonObject settings = new JsonObject();
     List<String> removed = new ArrayList<>();
-    for (Entry entry : view.list(Keys.SETTING_PREFIX)) {
-      String id = entry.getKey().substring(Keys.SETTING_PREFIX.length());
-      parse(entry.getValue().getSetting().getJson())
+    for (Row<SettingEntry> entry : view.rows(Schema.SETTINGS)) {
+      String id = entry.id();
+      parse(entry.value().getJson())
           .ifPresentOrElse(json -> settings.add(id, json), () -> removed.add(id));
     }
     JsonArray repositories = new JsonArray();
-    for (Entry entry : view.list(Keys.REPOSITORY_PREFIX)) {
-      parse(entry.getValue().getRepository().getJson())
-          .ifPresent(json -> repositories.add(forAllReleases(json)));
+    for (Row<RepositoryEntry> entry : view.rows(Schema.REPOSITORIES)) {
+      parse(entry.value().getJson()).ifPresent(json -> repositories.add(forAllReleases(json)));
     }
     return NoteFiles.json(
         Map.of(
@@ -109,8 +108,8 @@ final class BackupConf {
 
   /** Empty if no server has used Helium. */
   static Optional<byte[]> helium(MetadataView view) {
-    return view.get(Keys.HELIUM_PACKAGES)
-        .flatMap(entry -> parse(entry.getValue().getSetting().getJson()))
+    return view.row(Schema.HELIUM)
+        .flatMap(entry -> parse(entry.value().getJson()))
         .map(NoteFiles::json);
   }
 

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import org.apache.zeppelin.clustering.content.Pointers;
 import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.metadata.wire.SegmentPointer;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
@@ -59,8 +59,7 @@ public final class DiskExport implements NoteSource {
             (noteId, path) -> {
               String part = "The last edits of ";
               try {
-                ContentEntry content =
-                    metadata.get(Keys.content(noteId)).orElseThrow().getValue().getContent();
+                ContentEntry content = metadata.value(Schema.CONTENTS, noteId).orElseThrow();
                 stream(noteId, content).writeTo(OutputStream.nullOutputStream());
                 part = "Revisions of ";
                 if (content.isSetRevisions()) {

@@ -23,6 +23,7 @@ import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
@@ -213,7 +214,7 @@ public final class GitMirror {
     }
     MetadataView view = metadata.local();
     // The notes that are not imported yet would be removed from the branch.
-    if (view.get(Keys.NOTE_STORE).filter(entry -> new ImportOrder(entry).isComplete()).isEmpty()
+    if (view.row(Schema.NOTE_STORE).filter(entry -> new ImportOrder(entry).isComplete()).isEmpty()
         || Rehearsal.isOn(view)) {
       return;
     }

@@ -20,10 +20,11 @@ import org.apache.zeppelin.clustering.files.DurableFiles;
 import org.apache.zeppelin.clustering.heap.HeapRoom;
 import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.RecoveryMark;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.StoreEntry;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
 import org.apache.zeppelin.clustering.threads.Action;
 
@@ -118,7 +119,7 @@ public final class NoteBackup {
       progress = "Preparing the backup";
       MetadataView view = source.latest();
       // A recovered cluster can lack what a backup of the former one has.
-      open(store(view).getValue().getStore().getId() + RecoveryMark.suffix(view));
+      open(store(view).value().getId() + RecoveryMark.suffix(view));
       attempt(view);
       for (int attempt = 2; attempt <= ATTEMPTS && !problems.isEmpty(); attempt++) {
         view = source.latest();
@@ -139,8 +140,8 @@ public final class NoteBackup {
       return lacks;
     }
 
-    private Entry store(MetadataView view) throws IOException {
-      return view.get(Keys.NOTE_STORE)
+    private Row<StoreEntry> store(MetadataView view) throws IOException {
+      return view.row(Schema.NOTE_STORE)
           .orElseThrow(() -> new IOException("the cluster has no notes yet"));
     }
 
@@ -235,12 +236,12 @@ public final class NoteBackup {
         // The text of the last backup stays if the heap is too small for the new one.
         files.put(file, texts.get(noteId));
       }
-      Entry content = content(view, noteId);
-      if (!notes.has(noteId, content.getModifiedMillis()) || !texts.containsKey(noteId)) {
-        ContentEntry pointer = content.getValue().getContent();
+      Row<ContentEntry> content = content(view, noteId);
+      if (!notes.has(noteId, content.modifiedMillis()) || !texts.containsKey(noteId)) {
+        ContentEntry pointer = content.value();
         Optional<Streamed> text = exported(noteId, content, pointer);
         if (text.isPresent()) {
-          writeFile(noteId, path, text.get(), content.getModifiedMillis());
+          writeFile(noteId, path, text.get(), content.modifiedMillis());
         } else if (!salvage(noteId, path, content)) {
           lacks.add("Note " + path + " (" + noteId + "): no state of it is whole");
           return;
@@ -249,17 +250,18 @@ public final class NoteBackup {
       files.put(file, texts.get(noteId));
     }
 
-    private Entry content(MetadataView view, String noteId) throws IOException {
-      return view.get(Keys.content(noteId)).orElseThrow(() -> new IOException("it has no text"));
+    private Row<ContentEntry> content(MetadataView view, String noteId) throws IOException {
+      return view.row(Schema.CONTENTS, noteId).orElseThrow(() -> new IOException("it has no text"));
     }
 
     /** Returns empty if the text is lost. */
-    private Optional<Streamed> exported(String noteId, Entry content, ContentEntry text)
+    private Optional<Streamed> exported(String noteId, Row<ContentEntry> content, ContentEntry text)
         throws IOException {
       return unlessLost(content, () -> NoteFiles.exported(source, noteId, text));
     }
 
-    private <T> Optional<T> unlessLost(Entry content, HeapRoom.Load<T> read) throws IOException {
+    private <T> Optional<T> unlessLost(Row<ContentEntry> content, HeapRoom.Load<T> read)
+        throws IOException {
       try {
         return Optional.of(read.run());
       } catch (IOException e) {
@@ -277,7 +279,8 @@ public final class NoteBackup {
     }
 
     /** Returns false if there is no state. The file of an earlier backup can be the newest one. */
-    private boolean salvage(String noteId, String path, Entry content) throws IOException {
+    private boolean salvage(String noteId, String path, Row<ContentEntry> content)
+        throws IOException {
       NoteSalvage state = NoteSalvage.of(source, noteId, content);
       long present = damaged.contains(noteId) ? -1 : notes.committedMillis(noteId).orElse(-1);
       if (present >= state.millis()) {
@@ -292,7 +295,7 @@ public final class NoteBackup {
         return false;
       }
       long millis = Math.max(present, state.millis());
-      if (millis < content.getModifiedMillis()) {
+      if (millis < content.modifiedMillis()) {
         lacks.add("Note " + path + " (" + noteId + "): " + NoteSalvage.loss(millis));
       }
       return true;
@@ -324,8 +327,8 @@ public final class NoteBackup {
 
     private void addRevisions(GitExport git, MetadataView view, String noteId, String path)
         throws IOException {
-      Entry content = content(view, noteId);
-      ContentEntry pointer = content.getValue().getContent();
+      Row<ContentEntry> content = content(view, noteId);
+      ContentEntry pointer = content.value();
       if (!pointer.isSetRevisions()) {
         return;
       }

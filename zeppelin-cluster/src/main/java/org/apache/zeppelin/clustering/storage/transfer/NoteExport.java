@@ -17,9 +17,10 @@ import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.PathEntry;
 import org.apache.zeppelin.clustering.reconcile.Reconciler;
 import org.apache.zeppelin.clustering.reconcile.Task;
 import org.slf4j.Logger;
@@ -125,7 +126,7 @@ public final class NoteExport implements AutoCloseable {
     if (!caughtUp) {
       try {
         // An old list of notes would delete the files of newer ones.
-        Blocking.await(metadata.get(Keys.NOTE_STORE));
+        Blocking.await(metadata.row(Schema.NOTE_STORE));
         caughtUp = true;
       } catch (MetadataException e) {
         LOG.debug("No majority, notes not copied to plain files", e);
@@ -157,7 +158,7 @@ public final class NoteExport implements AutoCloseable {
 
   private void run(boolean all, long maxNanos) {
     MetadataView view = metadata.local();
-    if (view.get(Keys.NOTE_STORE).isPresent()) {
+    if (view.has(Schema.NOTE_STORE)) {
       report(copy(view, all, maxNanos));
     }
   }
@@ -167,12 +168,12 @@ public final class NoteExport implements AutoCloseable {
     long startNanos = nanoTicker.getAsLong();
     List<String> problems = new ArrayList<>();
     try {
-      files.open(view.get(Keys.NOTE_STORE).orElseThrow().getValue().getStore().getId());
-      Set<String> moved = view.changedSince(seen, Keys.PATH_PREFIX);
+      files.open(view.value(Schema.NOTE_STORE).orElseThrow().getId());
+      Set<String> moved = view.changedSince(seen, Schema.PATHS);
       if (files.needsPaths(moved, noteId -> path(view, noteId), all || seen == null)) {
         files.writePaths(NotePaths.paths(view));
       }
-      due.addAll(seen == null ? files.notes() : view.changedSince(seen, Keys.CONTENT_PREFIX));
+      due.addAll(seen == null ? files.notes() : view.changedSince(seen, Schema.CONTENTS));
       due.addAll(moved);
       seen = view;
       if (expiredNanos.isEmpty() || startNanos - expiredNanos.getAsLong() >= EXPIRY_NANOS) {
@@ -196,7 +197,7 @@ public final class NoteExport implements AutoCloseable {
   }
 
   private static Optional<String> path(MetadataView view, String noteId) {
-    return view.read(Keys.path(noteId), entry -> entry.getValue().getPath().getPath());
+    return view.value(Schema.PATHS, noteId).map(PathEntry::getPath);
   }
 
   private void report(List<String> problems) {
@@ -214,18 +215,17 @@ public final class NoteExport implements AutoCloseable {
 
   private void follow(MetadataView view, String noteId, boolean all) throws IOException {
     Optional<String> path = path(view, noteId);
-    Optional<Entry> content = view.get(Keys.content(noteId));
+    Optional<Row<ContentEntry>> content = view.row(Schema.CONTENTS, noteId);
     if (path.isEmpty()) {
       files.remove(noteId, wallMillis.getAsLong());
     } else {
       files.move(noteId, path.get());
-      if (content.isPresent() && !files.has(noteId, content.get().getModifiedMillis())) {
-        if (!isDue(noteId, content.get().getVersion()) && !all) {
+      if (content.isPresent() && !files.has(noteId, content.get().modifiedMillis())) {
+        if (!isDue(noteId, content.get().version()) && !all) {
           return;
         }
-        Streamed text = texts.read(noteId, content.get().getValue().getContent());
-        files.write(
-            noteId, path.get(), NoteFiles.exported(text), content.get().getModifiedMillis());
+        Streamed text = texts.read(noteId, content.get().value());
+        files.write(noteId, path.get(), NoteFiles.exported(text), content.get().modifiedMillis());
       }
     }
     changes.remove(noteId);

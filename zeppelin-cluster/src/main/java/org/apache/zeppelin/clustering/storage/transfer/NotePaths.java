@@ -12,8 +12,9 @@ import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.wire.PathEntry;
 import org.apache.zeppelin.clustering.servers.wire.NoteCopies;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,7 +39,7 @@ public final class NotePaths {
    */
   public Map<String, String> list() {
     try {
-      Blocking.await(metadata.get(Keys.NOTE_STORE));
+      Blocking.await(metadata.row(Schema.NOTE_STORE));
     } catch (MetadataException e) {
       LOG.info(
           "No majority, listing notes from this server's copy of the metadata reason={}",
@@ -53,12 +54,11 @@ public final class NotePaths {
     return paths;
   }
 
-  /** The paths by note id, from the entries of {@link Keys#PATH_PREFIX}. */
+  /** The paths by note id, from the entries of {@link Schema#PATHS}. */
   static Map<String, String> paths(MetadataView view) {
     Map<String, String> paths = new HashMap<>();
-    for (Entry entry : view.list(Keys.PATH_PREFIX)) {
-      String noteId = entry.getKey().substring(Keys.PATH_PREFIX.length());
-      paths.put(noteId, entry.getValue().getPath().getPath());
+    for (Row<PathEntry> entry : view.rows(Schema.PATHS)) {
+      paths.put(entry.id(), entry.value().getPath());
     }
     return paths;
   }
@@ -71,7 +71,7 @@ public final class NotePaths {
   /** Adds the number of notes that this server still has to import, if it is known. */
   public NoteCopies withImport(NoteCopies state) {
     MetadataView view = metadata.local();
-    if (view.get(Keys.NOTE_STORE)
+    if (view.row(Schema.NOTE_STORE)
         .filter(entry -> !new ImportOrder(entry).includes(metadata.serverId()))
         .isPresent()) {
       return state.setNotesToImport(0);
@@ -80,10 +80,7 @@ public final class NotePaths {
     former.ifPresent(
         notes ->
             state.setNotesToImport(
-                (int)
-                    notes.stream()
-                        .filter(id -> view.read(Keys.path(id), Entry::getVersion).isEmpty())
-                        .count()));
+                (int) notes.stream().filter(id -> !view.has(Schema.PATHS, id)).count()));
     return state;
   }
 }

@@ -17,10 +17,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.content.Pointers;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.SegmentPointer;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
 
@@ -36,9 +35,9 @@ public final class NoteSalvage {
 
   private final Optional<byte[]> text;
   private final long millis;
-  private final Entry content;
+  private final Row<ContentEntry> content;
 
-  private NoteSalvage(Optional<byte[]> text, long millis, Entry content) {
+  private NoteSalvage(Optional<byte[]> text, long millis, Row<ContentEntry> content) {
     this.text = text;
     this.millis = millis;
     this.content = content;
@@ -50,18 +49,19 @@ public final class NoteSalvage {
    *
    * @param content the pointer that was read
    */
-  public static boolean isLost(NoteSource source, Entry content, IOException failure)
+  public static boolean isLost(NoteSource source, Row<ContentEntry> content, IOException failure)
       throws IOException {
     return source.isLost(failure)
-        && EntryCommands.version(source.latest().get(content.getKey())) == content.getVersion();
+        && source.latest().version(Schema.CONTENTS, content.id()) == content.version();
   }
 
   /**
    * @param content the pointer to the lost text
    * @throws IOException if a server that does not answer can have a newer state
    */
-  public static NoteSalvage of(NoteSource source, String noteId, Entry content) throws IOException {
-    ContentEntry pointer = content.getValue().getContent();
+  public static NoteSalvage of(NoteSource source, String noteId, Row<ContentEntry> content)
+      throws IOException {
+    ContentEntry pointer = content.value();
     List<StoredRevision> revisions =
         pointer.isSetRevisions()
             ? whole(source, noteId, pointer.getRevisions())
@@ -85,7 +85,7 @@ public final class NoteSalvage {
                 .mapToLong(StoredRevision::getTimeMillis)
                 .max()
                 .orElse(0);
-        long before = Math.min(millis, content.getModifiedMillis() - 1);
+        long before = Math.min(millis, content.modifiedMillis() - 1);
         return copy.filter(file -> file.millis >= before)
             .orElse(new NoteSalvage(text, before, content));
       }
@@ -105,10 +105,10 @@ public final class NoteSalvage {
     }
   }
 
-  private static Optional<NoteSalvage> plainCopy(NoteSource source, String noteId, Entry content)
-      throws IOException {
+  private static Optional<NoteSalvage> plainCopy(
+      NoteSource source, String noteId, Row<ContentEntry> content) throws IOException {
     Optional<Path> directory = source.plainCopy();
-    String store = source.latest().get(Keys.NOTE_STORE).orElseThrow().getValue().getStore().getId();
+    String store = source.latest().value(Schema.NOTE_STORE).orElseThrow().getId();
     if (directory.isPresent() && ExportDirectory.isCopyOf(directory.get(), store)) {
       for (Map.Entry<String, Path> file : NoteFiles.notes(directory.get()).entrySet()) {
         if (NoteFiles.noteId(file.getKey()).equals(noteId)) {
@@ -147,7 +147,7 @@ public final class NoteSalvage {
 
   /** True if the plain copy has the last text. */
   boolean isLatest() {
-    return millis >= content.getModifiedMillis();
+    return millis >= content.modifiedMillis();
   }
 
   /** Says since when edits can be missing, as a clause. */
@@ -179,7 +179,7 @@ public final class NoteSalvage {
             .toJsonTree(
                 Map.of(
                     "id",
-                    "paragraph_lost_" + content.getVersion(),
+                    "paragraph_lost_" + content.version(),
                     "title",
                     "A part of this note was lost",
                     "text",

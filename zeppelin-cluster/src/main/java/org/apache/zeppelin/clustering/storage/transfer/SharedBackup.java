@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.apache.zeppelin.clustering.files.DurableFiles;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Schema;
 
 /**
  * The backup of a cluster with a shared storage: what that storage lacks, as the files of
@@ -50,7 +50,7 @@ public final class SharedBackup {
     // Also of notes that are not in the tree: their files can come back.
     files.put(
         BackupConf.PERMISSIONS,
-        BackupConf.permissions(view, view.versions(Keys.PERMISSION_PREFIX).keySet()));
+        BackupConf.permissions(view, view.versions(Schema.PERMISSIONS).keySet()));
     DurableFiles disk = new DurableFiles();
     disk.flushPath(Files.createDirectories(directory));
     disk.replace(directory.resolve(MARKER), marker.getBytes(StandardCharsets.UTF_8));

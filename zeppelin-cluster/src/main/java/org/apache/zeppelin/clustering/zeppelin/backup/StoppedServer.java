@@ -15,11 +15,12 @@ import java.util.Optional;
 import org.apache.zeppelin.clustering.content.ImportOrder;
 import org.apache.zeppelin.clustering.content.Replicas;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.raft.ForcedCluster;
 import org.apache.zeppelin.clustering.metadata.raft.StoredMetadata;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.StoreEntry;
 import org.apache.zeppelin.clustering.storage.transfer.BackupRestore;
 import org.apache.zeppelin.clustering.storage.transfer.CredentialsFile;
 import org.apache.zeppelin.clustering.storage.transfer.DiskExport;
@@ -32,7 +33,7 @@ import org.apache.zeppelin.clustering.zeppelin.config.DataPlaces;
 import org.apache.zeppelin.clustering.zeppelin.release.Releases;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 
-/** Entry point of the JVM that exports, restores or recovers the data of a server. */
+/** Row<StoreEntry> point of the JVM that exports, restores or recovers the data of a server. */
 @TouchesZeppelin("read the settings without starting a server")
 public final class StoppedServer {
 
@@ -156,7 +157,7 @@ public final class StoppedServer {
       // This disk can be older than a backup there.
       throw new IOException(target + " is not empty. Name a new or empty directory");
     }
-    if (metadata.view().get(Keys.NOTE_STORE).isEmpty()) {
+    if (!metadata.view().has(Schema.NOTE_STORE)) {
       list("This directory has no notes. With a shared storage, copy that.", metadata.lacks());
       return INCOMPLETE;
     }
@@ -186,7 +187,7 @@ public final class StoppedServer {
     List<String> lacks = new ArrayList<>(metadata.lacks());
     Path notes = directory.resolve("notes");
     List<Command> changes = new ArrayList<>(List.of(GitMirror.forget()));
-    Optional<Entry> store = metadata.view().get(Keys.NOTE_STORE);
+    Optional<Row<StoreEntry>> store = metadata.view().row(Schema.NOTE_STORE);
     if (store.isPresent()) {
       changes.addAll(new Replicas(store.get()).alone(members.get(0), metadata.server()));
       lacks.addAll(
@@ -226,8 +227,8 @@ public final class StoppedServer {
   }
 
   private void sayLastSave(StoredMetadata metadata) {
-    metadata.view().list(Keys.CONTENT_PREFIX).stream()
-        .mapToLong(Entry::getModifiedMillis)
+    metadata.view().rows(Schema.CONTENTS).stream()
+        .mapToLong(Row::modifiedMillis)
         .max()
         .ifPresent(
             millis ->

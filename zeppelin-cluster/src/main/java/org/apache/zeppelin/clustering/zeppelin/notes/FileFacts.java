@@ -29,7 +29,8 @@ import org.apache.zeppelin.clustering.imports.NoteOrigin.FileFormat;
 import org.apache.zeppelin.clustering.imports.NoteSchedule;
 import org.apache.zeppelin.clustering.install.NotebookDirectory;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.wire.PathEntry;
 import org.apache.zeppelin.clustering.storage.remote.Stamp;
 import org.apache.zeppelin.clustering.zeppelin.release.PersonalCopies;
 import org.apache.zeppelin.clustering.zeppelin.release.UnloadableNoteException;
@@ -154,13 +155,12 @@ final class FileFacts implements ImportFacts {
 
   @Override
   public Optional<String> pathOf(String noteId) {
-    return view.read(Keys.path(noteId), entry -> entry.getValue().getPath().getPath());
+    return view.value(Schema.PATHS, noteId).map(PathEntry::getPath);
   }
 
   @Override
   public Optional<Permission> permissionOf(String noteId) {
-    return view.read(
-        Keys.permission(noteId), entry -> Permission.of(entry.getValue().getPermission()));
+    return view.value(Schema.PERMISSIONS, noteId).map(Permission::of);
   }
 
   private Note stored(String noteId) throws IOException {

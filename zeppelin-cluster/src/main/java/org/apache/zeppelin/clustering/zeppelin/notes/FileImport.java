@@ -26,7 +26,7 @@ import org.apache.zeppelin.clustering.imports.NoteSchedule;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.notes.OwnerAction;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
 import org.apache.zeppelin.clustering.notes.saves.NoteSaver;
@@ -392,7 +392,7 @@ public final class FileImport implements ClusterActions.Import {
   private void reload(String noteId) throws IOException {
     try {
       // A follower can apply its own save later, and would read the former text.
-      Blocking.await(metadata.get(Keys.content(noteId)));
+      Blocking.await(metadata.row(Schema.CONTENTS, noteId));
       member.localNotes().reload(noteId);
     } catch (IOException | RuntimeException e) {
       // The next owner reads it.

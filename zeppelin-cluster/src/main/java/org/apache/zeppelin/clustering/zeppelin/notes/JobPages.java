@@ -20,7 +20,7 @@ import java.util.TreeSet;
 import org.apache.zeppelin.clustering.access.Right;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.reconcile.Task;
 import org.apache.zeppelin.clustering.rpc.JobCalls;
@@ -114,7 +114,7 @@ public final class JobPages implements JobCalls, AutoCloseable {
       // In this order: Zeppelin's check passes for a note that was removed meanwhile.
       if (job.get("unixTimeLastRun").getAsLong() > sinceMillis
           && permissions.isOwner(context.getUserAndRoles(), noteId)
-          && services.metadata().local().get(Keys.permission(noteId)).isPresent()) {
+          && services.metadata().local().has(Schema.PERMISSIONS, noteId)) {
         jobs.add(gson.fromJson(job, NoteJobInfo.class));
       }
     }

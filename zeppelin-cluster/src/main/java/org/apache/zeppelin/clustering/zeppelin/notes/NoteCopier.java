@@ -27,7 +27,7 @@ import org.apache.zeppelin.clustering.install.NotebookDirectory;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.notes.NoteClaimer;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
@@ -117,13 +117,12 @@ final class NoteCopier {
     return view.notes().path(noteId).isEmpty()
         && changedPath(noteId).filter(List::isEmpty).isEmpty()
         && (!NoteImport.isComplete(metadata)
-            || (view.get(Keys.permission(noteId)).isPresent()
-                && report.leftBehind().contains(noteId)));
+            || (view.has(Schema.PERMISSIONS, noteId) && report.leftBehind().contains(noteId)));
   }
 
   /** The path that a note had in the tree of a shared storage; an empty list for a removal. */
   private Optional<List<String>> changedPath(String noteId) {
-    return metadata.local().get(Keys.file(noteId)).map(e -> e.getValue().getFile().getPlaces());
+    return metadata.local().value(Schema.FILES, noteId).map(file -> List.copyOf(file.getPlaces()));
   }
 
   /**

@@ -21,10 +21,11 @@ import org.apache.zeppelin.clustering.interpreters.HomeEntries;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
+import org.apache.zeppelin.clustering.metadata.wire.StoreEntry;
 import org.apache.zeppelin.clustering.notes.NoteClaimer;
 import org.apache.zeppelin.clustering.reconcile.Task;
 import org.apache.zeppelin.clustering.servers.Servers;
@@ -144,13 +145,13 @@ public final class NoteImport {
   public static void requireComplete(Metadata metadata) throws IOException {
     if (!isComplete(metadata)) {
       // Another server may have completed it a moment ago.
-      Blocking.await(metadata.get(Keys.NOTE_STORE));
+      Blocking.await(metadata.row(Schema.NOTE_STORE));
     }
     if (!isComplete(metadata)) {
       throw new IOException(
           "Notes cannot be removed yet, because the import from the former storages is not"
               + " complete. "
-              + order(metadata.local().get(Keys.NOTE_STORE))
+              + order(metadata.local().row(Schema.NOTE_STORE))
                   .map(
                       order ->
                           "The import waits for "
@@ -163,10 +164,12 @@ public final class NoteImport {
 
   /** Whether the notes of all servers are imported. */
   public static boolean isComplete(Metadata metadata) {
-    return order(metadata.local().get(Keys.NOTE_STORE)).filter(ImportOrder::isComplete).isPresent();
+    return order(metadata.local().row(Schema.NOTE_STORE))
+        .filter(ImportOrder::isComplete)
+        .isPresent();
   }
 
-  private static Optional<ImportOrder> order(Optional<Entry> store) {
+  private static Optional<ImportOrder> order(Optional<Row<StoreEntry>> store) {
     return store.map(ImportOrder::new);
   }
 
@@ -222,7 +225,7 @@ public final class NoteImport {
       return;
     }
     try {
-      Optional<ImportOrder> order = order(Blocking.await(metadata.get(Keys.NOTE_STORE)));
+      Optional<ImportOrder> order = order(Blocking.await(metadata.row(Schema.NOTE_STORE)));
       if (order.isPresent()) {
         proceed(order.get());
       } else {
@@ -260,7 +263,7 @@ public final class NoteImport {
 
   /** Returns false if the order has changed meanwhile. The next attempt repeats the change. */
   private boolean commit(Function<ImportOrder, List<Command>> change) {
-    ImportOrder present = order(Blocking.await(metadata.get(Keys.NOTE_STORE))).orElseThrow();
+    ImportOrder present = order(Blocking.await(metadata.row(Schema.NOTE_STORE))).orElseThrow();
     return Blocking.await(metadata.commit(change.apply(present))).getCode() == ResultCode.OK;
   }
 
@@ -314,7 +317,7 @@ public final class NoteImport {
     report.settle(arrived(report.leftBehind()));
     if (commit(present -> present.imported(servers.id()))) {
       LOGGER.info("Notes of this server imported notes={}", notes.size());
-      if (order(Blocking.await(metadata.get(Keys.NOTE_STORE))).orElseThrow().isComplete()) {
+      if (order(Blocking.await(metadata.row(Schema.NOTE_STORE))).orElseThrow().isComplete()) {
         conflicts.forget();
       }
     }
@@ -334,7 +337,7 @@ public final class NoteImport {
   private void bringHomes(List<NoteInfo> notes) {
     MetadataView view = metadata.local();
     // Notes from a backup or from the shared storage of this cluster have their homes already.
-    if (view.version(Keys.RESTORED) == 0 && view.version(Keys.STORAGE_LISTED) == 0) {
+    if (view.version(Schema.RESTORE_PROGRESS) == 0 && view.version(Schema.STORAGE_LISTED) == 0) {
       List<String> real =
           notes.stream()
               .filter(note -> !FormerPermissions.isExample(note.getPath()))
@@ -459,7 +462,7 @@ public final class NoteImport {
 
   /** The notes that are not in the cluster, and can still be imported. */
   private List<NoteInfo> missing(Collection<NoteInfo> notes) throws IOException {
-    Blocking.await(metadata.get(Keys.NOTE_STORE));
+    Blocking.await(metadata.row(Schema.NOTE_STORE));
     List<NoteInfo> missing = new ArrayList<>();
     for (NoteInfo note : notes) {
       String noteId = note.getId();

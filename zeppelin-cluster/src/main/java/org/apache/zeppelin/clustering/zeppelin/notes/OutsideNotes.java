@@ -13,7 +13,7 @@ import org.apache.zeppelin.clustering.access.Permission;
 import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.metadata.Metadata;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.notes.NoteClaimer;
 import org.apache.zeppelin.clustering.storage.OwnStorage;
@@ -92,7 +92,8 @@ public final class OutsideNotes implements CopiedNotes {
     // A user has removed the note from a shared storage, whose file had not followed.
     if (metadata
         .local()
-        .read(Keys.file(noteId), e -> e.getValue().getFile().getPlaces().isEmpty())
+        .value(Schema.FILES, noteId)
+        .map(file -> file.getPlaces().isEmpty())
         .orElse(false)) {
       throw new IOException("the note was removed");
     }
@@ -112,7 +113,7 @@ public final class OutsideNotes implements CopiedNotes {
                 storage.importNote(note);
               }
             });
-    if (metadata.latest().get(Keys.path(noteId)).isEmpty()) {
+    if (!metadata.latest().has(Schema.PATHS, noteId)) {
       throw new IOException("another server is adding the note " + noteId);
     }
   }
@@ -130,8 +131,8 @@ public final class OutsideNotes implements CopiedNotes {
         noteId,
         metadata
             .local()
-            .read(
-                Keys.permission(original), entry -> Permission.of(entry.getValue().getPermission()))
+            .value(Schema.PERMISSIONS, original)
+            .map(Permission::of)
             .orElse(FormerPermissions.LOCKED));
     add(note);
   }

@@ -17,14 +17,13 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.metadata.Blocking;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.wire.NoteEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ParagraphUsersEntry;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
@@ -125,7 +124,7 @@ public final class ParagraphUsers {
   }
 
   static List<String> committed(MetadataView view, String noteId) {
-    return names(view.get(Keys.paragraphUsers(noteId)));
+    return names(view.row(Schema.PARAGRAPH_USERS, noteId));
   }
 
   /** Reads a note through a plugin, with its personal copies, and as with {@link #keep}. */
@@ -168,14 +167,14 @@ public final class ParagraphUsers {
   public void written(Note note) {
     String noteId = note.getId();
     MetadataView view = metadata.local();
-    Optional<Entry> claim =
-        view.get(Keys.note(noteId))
-            .filter(entry -> entry.getValue().getNote().getOwner().equals(metadata.serverId()));
+    Optional<Row<NoteEntry>> claim =
+        view.row(Schema.NOTE_CLAIMS, noteId)
+            .filter(entry -> entry.value().getOwner().equals(metadata.serverId()));
     if (claim.isEmpty() || view.notes().path(noteId).isEmpty()) {
       return;
     }
     try {
-      add(noteId, claim.get().getVersion(), users(note));
+      add(noteId, claim.get().version(), users(note));
     } catch (MetadataException e) {
       LOGGER.warn("Users of note not committed note={} reason={}", noteId, e.getMessage());
     }
@@ -183,18 +182,16 @@ public final class ParagraphUsers {
 
   /** Call this on the owner, after it has saved the note without this user. Blocks. */
   public void forget(String noteId, String user) {
-    String key = Keys.paragraphUsers(noteId);
     metadata
         .update(
-            Blocking.await(metadata.get(key)),
+            Schema.PARAGRAPH_USERS,
+            Blocking.await(metadata.row(Schema.PARAGRAPH_USERS, noteId)),
             entry -> {
               List<String> left = new ArrayList<>(names(entry));
               return left.remove(user)
                   ? List.of(
-                      EntryCommands.set(
-                          key,
-                          EntryCommands.version(entry),
-                          EntryValue.paragraphUsers(new ParagraphUsersEntry(left))))
+                      Schema.PARAGRAPH_USERS.set(
+                          noteId, Row.versionOf(entry), new ParagraphUsersEntry(left)))
                   : List.of();
             })
         .ifPresent(index -> Blocking.await(metadata.applied(index)));
@@ -204,15 +201,15 @@ public final class ParagraphUsers {
    * An outdated entry in the local state hides no missing user, as {@link #forget} waits for it.
    */
   private void add(String noteId, long claim, Set<String> users) {
-    String key = Keys.paragraphUsers(noteId);
-    Optional<Entry> present = metadata.local().get(key);
+    Optional<Row<ParagraphUsersEntry>> present =
+        metadata.local().row(Schema.PARAGRAPH_USERS, noteId);
     while (!names(present).containsAll(users)) {
       users.addAll(names(present));
-      EntryValue value = EntryValue.paragraphUsers(new ParagraphUsersEntry(List.copyOf(users)));
+      ParagraphUsersEntry value = new ParagraphUsersEntry(List.copyOf(users));
       List<Command> commands =
           List.of(
-              EntryCommands.set(key, EntryCommands.version(present), value),
-              EntryCommands.requireVersion(Keys.note(noteId), claim));
+              Schema.PARAGRAPH_USERS.set(noteId, Row.versionOf(present), value),
+              Schema.NOTE_CLAIMS.require(noteId, claim));
       Result result = Blocking.await(metadata.commit(commands));
       if (result.getCode() != ResultCode.OK && result.getCode() != ResultCode.CONFLICT) {
         throw new MetadataException(result.getMessage());
@@ -220,12 +217,12 @@ public final class ParagraphUsers {
       if (result.getCode() == ResultCode.OK || result.getFailedCommand() != 0) {
         return;
       }
-      present = Optional.ofNullable(result.getCurrent());
+      present = Schema.PARAGRAPH_USERS.conflict(result);
     }
   }
 
-  private static List<String> names(Optional<Entry> entry) {
-    return entry.map(each -> each.getValue().getParagraphUsers().getUserNames()).orElse(List.of());
+  private static List<String> names(Optional<Row<ParagraphUsersEntry>> entry) {
+    return entry.map(each -> each.value().getUserNames()).orElse(List.of());
   }
 
   /** By index, because the type of Zeppelin's list differs between releases. */

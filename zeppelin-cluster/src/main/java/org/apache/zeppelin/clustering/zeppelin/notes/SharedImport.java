@@ -14,11 +14,11 @@ import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.install.NotebookDirectory;
 import org.apache.zeppelin.clustering.metadata.Blocking;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.servers.StorageChange;
 import org.apache.zeppelin.clustering.words.Words;
@@ -99,7 +99,7 @@ final class SharedImport {
         break;
       }
       NoteInfo file = listed.get(NotebookDirectory.storedId(note.getKey()));
-      if (file == null && view.version(Keys.note(note.getKey())) == 0) {
+      if (file == null && view.version(Schema.NOTE_CLAIMS, note.getKey()) == 0) {
         // The next round finds the file.
         SharedPlugin.finishSave(storage.former(), note.getKey(), note.getValue());
       }
@@ -145,12 +145,10 @@ final class SharedImport {
         former.prefer(noteId, note.getValue());
       }
       // A file such as "Plan_2A94M5J1Z (1).zpln" gets a new id, and must not become public.
-      Optional<Entry> permission = view.get(Keys.permission(note.getKey()));
-      if (permission.isPresent() && view.version(Keys.permission(noteId)) == 0) {
+      Optional<Row<PermissionEntry>> permission = view.row(Schema.PERMISSIONS, note.getKey());
+      if (permission.isPresent() && view.version(Schema.PERMISSIONS, noteId) == 0) {
         Blocking.await(
-            metadata.commit(
-                List.of(
-                    EntryCommands.set(Keys.permission(noteId), 0, permission.get().getValue()))));
+            metadata.commit(List.of(Schema.PERMISSIONS.set(noteId, 0, permission.get().value()))));
       }
     }
     return awaited;

@@ -33,6 +33,7 @@ import org.apache.zeppelin.clustering.metadata.Members;
 import org.apache.zeppelin.clustering.metadata.MembersFile;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.RestartNeededException;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.raft.MetadataServer;
 import org.apache.zeppelin.clustering.metadata.raft.RaftMetadata;
 import org.apache.zeppelin.clustering.metadata.retry.RetryQueue;
@@ -226,7 +227,8 @@ public final class ClusterServices {
   private boolean isImporting() {
     return metadata
         .local()
-        .read(Keys.NOTE_STORE, store -> !new ImportOrder(store).isComplete())
+        .row(Schema.NOTE_STORE)
+        .map(store -> !new ImportOrder(store).isComplete())
         .orElse(false);
   }
 

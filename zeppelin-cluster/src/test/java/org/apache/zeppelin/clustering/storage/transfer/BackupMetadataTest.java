@@ -4,7 +4,6 @@ package org.apache.zeppelin.clustering.storage.transfer;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertThrows;
-import static org.mockito.Mockito.when;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -49,7 +48,6 @@ public class BackupMetadataTest {
 
   private static FakeNotes cluster() {
     FakeNotes notes = new FakeNotes();
-    when(notes.metadata.latest()).thenAnswer(call -> notes.metadata.local());
     commit(notes, Commands.raise(Format.UNDERSTOOD, "test"));
     return notes;
   }

@@ -30,6 +30,7 @@ import org.apache.commons.vfs2.NameScope;
 import org.apache.commons.vfs2.VFS;
 import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.fixtures.TestFiles;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.CredentialEntry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
@@ -558,7 +559,7 @@ public class BackupRestoreTest {
   private List<String> opened(String noteId) throws IOException {
     DiskExport source = disk.export();
     return paragraphs(
-        NoteSalvage.of(source, noteId, source.latest().get(Keys.content(noteId)).orElseThrow())
+        NoteSalvage.of(source, noteId, source.latest().row(Schema.CONTENTS, noteId).orElseThrow())
             .withNotice(noteId, "/plan"));
   }
 

@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.storage.transfer;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyLong;
 import static org.mockito.ArgumentMatchers.anyString;
+import static org.mockito.Mockito.CALLS_REAL_METHODS;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
@@ -42,7 +43,7 @@ public final class FakeNotes {
 
   private static final long MILLIS = 1_700_000_000_000L;
 
-  public final Metadata metadata = mock(Metadata.class);
+  public final Metadata metadata = mock(Metadata.class, CALLS_REAL_METHODS);
   private final Map<String, String> texts = new HashMap<>();
   private MetadataState state = MetadataState.empty();
   private long term = 1;

@@ -7,7 +7,6 @@ import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.eq;
-import static org.mockito.Mockito.doCallRealMethod;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
@@ -598,8 +597,6 @@ public class GitMirrorTest {
 
   /** Gives the cluster the format with marks. */
   private void upgrade(String identity) {
-    when(notes.metadata.latest()).thenAnswer(call -> notes.metadata.local());
-    doCallRealMethod().when(notes.metadata).update(any(), any());
     commit(Commands.raise(Format.UNDERSTOOD, "test"));
     notes.put(Keys.IDENTITY, EntryValue.lock(new LockEntry(identity, "")));
   }
