@@ -8,10 +8,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.RowChange;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.Watch;
 import org.apache.zeppelin.clustering.metadata.retry.RetryingWriter;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.FiringEntry;
 import org.apache.zeppelin.clustering.metadata.wire.Session;
 import org.apache.zeppelin.clustering.notes.wire.ScheduleChange;
@@ -158,21 +159,17 @@ public final class CronCoordinator implements AutoCloseable {
 
   /** Finds firings whose server was lost while this server did not follow the log. */
   private void findLeft() {
-    metadata.local().list(Keys.FIRING_PREFIX).forEach(this::addIfLeft);
+    metadata.local().rows(Schema.FIRINGS).forEach(this::addIfLeft);
   }
 
   /** Adds a firing whose server was lost, or has lost the note, before the run began. */
-  private void addIfLeft(Entry entry) {
-    FiringEntry firing = entry.getValue().getFiring();
+  private void addIfLeft(Row<FiringEntry> entry) {
+    FiringEntry firing = entry.value();
     if (firing.isSetRunMillis()
         && !firing.isBegun()
         && metadata.local().session(firing.getRunnerSession()).isEmpty()) {
-      of(noteId(entry.getKey())).add(firing.getRunMillis());
+      of(entry.id()).add(firing.getRunMillis());
     }
-  }
-
-  private static String noteId(String key) {
-    return key.substring(key.indexOf('/') + 1);
   }
 
   @Override
@@ -233,35 +230,29 @@ public final class CronCoordinator implements AutoCloseable {
     }
 
     @Override
-    public void changed(long index, String key, Optional<Entry> before, Optional<Entry> after) {
-      boolean firing = key.startsWith(Keys.FIRING_PREFIX);
-      if (firing) {
-        after.ifPresent(CronCoordinator.this::addIfLeft);
-      }
+    public void changed(RowChange change) {
+      Optional<Row<FiringEntry>> after = change.after(Schema.FIRINGS);
+      after.ifPresent(CronCoordinator.this::addIfLeft);
       // A snapshot does not show which firings were decided meanwhile.
-      if (firing && after.isPresent() && index == proposed) {
+      if (after.isPresent() && change.index() == proposed) {
         claims.reportMissed(
-            noteId(key),
-            before.map(entry -> entry.getValue().getFiring()),
-            after.get().getValue().getFiring());
+            after.get().id(), change.before(Schema.FIRINGS).map(Row::value), after.get().value());
       }
-      boolean unowned = key.startsWith(Keys.NOTE_PREFIX) && after.isEmpty();
-      if (firing || unowned) {
-        FiringQueue firings = notes.get(noteId(key));
-        if (firings != null) {
-          firings.changed();
-        }
-      }
+      change
+          .id(Schema.FIRINGS)
+          .or(() -> change.id(Schema.NOTE_CLAIMS).filter(noteId -> change.deletes()))
+          .map(notes::get)
+          .ifPresent(FiringQueue::changed);
     }
 
     @Override
     public void sessionExpired(long index, Session session, String reason) {
-      for (Entry entry : metadata.local().list(Keys.FIRING_PREFIX)) {
-        FiringEntry firing = entry.getValue().getFiring();
+      for (Row<FiringEntry> entry : metadata.local().rows(Schema.FIRINGS)) {
+        FiringEntry firing = entry.value();
         if (firing.isSetRunMillis()
             && !firing.isBegun()
             && session.getId().equals(firing.getRunnerSession())) {
-          of(noteId(entry.getKey())).add(firing.getRunMillis());
+          of(entry.id()).add(firing.getRunMillis());
         }
       }
       notes.values().forEach(FiringQueue::changed);
@@ -280,8 +271,8 @@ public final class CronCoordinator implements AutoCloseable {
         Optional<Long> taken =
             metadata
                 .local()
-                .get(Keys.firing(change.getNoteId()))
-                .map(entry -> entry.getValue().getFiring().getRunMillis());
+                .row(Schema.FIRINGS, change.getNoteId())
+                .map(entry -> entry.value().getRunMillis());
         firings.forget(
             time -> !taken.equals(Optional.of(time)) && !local.has(change.getCron(), time));
       }

@@ -15,7 +15,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.zeppelin.clustering.files.DurableFiles;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
 import org.apache.zeppelin.clustering.reconcile.Reconciler;
 import org.apache.zeppelin.clustering.reconcile.Task;
@@ -113,7 +113,8 @@ public final class ExposedSchedules implements AutoCloseable {
       String user = present.get(noteId);
       if (user != null) {
         String start = "The scheduled note " + path + " (" + noteId + ") runs as " + user;
-        view.read(Keys.permission(noteId), entry -> others(entry.getValue().getPermission(), user))
+        view.row(Schema.PERMISSIONS, noteId)
+            .map(entry -> others(entry.value(), user))
             .filter(others -> !others.isEmpty())
             .map(others -> Words.printable(start + ", but " + others + " can change its text"))
             .ifPresent(lines::add);

@@ -6,9 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.FiringEntry;
 
 /** Creates the changes that a firing makes to the metadata. Pure functions. */
@@ -94,7 +93,6 @@ public final class FiringChange {
    */
   static List<Command> commands(String noteId, String session, long version, FiringEntry changed) {
     return List.of(
-        EntryCommands.requireSession(session),
-        EntryCommands.set(Keys.firing(noteId), version, EntryValue.firing(changed)));
+        EntryCommands.requireSession(session), Schema.FIRINGS.set(noteId, version, changed));
   }
 }

@@ -12,12 +12,11 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.apache.zeppelin.clustering.metadata.Blocking;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.retry.RetryingWriter;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.FiringEntry;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
@@ -124,12 +123,11 @@ final class FiringClaims {
         dropped.remove(noteId);
         return Outcome.DECIDED;
       }
-      Optional<Entry> seen = metadata.local().get(Keys.firing(noteId));
+      Optional<Row<FiringEntry>> seen = metadata.local().row(Schema.FIRINGS, noteId);
       boolean certain = false;
       while (true) {
         String session = servers.requireSession();
-        Optional<FiringEntry> entry =
-            seen.map(e -> healed(noteId, e.getValue().getFiring(), session));
+        Optional<FiringEntry> entry = seen.map(e -> healed(noteId, e.value(), session));
         boolean acts = runnerActs(entry, session);
         if (FiringDecision.of(entry, time, acts, false, false) == FiringDecision.DONE) {
           return Outcome.DECIDED;
@@ -156,13 +154,13 @@ final class FiringClaims {
                   && local.hasStarted(noteId, entry.get().getRunMillis());
           FiringEntry changed =
               continued ? FiringChange.begin(entry.get()) : change(decision, entry, time, session);
-          long version = EntryCommands.version(seen);
+          long version = Row.versionOf(seen);
           result =
               Blocking.await(
                   metadata.commit(FiringChange.commands(noteId, session, version, changed)));
           if (result.getCode() == ResultCode.OK && continued) {
             Blocking.await(metadata.applied(result.getIndex()));
-            seen = metadata.local().get(Keys.firing(noteId));
+            seen = metadata.local().row(Schema.FIRINGS, noteId);
             continue;
           }
           if (result.getCode() == ResultCode.OK) {
@@ -180,7 +178,7 @@ final class FiringClaims {
             local.end(noteId);
           }
         }
-        seen = Optional.ofNullable(result.getCurrent());
+        seen = Schema.FIRINGS.conflict(result);
         certain = true;
       }
     } catch (IOException | RuntimeException e) {
@@ -346,12 +344,13 @@ final class FiringClaims {
       run.changed(result.getIndex(), changed);
       return true;
     }
-    if (result.getCode() == ResultCode.CONFLICT && result.isSetCurrent()) {
-      FiringEntry current = result.getCurrent().getValue().getFiring();
+    Optional<Row<FiringEntry>> conflict = Schema.FIRINGS.conflict(result);
+    if (conflict.isPresent()) {
+      FiringEntry current = conflict.get().value();
       if (run.session().equals(current.getRunnerSession())
           && run.time() == current.getRunMillis()) {
         // An earlier change of this run was applied, but its answer was lost.
-        run.changed(result.getCurrent().getVersion(), current);
+        run.changed(conflict.get().version(), current);
         return change(run, change);
       }
     }

@@ -13,20 +13,16 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.Blocking;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.Table;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
-import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
-import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.reconcile.Reconciler;
 import org.apache.zeppelin.clustering.reconcile.Task;
-import org.apache.zeppelin.clustering.search.OpenedNotes;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,12 +39,6 @@ import org.slf4j.LoggerFactory;
 public final class StoredSchedules implements AutoCloseable {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(StoredSchedules.class);
-
-  /** Followed by the id of a note that has a schedule, or could not be read. */
-  private static final String LISTED = Keys.LOCK_PREFIX + "scheduled/";
-
-  /** Its text is the log index up to which the list is complete. */
-  private static final String COMPLETE = Keys.LOCK_PREFIX + "scheduled-until";
 
   /** The leader completes the list after so many log entries, which keeps a start short. */
   private static final long MAX_LAG = 2_000;
@@ -107,7 +97,7 @@ public final class StoredSchedules implements AutoCloseable {
 
   private void remember(MetadataView view) {
     sharedIndex = view.index();
-    sharedClaims = view.versions(Keys.NOTE_PREFIX).keySet();
+    sharedClaims = view.versions(Schema.NOTE_CLAIMS).keySet();
   }
 
   /** Reads the schedules that may have changed without a publication. Does not block. */
@@ -144,12 +134,12 @@ public final class StoredSchedules implements AutoCloseable {
   private void catchUp(MetadataView view) {
     Set<String> noteIds = new LinkedHashSet<>(notes.scheduled());
     if (own) {
-      noteIds.addAll(view.versions(LISTED).keySet());
+      noteIds.addAll(view.versions(Schema.SCHEDULED_NOTES).keySet());
       noteIds.forEach(this::schedule);
       updateList(view, this::schedule);
     } else {
       noteIds.addAll(sharedClaims);
-      noteIds.addAll(newer(view, OpenedNotes.PREFIX, sharedIndex));
+      noteIds.addAll(newer(view, Schema.OPENED_NOTES, sharedIndex));
       remember(view);
       noteIds.addAll(sharedClaims);
       noteIds.forEach(this::schedule);
@@ -206,25 +196,24 @@ public final class StoredSchedules implements AutoCloseable {
    * another server has done so.
    */
   private void updateList(MetadataView view, Predicate<String> hasSchedule) {
-    Set<String> listed = view.versions(LISTED).keySet();
-    Set<String> newer = newer(view, Keys.CONTENT_PREFIX, complete(view));
+    Set<String> listed = view.versions(Schema.SCHEDULED_NOTES).keySet();
+    Set<String> newer = newer(view, Schema.CONTENTS, complete(view));
     Set<String> found = newer.stream().filter(hasSchedule).collect(Collectors.toSet());
     if (newer.isEmpty() && view.index() - complete(view) <= MAX_LAG) {
       return;
     }
-    long version = view.version(COMPLETE);
+    long version = view.version(Schema.SCHEDULES_LISTED);
     // Only the request that sets the index removes notes: another server may count on them.
     List<Command> last =
-        new ArrayList<>(List.of(EntryCommands.set(COMPLETE, version, text(view.index()))));
+        new ArrayList<>(List.of(Schema.SCHEDULES_LISTED.set(version, view.index())));
     listed.stream()
-        .filter(
-            id -> newer.contains(id) ? !found.contains(id) : view.get(Keys.content(id)).isEmpty())
+        .filter(id -> newer.contains(id) ? !found.contains(id) : !view.has(Schema.CONTENTS, id))
         .limit(COMMANDS_PER_REQUEST)
-        .forEach(id -> last.add(EntryCommands.remove(LISTED + id)));
+        .forEach(id -> last.add(Schema.SCHEDULED_NOTES.remove(id)));
     List<Command> additions =
         found.stream()
             .filter(id -> !listed.contains(id))
-            .map(id -> Command.put(new PutCommand(LISTED + id, text(view.index()))))
+            .map(id -> Schema.SCHEDULED_NOTES.put(id, view.index()))
             .collect(Collectors.toList());
     try {
       if (Lists.partition(additions, COMMANDS_PER_REQUEST).stream().allMatch(this::commit)) {
@@ -241,24 +230,19 @@ public final class StoredSchedules implements AutoCloseable {
     return result.getCode() == ResultCode.OK;
   }
 
-  private static EntryValue text(long index) {
-    return EntryValue.lock(new LockEntry(Long.toString(index), ""));
-  }
-
   private static long complete(MetadataView view) {
-    return view.read(COMPLETE, entry -> Long.valueOf(entry.getValue().getLock().getOwner()))
-        .orElse(0L);
+    return view.value(Schema.SCHEDULES_LISTED).orElse(0L);
   }
 
-  private static Set<String> newer(MetadataView view, String prefix, long index) {
-    return view.versions(prefix).entrySet().stream()
+  private static Set<String> newer(MetadataView view, Table<?> table, long index) {
+    return view.versions(table).entrySet().stream()
         .filter(entry -> entry.getValue() > index)
         .map(Map.Entry::getKey)
         .collect(Collectors.toSet());
   }
 
   private long version(String noteId) {
-    return metadata.local().version(Keys.content(noteId));
+    return metadata.local().version(Schema.CONTENTS, noteId);
   }
 
   @Override

@@ -15,6 +15,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.metadata.records.Flag;
+import org.apache.zeppelin.clustering.metadata.records.Run;
+import org.apache.zeppelin.clustering.metadata.records.RunPlan;
+import org.apache.zeppelin.clustering.metadata.records.RunState;
 import org.apache.zeppelin.clustering.metadata.wire.ClientSessionEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ConfEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
@@ -178,8 +181,8 @@ public final class Schema {
       table("lock/opened/<note>", flag(""))
           .since(Format.TREE)
           .backup(REBUILT)
-          .writtenBy("search")
-          .about("a note that has had an owner, and so may have changed");
+          .writtenBy("notes", "storage", "search")
+          .about("a note that has had an owner; the version is the log index of its last claim");
 
   public static final Table<LockEntry> IMPORTED_NOTES =
       table("lock/imported/<note>", struct(LockEntry.class))
@@ -464,22 +467,22 @@ public final class Schema {
 
   // Runs and schedules.
 
-  public static final Table<LockEntry> RUNS =
-      table("lock/run/<note>", struct(LockEntry.class))
+  public static final Table<RunState> RUNS =
+      table("lock/run/<note>", RunCodecs.STATE)
           .since(Format.TREE)
           .backup(DROPPED)
           .writtenBy("runs")
           .about("the present run of a note");
 
-  public static final Table<LockEntry> RUN_PLANS =
-      table("lock/run-plan/<note>", struct(LockEntry.class))
+  public static final Table<RunPlan> RUN_PLANS =
+      table("lock/run-plan/<note>", RunCodecs.PLAN)
           .since(Format.TREE)
           .backup(DROPPED)
           .writtenBy("runs")
           .about("the paragraphs and parameters of the present run");
 
-  public static final Table<LockEntry> ENDED_RUNS =
-      table("lock/ran/<note>/<run>", struct(LockEntry.class))
+  public static final Table<Run> ENDED_RUNS =
+      table("lock/ran/<note>/<run>", RunCodecs.RUN)
           .since(Format.TREE)
           .backup(CARRIED_IN_ORDER)
           .writtenBy("runs")
@@ -497,7 +500,7 @@ public final class Schema {
           .since(Format.TREE)
           .backup(REBUILT)
           .writtenBy("cron")
-          .about("a note that has a schedule");
+          .about("a note that has a schedule, or could not be read");
 
   public static final Table<Long> SCHEDULES_LISTED =
       table("lock/scheduled-until", number())

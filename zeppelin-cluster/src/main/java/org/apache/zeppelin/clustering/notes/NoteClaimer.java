@@ -16,14 +16,13 @@ import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.records.Flag;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.NoteEntry;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
-import org.apache.zeppelin.clustering.search.OpenedNotes;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -82,11 +81,11 @@ public final class NoteClaimer {
    * @return the other server that owns the note; empty if this one does, or if it was removed
    * @throws IOException if the note cannot be read; this server then releases it
    */
-  Optional<String> claim(String noteId, Optional<Entry> seen) throws IOException {
+  Optional<String> claim(String noteId, Optional<Row<NoteEntry>> seen) throws IOException {
     return claim(noteId, seen, executor);
   }
 
-  private Optional<String> claim(String noteId, Optional<Entry> seen, Executor recovery)
+  private Optional<String> claim(String noteId, Optional<Row<NoteEntry>> seen, Executor recovery)
       throws IOException {
     while (true) {
       Optional.ofNullable(borrowed.get(noteId)).ifPresent(Blocking::await);
@@ -118,9 +117,9 @@ public final class NoteClaimer {
   }
 
   /** Without {@link Metadata#update}, because an attempt can also fail with its session. */
-  private Optional<String> claimLocked(String noteId, Optional<Entry> seen, Executor recovery)
-      throws IOException {
-    Optional<Entry> entry = seen;
+  private Optional<String> claimLocked(
+      String noteId, Optional<Row<NoteEntry>> seen, Executor recovery) throws IOException {
+    Optional<Row<NoteEntry>> entry = seen;
     while (true) {
       // The session of the last attempt may have ended, and every further claim with it would fail.
       String session = servers.requireSession();
@@ -132,12 +131,12 @@ public final class NoteClaimer {
       if (other.isPresent()) {
         return other;
       }
-      Result result = commitClaim(noteId, session, EntryCommands.version(entry), List.of());
+      Result result = commitClaim(noteId, session, Row.versionOf(entry), List.of());
       if (result.getCode() == ResultCode.OK) {
         taken(noteId, new NoteClaims.Claim(session, result.getIndex()), recovery);
         return Optional.empty();
       }
-      entry = Optional.ofNullable(result.getCurrent());
+      entry = Schema.NOTE_CLAIMS.conflict(result);
     }
   }
 
@@ -145,8 +144,8 @@ public final class NoteClaimer {
    * Returns the owner in the entry of a note, unless it is this server. This server may not have
    * received the result of its claim, so it claims the note again.
    */
-  static Optional<String> otherOwner(Optional<Entry> entry, String self) {
-    return entry.map(note -> note.getValue().getNote().getOwner()).filter(id -> !id.equals(self));
+  static Optional<String> otherOwner(Optional<Row<NoteEntry>> entry, String self) {
+    return entry.map(note -> note.value().getOwner()).filter(id -> !id.equals(self));
   }
 
   private Result commitClaim(String noteId, String session, long version, List<Command> with)
@@ -154,7 +153,7 @@ public final class NoteClaimer {
     fence.admit(session);
     List<Command> commands = new ArrayList<>(claiming(noteId, session, version));
     commands.addAll(with);
-    commands.add(OpenedNotes.record(noteId));
+    commands.add(Schema.OPENED_NOTES.put(noteId, Flag.SET));
     return Blocking.await(metadata.commit(commands));
   }
 
@@ -164,10 +163,10 @@ public final class NoteClaimer {
    * @param version 0 if no server owns the note, otherwise the version of the entry to replace
    */
   private List<Command> claiming(String noteId, String session, long version) {
-    EntryValue owner = EntryValue.note(new NoteEntry(servers.id(), session));
+    NoteEntry owner = new NoteEntry(servers.id(), session);
     return List.of(
         EntryCommands.requireSession(session),
-        EntryCommands.set(Keys.note(noteId), version, owner, session));
+        Schema.NOTE_CLAIMS.set(noteId, version, owner, session));
   }
 
   /**
@@ -278,13 +277,13 @@ public final class NoteClaimer {
     while (true) {
       String session = servers.requireSession();
       MetadataView view = metadata.local();
-      notes.removeIf(id -> otherOwner(view.get(Keys.note(id)), servers.id()).isPresent());
+      notes.removeIf(id -> otherOwner(view.row(Schema.NOTE_CLAIMS, id), servers.id()).isPresent());
       if (notes.isEmpty()) {
         return Optional.empty();
       }
       List<Command> commands = new ArrayList<>();
       for (String noteId : notes) {
-        long version = EntryCommands.version(view.get(Keys.note(noteId)));
+        long version = view.version(Schema.NOTE_CLAIMS, noteId);
         commands.addAll(claiming(noteId, session, version));
       }
       fence.admit(session);

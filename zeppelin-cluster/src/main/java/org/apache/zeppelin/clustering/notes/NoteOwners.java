@@ -11,9 +11,11 @@ import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.RowChange;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.Watch;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.NoteEntry;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.servers.SessionListener;
 import org.slf4j.Logger;
@@ -107,10 +109,7 @@ public final class NoteOwners implements AutoCloseable {
 
   /** The owner of the note, as far as this server has applied the log. */
   public Optional<String> known(String noteId) {
-    return metadata
-        .local()
-        .get(Keys.note(noteId))
-        .map(entry -> entry.getValue().getNote().getOwner());
+    return metadata.local().row(Schema.NOTE_CLAIMS, noteId).map(entry -> entry.value().getOwner());
   }
 
   /**
@@ -144,9 +143,10 @@ public final class NoteOwners implements AutoCloseable {
       if (owns(noteId) || !notes.exists(noteId)) {
         return Optional.empty();
       }
-      String key = Keys.note(noteId);
-      Optional<Entry> entry =
-          certain ? Blocking.await(metadata.get(key)) : metadata.local().get(key);
+      Optional<Row<NoteEntry>> entry =
+          certain
+              ? Blocking.await(metadata.row(Schema.NOTE_CLAIMS, noteId))
+              : metadata.local().row(Schema.NOTE_CLAIMS, noteId);
       Optional<String> other =
           entry.isEmpty() && byAnother
               ? takers.taken(noteId)
@@ -215,7 +215,8 @@ public final class NoteOwners implements AutoCloseable {
     Optional<Long> claim = claims.get(noteId).map(NoteClaims.Claim::version);
     try {
       return claim.isPresent()
-          && claim.equals(Blocking.await(metadata.get(Keys.note(noteId))).map(Entry::getVersion));
+          && claim.equals(
+              Blocking.await(metadata.row(Schema.NOTE_CLAIMS, noteId)).map(Row::version));
     } catch (MetadataException e) {
       throw new IOException("The note cannot be used now: " + e.getMessage(), e);
     }
@@ -252,13 +253,13 @@ public final class NoteOwners implements AutoCloseable {
 
   private final class Follower implements MetadataListener {
     @Override
-    public void changed(long index, String key, Optional<Entry> before, Optional<Entry> after) {
-      if (!key.startsWith(Keys.NOTE_PREFIX)) {
+    public void changed(RowChange change) {
+      if (!change.isIn(Schema.NOTE_CLAIMS)) {
         return;
       }
-      String noteId = key.substring(Keys.NOTE_PREFIX.length());
-      claims.changed(noteId, index);
-      listeners.forEach(listener -> listener.accept(noteId, index));
+      String noteId = change.id(Schema.NOTE_CLAIMS).orElseThrow();
+      claims.changed(noteId, change.index());
+      listeners.forEach(listener -> listener.accept(noteId, change.index()));
     }
   }
 }

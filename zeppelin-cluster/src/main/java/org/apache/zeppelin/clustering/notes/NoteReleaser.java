@@ -7,11 +7,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.zeppelin.clustering.metadata.Blocking;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.retry.RetryingWriter;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
@@ -148,7 +147,7 @@ public final class NoteReleaser {
   /** Releases a new note that could not be added. Its claim may be committed later. */
   public void releaseNew(String noteId) {
     release(noteId);
-    retryingWriter.commit(Keys.note(noteId), List.of(EntryCommands.remove(Keys.note(noteId))));
+    retryingWriter.commit("release " + noteId, List.of(Schema.NOTE_CLAIMS.remove(noteId)));
   }
 
   /** Deletes the entries of a claim on several notes. Does not block. */
@@ -168,11 +167,11 @@ public final class NoteReleaser {
 
   /** Deletes the entry of a claim that this server does not use any more. Does not block. */
   void giveBack(String noteId, NoteClaims.Claim claim) {
-    retryingWriter.commit(Keys.note(noteId), releasing(noteId, claim));
+    retryingWriter.commit("release " + noteId, releasing(noteId, claim));
   }
 
   /** Returns the command that releases the note, unless its entry has changed since the claim. */
   private static List<Command> releasing(String noteId, NoteClaims.Claim claim) {
-    return List.of(EntryCommands.remove(Keys.note(noteId), claim.version()));
+    return List.of(Schema.NOTE_CLAIMS.remove(noteId, claim.version()));
   }
 }

@@ -6,8 +6,9 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import org.apache.zeppelin.clustering.metadata.Metadata;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.wire.NoteEntry;
 import org.apache.zeppelin.clustering.servers.wire.NoteDetails;
 import org.apache.zeppelin.clustering.servers.wire.ServerDetails;
 
@@ -35,10 +36,9 @@ public final class NoteReport {
   public void addTo(ServerDetails details) {
     Map<String, Integer> running = runs.get();
     Map<String, NoteDetails> notes = new HashMap<>();
-    for (Entry entry : metadata.local().list(Keys.NOTE_PREFIX)) {
-      if (notes.size() < MOST
-          && entry.getValue().getNote().getOwner().equals(metadata.serverId())) {
-        String id = entry.getKey().substring(Keys.NOTE_PREFIX.length());
+    for (Row<NoteEntry> entry : metadata.local().rows(Schema.NOTE_CLAIMS)) {
+      if (notes.size() < MOST && entry.value().getOwner().equals(metadata.serverId())) {
+        String id = entry.id();
         NoteDetails note = new NoteDetails(browsers.applyAsInt(id), running.getOrDefault(id, 0));
         if (note.getBrowsers() + note.getRuns() > 0) {
           notes.put(id, note);

@@ -9,11 +9,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.Metadata;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ServerState;
 import org.apache.zeppelin.clustering.servers.Peers;
-import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.shaded.thrift.TException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,12 +41,10 @@ public final class NoteTakers {
    */
   Optional<String> taken(String noteId) {
     List<ServerEntry> servers =
-        metadata.local().list(Servers.KEY_PREFIX).stream()
-            .map(entry -> entry.getValue().getServer())
-            .collect(Collectors.toList());
+        metadata.local().rows(Schema.SERVERS).stream().map(Row::value).collect(Collectors.toList());
     List<String> owners =
-        metadata.local().list(Keys.NOTE_PREFIX).stream()
-            .map(entry -> entry.getValue().getNote().getOwner())
+        metadata.local().rows(Schema.NOTE_CLAIMS).stream()
+            .map(entry -> entry.value().getOwner())
             .collect(Collectors.toList());
     for (String server : inOrder(servers, owners, self)) {
       try {

@@ -9,8 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.search.OpenedNotes;
+import org.apache.zeppelin.clustering.metadata.Schema;
 
 /**
  * Lets this server read notes that it does not own, and removes them from memory afterwards. Never
@@ -51,9 +50,9 @@ public final class UnownedNotes {
    */
   public boolean isReadable(String noteId) {
     MetadataView view = metadata.local();
-    return view.get(Keys.note(noteId)).isEmpty()
-        && view.get(Keys.NOTE_STORE).isPresent()
-        && view.get(Keys.path(noteId)).isPresent();
+    return !view.has(Schema.NOTE_CLAIMS, noteId)
+        && view.has(Schema.NOTE_STORE)
+        && view.has(Schema.PATHS, noteId);
   }
 
   /**
@@ -85,8 +84,8 @@ public final class UnownedNotes {
   /** Changes when the note is saved, claimed or moved. */
   private static List<?> version(MetadataView view, String noteId) {
     return List.of(
-        view.version(Keys.CONTENT_PREFIX + noteId),
-        view.version(OpenedNotes.PREFIX + noteId),
+        view.version(Schema.CONTENTS, noteId),
+        view.version(Schema.OPENED_NOTES, noteId),
         view.notes().path(noteId));
   }
 

@@ -3,6 +3,8 @@
 package org.apache.zeppelin.clustering.runs;
 
 import java.io.IOException;
+import org.apache.zeppelin.clustering.metadata.records.Run;
+import org.apache.zeppelin.clustering.metadata.records.RunPlan;
 
 /** One run in this server's Zeppelin. Called by one thread; calls may block. */
 public interface LocalRun {

@@ -5,6 +5,8 @@ package org.apache.zeppelin.clustering.runs;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Set;
+import org.apache.zeppelin.clustering.metadata.records.Run;
+import org.apache.zeppelin.clustering.metadata.records.RunPlan;
 
 /** Access to the notes of this server's Zeppelin for their runs. Thread safe. */
 public interface LocalRuns {

@@ -26,12 +26,15 @@ import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.RowChange;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.Watch;
+import org.apache.zeppelin.clustering.metadata.records.Run;
+import org.apache.zeppelin.clustering.metadata.records.RunPlan;
+import org.apache.zeppelin.clustering.metadata.records.RunState;
 import org.apache.zeppelin.clustering.metadata.retry.RetryingWriter;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
@@ -154,13 +157,14 @@ public final class RunCoordinator implements Runs, MetadataListener, AutoCloseab
   }
 
   @Override
-  public void changed(long index, String key, Optional<Entry> before, Optional<Entry> after) {
-    if (key.startsWith(RunEntries.STATE)
-        && (before.isEmpty() || after.filter(RunEntries::cancelled).isPresent())) {
-      check(key.substring(RunEntries.STATE.length()), 0);
-    } else if (key.startsWith(RunEntries.STATE) && after.isEmpty()) {
-      takeovers.wake(key.substring(RunEntries.STATE.length()));
+  public void changed(RowChange change) {
+    if (change.deletes()) {
+      change.id(Schema.RUNS).ifPresent(takeovers::wake);
     }
+    change
+        .after(Schema.RUNS)
+        .filter(row -> change.creates() || row.value().cancelled)
+        .ifPresent(row -> check(row.id(), 0));
   }
 
   /** Returns a builder for a run that is requested now. */
@@ -306,8 +310,8 @@ public final class RunCoordinator implements Runs, MetadataListener, AutoCloseab
   }
 
   private List<String> online() {
-    return metadata.local().list(Keys.SERVER_PREFIX).stream()
-        .map(entry -> entry.getValue().getServer())
+    return metadata.local().rows(Schema.SERVERS).stream()
+        .map(Row::value)
         .filter(server -> server.getState() == ServerState.ONLINE)
         .map(ServerEntry::getId)
         .collect(Collectors.toList());
@@ -346,7 +350,7 @@ public final class RunCoordinator implements Runs, MetadataListener, AutoCloseab
     Map<String, Integer> counts = new HashMap<>();
     if (online) {
       reportLate();
-      for (String noteId : metadata.local().versions(RunEntries.STATE).keySet()) {
+      for (String noteId : metadata.local().versions(Schema.RUNS).keySet()) {
         String situation = situation(noteId);
         counts.put(situation, unchanged.getOrDefault(situation, 0) + 1);
         check(noteId, counts.get(situation));
@@ -357,8 +361,14 @@ public final class RunCoordinator implements Runs, MetadataListener, AutoCloseab
 
   private String situation(String noteId) {
     MetadataView view = metadata.local();
-    long run = view.version(RunEntries.STATE + noteId);
-    return noteId + " " + run + " " + view.version(Keys.note(noteId)) + " " + servers.session();
+    long run = view.version(Schema.RUNS, noteId);
+    return noteId
+        + " "
+        + run
+        + " "
+        + view.version(Schema.NOTE_CLAIMS, noteId)
+        + " "
+        + servers.session();
   }
 
   /**
@@ -371,20 +381,21 @@ public final class RunCoordinator implements Runs, MetadataListener, AutoCloseab
     if (work != null && entries.present(noteId).filter(this::mustEnd).isPresent()) {
       DaemonThreads.offer(executor, () -> unlessBegun(noteId, work));
     }
-    Optional<Entry> entry = driven.containsKey(noteId) ? Optional.empty() : entries.present(noteId);
+    Optional<Row<RunState>> entry =
+        driven.containsKey(noteId) ? Optional.empty() : entries.present(noteId);
     // A server that claims a note continues its run itself. A drain needs time to release it.
     if (entry.isPresent()
         && local.listed(noteId)
-        && metadata.local().version(Keys.note(noteId)) > 0
+        && metadata.local().version(Schema.NOTE_CLAIMS, noteId) > 0
         && local.owns(noteId)
-        && (checks >= CHECKS_UNTIL_RESUMED || RunEntries.state(entry.get()).driver.isEmpty())) {
+        && (checks >= CHECKS_UNTIL_RESUMED || entry.get().value().driver.isEmpty())) {
       resume(noteId);
     }
   }
 
-  private boolean mustEnd(Entry entry) {
-    Run run = RunEntries.state(entry).run;
-    return RunEntries.cancelled(entry)
+  private boolean mustEnd(Row<RunState> entry) {
+    Run run = entry.value().run;
+    return entry.value().cancelled
         || ages.limitsOf(run.noteId()).exceeded(ages.ageMillis(run.id()));
   }
 
@@ -396,15 +407,15 @@ public final class RunCoordinator implements Runs, MetadataListener, AutoCloseab
   }
 
   /** Ends a run that has no driver. Does not block. */
-  private void fail(Entry entry, String error) {
-    RunState state = RunEntries.state(entry);
+  private void fail(Row<RunState> entry, String error) {
+    RunState state = entry.value();
     state.restarts = false;
     if (!state.hasEnded()) {
       state.failed(state.sent, error);
       state.end(false, System.currentTimeMillis());
     }
     whenApplied(
-        metadata.commit(entries.end(entry.getVersion(), state)),
+        metadata.commit(entries.end(entry.version(), state)),
         () -> {
           if (!state.isolation.isEmpty()) {
             DaemonThreads.offer(
@@ -442,7 +453,7 @@ public final class RunCoordinator implements Runs, MetadataListener, AutoCloseab
     if (resumed.remove(noteId) || reserve(noteId)) {
       boolean driving = false;
       try {
-        Optional<Entry> entry = entries.present(noteId);
+        Optional<Row<RunState>> entry = entries.present(noteId);
         driving = entry.isPresent() && local.owns(noteId) && startDriver(noteId, entry.get());
       } finally {
         if (!driving) {
@@ -457,7 +468,7 @@ public final class RunCoordinator implements Runs, MetadataListener, AutoCloseab
   }
 
   /** Returns false if the entry has changed, or the run is given up. */
-  private boolean startDriver(String noteId, Entry entry) throws IOException {
+  private boolean startDriver(String noteId, Row<RunState> entry) throws IOException {
     try {
       Runnable work = newDriver(entry);
       if (work != null) {
@@ -465,7 +476,7 @@ public final class RunCoordinator implements Runs, MetadataListener, AutoCloseab
       }
       return work != null;
     } catch (IOException | RuntimeException | Error e) {
-      boolean first = RunEntries.state(entry).driver.isEmpty();
+      boolean first = entry.value().driver.isEmpty();
       // Only a driver recovers the sent paragraph, so a run that has begun is retried.
       boolean hopeless =
           first || unchanged.getOrDefault(situation(noteId), 0) >= CHECKS_UNTIL_FAILED;
@@ -480,8 +491,8 @@ public final class RunCoordinator implements Runs, MetadataListener, AutoCloseab
   }
 
   /** Returns the work of the new driver; null if the entry has changed. */
-  private Runnable newDriver(Entry entry) throws IOException {
-    RunState state = RunEntries.state(entry);
+  private Runnable newDriver(Row<RunState> entry) throws IOException {
+    RunState state = entry.value();
     Run run = state.run;
     boolean continued = !state.driver.isEmpty();
     Optional<RunPlan> plan = entries.plan(run.noteId());
@@ -517,14 +528,14 @@ public final class RunCoordinator implements Runs, MetadataListener, AutoCloseab
 
   /** The note's run that has not ended. */
   public Optional<Run> present(String noteId) {
-    return entries.present(noteId).map(entry -> RunEntries.state(entry).shown());
+    return entries.present(noteId).map(entry -> entry.value().shown());
   }
 
   /** The paragraph that the run has sent last, unless only its dates tell whether it has ended. */
   public Optional<String> openStep(String noteId) {
     return entries
         .present(noteId)
-        .map(RunEntries::state)
+        .map(Row::value)
         .filter(state -> state.started == null)
         .map(state -> state.sent);
   }
@@ -533,13 +544,13 @@ public final class RunCoordinator implements Runs, MetadataListener, AutoCloseab
   public boolean recovers(String noteId, String paragraphId) {
     return entries
         .present(noteId)
-        .filter(entry -> RunEntries.state(entry).sent.equals(paragraphId))
+        .filter(entry -> entry.value().sent.equals(paragraphId))
         .isPresent();
   }
 
   /** True if the run of the note has this paragraph before it, or has not seen its end yet. */
   public boolean hasAhead(String noteId, String paragraphId) {
-    Optional<RunState> state = entries.present(noteId).map(RunEntries::state);
+    Optional<RunState> state = entries.present(noteId).map(Row::value);
     return state.isPresent()
         && !state.get().hasEnded()
         && entries
@@ -550,8 +561,8 @@ public final class RunCoordinator implements Runs, MetadataListener, AutoCloseab
 
   /** The processes to which the present runs of all servers have sent a paragraph. */
   public Set<ProcessRef> usedProcesses() {
-    return metadata.local().list(RunEntries.STATE).stream()
-        .flatMap(entry -> RunEntries.state(entry).epochs.entrySet().stream())
+    return metadata.local().rows(Schema.RUNS).stream()
+        .flatMap(entry -> entry.value().epochs.entrySet().stream())
         .map(used -> new ProcessRef(used.getKey(), used.getValue()))
         .collect(Collectors.toSet());
   }
@@ -619,7 +630,7 @@ public final class RunCoordinator implements Runs, MetadataListener, AutoCloseab
     List<Command> commands = entries.removeAll(noteId);
     if (!commands.isEmpty()) {
       LOGGER.debug("Removing the runs of a removed note note={}", noteId);
-      retryingWriter.commit(RunEntries.STATE + noteId, commands);
+      retryingWriter.commit("runs " + noteId, commands);
     }
   }
 
@@ -636,7 +647,7 @@ public final class RunCoordinator implements Runs, MetadataListener, AutoCloseab
             .orElse(true);
     if (imported && servers.session().isPresent()) {
       noteIds.addAll(notesWithHistory());
-      noteIds.addAll(metadata.local().versions(RunEntries.STATE).keySet());
+      noteIds.addAll(metadata.local().versions(Schema.RUNS).keySet());
       noteIds.removeIf(noteId -> local.listed(noteId) || !isChosen(noteId));
       noteIds.removeIf(noteId -> StorageChange.hides(metadata.local(), noteId));
     }
@@ -647,8 +658,8 @@ public final class RunCoordinator implements Runs, MetadataListener, AutoCloseab
 
   @Override
   public List<Run> running() {
-    return metadata.local().list(RunEntries.STATE).stream()
-        .map(entry -> RunEntries.state(entry).shown())
+    return metadata.local().rows(Schema.RUNS).stream()
+        .map(entry -> entry.value().shown())
         .sorted(Comparator.comparingLong(Run::startMillis))
         .collect(Collectors.toList());
   }
@@ -694,7 +705,7 @@ public final class RunCoordinator implements Runs, MetadataListener, AutoCloseab
     state.roles = new TreeSet<>(roles);
     state.parameters = parameters.isEmpty() ? null : local.seal(parameters);
     try {
-      Result result = Blocking.await(metadata.commit(List.of(RunEntries.set(0, state, false))));
+      Result result = Blocking.await(metadata.commit(List.of(RunEntries.set(0, state))));
       if (result.getCode() == ResultCode.CONFLICT) {
         throw new AlreadyRunningException(noteId);
       }
@@ -712,8 +723,7 @@ public final class RunCoordinator implements Runs, MetadataListener, AutoCloseab
   public void awaitTaken(String noteId, String runId) throws IOException {
     Predicate<RunState> waits = state -> state.run.id().equals(runId) && state.driver.isEmpty();
     for (int i = 0;
-        i < TAKEN_CHECKS
-            && entries.present(noteId).map(RunEntries::state).filter(waits).isPresent();
+        i < TAKEN_CHECKS && entries.present(noteId).map(Row::value).filter(waits).isPresent();
         i++) {
       Pause.of(END_CHECK_MILLIS, "This server is stopping. Another server executes the run");
     }
@@ -729,19 +739,24 @@ public final class RunCoordinator implements Runs, MetadataListener, AutoCloseab
     try {
       return metadata
           .update(
-              Blocking.await(metadata.get(RunEntries.STATE + noteId)),
+              Schema.RUNS,
+              Blocking.await(metadata.row(Schema.RUNS, noteId)),
               present ->
                   present
-                      .filter(entry -> meant.test(RunEntries.state(entry).run.id()))
-                      .map(
-                          entry ->
-                              RunEntries.set(entry.getVersion(), RunEntries.state(entry), true))
+                      .filter(entry -> meant.test(entry.value().run.id()))
+                      .map(RunCoordinator::cancellation)
                       .map(List::of)
                       .orElse(List.of()))
           .isPresent();
     } catch (MetadataException e) {
       throw new IOException("The run may not have been cancelled: " + e.getMessage(), e);
     }
+  }
+
+  private static Command cancellation(Row<RunState> row) {
+    RunState state = row.value();
+    state.cancelled = true;
+    return RunEntries.set(row.version(), state);
   }
 
   /**
@@ -753,7 +768,7 @@ public final class RunCoordinator implements Runs, MetadataListener, AutoCloseab
   public Optional<Run> awaitEnd(String noteId, String runId) throws IOException {
     try {
       // This server's copy may lack the start of the run.
-      Blocking.await(metadata.get(RunEntries.STATE + noteId));
+      Blocking.await(metadata.row(Schema.RUNS, noteId));
     } catch (MetadataException e) {
       LOGGER.debug("Run read from this server's copy run={}", runId, e);
     }

@@ -17,8 +17,12 @@ import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.records.Run;
+import org.apache.zeppelin.clustering.metadata.records.RunPlan;
+import org.apache.zeppelin.clustering.metadata.records.RunState;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.slf4j.Logger;
@@ -52,6 +56,7 @@ public final class RunDriver {
 
   // Guarded by this.
   private final RunState state;
+  private final RunVariables used;
   private long version;
 
   private volatile boolean cancelled;
@@ -82,6 +87,7 @@ public final class RunDriver {
     this.local = local;
     this.plan = plan;
     this.state = state;
+    this.used = new RunVariables(state);
     this.limits = limits.of(plan);
     this.ageMillis = ageMillis;
     this.noteId = state.run.noteId();
@@ -95,7 +101,7 @@ public final class RunDriver {
    * @return false if the entry has changed
    * @throws MetadataException if the outcome is unknown; a later driver then takes the run
    */
-  synchronized boolean take(Optional<Entry> seen) {
+  synchronized boolean take(Optional<Row<RunState>> seen) {
     boolean first = state.driver.isEmpty();
     String server = metadata.serverId();
     if (first) {
@@ -107,11 +113,11 @@ public final class RunDriver {
     }
     state.takeOver(token, server);
 
-    cancelled = seen.filter(RunEntries::cancelled).isPresent();
+    cancelled = state.cancelled;
     List<Command> commands = new ArrayList<>();
-    commands.add(RunEntries.set(EntryCommands.version(seen), state, cancelled));
+    commands.add(RunEntries.set(Row.versionOf(seen), state));
     if (first) {
-      commands.add(RunEntries.set(noteId, plan));
+      commands.add(Schema.RUN_PLANS.put(noteId, plan));
     }
     Result result = Blocking.await(metadata.commit(fenced(commands)));
     if (result.getCode() != ResultCode.OK && result.getCode() != ResultCode.CONFLICT) {
@@ -181,9 +187,9 @@ public final class RunDriver {
 
   private synchronized void stepEnded(Step step) {
     if (step.kind() == Step.Kind.DONE) {
-      replaced = state.lossOfSent(new ProcessEnds(metadata)).orElse(null);
+      replaced = used.lossOfSent(new ProcessEnds(metadata)).orElse(null);
     }
-    state.stepEnded();
+    used.stepEnded();
   }
 
   /** The paragraph at the position; empty at the end of the plan. */
@@ -271,7 +277,7 @@ public final class RunDriver {
     state.sent = paragraph();
     state.mark = mark;
     if (variables != null) {
-      state.uses(variables, Math.max(version, metadata.local().index()));
+      used.uses(variables, Math.max(version, metadata.local().index()));
     }
     if (!commitState() || !catchUp(variables, () -> Blocking.await(metadata.applied(version)))) {
       throw new IOException("The paragraph was not run: another server continues the run");
@@ -303,7 +309,7 @@ public final class RunDriver {
   private Optional<String> loss(Variables variables) {
     return variables == null
         ? Optional.empty()
-        : state.loss(variables, new ProcessEnds(metadata), this::isOpen);
+        : used.loss(variables, new ProcessEnds(metadata), this::isOpen);
   }
 
   /** Only the log has the end of a session. Returns false if the run has left before the read. */
@@ -369,15 +375,15 @@ public final class RunDriver {
     if (!cancelled
         && entries
             .present(noteId)
-            .filter(entry -> RunEntries.cancelled(entry) && isOwn(entry))
+            .filter(entry -> entry.value().cancelled && isOwn(entry))
             .isPresent()) {
       cancelled = true;
     }
     return cancelled;
   }
 
-  private boolean isOwn(Entry entry) {
-    return RunEntries.state(entry).driver.equals(token);
+  private boolean isOwn(Row<RunState> entry) {
+    return entry.value().driver.equals(token);
   }
 
   /** True if this server does not have the run any more. */
@@ -390,7 +396,11 @@ public final class RunDriver {
 
   private boolean commitState() {
     state.ageMillis = Math.max(state.ageMillis, ageMillis.getAsLong());
-    return change(() -> List.of(RunEntries.set(version, state, cancelled)));
+    return change(
+        () -> {
+          state.cancelled = cancelled;
+          return List.of(RunEntries.set(version, state));
+        });
   }
 
   /** Repeats the commit until it is applied, or until this driver has lost the run. */
@@ -402,11 +412,11 @@ public final class RunDriver {
           version = result.getIndex();
           return true;
         }
-        Entry current = result.getCurrent();
-        if (current != null && current.getKey().startsWith(RunEntries.STATE) && isOwn(current)) {
+        Row<RunState> current = Schema.RUNS.conflict(result).orElse(null);
+        if (current != null && isOwn(current)) {
           // A cancel, a save of the age, or an attempt without an answer was applied.
-          version = current.getVersion();
-          cancelled |= RunEntries.cancelled(current);
+          version = current.version();
+          cancelled |= current.value().cancelled;
         } else if (state.hasEnded() && entries.isInHistory(state.run)) {
           return true;
         } else {

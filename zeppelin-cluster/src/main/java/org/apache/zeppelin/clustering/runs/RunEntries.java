@@ -2,8 +2,6 @@
 
 package org.apache.zeppelin.clustering.runs;
 
-import com.google.gson.Gson;
-import com.google.gson.GsonBuilder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -16,32 +14,16 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.metadata.Blocking;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.records.Run;
+import org.apache.zeppelin.clustering.metadata.records.RunPlan;
+import org.apache.zeppelin.clustering.metadata.records.RunState;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
-import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
-import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
 
-/**
- * Reads and changes the entries of runs. Thread safe.
- *
- * <p>The entries lock nothing: their first text is JSON. Every format can store them, and former
- * releases do not read them. They belong to no session.
- */
+/** Reads and changes the entries of runs. Thread safe. */
 final class RunEntries {
-  /** The {@link RunState} of a note. Its second text says whether the run was cancelled. */
-  static final String STATE = Keys.LOCK_PREFIX + "run/";
-
-  private static final String PLAN = Keys.LOCK_PREFIX + "run-plan/";
-
-  /** Followed by the ids of the note and the run. */
-  private static final String ENDED = Keys.LOCK_PREFIX + "ran/";
-
-  private static final String CANCELLED = "cancelled";
-  private static final Gson GSON = new GsonBuilder().disableHtmlEscaping().create();
 
   private final Metadata metadata;
   private final int kept;
@@ -60,21 +42,13 @@ final class RunEntries {
     return UUID.nameUUIDFromBytes(firing).toString().replace("-", "");
   }
 
-  Optional<Entry> present(String noteId) {
-    return metadata.local().get(STATE + noteId);
-  }
-
-  static RunState state(Entry entry) {
-    return read(entry, RunState.class);
-  }
-
-  static boolean cancelled(Entry entry) {
-    return entry.getValue().getLock().getOwnerSession().equals(CANCELLED);
+  Optional<Row<RunState>> present(String noteId) {
+    return metadata.local().row(Schema.RUNS, noteId);
   }
 
   /** The present run before the history, so that a run that ends meanwhile is not missed. */
   Stream<Run> runsOf(String noteId) {
-    Optional<Run> present = present(noteId).map(entry -> state(entry).shown());
+    Optional<Run> present = present(noteId).map(entry -> entry.value().shown());
     return Stream.concat(present.stream(), records(noteId).stream());
   }
 
@@ -86,14 +60,14 @@ final class RunEntries {
   /** The ids of the firings that follow the run, and were skipped after this log index. */
   Stream<String> skippedFor(Run run, long index) {
     return ended(run.noteId()).stream()
-        .filter(entry -> entry.getVersion() > index)
-        .map(entry -> read(entry, Run.class))
+        .filter(entry -> entry.version() > index)
+        .map(Row::value)
         .filter(other -> other.outcome() == Run.Outcome.SKIPPED && !isScheduledAfter(run, other))
         .map(Run::id);
   }
 
   Optional<RunPlan> plan(String noteId) {
-    return metadata.local().get(PLAN + noteId).map(entry -> read(entry, RunPlan.class));
+    return metadata.local().value(Schema.RUN_PLANS, noteId);
   }
 
   /** Newest first. */
@@ -106,10 +80,10 @@ final class RunEntries {
    * own record, and does not remove those that are written at the same time.
    */
   List<Run> records(String noteId) {
-    List<Entry> entries = ended(noteId);
+    List<Row<Run>> entries = ended(noteId);
     List<Run> runs = new ArrayList<>();
     for (int i = entries.size() - 1; i >= 0; i--) {
-      insert(runs, read(entries.get(i), Run.class));
+      insert(runs, entries.get(i).value());
     }
     return runs;
   }
@@ -156,32 +130,28 @@ final class RunEntries {
     return runs.stream().filter(staying::contains).collect(Collectors.toList());
   }
 
-  private List<Entry> ended(String noteId) {
-    List<Entry> entries = new ArrayList<>(metadata.local().list(ENDED + noteId + "/"));
-    entries.sort(Comparator.comparingLong(Entry::getVersion).reversed());
+  private List<Row<Run>> ended(String noteId) {
+    List<Row<Run>> entries = metadata.local().rows(Schema.ENDED_RUNS, noteId + "/");
+    entries.sort(Comparator.comparingLong(Row<Run>::version).reversed());
     return entries;
   }
 
   /** True if the history has exactly this run. The read is linearizable. */
   boolean isInHistory(Run run) {
-    return Blocking.await(metadata.get(key(run)))
-        .filter(entry -> entry.getValue().equals(value(run, "")))
+    return Blocking.await(metadata.row(Schema.ENDED_RUNS, id(run)))
+        .map(Row::value)
+        .filter(stored -> put(stored).equals(put(run)))
         .isPresent();
   }
 
   Set<String> notesWithHistory() {
-    return metadata.local().versions(ENDED).keySet().stream()
+    return metadata.local().versions(Schema.ENDED_RUNS).keySet().stream()
         .map(name -> name.substring(0, name.lastIndexOf('/')))
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  static Command set(long version, RunState state, boolean cancelled) {
-    return EntryCommands.set(
-        STATE + state.run.noteId(), version, value(state, cancelled ? CANCELLED : ""));
-  }
-
-  static Command set(String noteId, RunPlan plan) {
-    return Command.put(new PutCommand(PLAN + noteId, value(plan, "")));
+  static Command set(long version, RunState state) {
+    return Schema.RUNS.set(state.run.noteId(), version, state);
   }
 
   /** Moves this version of a run into the history, and adds its next attempt if it has one. */
@@ -190,9 +160,9 @@ final class RunEntries {
     List<Command> commands = new ArrayList<>();
     commands.add(
         state.restarts
-            ? set(version, state.again(Run.newId(), metadata.serverId()), false)
-            : EntryCommands.remove(STATE + noteId, version));
-    commands.add(EntryCommands.remove(PLAN + noteId));
+            ? set(version, state.again(Run.newId(), metadata.serverId()))
+            : Schema.RUNS.remove(noteId, version));
+    commands.add(Schema.RUN_PLANS.remove(noteId));
     commands.addAll(addToHistory(state.run));
     return commands;
   }
@@ -200,13 +170,13 @@ final class RunEntries {
   /** Also removes the other records that the history no longer shows. */
   List<Command> addToHistory(Run run) {
     List<Command> commands = new ArrayList<>();
-    commands.add(EntryCommands.set(key(run), 0, value(run, "")));
+    commands.add(put(run));
     List<Run> runs = records(run.noteId());
     insert(runs, run);
     Set<Run> staying = new HashSet<>(shown(runs));
     for (Run old : runs) {
       if (!staying.contains(old) && !old.id().equals(run.id())) {
-        commands.add(EntryCommands.remove(key(old)));
+        commands.add(Schema.ENDED_RUNS.remove(id(old)));
       }
     }
     return commands;
@@ -216,22 +186,18 @@ final class RunEntries {
   List<Command> removeAll(String noteId) {
     List<Command> commands = new ArrayList<>();
     if (present(noteId).isPresent()) {
-      commands.add(EntryCommands.remove(STATE + noteId));
-      commands.add(EntryCommands.remove(PLAN + noteId));
+      commands.add(Schema.RUNS.remove(noteId));
+      commands.add(Schema.RUN_PLANS.remove(noteId));
     }
-    ended(noteId).forEach(old -> commands.add(EntryCommands.remove(old.getKey())));
+    ended(noteId).forEach(old -> commands.add(Schema.ENDED_RUNS.remove(old.id())));
     return commands;
   }
 
-  private static String key(Run run) {
-    return ENDED + run.noteId() + "/" + run.id();
+  private static Command put(Run run) {
+    return Schema.ENDED_RUNS.set(id(run), 0, run);
   }
 
-  private static EntryValue value(Object content, String flag) {
-    return EntryValue.lock(new LockEntry(GSON.toJson(content), flag));
-  }
-
-  private static <T> T read(Entry entry, Class<T> type) {
-    return GSON.fromJson(entry.getValue().getLock().getOwner(), type);
+  private static String id(Run run) {
+    return run.noteId() + "/" + run.id();
   }
 }

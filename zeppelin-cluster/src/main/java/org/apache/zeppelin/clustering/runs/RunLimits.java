@@ -5,6 +5,8 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.metadata.records.Run;
+import org.apache.zeppelin.clustering.metadata.records.RunPlan;
 
 /** Decides when a run is reported as late, and when it must end. Immutable. */
 public final class RunLimits {

@@ -12,8 +12,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.apache.zeppelin.clustering.metadata.Metadata;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.records.Run;
+import org.apache.zeppelin.clustering.metadata.records.RunState;
 import org.apache.zeppelin.clustering.metadata.wire.FiringEntry;
 
 /**
@@ -87,19 +89,19 @@ final class RunWatch {
     List<Run> nowWaiting = new ArrayList<>();
     List<Run> nowLate = new ArrayList<>();
     Set<String> ids = new HashSet<>();
-    for (Entry entry : metadata.local().list(RunEntries.STATE)) {
-      RunState state = RunEntries.state(entry);
+    for (Row<RunState> entry : metadata.local().rows(Schema.RUNS)) {
+      RunState state = entry.value();
       Run run =
           state.shown().toBuilder().outcome(Run.Outcome.OVERDUE).error(state.activity()).build();
       ids.add(run.id());
       origins.merge(run.id(), nowMillis() - state.ageMillis, Long::min);
-      ifLate(run, limitsOf(run.noteId()), entry.getEpoch()).ifPresent(nowLate::add);
+      ifLate(run, limitsOf(run.noteId()), entry.epoch()).ifPresent(nowLate::add);
       // A save during a takeover would make its compare-and-set fail.
       if (driven.test(run.noteId()) && state.lastServer().equals(metadata.serverId())) {
         saveAge(entry, state);
       }
     }
-    for (String noteId : metadata.local().versions(Keys.FIRING_PREFIX).keySet()) {
+    for (String noteId : metadata.local().versions(Schema.FIRINGS).keySet()) {
       Optional<Run> run = waitingFiring(noteId);
       if (run.isPresent()) {
         ids.add(run.get().id());
@@ -124,8 +126,7 @@ final class RunWatch {
   Optional<FiringEntry> takenFiring(String noteId) {
     return metadata
         .local()
-        .get(Keys.firing(noteId))
-        .map(entry -> entry.getValue().getFiring())
+        .value(Schema.FIRINGS, noteId)
         .filter(FiringEntry::isSetRunMillis)
         .filter(firing -> metadata.local().session(firing.getRunnerSession()).isPresent());
   }
@@ -163,12 +164,11 @@ final class RunWatch {
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // The next check repeats a commit that has failed.
-  private void saveAge(Entry entry, RunState state) {
+  private void saveAge(Row<RunState> entry, RunState state) {
     long age = ageMillis(state.run.id());
     if (age - state.ageMillis >= SAVE_MILLIS) {
       state.ageMillis = age;
-      metadata.commit(
-          List.of(RunEntries.set(entry.getVersion(), state, RunEntries.cancelled(entry))));
+      metadata.commit(List.of(RunEntries.set(entry.version(), state)));
     }
   }
 }

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.apache.zeppelin.clustering.metadata.records.Run;
 
 /**
  * The runs of whole notes in the cluster. Thread safe.

@@ -10,9 +10,11 @@ import java.util.function.LongSupplier;
 import org.apache.zeppelin.clustering.metadata.LogProgress;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.RowChange;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.Watch;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.NoteEntry;
 
 /**
  * Finds the server whose search results count for a note. This is the owner of the note, because
@@ -60,7 +62,7 @@ public final class Authorities implements AutoCloseable {
 
   /** Returns the id of the server whose results count; empty if no owner is known. */
   public Optional<String> of(String noteId) {
-    Optional<Entry> entry = metadata.local().get(Keys.note(noteId));
+    Optional<Row<NoteEntry>> entry = metadata.local().row(Schema.NOTE_CLAIMS, noteId);
     return entry.isPresent()
         ? entry.map(Authorities::owner)
         : Optional.ofNullable(last.get(noteId));
@@ -71,12 +73,12 @@ public final class Authorities implements AutoCloseable {
    * for a limited time until all earlier owners are known.
    */
   public boolean takeOver(String noteId) {
-    Optional<Entry> entry = metadata.local().get(Keys.note(noteId));
+    Optional<Row<NoteEntry>> entry = metadata.local().row(Schema.NOTE_CLAIMS, noteId);
     if (entry.isEmpty()) {
       return true;
     }
     try {
-      if (!followed.await(entry.get().getVersion(), waitMillis)) {
+      if (!followed.await(entry.get().version(), waitMillis)) {
         return true;
       }
     } catch (InterruptedException e) {
@@ -86,8 +88,8 @@ public final class Authorities implements AutoCloseable {
     return claimed.remove(noteId);
   }
 
-  private static String owner(Entry entry) {
-    return entry.getValue().getNote().getOwner();
+  private static String owner(Row<NoteEntry> entry) {
+    return entry.value().getOwner();
   }
 
   @Override
@@ -99,18 +101,19 @@ public final class Authorities implements AutoCloseable {
 
   private final class Follower implements MetadataListener {
     @Override
-    public void changed(long index, String key, Optional<Entry> before, Optional<Entry> after) {
-      if (key.startsWith(Keys.PERMISSION_PREFIX) && after.isEmpty()) {
+    public void changed(RowChange change) {
+      if (change.isIn(Schema.PERMISSIONS) && change.deletes()) {
         // Only removed notes have no permissions.
-        String noteId = key.substring(Keys.PERMISSION_PREFIX.length());
+        String noteId = change.id(Schema.PERMISSIONS).orElseThrow();
         last.remove(noteId);
         claimed.remove(noteId);
         removed.accept(noteId);
       }
-      if (!key.startsWith(Keys.NOTE_PREFIX) || after.isEmpty()) {
+      Optional<Row<NoteEntry>> after = change.after(Schema.NOTE_CLAIMS);
+      if (after.isEmpty()) {
         return;
       }
-      String noteId = key.substring(Keys.NOTE_PREFIX.length());
+      String noteId = after.get().id();
       String owner = owner(after.get());
       if (!owner.equals(last.put(noteId, owner)) && owner.equals(metadata.serverId())) {
         claimed.add(noteId);

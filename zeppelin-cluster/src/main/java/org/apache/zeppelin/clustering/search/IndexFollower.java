@@ -14,11 +14,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.files.DurableFiles;
 import org.apache.zeppelin.clustering.metadata.Blocking;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.Table;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -82,7 +82,7 @@ public final class IndexFollower {
   public boolean run() throws IOException {
     if (seen == null) {
       // The file can be ahead of what this server has applied since its start.
-      Blocking.await(metadata.get(Keys.NOTE_STORE));
+      Blocking.await(metadata.row(Schema.NOTE_STORE));
     }
     MetadataView view = metadata.local();
     collect(view);
@@ -90,9 +90,9 @@ public final class IndexFollower {
     boolean indexed = false;
     for (String noteId : due.stream().limit(NOTES_PER_RUN).collect(Collectors.toList())) {
       due.remove(noteId);
-      long opened = view.version(OpenedNotes.PREFIX + noteId);
-      if (opened > 0 && view.version(Keys.permission(noteId)) == 0) {
-        removals.add(EntryCommands.remove(OpenedNotes.PREFIX + noteId));
+      long opened = view.version(Schema.OPENED_NOTES, noteId);
+      if (opened > 0 && view.version(Schema.PERMISSIONS, noteId) == 0) {
+        removals.add(Schema.OPENED_NOTES.remove(noteId));
       } else if (opened > 0 && file.isPresent()) {
         indexed |= refresh(view, noteId);
       }
@@ -113,7 +113,8 @@ public final class IndexFollower {
     if (!removals.isEmpty()) {
       Blocking.await(metadata.commit(removals));
     }
-    return due.isEmpty() && waiting.stream().allMatch(id -> view.version(Keys.note(id)) > 0);
+    return due.isEmpty()
+        && waiting.stream().allMatch(id -> view.version(Schema.NOTE_CLAIMS, id) > 0);
   }
 
   /** Makes notes due whose entries the index has lost. Call this between two runs. */
@@ -123,21 +124,22 @@ public final class IndexFollower {
 
   private void collect(MetadataView view) {
     // Own storage also shows whether an owner has changed the note.
-    String prefix =
-        view.get(Keys.NOTE_STORE).isPresent() ? Keys.CONTENT_PREFIX : OpenedNotes.PREFIX;
+    Table<?> changes = view.has(Schema.NOTE_STORE) ? Schema.CONTENTS : Schema.OPENED_NOTES;
     Set<String> mayBeRemoved;
     if (seen == null) {
       long reached = readFile(view);
-      mayBeRemoved = view.versions(OpenedNotes.PREFIX).keySet();
-      mayBeRemoved.stream().filter(id -> view.version(prefix + id) > reached).forEach(due::add);
+      mayBeRemoved = view.versions(Schema.OPENED_NOTES).keySet();
+      mayBeRemoved.stream().filter(id -> view.version(changes, id) > reached).forEach(due::add);
     } else {
-      mayBeRemoved = view.changedSince(seen, Keys.PERMISSION_PREFIX);
-      view.changedSince(seen, prefix).stream()
-          .filter(id -> view.version(OpenedNotes.PREFIX + id) > 0)
+      mayBeRemoved = view.changedSince(seen, Schema.PERMISSIONS);
+      view.changedSince(seen, changes).stream()
+          .filter(id -> view.version(Schema.OPENED_NOTES, id) > 0)
           .forEach(due::add);
-      view.changedSince(seen, Keys.NOTE_PREFIX).stream().filter(waiting::remove).forEach(due::add);
+      view.changedSince(seen, Schema.NOTE_CLAIMS).stream()
+          .filter(waiting::remove)
+          .forEach(due::add);
     }
-    mayBeRemoved.stream().filter(id -> view.version(Keys.permission(id)) == 0).forEach(due::add);
+    mayBeRemoved.stream().filter(id -> view.version(Schema.PERMISSIONS, id) == 0).forEach(due::add);
     if (++runs % RUNS_UNTIL_RETRY == 0) {
       due.addAll(waiting);
       waiting.clear();
@@ -162,7 +164,7 @@ public final class IndexFollower {
   /** Returns false if the note has to wait. */
   private boolean refresh(MetadataView view, String noteId) {
     waiting.add(noteId);
-    if (view.version(Keys.note(noteId)) > 0) {
+    if (view.version(Schema.NOTE_CLAIMS, noteId) > 0) {
       return false;
     }
     try {

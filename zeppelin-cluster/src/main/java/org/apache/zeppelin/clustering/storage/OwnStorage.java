@@ -25,6 +25,7 @@ import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.records.Flag;
 import org.apache.zeppelin.clustering.metadata.state.RecoveryMark;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
@@ -35,7 +36,6 @@ import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
 import org.apache.zeppelin.clustering.reconcile.Reconciler;
 import org.apache.zeppelin.clustering.reconcile.Task;
 import org.apache.zeppelin.clustering.rpc.SegmentCalls;
-import org.apache.zeppelin.clustering.search.OpenedNotes;
 import org.apache.zeppelin.clustering.segments.SegmentRef;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.servers.wire.NoteCopies;
@@ -256,7 +256,7 @@ public final class OwnStorage implements AutoCloseable {
   private List<Command> ofImported(String noteId, String path) {
     Command found = EntryCommands.found(noteId, 0, path);
     return formerPaths.containsKey(noteId)
-        ? List.of(found, OpenedNotes.record(noteId))
+        ? List.of(found, Schema.OPENED_NOTES.put(noteId, Flag.SET))
         : List.of(found);
   }
 

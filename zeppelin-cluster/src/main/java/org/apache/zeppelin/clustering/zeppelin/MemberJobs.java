@@ -11,10 +11,9 @@ import org.apache.zeppelin.clustering.idle.RunGate;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.jobs.JobLife.Cancel;
 import org.apache.zeppelin.clustering.jobs.JobRecord;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.web.SessionEntries;
@@ -74,7 +73,7 @@ final class MemberJobs implements JobServer {
   @Override
   public CompletableFuture<Long> credentialsIndex(String user) {
     try {
-      return member.get().metadata().get(Keys.credential(user)).thenApply(EntryCommands::version);
+      return member.get().metadata().row(Schema.CREDENTIALS, user).thenApply(Row::versionOf);
     } catch (RuntimeException e) {
       return CompletableFuture.failedFuture(new MetadataException(e.getMessage()));
     }
@@ -105,8 +104,8 @@ final class MemberJobs implements JobServer {
         .get()
         .metadata()
         .local()
-        .get(Keys.process(group))
-        .map(Entry::getEpoch)
+        .row(Schema.PROCESSES, group)
+        .map(Row::epoch)
         .filter(epoch -> sends.takesIds(new ProcessRef(group, epoch)).orElse(false));
   }
 
@@ -149,7 +148,7 @@ final class MemberJobs implements JobServer {
   }
 
   private boolean isClientSession(String group) {
-    return member.get().metadata().local().get(Keys.clientSession(group)).isPresent();
+    return member.get().metadata().local().has(Schema.CLIENT_SESSIONS, group);
   }
 
   @Override

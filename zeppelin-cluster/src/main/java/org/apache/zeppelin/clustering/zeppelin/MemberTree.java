@@ -15,10 +15,10 @@ import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.RowChange;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.Watch;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.PublishCommand;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
 import org.apache.zeppelin.clustering.notes.saves.NoteSaver;
@@ -216,8 +216,8 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
 
   /** Lists have no drafts, and a needless list would delay the next one. */
   @Override
-  public void changed(long index, String key, Optional<Entry> before, Optional<Entry> after) {
-    if (key.startsWith(Keys.PATH_PREFIX) || key.equals(Keys.STORAGE_LISTED)) {
+  public void changed(RowChange change) {
+    if (change.isIn(Schema.PATHS) || change.isIn(Schema.STORAGE_LISTED)) {
       member.get().access().noteList().changed();
     }
   }

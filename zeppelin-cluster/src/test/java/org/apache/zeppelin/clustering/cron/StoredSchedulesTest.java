@@ -15,9 +15,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.AppliedLog;
 import org.apache.zeppelin.clustering.metadata.MetadataStatus;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.records.Flag;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.reconcile.ManualReconciler;
-import org.apache.zeppelin.clustering.search.OpenedNotes;
 import org.junit.Before;
 import org.junit.Test;
 
@@ -140,12 +141,12 @@ public class StoredSchedulesTest implements StoredSchedules.Notes {
 
   @Test
   public void withASharedStorageASnapshotReadsTheNotesThatWereOpen() {
-    log.commit(OpenedNotes.record("n1"));
+    log.commit(Schema.OPENED_NOTES.put("n1", Flag.SET));
     log.claim("n2");
     start(false);
     assertRead();
     log.remove(Keys.note("n2"));
-    log.commit(OpenedNotes.record("n5"));
+    log.commit(Schema.OPENED_NOTES.put("n5", Flag.SET));
     schedules.missed();
     clock.pass(2_000);
     assertRead("n2", "n5");

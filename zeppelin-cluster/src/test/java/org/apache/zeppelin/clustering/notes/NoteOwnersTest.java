@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataUnavailableException;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.MetadataState;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.servers.Servers;
@@ -61,10 +61,10 @@ public class NoteOwnersTest {
   @Test
   public void aClaimIsConfirmedOnlyIfTheLeaderHasItsVersion() throws IOException {
     when(servers.session()).thenReturn(Optional.of("s"));
-    leaderHas(Optional.of(new Entry().setVersion(1)));
+    leaderHas(Optional.of(new Entry().setKey("note/" + NOTE).setVersion(1)));
     owners.requireConfirmed(NOTE);
     assertFalse(owners.isOutdated(NOTE));
-    leaderHas(Optional.of(new Entry().setVersion(2)));
+    leaderHas(Optional.of(new Entry().setKey("note/" + NOTE).setVersion(2)));
     assertTrue(owners.isOutdated(NOTE));
     assertThrows(IOException.class, () -> owners.requireConfirmed(NOTE));
     leaderHas(Optional.empty());
@@ -72,6 +72,7 @@ public class NoteOwnersTest {
   }
 
   private void leaderHas(Optional<Entry> entry) {
-    when(metadata.get(Keys.note(NOTE))).thenReturn(CompletableFuture.completedFuture(entry));
+    when(metadata.row(Schema.NOTE_CLAIMS, NOTE))
+        .thenReturn(CompletableFuture.completedFuture(entry.map(Schema.NOTE_CLAIMS::row)));
   }
 }

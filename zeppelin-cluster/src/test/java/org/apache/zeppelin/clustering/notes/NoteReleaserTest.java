@@ -30,7 +30,7 @@ public class NoteReleaserTest {
   public void theClaimOfANoteThatWasNotAddedIsDeletedWithoutKnowingIt() {
     when(writer.end("n")).thenReturn(Optional.empty());
     releaser.releaseNew("n");
-    verify(retryingWriter).commit("note/n", List.of(Commands.delete("note/n")));
+    verify(retryingWriter).commit("release n", List.of(Commands.delete("note/n")));
   }
 
   @Test

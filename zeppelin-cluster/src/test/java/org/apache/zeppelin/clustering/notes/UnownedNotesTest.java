@@ -4,7 +4,6 @@ package org.apache.zeppelin.clustering.notes;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
-import static org.mockito.Mockito.any;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.times;
@@ -14,9 +13,7 @@ import static org.mockito.Mockito.when;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.search.OpenedNotes;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.junit.Before;
 import org.junit.Test;
 
@@ -34,8 +31,8 @@ public class UnownedNotesTest {
   @Before
   public void beginRead() {
     when(metadata.local()).thenReturn(view);
-    when(view.get(any())).thenReturn(Optional.of(new Entry()));
-    when(view.get(Keys.note(NOTE))).thenReturn(Optional.empty());
+    when(view.has(Schema.NOTE_STORE)).thenReturn(true);
+    when(view.has(Schema.PATHS, NOTE)).thenReturn(true);
     when(view.notes().path(NOTE)).thenReturn(Optional.of("/a"));
     when(notes.listed(NOTE)).thenReturn(true);
     when(notes.readUnowned(NOTE)).thenReturn(true);
@@ -88,10 +85,10 @@ public class UnownedNotesTest {
 
   @Test
   public void anOutdatedNoteIsNeitherIndexedNorShared() {
-    when(view.version(Keys.CONTENT_PREFIX + NOTE)).thenReturn(7L);
+    when(view.version(Schema.CONTENTS, NOTE)).thenReturn(7L);
     assertFalse(unowned.forget(NOTE));
     assertTrue(unowned.load(NOTE));
-    when(view.version(OpenedNotes.PREFIX + NOTE)).thenReturn(8L);
+    when(view.version(Schema.OPENED_NOTES, NOTE)).thenReturn(8L);
     assertTrue(unowned.load(NOTE));
     when(view.notes().path(NOTE)).thenReturn(Optional.of("/b"));
     assertTrue(unowned.load(NOTE));

@@ -20,6 +20,7 @@ import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.junit.Before;
@@ -153,7 +154,8 @@ public class UnusedNotesTest {
     long index = metadata.local().index();
     when(servers.session()).thenReturn(Optional.empty());
 
-    assertEquals(Optional.empty(), claimer.claim("1", metadata.local().get(Keys.note("1"))));
+    assertEquals(
+        Optional.empty(), claimer.claim("1", metadata.local().row(Schema.NOTE_CLAIMS, "1")));
     assertEquals(index, metadata.local().index());
     verify(notes).reload(any());
   }

@@ -10,8 +10,8 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
-import com.google.gson.Gson;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +25,10 @@ import org.apache.zeppelin.clustering.interpreters.Variables;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.records.Run;
+import org.apache.zeppelin.clustering.metadata.records.RunPlan;
+import org.apache.zeppelin.clustering.metadata.records.RunState;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
@@ -258,7 +262,7 @@ public class LostVariablesTest {
   @Test
   public void theNextOwnerSendsNoStepIntoANewSession() throws IOException {
     driver.sends(variables(), "p0");
-    driver = driver(RunEntries.state(entries.present("note").orElseThrow()));
+    driver = driver(entries.present("note").orElseThrow().value());
     assertEquals(Optional.empty(), driver.continues(variables()));
     ends.sessionEnds(FIRST, "ann");
     assertTrue(driver.continues(variables()).orElseThrow().contains("session was restarted"));
@@ -270,7 +274,7 @@ public class LostVariablesTest {
     doAnswer(call -> step(call.getArgument(0), () -> {})).when(local).execute(any(), any());
     assertEquals(Optional.empty(), driver.drive(() -> false));
     when(local.lost()).thenReturn(false);
-    driver = driver(RunEntries.state(entries.present("note").orElseThrow()));
+    driver = driver(entries.present("note").orElseThrow().value());
   }
 
   @Test
@@ -304,13 +308,14 @@ public class LostVariablesTest {
   @Test
   public void theFieldsOfTheFormerReleaseSufficeForAReplacedProcess() throws IOException {
     driver.sends(variables(), "p0");
-    Gson gson = new Gson();
+    Entry stored = metadata.local().get("lock/run/note").orElseThrow();
     JsonObject json =
-        gson.toJsonTree(RunEntries.state(entries.present("note").orElseThrow())).getAsJsonObject();
+        JsonParser.parseString(stored.getValue().getLock().getOwner()).getAsJsonObject();
     assertEquals("{\"group\":1}", json.get("epochs").toString());
     assertEquals("{\"group\":\"session\"}", json.get("managers").toString());
     json.remove("parts");
-    driver = driver(gson.fromJson(json, RunState.class));
+    stored.getValue().getLock().setOwner(json.toString());
+    driver = driver(Schema.RUNS.row(stored).value());
     when(local.recover(any(), any(), any())).thenReturn(Step.DONE);
     epoch++;
     assertFails("variables of earlier paragraphs", () -> {});

@@ -40,10 +40,13 @@ import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
 import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.records.Run;
+import org.apache.zeppelin.clustering.metadata.records.RunPlan;
+import org.apache.zeppelin.clustering.metadata.records.RunState;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.FileEntry;
 import org.apache.zeppelin.clustering.metadata.wire.FiringEntry;
@@ -246,14 +249,10 @@ public class RunCoordinatorTest {
   @Test
   public void theNextOwnerTakesBackParametersIfRelease030HasContinuedTheRun() throws Exception {
     abandon();
-    Entry entry = NODES.get(0).metadata.latest().get(RunEntries.STATE + note).orElseThrow();
-    RunState rewritten = RunEntries.state(entry);
-    rewritten.savesOwnValues = new RunState().savesOwnValues;
-    NODES
-        .get(0)
-        .metadata
-        .commit(List.of(RunEntries.set(entry.getVersion(), rewritten, false)))
-        .get();
+    Row<RunState> entry = NODES.get(0).metadata.latest().row(Schema.RUNS, note).orElseThrow();
+    RunState rewritten = entry.value();
+    rewritten.savesOwnValues = false;
+    NODES.get(0).metadata.commit(List.of(RunEntries.set(entry.version(), rewritten))).get();
     NODES.get(0).metadata.latest();
     resumed();
     assertEquals(Boolean.TRUE, savedParameters);
@@ -436,9 +435,10 @@ public class RunCoordinatorTest {
         new Paragraphs(3) {
           @Override
           Step result(String id) throws IOException {
-            Entry entry = Blocking.await(NODES.get(1).metadata.get(RunEntries.STATE + note)).get();
+            Row<RunState> entry =
+                Blocking.await(NODES.get(1).metadata.row(Schema.RUNS, note)).get();
             assertFalse(servers.get(1).cancel(note, "other"));
-            assertTrue(servers.get(1).cancel(note, RunEntries.state(entry).run.id()));
+            assertTrue(servers.get(1).cancel(note, entry.value().run.id()));
             return Step.DONE;
           }
         };
@@ -652,9 +652,16 @@ public class RunCoordinatorTest {
           new Paragraphs(count) {
             @Override
             Step result(String id) {
-              Entry entry =
-                  Blocking.await(NODES.get(0).metadata.get(RunEntries.STATE + note)).get();
-              sizes.add(entry.getValue().getLock().getOwner().length());
+              Row<RunState> entry =
+                  Blocking.await(NODES.get(0).metadata.row(Schema.RUNS, note)).get();
+              sizes.add(
+                  Schema.RUNS
+                      .put(note, entry.value())
+                      .getPut()
+                      .getValue()
+                      .getLock()
+                      .getOwner()
+                      .length());
               return new Step(Step.Kind.ERROR, "enough");
             }
           });
@@ -678,7 +685,7 @@ public class RunCoordinatorTest {
 
     TestNode node = NODES.get(0);
     RunEntries entries = new RunEntries(node.metadata, KEPT);
-    Optional<Entry> entry = Blocking.await(node.metadata.get(RunEntries.STATE + note));
+    Optional<Row<RunState>> entry = Blocking.await(node.metadata.row(Schema.RUNS, note));
     RunDriver driver =
         new RunDriver(
             node.metadata,
@@ -686,7 +693,7 @@ public class RunCoordinatorTest {
             node.servers.requireSession(),
             new Paragraphs(0),
             entries.plan(note).get(),
-            RunEntries.state(entry.get()),
+            entry.get().value(),
             LIMITS,
             () -> 0);
 
@@ -779,8 +786,7 @@ public class RunCoordinatorTest {
     checkAt(second);
     RunEntries entries = new RunEntries(NODES.get(0).metadata, KEPT);
     try {
-      TestNodes.await(
-          "the age", () -> RunEntries.state(entries.present(note).orElseThrow()).ageMillis > 0);
+      TestNodes.await("the age", () -> entries.present(note).orElseThrow().value().ageMillis > 0);
     } catch (Exception e) {
       throw new AssertionError(e);
     }

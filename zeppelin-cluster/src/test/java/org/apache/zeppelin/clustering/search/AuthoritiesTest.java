@@ -16,6 +16,7 @@ import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.Watch;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.junit.Before;
@@ -41,7 +42,6 @@ public class AuthoritiesTest {
     when(metadata.serverId()).thenReturn("here");
     when(metadata.local()).thenReturn(view);
     when(metadata.watch(any())).thenReturn(watch);
-    when(view.get(any())).thenReturn(Optional.empty());
     authorities.start();
     ArgumentCaptor<MetadataListener> listener = ArgumentCaptor.forClass(MetadataListener.class);
     verify(metadata).watch(listener.capture());
@@ -57,7 +57,7 @@ public class AuthoritiesTest {
     log.changed(version, KEY, present, after);
     log.completed(version);
     present = after;
-    when(view.get(KEY)).thenReturn(after);
+    when(view.row(Schema.NOTE_CLAIMS, "n")).thenReturn(after.map(Schema.NOTE_CLAIMS::row));
   }
 
   @Test

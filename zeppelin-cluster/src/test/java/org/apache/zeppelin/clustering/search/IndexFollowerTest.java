@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.zeppelin.clustering.metadata.AppliedLog;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.records.Flag;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.junit.Before;
 import org.junit.Rule;
@@ -74,7 +76,7 @@ public class IndexFollowerTest {
 
   private void edit(String noteId) {
     log.claim(noteId);
-    log.commit(OpenedNotes.record(noteId));
+    log.commit(Schema.OPENED_NOTES.put(noteId, Flag.SET));
     if (own) {
       log.save(noteId);
     }
@@ -137,7 +139,7 @@ public class IndexFollowerTest {
     release("n1");
     log.remove(Keys.permission("n2"));
     assertEquals(List.of(), run(1));
-    assertEquals(Optional.empty(), log.metadata().local().get(OpenedNotes.PREFIX + "n2"));
+    assertEquals(Optional.empty(), log.metadata().local().row(Schema.OPENED_NOTES, "n2"));
     unreadable.clear();
     assertEquals(List.of("n1"), run(60));
   }

@@ -13,7 +13,7 @@ import org.apache.zeppelin.clustering.effects.Batch;
 import org.apache.zeppelin.clustering.effects.Effect;
 import org.apache.zeppelin.clustering.effects.EffectRules;
 import org.apache.zeppelin.clustering.metadata.Metadata;
-import org.apache.zeppelin.clustering.runs.Run;
+import org.apache.zeppelin.clustering.metadata.records.Run;
 import org.apache.zeppelin.clustering.runs.Runs;
 import org.apache.zeppelin.clustering.runs.report.RunJson;
 import org.apache.zeppelin.clustering.simulation.schedule.Scheduler;

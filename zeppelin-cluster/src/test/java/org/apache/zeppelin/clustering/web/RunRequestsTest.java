@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.web;
 
-import static org.apache.zeppelin.clustering.runs.Run.Outcome.CANCELLED;
-import static org.apache.zeppelin.clustering.runs.Run.Outcome.FAILED;
-import static org.apache.zeppelin.clustering.runs.Run.Outcome.MISSED;
-import static org.apache.zeppelin.clustering.runs.Run.Outcome.SKIPPED;
-import static org.apache.zeppelin.clustering.runs.Run.Outcome.SUCCEEDED;
+import static org.apache.zeppelin.clustering.metadata.records.Run.Outcome.CANCELLED;
+import static org.apache.zeppelin.clustering.metadata.records.Run.Outcome.FAILED;
+import static org.apache.zeppelin.clustering.metadata.records.Run.Outcome.MISSED;
+import static org.apache.zeppelin.clustering.metadata.records.Run.Outcome.SKIPPED;
+import static org.apache.zeppelin.clustering.metadata.records.Run.Outcome.SUCCEEDED;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.access.Right;
 import org.apache.zeppelin.clustering.hooks.ClusterRest.Answer;
 import org.apache.zeppelin.clustering.hooks.ClusterRest.Asker;
-import org.apache.zeppelin.clustering.runs.Run;
+import org.apache.zeppelin.clustering.metadata.records.Run;
 import org.apache.zeppelin.clustering.runs.report.FakeRuns;
 import org.junit.Test;
 

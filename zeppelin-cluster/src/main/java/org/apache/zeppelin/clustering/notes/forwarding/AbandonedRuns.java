@@ -2,7 +2,6 @@
 package org.apache.zeppelin.clustering.notes.forwarding;
 
 import com.google.common.collect.Sets;
-import com.google.common.primitives.Longs;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -17,17 +16,14 @@ import java.util.function.LongSupplier;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
-import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
-import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.RowChange;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.wire.NoteEntry;
 import org.apache.zeppelin.clustering.notes.LocalNotes;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.reconcile.Reconciler;
 import org.apache.zeppelin.clustering.reconcile.Task;
-import org.apache.zeppelin.clustering.search.OpenedNotes;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.servers.RendezvousHash;
 import org.apache.zeppelin.clustering.servers.Servers;
@@ -46,13 +42,9 @@ import org.slf4j.LoggerFactory;
 final class AbandonedRuns implements MetadataListener, SessionListener, AutoCloseable {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(AbandonedRuns.class);
-  private static final String RUNS = Keys.LOCK_PREFIX + "run/";
-
-  /** Has a log index. No note whose last claim is older has jobs. */
-  private static final String LISTED = Keys.LOCK_PREFIX + "jobs-listed";
 
   /** A server that stops stays online while it closes its interpreters, by default up to 40 s. */
-  private static final long DOUBT_MILLIS = 60_000;
+  private static final long RECHECK_MILLIS = 60_000;
 
   private static final long PAUSE_MILLIS = 1_000;
   private static final int CLAIMS_TOGETHER = 16;
@@ -76,10 +68,10 @@ final class AbandonedRuns implements MetadataListener, SessionListener, AutoClos
   private final Map<String, Integer> attempts = new ConcurrentHashMap<>();
 
   /** The notes that may have been left with jobs. */
-  private final Map<String, Doubt> doubts = new ConcurrentHashMap<>();
+  private final Map<String, PendingCheck> pending = new ConcurrentHashMap<>();
 
   /** Why a note is checked. Each new reason replaces the object. */
-  private static final class Doubt {
+  private static final class PendingCheck {
     /** The sessions that have released the note. */
     final Set<String> sessions;
 
@@ -88,14 +80,14 @@ final class AbandonedRuns implements MetadataListener, SessionListener, AutoClos
 
     final long sinceNanos;
 
-    Doubt(Set<String> sessions, boolean unread, long sinceNanos) {
+    PendingCheck(Set<String> sessions, boolean unread, long sinceNanos) {
       this.sessions = sessions;
       this.unread = unread;
       this.sinceNanos = sinceNanos;
     }
 
-    Doubt and(Doubt later) {
-      return new Doubt(
+    PendingCheck and(PendingCheck later) {
+      return new PendingCheck(
           Sets.union(sessions, later.sessions).immutableCopy(),
           unread || later.unread,
           later.sinceNanos);
@@ -127,26 +119,28 @@ final class AbandonedRuns implements MetadataListener, SessionListener, AutoClos
 
   @Override
   public void onSessionOpened(String session) {
-    metadata.local().versions(RUNS).keySet().forEach(this::checkRun);
+    metadata.local().versions(Schema.RUNS).keySet().forEach(this::checkRun);
     listing.wake();
   }
 
   @Override
-  public void changed(long index, String key, Optional<Entry> before, Optional<Entry> after) {
-    if (key.startsWith(RUNS) && before.isEmpty()) {
-      checkRun(key.substring(RUNS.length()));
-    } else if (key.startsWith(Keys.NOTE_PREFIX) && before.isPresent() && after.isEmpty()) {
-      String noteId = key.substring(Keys.NOTE_PREFIX.length());
-      String session = before.get().getValue().getNote().getOwnerSession();
+  public void changed(RowChange change) {
+    if (change.isIn(Schema.RUNS) && change.creates()) {
+      change.id(Schema.RUNS).ifPresent(this::checkRun);
+    } else if (change.isIn(Schema.NOTE_CLAIMS) && change.deletes()) {
+      Row<NoteEntry> claim = change.before(Schema.NOTE_CLAIMS).orElseThrow();
+      String noteId = claim.id();
+      String session = claim.value().getOwnerSession();
       checkRun(noteId);
-      doubt(noteId, Set.of(session), false);
-    } else if (key.startsWith(Keys.SERVER_PREFIX)) {
-      doubts.keySet().forEach(noteId -> reading.wakeAfter(noteId, PAUSE_MILLIS));
+      checkLater(noteId, Set.of(session), false);
+    } else if (change.isIn(Schema.SERVERS)) {
+      pending.keySet().forEach(noteId -> reading.wakeAfter(noteId, PAUSE_MILLIS));
     }
   }
 
-  private void doubt(String noteId, Set<String> sessions, boolean unread) {
-    doubts.merge(noteId, new Doubt(sessions, unread, nanoTicker.getAsLong()), Doubt::and);
+  private void checkLater(String noteId, Set<String> sessions, boolean unread) {
+    pending.merge(
+        noteId, new PendingCheck(sessions, unread, nanoTicker.getAsLong()), PendingCheck::and);
     reading.wakeAfter(noteId, PAUSE_MILLIS);
   }
 
@@ -157,7 +151,7 @@ final class AbandonedRuns implements MetadataListener, SessionListener, AutoClos
   }
 
   private boolean hasRunWithoutOwner(String noteId) {
-    return metadata.local().version(RUNS + noteId) > 0 && owners.known(noteId).isEmpty();
+    return metadata.local().version(Schema.RUNS, noteId) > 0 && owners.known(noteId).isEmpty();
   }
 
   private boolean claimForRun(String noteId) throws IOException {
@@ -177,13 +171,12 @@ final class AbandonedRuns implements MetadataListener, SessionListener, AutoClos
     long since =
         metadata
             .local()
-            .get(LISTED)
-            .map(entry -> Longs.tryParse(entry.getValue().getLock().getOwner()))
+            .value(Schema.JOBS_LISTED)
             // A backup of 0.2.0 brings the index of another log.
-            .filter(index -> index < metadata.local().version(LISTED))
+            .filter(index -> index < metadata.local().version(Schema.JOBS_LISTED))
             .orElse(0L);
     long until = metadata.local().index();
-    Map<String, Long> claims = metadata.local().versions(OpenedNotes.PREFIX);
+    Map<String, Long> claims = metadata.local().versions(Schema.OPENED_NOTES);
     notes.followed(until);
     for (Map.Entry<String, Long> claim : claims.entrySet()) {
       if (claim.getValue() > since && !isSettled(claim.getKey())) {
@@ -191,8 +184,7 @@ final class AbandonedRuns implements MetadataListener, SessionListener, AutoClos
       }
     }
     if (until > since && !claims.isEmpty()) {
-      EntryValue value = EntryValue.lock(new LockEntry(Long.toString(until), ""));
-      Blocking.await(metadata.commit(List.of(Command.put(new PutCommand(LISTED, value)))));
+      Blocking.await(metadata.commit(List.of(Schema.JOBS_LISTED.put(until))));
     }
   }
 
@@ -201,30 +193,30 @@ final class AbandonedRuns implements MetadataListener, SessionListener, AutoClos
     try {
       return lookForJobs(noteId);
     } catch (IOException | RuntimeException | Error e) {
-      doubt(noteId, Set.of(), true);
+      checkLater(noteId, Set.of(), true);
       return false;
     }
   }
 
   private boolean look(String noteId) throws IOException {
-    Doubt doubt = doubts.get(noteId);
-    if (doubt == null) {
+    PendingCheck check = pending.get(noteId);
+    if (check == null) {
       return true;
     }
     // A server that is online and not drained releases its notes only when nothing runs in them.
     boolean abandoned =
-        (doubt.unread || !doubt.sessions.stream().allMatch(peers::online))
+        (check.unread || !check.sessions.stream().allMatch(peers::online))
             && owners.known(noteId).isEmpty();
-    if (abandoned && !doubt.unread && !isChosen(noteId)) {
+    if (abandoned && !check.unread && !isChosen(noteId)) {
       // The next change of the servers wakes the note.
       return true;
     }
-    long ageMillis = TimeUnit.NANOSECONDS.toMillis(nanoTicker.getAsLong() - doubt.sinceNanos);
-    if (abandoned ? lookForJobs(noteId) : ageMillis >= DOUBT_MILLIS) {
-      doubts.remove(noteId, doubt);
+    long ageMillis = TimeUnit.NANOSECONDS.toMillis(nanoTicker.getAsLong() - check.sinceNanos);
+    if (abandoned ? lookForJobs(noteId) : ageMillis >= RECHECK_MILLIS) {
+      pending.remove(noteId, check);
     } else {
       // A new owner can still fail to read the note, and a former one can still stop.
-      reading.wakeAfter(noteId, DOUBT_MILLIS);
+      reading.wakeAfter(noteId, RECHECK_MILLIS);
     }
     return true;
   }

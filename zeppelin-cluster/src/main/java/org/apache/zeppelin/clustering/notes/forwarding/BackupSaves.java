@@ -8,8 +8,9 @@ import java.util.function.Function;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Fixed;
 import org.apache.zeppelin.clustering.metadata.Metadata;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.wire.NoteEntry;
 import org.apache.zeppelin.clustering.notes.saves.NoteSaver;
 import org.apache.zeppelin.clustering.rpc.wire.RestAnswer;
 import org.apache.zeppelin.clustering.rpc.wire.RestCall;
@@ -47,10 +48,8 @@ public final class BackupSaves {
   public void flushEverywhere() {
     // A server accepts a forwarded call only for one of its notes.
     Map<String, String> noteOf = new HashMap<>();
-    for (Entry entry : metadata.local().list(Keys.NOTE_PREFIX)) {
-      noteOf.put(
-          entry.getValue().getNote().getOwner(),
-          entry.getKey().substring(Keys.NOTE_PREFIX.length()));
+    for (Row<NoteEntry> entry : metadata.local().rows(Schema.NOTE_CLAIMS)) {
+      noteOf.put(entry.value().getOwner(), entry.id());
     }
     DaemonThreads.forEach(
         "cluster-backup-saves", noteOf.keySet(), server -> flush(server, noteOf.get(server)));

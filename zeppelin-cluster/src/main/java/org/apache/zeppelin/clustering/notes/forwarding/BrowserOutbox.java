@@ -37,7 +37,6 @@ final class BrowserOutbox {
   private final String life;
   private final Peers peers;
   private final BooleanSupplier present;
-  private final BooleanSupplier shares;
   private final Executor executor;
   private final long callMillis;
   private final TextQueue queue;
@@ -48,7 +47,6 @@ final class BrowserOutbox {
    * @param self id of this server
    * @param life unique id of this queue; the receiver uses it to recognize repeated calls
    * @param present false once the session of the browsers' server has ended, or this server stops
-   * @param shares true once all servers accept one message for several browsers
    * @param errors converts a sentence for the user to a message for the browser
    */
   BrowserOutbox(
@@ -57,7 +55,6 @@ final class BrowserOutbox {
       String life,
       Peers peers,
       BooleanSupplier present,
-      BooleanSupplier shares,
       Executor executor,
       Config settings,
       UnaryOperator<String> errors) {
@@ -66,7 +63,6 @@ final class BrowserOutbox {
     this.life = life;
     this.peers = peers;
     this.present = present;
-    this.shares = shares;
     this.executor = executor;
     this.callMillis = settings.get(Fixed.NOTE_CALL_MS);
     this.queue =
@@ -107,7 +103,7 @@ final class BrowserOutbox {
   }
 
   private BrowserTexts next() {
-    List<BrowserText> batch = queue.takeBatch(shares.getAsBoolean());
+    List<BrowserText> batch = queue.takeBatch();
     return batch.isEmpty()
         ? null
         : new BrowserTexts(self, life, ++sequence, batch, queue.takeGap());

@@ -11,7 +11,6 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.apache.zeppelin.clustering.config.Config;
-import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
 import org.apache.zeppelin.clustering.metadata.wire.Session;
@@ -130,7 +129,6 @@ final class RemoteBrowsers implements MetadataListener {
                     UUID.randomUUID().toString(),
                     peers,
                     () -> !executor.isShutdown() && isOpen(session),
-                    () -> metadata.local().format().number() >= Format.SITES,
                     executor,
                     settings,
                     factory::error));

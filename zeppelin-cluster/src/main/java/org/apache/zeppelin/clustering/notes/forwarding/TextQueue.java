@@ -137,11 +137,10 @@ final class TextQueue {
 
   /**
    * Takes the next messages to send together. Call {@link #done} when they are sent. Empty if
-   * nothing can be sent before another batch is done.
-   *
-   * @param shares whether equal messages in a row become one message for several browsers
+   * nothing can be sent before another batch is done. Equal messages in a row become one message
+   * for several browsers.
    */
-  List<BrowserText> takeBatch(boolean shares) {
+  List<BrowserText> takeBatch() {
     List<BrowserText> batch = new ArrayList<>();
     if (smallSent && (largeWaiting == 0 || largeSent == maxLarge)) {
       return batch;
@@ -159,7 +158,7 @@ final class TextQueue {
           continue;
         }
         BrowserText last = batch.isEmpty() ? null : batch.get(batch.size() - 1);
-        if (shares && last != null && last.getText().equals(text)) {
+        if (last != null && last.getText().equals(text)) {
           last.addToOthers(number);
         } else if (large
             ? last != null || largeSent == maxLarge

@@ -13,8 +13,8 @@ import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataUnavailableException;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.retry.RetryingWriter;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
@@ -113,9 +113,9 @@ public final class ClusterTree {
         // A request without an answer may have been committed.
         openNotes.releaser().releaseNew(noteId);
         retryingWriter.commit(
-            Keys.draft(noteId),
+            "draft " + noteId,
             List.of(
-                EntryCommands.requireAbsent(Keys.path(noteId)),
+                Schema.PATHS.requireAbsent(noteId),
                 Command.tree(new TreeCommand(TreeStep.REMOVE_NOTE, noteId))));
       }
     }

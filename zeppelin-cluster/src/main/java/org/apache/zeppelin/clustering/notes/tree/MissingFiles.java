@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.reconcile.Reconciler;
 import org.apache.zeppelin.clustering.reconcile.Task;
@@ -65,7 +65,7 @@ public final class MissingFiles implements AutoCloseable {
       if (!listed.containsKey(noteId)
           && path.isPresent()
           && view.notes().draftSession(noteId).isEmpty()
-          && view.version(Keys.file(noteId)) == 0
+          && view.version(Schema.FILES, noteId) == 0
           && !store.exists(noteId, path.get())) {
         LOGGER.warn("File of an open note is missing, saving it again note={}", noteId);
         save.accept(noteId);

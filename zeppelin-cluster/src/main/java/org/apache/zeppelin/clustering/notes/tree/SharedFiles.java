@@ -23,9 +23,9 @@ import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.NoteTree;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.RowChange;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.notes.OwnerAction;
@@ -120,7 +120,7 @@ public final class SharedFiles implements MetadataListener {
       if (!follower.hasTree(view)) {
         return action.at(follower.path(noteId));
       }
-      while (view.get(Keys.file(noteId)).isPresent()) {
+      while (view.has(Schema.FILES, noteId)) {
         try {
           move(List.of(noteId));
         } catch (IOException e) {
@@ -189,7 +189,8 @@ public final class SharedFiles implements MetadataListener {
     return !openNotes.owners().owns(noteId)
         && metadata
             .local()
-            .read(Keys.note(noteId), entry -> entry.getValue().getNote().getOwner())
+            .row(Schema.NOTE_CLAIMS, noteId)
+            .map(entry -> entry.value().getOwner())
             .map(metadata.serverId()::equals)
             .orElse(true);
   }
@@ -210,8 +211,8 @@ public final class SharedFiles implements MetadataListener {
   }
 
   private static Optional<FileStore.Move> pending(MetadataView view, String noteId) {
-    return view.get(Keys.file(noteId))
-        .map(entry -> entry.getValue().getFile().getPlaces())
+    return view.row(Schema.FILES, noteId)
+        .map(entry -> entry.value().getPlaces())
         .map(places -> new FileStore.Move(noteId, places, view.notes().path(noteId)));
   }
 
@@ -281,15 +282,14 @@ public final class SharedFiles implements MetadataListener {
     String noteId = move.noteId();
     LOGGER.warn("Move refused by the storage, undoing it note={}", noteId, failure);
     List<Command> commands = new ArrayList<>(followed(view, noteId, claim));
-    commands.add(EntryCommands.found(noteId, view.version(Keys.path(noteId)), place.get()));
+    commands.add(EntryCommands.found(noteId, view.version(Schema.PATHS, noteId), place.get()));
     commitEach(List.of(commands));
     return true;
   }
 
   private static List<Command> followed(MetadataView view, String noteId, long claim) {
-    String key = Keys.file(noteId);
     return List.of(
-        EntryCommands.remove(key, EntryCommands.version(view.get(key))), owned(noteId, claim));
+        Schema.FILES.remove(noteId, view.version(Schema.FILES, noteId)), owned(noteId, claim));
   }
 
   /**
@@ -302,10 +302,7 @@ public final class SharedFiles implements MetadataListener {
     Set<String> listed = store.ids();
     List<List<Command>> requests = new ArrayList<>();
     for (String noteId : Sets.difference(noteIds, listed)) {
-      requests.add(
-          List.of(
-              EntryCommands.requireAbsent(Keys.path(noteId)),
-              EntryCommands.remove(Keys.permission(noteId))));
+      requests.add(List.of(Schema.PATHS.requireAbsent(noteId), Schema.PERMISSIONS.remove(noteId)));
     }
     for (List<List<Command>> part : Lists.partition(requests, MOVED_TOGETHER)) {
       commitEach(part);
@@ -332,7 +329,7 @@ public final class SharedFiles implements MetadataListener {
   }
 
   private static Command owned(String noteId, long claim) {
-    return EntryCommands.requireVersion(Keys.note(noteId), claim);
+    return Schema.NOTE_CLAIMS.require(noteId, claim);
   }
 
   /**
@@ -352,7 +349,7 @@ public final class SharedFiles implements MetadataListener {
     MetadataView after = metadata.local();
     long undone =
         noteIds.stream()
-            .filter(id -> after.version(Keys.path(id)) != before.version(Keys.path(id)))
+            .filter(id -> after.version(Schema.PATHS, id) != before.version(Schema.PATHS, id))
             .filter(id -> after.notes().path(id).equals(before.notes().path(id)))
             .count();
     if (undone > 0) {
@@ -368,7 +365,7 @@ public final class SharedFiles implements MetadataListener {
   private void awaitFiles(Set<String> behind) throws IOException {
     for (long stalled = 0; ; stalled += POLL_MILLIS) {
       MetadataView view = metadata.local();
-      if (behind.removeIf(noteId -> view.version(Keys.file(noteId)) == 0)) {
+      if (behind.removeIf(noteId -> view.version(Schema.FILES, noteId) == 0)) {
         stalled = 0;
       }
       if (behind.isEmpty()) {
@@ -392,7 +389,7 @@ public final class SharedFiles implements MetadataListener {
   /** Finishes the moves that no server has worked on since the last call. Retries less and less. */
   public synchronized void check() {
     checks++;
-    Map<String, Long> behind = metadata.local().versions(Keys.FILE_PREFIX);
+    Map<String, Long> behind = metadata.local().versions(Schema.FILES);
     if (behind.isEmpty()) {
       reported.clear();
     }
@@ -416,7 +413,7 @@ public final class SharedFiles implements MetadataListener {
       return;
     }
     List<String> unowned = new ArrayList<>();
-    for (String noteId : view.versions(Keys.FILE_PREFIX).keySet()) {
+    for (String noteId : view.versions(Schema.FILES).keySet()) {
       if (openNotes.owners().owns(noteId)) {
         attempt(() -> use(noteId, path -> path));
       } else if (alsoUnowned) {
@@ -443,8 +440,8 @@ public final class SharedFiles implements MetadataListener {
   }
 
   @Override
-  public void changed(long index, String key, Optional<Entry> before, Optional<Entry> after) {
-    if (key.startsWith(Keys.FILE_PREFIX) && after.isPresent() && !woken.getAndSet(true)) {
+  public void changed(RowChange change) {
+    if (change.after(Schema.FILES).isPresent() && !woken.getAndSet(true)) {
       executor.execute(
           () -> {
             woken.set(false);

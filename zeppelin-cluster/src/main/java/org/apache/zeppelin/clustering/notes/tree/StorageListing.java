@@ -20,11 +20,9 @@ import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.NoteTree;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.Codec;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
-import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.notes.StorageFence;
@@ -123,7 +121,7 @@ public final class StorageListing {
   private boolean stays(MetadataView view, String noteId, String path, boolean missing)
       throws IOException {
     if (missing && store.isRemote()) {
-      if (view.version(Keys.note(noteId)) > 0) {
+      if (view.version(Schema.NOTE_CLAIMS, noteId) > 0) {
         // The owner puts the file back.
         return true;
       }
@@ -145,7 +143,7 @@ public final class StorageListing {
             file ->
                 file.getValue().equals(view.notes().path(file.getKey()))
                     || view.notes().draftSession(file.getKey()).isPresent()
-                    || view.get(Keys.file(file.getKey())).isPresent());
+                    || view.has(Schema.FILES, file.getKey()));
     return found;
   }
 
@@ -157,11 +155,10 @@ public final class StorageListing {
       throws IOException {
     List<Command> commands = new ArrayList<>();
     for (String noteId : order(view.notes(), found)) {
-      long version = EntryCommands.version(view.get(Keys.path(noteId)));
+      long version = view.version(Schema.PATHS, noteId);
       commands.add(EntryCommands.found(noteId, version, found.get(noteId).orElse(null)));
     }
-    long listed = EntryCommands.version(view.get(Keys.STORAGE_LISTED));
-    EntryValue mark = EntryValue.lock(new LockEntry(servers.id(), ""));
+    long listed = view.version(Schema.STORAGE_LISTED);
     Iterator<Command> next = commands.iterator();
     while (next.hasNext() || listed == 0) {
       List<Command> part = new ArrayList<>();
@@ -173,8 +170,8 @@ public final class StorageListing {
       boolean marks = listed > 0 || !next.hasNext();
       part.add(
           marks
-              ? EntryCommands.set(Keys.STORAGE_LISTED, listed, mark)
-              : EntryCommands.requireAbsent(Keys.STORAGE_LISTED));
+              ? Schema.STORAGE_LISTED.set(listed, servers.id())
+              : Schema.STORAGE_LISTED.require(0));
       Result result = Blocking.await(metadata.commit(part));
       if (result.getCode() == ResultCode.CONFLICT) {
         return false;

@@ -12,8 +12,8 @@ import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.NoteTree;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.RowChange;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.Session;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,9 +44,7 @@ public final class TreeFollower implements MetadataListener {
 
   /** False until the metadata has the paths of the notes that this server's storage has. */
   public boolean hasTree(MetadataView view) {
-    return shared
-        ? view.read(Keys.STORAGE_LISTED, Entry::getVersion).isPresent()
-        : !Format.hasSharedTree(view.format().number());
+    return shared ? view.has(Schema.STORAGE_LISTED) : !Format.hasSharedTree(view.format().number());
   }
 
   /** The path of a note in this server's list. */
@@ -105,9 +103,10 @@ public final class TreeFollower implements MetadataListener {
   }
 
   @Override
-  public void changed(long index, String key, Optional<Entry> before, Optional<Entry> after) {
-    if (after.or(() -> before).orElseThrow().getValue().isSetPath()
-        || key.equals(Keys.STORAGE_LISTED)) {
+  public void changed(RowChange change) {
+    if (change.isIn(Schema.PATHS)
+        || change.isIn(Schema.DRAFTS)
+        || change.isIn(Schema.STORAGE_LISTED)) {
       follow();
     }
   }

@@ -3,9 +3,9 @@ package org.apache.zeppelin.clustering.runs.report;
 
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import org.apache.zeppelin.clustering.runs.Run;
-import org.apache.zeppelin.clustering.runs.Run.Outcome;
-import org.apache.zeppelin.clustering.runs.Run.Trigger;
+import org.apache.zeppelin.clustering.metadata.records.Run;
+import org.apache.zeppelin.clustering.metadata.records.Run.Outcome;
+import org.apache.zeppelin.clustering.metadata.records.Run.Trigger;
 import org.apache.zeppelin.clustering.runs.Runs;
 
 /** The numbers for the metrics of runs. Thread safe; no method blocks. */

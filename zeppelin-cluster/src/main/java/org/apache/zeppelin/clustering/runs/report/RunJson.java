@@ -5,7 +5,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import java.time.Instant;
 import java.util.Locale;
-import org.apache.zeppelin.clustering.runs.Run;
+import org.apache.zeppelin.clustering.metadata.records.Run;
 
 /** A run as the REST API and the webhook show it. Unknown values are missing. Pure functions. */
 public final class RunJson {

@@ -30,7 +30,7 @@ import org.apache.zeppelin.clustering.config.InvalidSettingException;
 import org.apache.zeppelin.clustering.config.Setting;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.files.SavedText;
-import org.apache.zeppelin.clustering.runs.Run;
+import org.apache.zeppelin.clustering.metadata.records.Run;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

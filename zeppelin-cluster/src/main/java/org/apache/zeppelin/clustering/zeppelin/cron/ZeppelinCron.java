@@ -31,10 +31,10 @@ import org.apache.zeppelin.clustering.cron.LocalCron;
 import org.apache.zeppelin.clustering.cron.StoredSchedules;
 import org.apache.zeppelin.clustering.heap.HeapRoom;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.records.Run;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
 import org.apache.zeppelin.clustering.reconcile.Reconciler;
-import org.apache.zeppelin.clustering.runs.Run;
 import org.apache.zeppelin.clustering.runs.RunCoordinator;
 import org.apache.zeppelin.clustering.runs.Schedule;
 import org.apache.zeppelin.clustering.servers.ScheduleZone;
@@ -217,8 +217,8 @@ final class ZeppelinCron implements LocalCron, StoredSchedules.Notes {
     return services
         .metadata()
         .local()
-        .get(Keys.firing(noteId))
-        .filter(entry -> FiringChange.passesAgain(entry.getValue().getFiring(), scheduledMillis))
+        .row(Schema.FIRINGS, noteId)
+        .filter(entry -> FiringChange.passesAgain(entry.value(), scheduledMillis))
         .isPresent();
   }
 
@@ -247,9 +247,8 @@ final class ZeppelinCron implements LocalCron, StoredSchedules.Notes {
     return services
         .metadata()
         .local()
-        .read(
-            Keys.permission(noteId),
-            entry -> entry.getValue().getPermission().getReaders().isEmpty())
+        .row(Schema.PERMISSIONS, noteId)
+        .map(entry -> entry.value().getReaders().isEmpty())
         .orElse(false);
   }
 
@@ -446,7 +445,7 @@ final class ZeppelinCron implements LocalCron, StoredSchedules.Notes {
     String path = notes.getNotesInfo().get(noteId);
     if (services.storage().isPresent()) {
       // Most notes need not be parsed.
-      if (services.metadata().local().get(Keys.content(noteId)).isEmpty()
+      if (!services.metadata().local().has(Schema.CONTENTS, noteId)
           || !mentionsCron(services.storage().get(), noteId)) {
         return null;
       }
@@ -454,7 +453,8 @@ final class ZeppelinCron implements LocalCron, StoredSchedules.Notes {
           services
               .metadata()
               .local()
-              .read(Keys.path(noteId), entry -> entry.getValue().getPath().getPath())
+              .row(Schema.PATHS, noteId)
+              .map(entry -> entry.value().getPath())
               .orElseThrow(() -> new IOException("its import has not ended"));
     }
     return path == null ? null : cron(load(noteId, path));

@@ -31,7 +31,9 @@ import org.apache.zeppelin.clustering.jobs.JobList;
 import org.apache.zeppelin.clustering.jobs.RunCode;
 import org.apache.zeppelin.clustering.login.DirectoryException;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.records.Run;
+import org.apache.zeppelin.clustering.metadata.records.RunPlan;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.notes.OwnerAction;
@@ -40,10 +42,8 @@ import org.apache.zeppelin.clustering.notes.saves.NoteSaver;
 import org.apache.zeppelin.clustering.runs.AlreadyRunningException;
 import org.apache.zeppelin.clustering.runs.LocalRun;
 import org.apache.zeppelin.clustering.runs.LocalRuns;
-import org.apache.zeppelin.clustering.runs.Run;
 import org.apache.zeppelin.clustering.runs.RunCoordinator;
 import org.apache.zeppelin.clustering.runs.RunLimits;
-import org.apache.zeppelin.clustering.runs.RunPlan;
 import org.apache.zeppelin.clustering.runs.Schedule;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.words.Words;
@@ -408,7 +408,7 @@ public final class ZeppelinRuns implements LocalRuns {
   private String startTime(Run run) {
     if (run.trigger() == Run.Trigger.SCHEDULE) {
       String due = startTime(run.dueMillis());
-      if (services.metadata().local().versions(Keys.PROCESS_PREFIX).keySet().stream()
+      if (services.metadata().local().versions(Schema.PROCESSES).keySet().stream()
           .anyMatch(group -> group.endsWith(groupEnding(run.noteId(), due)))) {
         return due;
       }
@@ -662,7 +662,7 @@ public final class ZeppelinRuns implements LocalRuns {
   @Override
   public void stopProcesses(String noteId, String isolation) {
     String ending = groupEnding(noteId, isolation);
-    for (String group : services.metadata().local().versions(Keys.PROCESS_PREFIX).keySet()) {
+    for (String group : services.metadata().local().versions(Schema.PROCESSES).keySet()) {
       try {
         if (group.endsWith(ending)) {
           member.processes().use().stop(group);
@@ -675,9 +675,9 @@ public final class ZeppelinRuns implements LocalRuns {
 
   /** True while a process that belongs only to this run starts, or waits for room. */
   boolean isStarting(String noteId, String isolation) {
-    return services.metadata().local().list(Keys.PROCESS_PREFIX).stream()
-        .filter(entry -> entry.getKey().endsWith(groupEnding(noteId, isolation)))
-        .anyMatch(entry -> entry.getValue().getProcess().getState() == ProcessState.STARTING);
+    return services.metadata().local().rows(Schema.PROCESSES).stream()
+        .filter(entry -> entry.id().endsWith(groupEnding(noteId, isolation)))
+        .anyMatch(entry -> entry.value().getState() == ProcessState.STARTING);
   }
 
   private static String groupEnding(String noteId, String isolation) {

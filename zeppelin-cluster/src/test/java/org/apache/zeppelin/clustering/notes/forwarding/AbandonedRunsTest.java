@@ -58,7 +58,10 @@ public class AbandonedRunsTest {
   }
 
   private void release(String noteId) {
-    Entry claim = new Entry().setValue(EntryValue.note(new NoteEntry().setOwnerSession("former")));
+    Entry claim =
+        new Entry()
+            .setKey("note/" + noteId)
+            .setValue(EntryValue.note(new NoteEntry().setOwnerSession("former")));
     runs.changed(1, Keys.note(noteId), Optional.of(claim), Optional.empty());
   }
 

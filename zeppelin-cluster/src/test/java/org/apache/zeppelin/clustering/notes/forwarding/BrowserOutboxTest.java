@@ -90,7 +90,6 @@ public class BrowserOutboxTest {
         "life",
         peers,
         () -> true,
-        () -> true,
         this::execute,
         Config.DEFAULTS.with(Fixed.NOTE_CALL_MS, 1_000).with(Fixed.WAITING_TEXTS_MAX, 1_000),
         sentence -> "error: " + sentence);

@@ -10,11 +10,8 @@ import com.google.common.collect.Iterables;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Lists;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Random;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -36,15 +33,13 @@ public class TextQueueTest {
   public void batchesKeepTheOrderAndTheLimit() {
     TextQueue queue = new TextQueue(100, Long.MAX_VALUE, 10, 1, new OutputBacklog());
     for (int i = 0; i < 6; i++) {
-      queue.add(text(i, 4));
+      queue.add(new BrowserText(i, "abc" + i));
     }
     List<Long> numbers = new ArrayList<>();
-    for (List<BrowserText> batch = queue.takeBatch(false);
-        !batch.isEmpty();
-        batch = queue.takeBatch(false)) {
+    for (List<BrowserText> batch = queue.takeBatch(); !batch.isEmpty(); batch = queue.takeBatch()) {
       assertEquals(2, batch.size());
       numbers.addAll(numbers(batch));
-      assertEquals(List.of(), queue.takeBatch(false));
+      assertEquals(List.of(), queue.takeBatch());
       queue.done(batch);
     }
     assertEquals(List.of(0L, 1L, 2L, 3L, 4L, 5L), numbers);
@@ -54,19 +49,19 @@ public class TextQueueTest {
   public void smallMessagesOvertakeTheLargeOnesOfOtherBrowsers() {
     TextQueue queue = new TextQueue(100, Long.MAX_VALUE, 10, 1, new OutputBacklog());
     queue.add(text(1, 50));
-    List<BrowserText> large = queue.takeBatch(false);
+    List<BrowserText> large = queue.takeBatch();
     queue.add(text(1, 1));
     queue.add(text(2, 60));
     queue.add(text(2, 2));
     queue.add(text(3, 3));
-    List<BrowserText> small = queue.takeBatch(false);
+    List<BrowserText> small = queue.takeBatch();
     assertEquals(List.of(1L), numbers(large));
     assertEquals(List.of(3L), numbers(small));
     queue.done(small);
-    assertEquals(List.of(), queue.takeBatch(false));
+    assertEquals(List.of(), queue.takeBatch());
     queue.done(large);
-    assertEquals(List.of(text(1, 1)), queue.takeBatch(false));
-    assertEquals(List.of(text(2, 60)), queue.takeBatch(false));
+    assertEquals(List.of(text(1, 1)), queue.takeBatch());
+    assertEquals(List.of(text(2, 60)), queue.takeBatch());
   }
 
   @Test
@@ -77,7 +72,7 @@ public class TextQueueTest {
     }
     assertTrue(queue.takeGap());
     assertFalse(queue.takeGap());
-    assertEquals(List.of(text(1, 1)), queue.takeBatch(false));
+    assertEquals(List.of(text(1, 1)), queue.takeBatch());
   }
 
   @Test
@@ -90,7 +85,7 @@ public class TextQueueTest {
         LongStream.range(0, 200).forEach(page -> queue.add(new BrowserText(page, message)));
       }
       assertFalse(queue.takeGap());
-      List<BrowserText> batch = queue.takeBatch(true);
+      List<BrowserText> batch = queue.takeBatch();
       assertEquals(messages, Lists.transform(batch, BrowserText::getText));
       batch.forEach(text -> assertEquals(200, TextQueue.browsers(text).size()));
       queue.done(batch);
@@ -130,10 +125,7 @@ public class TextQueueTest {
             queue.add(new BrowserText(browser, text));
           }
         } else if (choice == 2) {
-          // The format is raised at some step.
-          boolean shares = step > seed % 400;
-          List<BrowserText> batch = queue.takeBatch(shares);
-          assertTrue(shares || batch.stream().noneMatch(BrowserText::isSetOthers));
+          List<BrowserText> batch = queue.takeBatch();
           if (!batch.isEmpty()) {
             gap |= queue.takeGap();
             sent.add(batch);
@@ -164,18 +156,18 @@ public class TextQueueTest {
     for (int length : List.of(8, 50)) {
       TextQueue queue = new TextQueue(100, Long.MAX_VALUE, 10, 2, new OutputBacklog());
       queue.add(text(2, 60));
-      List<BrowserText> earlier = queue.takeBatch(true);
+      List<BrowserText> earlier = queue.takeBatch();
       for (int page = 0; page < 4; page++) {
         queue.add(text(page, length));
       }
-      List<BrowserText> shared = queue.takeBatch(true);
+      List<BrowserText> shared = queue.takeBatch();
       assertEquals(List.of(text(0, length).setOthers(List.of(1L, 3L))), shared);
       assertFalse(queue.isDelivered(3));
       queue.done(shared);
       assertTrue(queue.isDelivered(3));
-      assertEquals(List.of(), queue.takeBatch(true));
+      assertEquals(List.of(), queue.takeBatch());
       queue.done(earlier);
-      assertEquals(List.of(text(2, length)), queue.takeBatch(true));
+      assertEquals(List.of(text(2, length)), queue.takeBatch());
     }
   }
 
@@ -196,10 +188,10 @@ public class TextQueueTest {
     for (int round = 0; round < 2; round++) {
       List.of(result, flood, flood, flood, line, result)
           .forEach(text -> queue.add(new BrowserText(1, text)));
-      List<BrowserText> batch = queue.takeBatch(false);
+      List<BrowserText> batch = queue.takeBatch();
       queue.done(batch);
       List<String> sent = new ArrayList<>();
-      batch.forEach(text -> sent.add(text.getText()));
+      batch.forEach(text -> TextQueue.browsers(text).forEach(page -> sent.add(text.getText())));
       assertTrue(sent.remove(3).contains("left out"));
       assertEquals(List.of(result, flood, flood, line, result), sent);
       assertFalse(queue.takeGap());
@@ -212,7 +204,7 @@ public class TextQueueTest {
     queue.add(text(1, 4));
     assertFalse(queue.isDelivered(1));
     assertTrue(queue.isDelivered(2));
-    List<BrowserText> batch = queue.takeBatch(false);
+    List<BrowserText> batch = queue.takeBatch();
     assertFalse(queue.isDelivered(1));
     queue.done(batch);
     assertTrue(queue.isDelivered(1));
@@ -229,7 +221,7 @@ public class TextQueueTest {
         queue.add(text(i, 1_000 + i));
       }
       assertTrue(queue.takeGap());
-      List<BrowserText> batch = queue.takeBatch(false);
+      List<BrowserText> batch = queue.takeBatch();
       assertEquals(List.of(3L), numbers(batch));
       queue.done(batch);
     }
@@ -242,14 +234,11 @@ public class TextQueueTest {
       queue.add(text(page, 50_000));
     }
     queue.add(text(0, 1));
-    Set<String> copies = Collections.newSetFromMap(new IdentityHashMap<>());
-    for (long page = 0; page < 20; page++) {
-      List<BrowserText> batch = queue.takeBatch(false);
-      assertEquals(List.of(page), numbers(batch));
-      copies.add(batch.get(0).getText());
-      queue.done(batch);
-    }
-    assertEquals(1, copies.size());
+    List<BrowserText> batch = queue.takeBatch();
+    assertEquals(1, batch.size());
+    assertEquals(
+        LongStream.range(0, 20).boxed().collect(Collectors.toList()),
+        TextQueue.browsers(batch.get(0)));
     assertFalse(queue.takeGap());
   }
 }

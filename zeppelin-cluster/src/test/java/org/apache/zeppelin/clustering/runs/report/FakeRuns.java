@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.apache.zeppelin.clustering.metadata.records.Run;
 import org.apache.zeppelin.clustering.runs.AlreadyRunningException;
-import org.apache.zeppelin.clustering.runs.Run;
 import org.apache.zeppelin.clustering.runs.Runs;
 import org.apache.zeppelin.clustering.runs.Schedule;
 

@@ -20,7 +20,7 @@ import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.InvalidSettingException;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.config.TestConfig;
-import org.apache.zeppelin.clustering.runs.Run;
+import org.apache.zeppelin.clustering.metadata.records.Run;
 import org.apache.zeppelin.clustering.runs.report.RunJson;
 import org.apache.zeppelin.clustering.runs.report.Webhook;
 import org.junit.Rule;

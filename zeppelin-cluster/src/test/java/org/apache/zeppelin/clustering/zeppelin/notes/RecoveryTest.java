@@ -10,7 +10,7 @@ import static org.mockito.Mockito.when;
 
 import java.util.Optional;
 import org.apache.zeppelin.clustering.jobs.JobQueues;
-import org.apache.zeppelin.clustering.runs.Run;
+import org.apache.zeppelin.clustering.metadata.records.Run;
 import org.apache.zeppelin.clustering.runs.RunCoordinator;
 import org.apache.zeppelin.clustering.zeppelin.jobs.JobServer;
 import org.apache.zeppelin.clustering.zeppelin.jobs.Jobs;

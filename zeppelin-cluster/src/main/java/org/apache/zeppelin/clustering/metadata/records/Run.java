@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package org.apache.zeppelin.clustering.runs;
+package org.apache.zeppelin.clustering.metadata.records;
 
 import java.util.List;
 import java.util.UUID;
@@ -19,7 +19,7 @@ public final class Run implements Cloneable {
     SCHEDULE,
     /** {@code z.runNote} in a paragraph. */
     PARAGRAPH,
-    /** {@link Runs#start}. */
+    /** {@code Runs.start}. */
     CLUSTER
   }
 
@@ -34,9 +34,9 @@ public final class Run implements Cloneable {
     SKIPPED,
     /** The schedule was due, but the note could not run. The error has the reason. */
     MISSED,
-    /** Only in {@link Runs#late}; never stored, because earlier releases cannot read it. */
+    /** Only in {@code Runs.late}; never stored, because earlier releases cannot read it. */
     OVERDUE,
-    /** Only in {@link Runs#waiting} and {@link Runs#late}; never stored. */
+    /** Only in {@code Runs.waiting} and {@code Runs.late}; never stored. */
     WAITING;
 
     /** True for the outcomes in the history. */
@@ -63,9 +63,7 @@ public final class Run implements Cloneable {
   private String failedParagraph = "";
   private String error = "";
   private int attempt = 1;
-
-  /** Null if there is none, as in the records of earlier releases. */
-  private String warning;
+  private String warning = "";
 
   private Run(String id, String noteId) {
     this.id = id;
@@ -164,7 +162,7 @@ public final class Run implements Cloneable {
 
   /** Why the results may be wrong, whatever the outcome; empty if there is no such reason. */
   public String warning() {
-    return warning == null ? "" : warning;
+    return warning;
   }
 
   /** True if a paragraph was removed before its turn. Only this fails Zeppelin's request. */
@@ -258,7 +256,7 @@ public final class Run implements Cloneable {
     }
 
     public Builder warning(String value) {
-      run.warning = value.isEmpty() ? null : value;
+      run.warning = value;
       return this;
     }
 

@@ -1,20 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 
-package org.apache.zeppelin.clustering.runs;
+package org.apache.zeppelin.clustering.metadata.records;
 
 import java.util.List;
 import java.util.Optional;
 
 /**
  * The part of a run that does not change. It is committed once, so that the commit for each
- * paragraph does not grow with the note. Immutable. The names of the fields are stored as JSON.
+ * paragraph does not grow with the note. Immutable.
  */
 public final class RunPlan {
   private final List<String> paragraphs;
-
-  /** Only releases before 0.2.0 fill it. A server of 0.2.0 fails the run if it is missing. */
-  private final List<String> finished = List.of();
-
+  private final boolean outdated;
   private final boolean goesOn;
   private final int restarts;
   private final String setup;
@@ -25,10 +22,22 @@ public final class RunPlan {
    * @param goesOn true if an error in a paragraph does not end the run
    * @param restarts how often the run may start again from its top after the loss of a machine
    * @param timeoutMillis the time limit that the note sets; 0 for no limit, null if it sets none
-   * @param setup what else {@link LocalRuns#reopen} needs; no texts of paragraphs
+   * @param setup what else {@code LocalRuns.reopen} needs; no texts of paragraphs
    */
   public RunPlan(
       List<String> paragraphs, boolean goesOn, int restarts, Long timeoutMillis, String setup) {
+    this(paragraphs, false, goesOn, restarts, timeoutMillis, setup);
+  }
+
+  /** For a stored plan, which can be {@link #isOutdated outdated}. */
+  public RunPlan(
+      List<String> paragraphs,
+      boolean outdated,
+      boolean goesOn,
+      int restarts,
+      Long timeoutMillis,
+      String setup) {
+    this.outdated = outdated;
     this.paragraphs = List.copyOf(paragraphs);
     this.goesOn = goesOn;
     this.restarts = restarts;
@@ -46,18 +55,18 @@ public final class RunPlan {
 
   /** True if the run may have begun on a server that kept its code and properties to itself. */
   public boolean isOutdated() {
-    return finished != null && !finished.isEmpty();
+    return outdated;
   }
 
-  boolean goesOn() {
+  public boolean goesOn() {
     return goesOn;
   }
 
-  Optional<Long> timeoutMillis() {
+  public Optional<Long> timeoutMillis() {
     return Optional.ofNullable(timeoutMillis);
   }
 
-  int restarts() {
+  public int restarts() {
     return restarts;
   }
 }
