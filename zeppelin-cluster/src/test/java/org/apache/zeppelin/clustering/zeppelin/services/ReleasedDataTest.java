@@ -6,19 +6,15 @@ import static org.junit.Assert.assertTrue;
 
 import com.google.common.collect.Iterables;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
 import org.apache.zeppelin.clustering.Slow;
+import org.apache.zeppelin.clustering.fixtures.ReleasedFiles;
 import org.apache.zeppelin.clustering.interpreters.HomeEntries;
 import org.apache.zeppelin.clustering.jobs.JobList;
 import org.apache.zeppelin.clustering.jobs.JobRecord;
@@ -62,9 +58,6 @@ public class ReleasedDataTest {
   /** The address of a server is part of its data. Its port is this one plus the format. */
   private static final int PORT = 8_310;
 
-  /** The highest format of a release. A later one can still change. */
-  private static final int RELEASED = 11;
-
   private static final String GROUP = "sample-shared_process";
 
   @Rule public final TemporaryFolder home = new TemporaryFolder();
@@ -73,20 +66,12 @@ public class ReleasedDataTest {
 
   @Parameters(name = "format {0}")
   public static List<Integer> formats() {
-    return IntStream.rangeClosed(1, RELEASED).boxed().collect(Collectors.toList());
+    return IntStream.rangeClosed(1, ReleasedFiles.LAST_FORMAT).boxed().collect(Collectors.toList());
   }
 
   private void unpack(Predicate<String> wanted) throws IOException {
-    try (InputStream text = getClass().getResourceAsStream("/released/format-" + format + ".txt");
-        ZipInputStream zip = new ZipInputStream(Base64.getMimeDecoder().wrap(text))) {
-      for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
-        if (wanted.test(entry.getName())) {
-          Path file = home.getRoot().toPath().resolve("cluster").resolve(entry.getName());
-          Files.createDirectories(file.getParent());
-          Files.copy(zip, file);
-        }
-      }
-    }
+    ReleasedFiles.unpack(
+        ReleasedFiles.ofFormat(format), home.getRoot().toPath().resolve("cluster"), wanted);
   }
 
   private ClusterSettings settings() throws IOException {
