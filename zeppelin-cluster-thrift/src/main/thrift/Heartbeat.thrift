@@ -135,6 +135,8 @@ struct ServerDetails {
   31: optional i64 warmUses,
   /** By interpreter group, the processes on the server's machine, whichever server manages them. */
   32: optional map<string, ProcessMeasurement> measured,
+  /** For some applications with the cluster's identity that the server may not kill itself. */
+  41: optional list<string> killCommands,
   50: optional TakeoverPorts ports,
   // Release 0.2.0 has used 51 and 52.
   /** By name, what must be the same on all servers. Secrets have only a short checksum. */

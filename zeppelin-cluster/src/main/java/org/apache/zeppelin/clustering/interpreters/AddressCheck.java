@@ -3,7 +3,9 @@ package org.apache.zeppelin.clustering.interpreters;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.interpreters.applications.LaunchMark;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.Metadata;
@@ -35,10 +37,13 @@ final class AddressCheck {
   private final Metadata metadata;
   private final LocalInterpreters local;
   private final Applications applications;
-  private final Proofs proofs;
+  private final Supplier<Optional<Proof>> proofs;
 
   AddressCheck(
-      Metadata metadata, LocalInterpreters local, Applications applications, Proofs proofs) {
+      Metadata metadata,
+      LocalInterpreters local,
+      Applications applications,
+      Supplier<Optional<Proof>> proofs) {
     this.applications = applications;
     this.metadata = metadata;
     this.local = local;
@@ -61,7 +66,7 @@ final class AddressCheck {
       return Finding.OTHER_LAUNCH;
     }
     // After the answer, so that it has each session of this history that the answer can name.
-    Optional<Proof> proof = proofs.fromNow();
+    Optional<Proof> proof = proofs.get();
     if (proof.isPresent()) {
       return judge(entry, report, before, proof.get());
     }
@@ -74,37 +79,50 @@ final class AddressCheck {
             + " is left as it is, because this server reaches no majority");
   }
 
-  private static Finding judge(
-      Entry entry, Optional<ProcessReport> report, MetadataView before, Proof proof) {
+  private Finding judge(
+      Entry entry, Optional<ProcessReport> report, MetadataView before, Proof proof)
+      throws IOException {
     MetadataView view = proof.view();
-    Optional<String> recorded =
-        ApplicationRecords.mark(view, entry)
-            .filter(any -> ApplicationRecords.isRecorded(view, entry))
-            .map(LaunchMark::tag);
-    boolean inherited =
-        recorded.filter(it -> !ApplicationRecords.isWitnessed(proof, it)).isPresent();
-    if (report.isEmpty()) {
-      // A process of release 0.4.0 lacks the class that answers, and one in Docker lacks the jar.
-      Optional<Moment> launch = Moment.at(view, entry.getEpoch());
-      if (!launch.map(Moment::hasLife).orElse(true)) {
-        return Finding.OURS;
-      }
-      if (recorded.isPresent()) {
-        return inherited ? Finding.ANONYMOUS : Finding.OURS;
-      }
-      // The server on its machine can still tell by the pid.
-      return entry.getValue().getProcess().isSetLauncher()
-              && launch.filter(proof::hasWitnessed).isEmpty()
-          ? Finding.UNPROVEN
-          : Finding.OURS;
-    }
-    if (report.get().hasWorkingManager()) {
+    ProcessEntry process = entry.getValue().getProcess();
+    if (report.filter(ProcessReport::hasWorkingManager).isPresent()) {
       return report.get().hasManagerIn(before) || report.get().hasManagerIn(view)
           ? Finding.OURS
           : Finding.OTHER_HISTORY;
     }
-    // A manager that is paused or cut off can be one of the original.
-    return report.get().hasManager() && inherited ? Finding.UNPROVEN : Finding.OURS;
+    boolean recorded = ApplicationRecords.isRecorded(view, entry);
+    Optional<Moment> held =
+        recorded
+            ? ApplicationRecords.mark(view, entry)
+                .flatMap(it -> ApplicationRecords.written(view, it.tag()))
+            : Moment.at(view, entry.getEpoch());
+    if (held.filter(proof::hasWitnessed).isPresent()) {
+      return Finding.OURS;
+    }
+    if (report.isPresent()) {
+      return leadsHere(process, view) ? Finding.OURS : Finding.UNPROVEN;
+    }
+    // A process of release 0.4.0 lacks the class that answers, and must survive the upgrade.
+    if (held.filter(moment -> !moment.hasLife()).isPresent()) {
+      return Finding.OURS;
+    }
+    if (recorded) {
+      return Finding.ANONYMOUS;
+    }
+    // The server on its machine can still tell by the pid. A container has only its address.
+    return process.isSetLauncher() ? Finding.UNPROVEN : Finding.OURS;
+  }
+
+  /**
+   * Tells a restart from a clone. A clone has the names of the original's servers, but for the
+   * process they lead to the original's machines. So does the address of its last manager.
+   */
+  private boolean leadsHere(ProcessEntry process, MetadataView view) throws IOException {
+    for (String host : List.of(Membership.host(metadata.serverId()), "")) {
+      if (local.callBack(process, host).filter(it -> it.hasManagerIn(view)).isPresent()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Only an application that contains the process says something about its port. */

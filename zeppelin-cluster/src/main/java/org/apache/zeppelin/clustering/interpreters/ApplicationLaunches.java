@@ -211,8 +211,7 @@ final class ApplicationLaunches {
       }
       look();
       own.filter(any -> !hasEnded())
-          .ifPresent(
-              it -> applications.killOwnLaunch(it, obsolete().orElse("its start has failed")));
+          .ifPresent(it -> applications.kill(it, obsolete().orElse("its start has failed")));
     }
   }
 }

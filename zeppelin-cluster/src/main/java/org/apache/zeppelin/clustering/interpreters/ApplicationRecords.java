@@ -66,7 +66,8 @@ public final class ApplicationRecords {
     return written(view, tag).filter(it -> it.seenFrom(view) == Relation.THIS_LIFE).isEmpty();
   }
 
-  private static Optional<Moment> written(MetadataView view, String tag) {
+  /** The last write of the record. */
+  static Optional<Moment> written(MetadataView view, String tag) {
     long version = view.version(Keys.APPLICATION_PREFIX + tag);
     return version == 0 ? Optional.empty() : Moment.at(view, version);
   }

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import java.util.stream.Collectors;
+import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.interpreters.applications.Application;
 import org.apache.zeppelin.clustering.interpreters.applications.LaunchMark;
 import org.apache.zeppelin.clustering.interpreters.applications.ResourceManager;
@@ -24,6 +24,7 @@ import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.outside.Proof;
+import org.apache.zeppelin.clustering.servers.wire.ServerDetails;
 import org.apache.zeppelin.clustering.words.Repeats;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,15 +42,16 @@ final class Applications {
   private static final long RECORD_NANOS = TimeUnit.HOURS.toNanos(1);
 
   private static final int RECORDS_PER_COMMIT = 100;
+  private static final int MOST_REPORTED = 10;
 
   private final Metadata metadata;
   private final LocalInterpreters local;
-  private final Proofs proofs;
+  private final Supplier<Optional<Proof>> proofs;
   private final LongSupplier nanoTicker;
   private final Repeats failures;
 
-  /** The ids of the applications that the log has named as not ours. */
-  private final Set<String> reported = ConcurrentHashMap.newKeySet();
+  /** By id, the applications without a process that this server may not kill. */
+  private final Map<String, Application> leftRunning = new ConcurrentHashMap<>();
 
   // Used by one check for orphans at a time.
 
@@ -59,7 +61,11 @@ final class Applications {
   /** Since when each record has had neither a process nor an application. */
   private final Map<String, Long> unusedNanos = new HashMap<>();
 
-  Applications(Metadata metadata, LocalInterpreters local, Proofs proofs, LongSupplier nanoTicker) {
+  Applications(
+      Metadata metadata,
+      LocalInterpreters local,
+      Supplier<Optional<Proof>> proofs,
+      LongSupplier nanoTicker) {
     this.metadata = metadata;
     this.local = local;
     this.proofs = proofs;
@@ -79,11 +85,14 @@ final class Applications {
     }
     Optional<List<Application>> listed = remains();
     List<Application> live = listed.orElse(List.of());
+    if (listed.isPresent()) {
+      leftRunning.keySet().retainAll(Lists.transform(live, Application::id));
+    }
     // After the list: an application is submitted only after its claim is committed.
     Optional<Proof> proof =
         live.isEmpty() && ApplicationRecords.recorded(metadata.local()).isEmpty()
             ? Optional.empty()
-            : proofs.fromNow();
+            : proofs.get();
     Set<String> former = suspects;
     suspects = new HashSet<>();
     if (proof.isEmpty()) {
@@ -99,7 +108,6 @@ final class Applications {
       }
     }
     if (listed.isPresent()) {
-      reported.retainAll(live.stream().map(Application::id).collect(Collectors.toSet()));
       live.forEach(application -> used.addAll(application.tags()));
     } else {
       used.addAll(ApplicationRecords.recorded(proof.get().view()));
@@ -166,7 +174,7 @@ final class Applications {
       return List.of();
     }
     List<Application> left = new ArrayList<>(remains().orElse(List.of()));
-    Optional<Proof> proof = proofs.fromNow();
+    Optional<Proof> proof = proofs.get();
     left.removeIf(
         it ->
             it.tags().stream().anyMatch(spared::contains)
@@ -217,17 +225,26 @@ final class Applications {
     }
   }
 
-  /** Does nothing without a proof that the application is one of this history. */
+  /**
+   * Does nothing without a proof that the application is one of this history. A failure is only
+   * logged: the next check for orphans tries again.
+   */
   void kill(Application application, String reason) {
-    if (proofs.fromNow().filter(proof -> isOurs(proof, application)).isPresent()) {
-      killOwnLaunch(application, reason);
+    if (proofs.get().filter(proof -> isOurs(proof, application)).isEmpty()) {
+      return;
+    }
+    try {
+      local.resourceManager().orElseThrow().kill(application, "zeppelin-cluster: " + reason);
+      LOGGER.info("Application killed id={}: {}", application.id(), reason);
+    } catch (IOException e) {
+      warn("Application not killed id=" + application.id(), e);
     }
   }
 
   /** True if this server has a majority, but has not witnessed the application of the process. */
   boolean isInherited(Entry process) {
     return proofs
-        .fromNow()
+        .get()
         .flatMap(
             proof ->
                 ApplicationRecords.mark(proof.view(), process)
@@ -251,7 +268,7 @@ final class Applications {
                 tag ->
                     ApplicationRecords.isWitnessed(proof, tag)
                         || isEndedPod(proof.view(), application, tag));
-    if (!ours && reported.add(application.id())) {
+    if (!ours && leftRunning.put(application.id(), application) == null) {
       LOGGER.warn(
           "Application left running id={}: it has the identity of this cluster, but this server has"
               + " not witnessed its launch. It is from before the last start or a rollback, or of a"
@@ -262,17 +279,13 @@ final class Applications {
     return ours;
   }
 
-  /**
-   * Needs no proof, because this server has submitted the application, and no other has its
-   * address. A failure is only logged: the next check for orphans tries again.
-   */
-  void killOwnLaunch(Application application, String reason) {
-    try {
-      local.resourceManager().orElseThrow().kill(application, "zeppelin-cluster: " + reason);
-      LOGGER.info("Application killed id={}: {}", application.id(), reason);
-    } catch (IOException e) {
-      warn("Application not killed id=" + application.id(), e);
-    }
+  /** Adds what only an administrator may kill. Does not block. */
+  void addTo(ServerDetails details) {
+    leftRunning.values().stream()
+        .map(Application::killCommand)
+        .sorted()
+        .limit(MOST_REPORTED)
+        .forEach(details::addToKillCommands);
   }
 
   private void warn(String event, IOException cause) {

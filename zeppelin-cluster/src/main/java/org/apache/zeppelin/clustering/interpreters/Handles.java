@@ -11,6 +11,7 @@ import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.probe.Probe;
+import org.apache.zeppelin.clustering.words.Repeats;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,6 +24,7 @@ final class Handles {
   private final LocalInterpreters local;
   private final Applications applications;
   private final AddressCheck check;
+  private final Repeats refusals = new Repeats(System::nanoTime);
 
   Handles(
       Metadata metadata, LocalInterpreters local, Applications applications, AddressCheck check) {
@@ -84,6 +86,18 @@ final class Handles {
                       .orElse(""));
         case UNPROVEN:
         default:
+          refusals
+              .admit(entry.getKey())
+              .ifPresent(
+                  more ->
+                      LOGGER.warn(
+                          "Process not taken over group={}: it cannot confirm that it belongs to server {}. If this"
+                              + " cluster runs on a copy of another one's disks, restart the interpreter. Otherwise"
+                              + " let {} resolve the server's name, and reach its event port{}",
+                          process.getInterpreterGroupId(),
+                          metadata.serverId(),
+                          process.getHost(),
+                          more));
           return false;
       }
     }
@@ -161,8 +175,7 @@ final class Handles {
         address.end();
       } catch (IOException hangs) {
         if (applications.isInherited(entry)) {
-          // It is given up like a silent one. The check for orphans names the command that kills
-          // it.
+          // It is given up like a silent one. Health names the command that kills it.
           return;
         }
         List<Application> live =

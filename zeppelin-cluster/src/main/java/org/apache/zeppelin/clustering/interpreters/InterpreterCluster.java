@@ -11,6 +11,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.health.Operations;
@@ -118,8 +119,9 @@ public final class InterpreterCluster implements AutoCloseable {
     ProcessRuns recent = new ProcessRuns(REMEMBERED_GROUPS, REMEMBERED_RUNS_OF_GROUP);
     TerminationBroadcaster terminations =
         new TerminationBroadcaster(id, peers, local.groups(), callMillis);
-    Proofs proofs = new Proofs(metadata, servers::session);
+    Supplier<Optional<Proof>> proofs = () -> Proof.fromNow(metadata, servers::session);
     this.applications = new Applications(metadata, local, proofs, nanoTicker);
+    servers.details().add(applications::addTo);
     AddressCheck check = new AddressCheck(metadata, local, applications, proofs);
     Handles handles = new Handles(metadata, local, applications, check);
     Effects effects = new Effects(metadata, local, handles, terminations, recent, () -> useCheck);
@@ -185,8 +187,7 @@ public final class InterpreterCluster implements AutoCloseable {
         new ProcessControl(metadata, servers, peers, use, supervisor, runs, settings, local);
     servers.details().add(control::addTo);
     this.late = new LateApplications(metadata, id, peers, supervisor, control, applications);
-    this.stop =
-        new ServerStop(metadata, servers, peers, supervisor, handles, check, applications, proofs);
+    this.stop = new ServerStop(metadata, servers, peers, supervisor, handles, applications);
     this.homecoming = new Homecoming(metadata, servers, local, control);
     this.machine =
         new MachineWatch(
@@ -240,7 +241,6 @@ public final class InterpreterCluster implements AutoCloseable {
         new SessionListener() {
           @Override
           public void onSessionOpened(String session) {
-            stop.opened(session);
             checks.wake();
           }
         });

@@ -46,6 +46,14 @@ public interface LocalInterpreters {
    */
   Optional<ProcessReport> report(ProcessEntry process) throws IOException;
 
+  /**
+   * Like {@link #report}, but the process asks at this server's event port instead of its
+   * manager's.
+   *
+   * @param host as the process resolves it; empty for the host to which it sends its events
+   */
+  Optional<ProcessReport> callBack(ProcessEntry process, String host) throws IOException;
+
   /** False if the process should run on this host but its pid belongs to another process. */
   boolean plausible(ProcessEntry process);
 

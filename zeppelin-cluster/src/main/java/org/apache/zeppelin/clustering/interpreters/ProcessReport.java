@@ -15,16 +15,15 @@ public final class ProcessReport {
 
   private final String name;
   private final Set<Long> pids;
-  private final Optional<String> manager;
+  private final String manager;
 
   /**
    * @param name its group, or its {@link LaunchMark#processName}
    * @param pids its own, and those of its ancestors
-   * @param manager the {@link #sign} of the server to which it sends its events. The text is empty
-   *     if that server has no confirmed session, or does not answer. Absent if the process cannot
-   *     connect to it
+   * @param manager the {@link #sign} of the server to which it sends its events. Empty if that
+   *     server has no confirmed session, or does not answer
    */
-  public ProcessReport(String name, Set<Long> pids, Optional<String> manager) {
+  public ProcessReport(String name, Set<Long> pids, String manager) {
     this.name = name;
     this.pids = Set.copyOf(pids);
     this.manager = manager;
@@ -49,19 +48,13 @@ public final class ProcessReport {
     return !LaunchMark.groupOf(name).equals(name);
   }
 
-  /** Whether its manager still accepts connections. */
-  public boolean hasManager() {
-    return manager.isPresent();
-  }
-
   /** Whether a majority has confirmed the session of its manager. */
   public boolean hasWorkingManager() {
-    return manager.filter(sign -> !sign.isEmpty()).isPresent();
+    return manager.length() == SIGN_CHARS;
   }
 
   /** Whether the confirmed session of its manager is open in this state. */
   public boolean hasManagerIn(MetadataView view) {
-    return view.sessions().stream()
-        .anyMatch(session -> manager.equals(Optional.of(sign(session.getId()))));
+    return view.sessions().stream().anyMatch(session -> manager.equals(sign(session.getId())));
   }
 }

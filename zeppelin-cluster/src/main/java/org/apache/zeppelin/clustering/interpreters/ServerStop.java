@@ -3,16 +3,13 @@ package org.apache.zeppelin.clustering.interpreters;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.interpreters.applications.Application;
 import org.apache.zeppelin.clustering.interpreters.applications.LaunchMark;
@@ -26,9 +23,6 @@ import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.outside.Proof;
-import org.apache.zeppelin.clustering.probe.ConnectProbe;
-import org.apache.zeppelin.clustering.probe.Probe;
-import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
@@ -39,17 +33,19 @@ import org.slf4j.LoggerFactory;
  * Ends interpreter processes when this server stops. Those that outlive the machine of their
  * manager are left to the other servers, unless these stop too. Thread-safe; methods block.
  *
- * <p>The metadata cannot tell which server is the last, because the majority can go first. So a
- * server first marks itself as stopping, and then tells all others. Of two servers, at least one
- * thus learns that the other stops. A server that has a session and says nothing may be cut off and
- * at work, so it counts as staying. {@link LastServer} has the rules.
+ * <p>A server first marks itself as stopping, and then tells all others. Of two servers, at least
+ * one thus learns that the other stops. Ending a process elsewhere needs a {@link Proof}, so
+ * servers that stop together keep their majority until that is done.
  */
 final class ServerStop {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(ServerStop.class);
   private static final long CALL_MILLIS = 3_000;
-  private static final int CONNECT_MILLIS = 1_000;
   private static final int LAST_LOOKS = 3;
+  private static final long POLL_MILLIS = 100;
+
+  /** How long this server keeps the majority for others. Zeppelin's script kills it after 40 s. */
+  private static final long TOGETHER_MILLIS = 10_000;
 
   private final Metadata metadata;
   private final Servers servers;
@@ -57,14 +53,9 @@ final class ServerStop {
   private final Peers peers;
   private final Supervisor supervisor;
   private final Handles handles;
-  private final AddressCheck check;
   private final Applications applications;
-  private final Proofs proofs;
   private final Set<String> stoppedSessions = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean stopping = new AtomicBoolean();
-
-  /** The last session that this JVM has opened. The metadata can still have one of a former JVM. */
-  private volatile Optional<String> lastSession = Optional.empty();
 
   ServerStop(
       Metadata metadata,
@@ -72,23 +63,14 @@ final class ServerStop {
       Peers peers,
       Supervisor supervisor,
       Handles handles,
-      AddressCheck check,
-      Applications applications,
-      Proofs proofs) {
+      Applications applications) {
     this.metadata = metadata;
     this.servers = servers;
     this.serverId = servers.id();
     this.peers = peers;
     this.supervisor = supervisor;
     this.handles = handles;
-    this.check = check;
     this.applications = applications;
-    this.proofs = proofs;
-  }
-
-  /** Call this for each session of this server. Does not block. */
-  void opened(String session) {
-    lastSession = Optional.of(session);
   }
 
   /** Records that another server stops. Returns true if this one does too. Does not block. */
@@ -105,31 +87,83 @@ final class ServerStop {
     }
   }
 
-  /** Needs no majority. Only the first call has an effect. */
+  /** Without a majority, ends only those of this machine. Only the first call has an effect. */
   void endProcesses() {
     if (stopping.getAndSet(true)) {
       return;
     }
     supervisor.stopAll(entry -> !supervisor.isOfAnotherMachine(entry));
-    Optional<Proof> last = proofOfBeingLast();
-    if (last.isEmpty()) {
-      supervisor.awaitStops();
+    tellOthers();
+    if (hasWorkElsewhere()) {
+      await(() -> !isNeededByOthers());
+      if (staying(metadata.local()).isEmpty()) {
+        Proof.fromNow(metadata, servers::session)
+            .ifPresentOrElse(this::endTheRest, this::nameTheRest);
+      }
+    }
+    supervisor.awaitStops();
+  }
+
+  private boolean hasWorkElsewhere() {
+    return !unattended().isEmpty() || !ApplicationRecords.recorded(metadata.local()).isEmpty();
+  }
+
+  /** True if the servers that stay so far would have no majority. They may be about to stop. */
+  private boolean isNeededByOthers() {
+    Set<String> staying = staying(metadata.local());
+    Membership members = metadata.status().members();
+    return servers.session().isPresent()
+        && !staying.isEmpty()
+        && members.voters().stream().filter(staying::contains).count() < members.majority();
+  }
+
+  /** The other servers with a session that have not said that they stop. */
+  private Set<String> staying(MetadataView view) {
+    return view.sessions().stream()
+        .filter(session -> !stoppedSessions.contains(session.getId()))
+        .map(session -> session.getOwner())
+        .filter(server -> !server.equals(serverId))
+        .collect(Collectors.toSet());
+  }
+
+  private void endTheRest(Proof proof) {
+    if (!staying(proof.view()).isEmpty()) {
       return;
     }
     LOGGER.info("Last server stops, stopping the processes on other machines");
-    proofs.stopAsLast(last.get());
-    List<Entry> elsewhere = usedElsewhere();
-    Set<ProcessRef> kept = elsewhere.stream().map(ProcessCommands::ref).collect(Collectors.toSet());
-    supervisor.stopAll(entry -> !kept.contains(ProcessCommands.ref(entry)));
-    List<Entry> unattended = new ArrayList<>(unattended());
-    unattended.removeIf(entry -> kept.contains(ProcessCommands.ref(entry)));
-    DaemonThreads.forEach("cluster-process-stop", unattended, this::retire);
+    supervisor.stopAll(entry -> true);
+    DaemonThreads.forEach("cluster-process-stop", unattended(), this::retire);
+    // The stops of other servers need the majority too.
+    await(() -> servers.session().isEmpty() || !isAnyProcessStopping());
     supervisor.awaitStops();
-    Set<String> spared = new HashSet<>(tagsOfOtherServers());
-    elsewhere.forEach(
-        entry ->
-            ApplicationRecords.mark(metadata.local(), entry).ifPresent(it -> spared.add(it.tag())));
-    killLeftovers(spared);
+    killLeftovers(tagsOfOtherServers());
+  }
+
+  private boolean isAnyProcessStopping() {
+    return metadata.local().list(Keys.PROCESS_PREFIX).stream()
+        .anyMatch(entry -> entry.getValue().getProcess().getState() == ProcessState.STOPPING);
+  }
+
+  private void nameTheRest() {
+    for (Entry entry : unattended()) {
+      ProcessEntry process = entry.getValue().getProcess();
+      LOGGER.warn(
+          "Process left running group={}: this server reaches no majority. The servers take it over"
+              + " when they start again. If the cluster is stopped for good, {}",
+          process.getInterpreterGroupId(),
+          ApplicationRecords.of(metadata.local(), entry)
+              .filter(any -> process.getPid() == 0)
+              .map(application -> "run: " + application.killCommand())
+              .orElse("end the process at " + process.getHost() + ":" + process.getPort()));
+    }
+  }
+
+  private static void await(BooleanSupplier condition) {
+    for (long waited = 0;
+        waited < TOGETHER_MILLIS && !condition.getAsBoolean();
+        waited += POLL_MILLIS) {
+      Uninterruptibles.sleepUninterruptibly(POLL_MILLIS, TimeUnit.MILLISECONDS);
+    }
   }
 
   /** Processes that were stopped get a moment to end by themselves. */
@@ -143,67 +177,22 @@ final class ServerStop {
         "cluster-process-stop", left, it -> applications.kill(it, "all servers were stopped"));
   }
 
-  /** Returns for each server that answers whether it stops too. */
-  private Map<String, Boolean> tellOthers() {
+  /** Also records which of them stop too. */
+  private void tellOthers() {
     MetadataView view = metadata.local();
     if (view.format().number() < Format.SITES) {
-      return Map.of();
+      return;
     }
     String own = view.get(Keys.server(serverId)).map(Entry::getSession).orElse("");
-    return peers.callOthers(
-        serverId,
-        CALL_MILLIS,
-        client -> client.serverStops(own),
-        (server, e) -> LOGGER.info("Stop not announced server={}: {}", server, e.toString()));
-  }
-
-  private Optional<Proof> proofOfBeingLast() {
-    Map<String, Boolean> answers = tellOthers();
-    Membership members = metadata.status().members();
-    return servers
-        .session()
-        .or(() -> lastSession)
-        .flatMap(own -> LastServer.amongSessions(metadata.local(), own, answers, stoppedSessions))
-        .filter(
-            any ->
-                servers.session().isPresent()
-                    || !LastServer.othersMayWork(
-                        members, serverId, id -> answers.getOrDefault(id, false) || refuses(id)));
-  }
-
-  private static boolean refuses(String server) {
-    return new ConnectProbe(CONNECT_MILLIS).probe(Membership.host(server), Membership.port(server))
-        == Probe.Outcome.REFUSED;
-  }
-
-  /**
-   * The processes that report to a server with a session which this one does not know. Servers that
-   * have started again can be behind a firewall that refuses connections. Without a lease, this
-   * also includes the processes that it cannot reach.
-   */
-  private List<Entry> usedElsewhere() {
-    List<Entry> running = new ArrayList<>(metadata.local().list(Keys.PROCESS_PREFIX));
-    running.removeIf(
-        entry ->
-            entry.getValue().getProcess().getState() != ProcessState.RUNNING
-                || supervisor.isStopping(ProcessCommands.ref(entry).getInterpreterGroupId()));
-    List<Entry> used = new CopyOnWriteArrayList<>();
-    DaemonThreads.forEach(
-        "cluster-process-stop",
-        running,
-        entry -> {
-          try {
-            if ((servers.session().isEmpty() && handles.of(entry).probe() != Probe.Outcome.ANSWERS)
-                || check.of(entry) == AddressCheck.Finding.OTHER_HISTORY) {
-              LOGGER.warn(
-                  "Process left running, other servers may use it entry={}", entry.getKey());
-              used.add(entry);
-            }
-          } catch (IOException e) {
-            LOGGER.debug("Process not asked for its manager entry={}", entry.getKey(), e);
-          }
-        });
-    return used;
+    Map<String, Boolean> stops =
+        peers.callOthers(
+            serverId,
+            CALL_MILLIS,
+            client -> client.serverStops(own),
+            (server, e) -> LOGGER.info("Stop not announced server={}: {}", server, e.toString()));
+    view.sessions().stream()
+        .filter(session -> stops.getOrDefault(session.getOwner(), false))
+        .forEach(session -> stoppedSessions.add(session.getId()));
   }
 
   /** The processes that no manager ends: it has left them, or has not connected to them yet. */

@@ -47,17 +47,6 @@ public final class Proof {
     }
   }
 
-  /**
-   * For the last server of an orderly stop, which has lost its majority. The caller must have
-   * answers from now which show that no other server works. Does not block.
-   *
-   * @param session the last one that this JVM has opened
-   * @return empty if that session has ended
-   */
-  public static Optional<Proof> ofLastServer(MetadataView view, String session) {
-    return view.session(session).map(open -> new Proof(view, open.getOpenedAt()));
-  }
-
   /** Has everything that was committed before {@link #fromNow} was called. */
   public MetadataView view() {
     return view;

@@ -154,6 +154,7 @@ public final class HealthReport {
     failing.put(servers.id(), ownFailures());
     boolean changing = status.servers().stream().anyMatch(server -> server.drain().isPresent());
     DifferenceHealth.of(reports, changing).ifPresent(further::add);
+    OutsideHealth.applications(reports.values()).ifPresent(further::add);
 
     further.addAll(FailureHealth.certificates(reports));
     further.addAll(FailureHealth.of(failing, members));

@@ -2,12 +2,15 @@
 package org.apache.zeppelin.clustering.web;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.outside.Place;
 import org.apache.zeppelin.clustering.outside.Rehearsal;
 import org.apache.zeppelin.clustering.outside.Standings;
+import org.apache.zeppelin.clustering.servers.wire.ServerDetails;
 import org.apache.zeppelin.clustering.web.Statement.Level;
 
 /** Says why the cluster does not act outside itself. Pure functions. */
@@ -24,6 +27,26 @@ final class OutsideHealth {
                 "Schedules, the webhook, the Git mirror and the copy of the notes are paused.",
                 "To use this cluster in earnest, run 'zeppelin-cluster end-rehearsal'."))
         : Optional.empty();
+  }
+
+  /** No warning, because nothing is wrong if another cluster uses them. */
+  static Optional<Statement> applications(Collection<ServerDetails> reports) {
+    String commands =
+        reports.stream()
+            .filter(ServerDetails::isSetKillCommands)
+            .flatMap(report -> report.getKillCommands().stream())
+            .distinct()
+            .sorted()
+            .collect(Collectors.joining("; "));
+    return commands.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            Statement.of(
+                Level.INFO,
+                "Applications with the identity of this cluster run without an interpreter here.",
+                "They are from before the start of all servers, or of a cluster with a copy of the"
+                    + " same disks. This cluster does not end them.",
+                "If no such cluster runs, end them: " + commands));
   }
 
   /**

@@ -2,7 +2,9 @@
 package org.apache.zeppelin.clustering.interpreters;
 
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
 import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.eq;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.verify;
@@ -12,6 +14,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.fixtures.Sample;
 import org.apache.zeppelin.clustering.interpreters.AddressCheck.Finding;
 import org.apache.zeppelin.clustering.interpreters.applications.Application;
@@ -22,16 +25,19 @@ import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
 import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
+import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
+import org.apache.zeppelin.clustering.outside.Proof;
 import org.apache.zeppelin.clustering.probe.Probe;
+import org.apache.zeppelin.clustering.servers.wire.ServerDetails;
 import org.junit.Test;
 
-/** Tests what follows from a process that cannot report, and from a very old one. */
+/** Tests whose a process is if it has no manager, cannot report, or is very old. */
 public class AddressCheckTest {
 
   private static final String GROUP = "sh-shared_process";
@@ -59,8 +65,8 @@ public class AddressCheckTest {
     return mark;
   }
 
-  private Proofs proofs() {
-    return new Proofs(metadata, () -> Optional.of(InMemoryMetadata.SESSION));
+  private Supplier<Optional<Proof>> proofs() {
+    return () -> Proof.fromNow(metadata, () -> Optional.of(InMemoryMetadata.SESSION));
   }
 
   private Applications applications() {
@@ -81,6 +87,63 @@ public class AddressCheckTest {
   public void anApplicationIsOursOnlyForAWitness() throws IOException {
     launchAnApplication();
     assertEquals(Finding.ANONYMOUS, findingAfterARestart());
+  }
+
+  @Test
+  public void anApplicationWithoutAManagerMustReachThisServer() throws IOException {
+    launchAnApplication();
+    assertNeedsACallBackAt(Membership.host(metadata.serverId()));
+  }
+
+  @Test
+  public void aProcessWithoutAManagerCanReachThisServerAtItsFormerHost() throws IOException {
+    launch(4711, "other:1");
+    assertNeedsACallBackAt("");
+  }
+
+  private void assertNeedsACallBackAt(String host) throws IOException {
+    when(local.report(any())).thenReturn(reportWith(""));
+    assertEquals(Finding.UNPROVEN, findingAfterARestart());
+    when(local.callBack(any(), any())).thenReturn(reportWith(ProcessReport.sign("the original")));
+    assertEquals(Finding.UNPROVEN, finding());
+    when(local.callBack(any(), eq(host)))
+        .thenReturn(reportWith(ProcessReport.sign(InMemoryMetadata.SESSION)));
+    assertEquals(Finding.OURS, finding());
+  }
+
+  private static Optional<ProcessReport> reportWith(String sign) {
+    return Optional.of(new ProcessReport(GROUP, Set.of(4711L), sign));
+  }
+
+  @Test
+  public void anApplicationOfTheFormerReleaseNeedsAWitnessAfterTheUpgrade() throws IOException {
+    metadata = new InMemoryMetadata(Format.SITES);
+    launchAnApplication();
+    metadata.apply(Commands.raise(Format.HISTORIES, "test"));
+    applications().endOrphans(List.of(entry));
+    assertEquals(Finding.ANONYMOUS, findingAfterARestart());
+  }
+
+  @Test
+  public void anOrphanFromBeforeARestartIsReportedUntilItEnds() throws IOException {
+    Set<String> tags = Set.copyOf(launchAnApplication().tags());
+    ResourceManager yarn = listing(new Application("0", tags, State.QUEUED, "", "", ""));
+    metadata.apply(Commands.delete(entry.getKey()));
+    metadata.startFrom(metadata.local());
+    Applications applications = applications();
+    assertFalse(afterACheck(applications).isSetKillCommands());
+    assertEquals(List.of("yarn application -kill 0"), afterACheck(applications).getKillCommands());
+    verify(yarn, never()).kill(any(), any());
+
+    when(yarn.remains(any())).thenReturn(List.of());
+    assertFalse(afterACheck(applications).isSetKillCommands());
+  }
+
+  private static ServerDetails afterACheck(Applications applications) {
+    applications.endOrphans(List.of());
+    ServerDetails details = new ServerDetails();
+    applications.addTo(details);
+    return details;
   }
 
   private ResourceManager listing(Application application) throws IOException {
@@ -123,8 +186,7 @@ public class AddressCheckTest {
   @Test
   public void theNameOfTheGroupDoesNotOutweighTheEndOfTheApplication() throws IOException {
     launchAnApplication();
-    when(local.report(any()))
-        .thenReturn(Optional.of(new ProcessReport(GROUP, Set.of(), Optional.empty())));
+    when(local.report(any())).thenReturn(Optional.of(new ProcessReport(GROUP, Set.of(), "")));
     assertEquals(Finding.OURS, finding());
     ResourceManager yarn = listing(SEEN);
     when(yarn.ended(any())).thenReturn(Optional.of(SEEN));

@@ -21,6 +21,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.interpreters.applications.Application.State;
 import org.apache.zeppelin.clustering.interpreters.applications.LaunchMark;
@@ -31,6 +32,7 @@ import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
 import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
 import org.apache.zeppelin.clustering.metadata.wire.SettingEntry;
+import org.apache.zeppelin.clustering.outside.Proof;
 import org.apache.zeppelin.clustering.servers.Drain;
 import org.junit.Before;
 import org.junit.Test;
@@ -272,7 +274,7 @@ public class ApplicationLaunchesTest extends ProcessServers {
   private void checkTwice(LongSupplier nanoTicker) {
     for (TestNode node : nodes) {
       node.metadata.latest();
-      Proofs proofs = new Proofs(node.metadata, node.servers::session);
+      Supplier<Optional<Proof>> proofs = () -> Proof.fromNow(node.metadata, node.servers::session);
       Applications applications = new Applications(node.metadata, node.local, proofs, nanoTicker);
       applications.endOrphans(List.of());
       applications.endOrphans(List.of());

@@ -26,6 +26,7 @@ import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
 import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
 import org.apache.zeppelin.clustering.rpc.wire.StaleException;
 import org.apache.zeppelin.clustering.servers.Drain;
+import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.junit.Test;
 import org.junit.experimental.categories.Category;
 
@@ -220,11 +221,11 @@ public class DrainedProcessesTest extends ProcessServers {
   @Test
   public void serversThatStopTogetherEndAProcessOnAnotherMachine() throws Exception {
     application("127.0.0.2");
-    nodes.parallelStream().forEach(node -> node.cluster.stopAll());
+    DaemonThreads.forEach("stop", nodes, node -> node.cluster.stopAll());
     assertEquals(List.of(), world.alive());
   }
 
-  /** All keep their sessions, as they do without a majority, so no server takes the process. */
+  /** All still have their sessions, so no server takes the process. */
   @Test
   public void theLastServerEndsWhatTheOthersHaveLeft() throws Exception {
     application("127.0.0.2");
@@ -232,7 +233,6 @@ public class DrainedProcessesTest extends ProcessServers {
     nodes.get(1).cluster.keepAll();
     assertEquals(1, world.alive().size());
     nodes.get(2).metadata.latest();
-    TestNodes.crash(nodes.subList(0, 2));
     nodes.get(2).cluster.stopAll();
     assertEquals(List.of(), world.alive());
   }

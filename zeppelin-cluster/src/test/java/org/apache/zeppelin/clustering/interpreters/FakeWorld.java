@@ -11,6 +11,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.idle.LocalIdle;
 import org.apache.zeppelin.clustering.interpreters.applications.ResourceManager;
@@ -80,6 +81,7 @@ public final class FakeWorld {
     final List<String> moved = new CopyOnWriteArrayList<>();
     final List<String> webUrls = new CopyOnWriteArrayList<>();
     volatile boolean settingsChanged;
+    volatile Supplier<Optional<String>> session = Optional::empty;
 
     Local(String server) {
       this.server = server;
@@ -171,7 +173,14 @@ public final class FakeWorld {
               .orElseThrow(() -> new IOException("port " + process.getPort() + " does not stop"));
       return Optional.of(
           new ProcessReport(
-              found.name, Set.of(found.pid()), found.managerSession.map(ProcessReport::sign)));
+              found.name,
+              Set.of(found.pid()),
+              found.managerSession.map(ProcessReport::sign).orElse("")));
+    }
+
+    @Override
+    public Optional<ProcessReport> callBack(ProcessEntry process, String host) {
+      return session.get().map(own -> new ProcessReport("", Set.of(), ProcessReport.sign(own)));
     }
 
     @Override

@@ -30,7 +30,7 @@ final class HistoriesSimulation {
   enum Defect {
     NONE,
     CLONE_CONTINUES_THE_LIFE,
-    MANAGER_IS_NOT_ASKED,
+    NAMES_LEAD_TO_THE_CLONE,
     PORT_NAMES_THE_PROCESS,
     LAST_BY_THE_DISK
   }
@@ -94,7 +94,7 @@ final class HistoriesSimulation {
       }
       clusters.forEach(SimulatedHistory::settle);
     }
-    stopInTurn();
+    stopTheOriginal();
   }
 
   private void work(SimulatedHistory cluster) {
@@ -125,6 +125,7 @@ final class HistoriesSimulation {
         server.ifPresent(it -> it.stop(defect));
         break;
       case 2:
+        server.filter(any -> random.nextBoolean()).ifPresent(HistoryServer::endAll);
         stopAll(cluster);
         break;
       case 3:
@@ -185,8 +186,13 @@ final class HistoriesSimulation {
 
   /** Takes a snapshot, and starts this or an earlier one as a clone, or in place of the cluster. */
   private void copyDisks(SimulatedHistory cluster) {
-    snapshots.add(cluster.state());
+    if (!cluster.isClone) {
+      snapshots.add(cluster.state());
+    }
     MetadataState disks = random.nextBoolean() ? cluster.state() : any(snapshots);
+    SimulatedHistory copy =
+        new SimulatedHistory(disks, random, defect == Defect.CLONE_CONTINUES_THE_LIFE);
+    copy.isClone = cluster.isClone || clusters.size() < MOST_CLUSTERS;
     if (clusters.size() < MOST_CLUSTERS) {
       count("clone");
     } else {
@@ -194,8 +200,7 @@ final class HistoriesSimulation {
       cluster.servers.clear();
       clusters.remove(cluster);
     }
-    clusters.add(
-        startAll(new SimulatedHistory(disks, random, defect == Defect.CLONE_CONTINUES_THE_LIFE)));
+    clusters.add(startAll(copy));
   }
 
   private void launch(HistoryServer server) {
@@ -221,9 +226,9 @@ final class HistoriesSimulation {
     }
   }
 
-  /** The other clusters are switched off. The first one must end all processes in its metadata. */
-  private void stopInTurn() {
-    SimulatedHistory cluster = clusters.get(0);
+  /** The clone is switched off. The original must end all processes in its metadata. */
+  private void stopTheOriginal() {
+    SimulatedHistory cluster = clusters.stream().filter(it -> !it.isClone).findAny().orElseThrow();
     clusters.forEach(it -> it.servers.clear());
     cluster.settle();
     cluster.cutOff.clear();
@@ -235,7 +240,7 @@ final class HistoriesSimulation {
         first.running().stream()
             .map(it -> launches.get(it.getValue().getProcess().getPort()))
             .collect(Collectors.toList());
-    stopAll(cluster);
+    first.endAll();
     require(served.stream().allMatch(it -> it.state == State.ENDED), "a stop leaves a process");
   }
 
@@ -255,6 +260,9 @@ final class HistoriesSimulation {
           throw new IOException("Connection refused");
         }
         return Optional.of(report(launch, reused.contains(process.getPort())));
+      case "callBack":
+        String sign = leadsTo(caller, launch, (String) arguments[1]) ? sign(caller) : "";
+        return Optional.of(new ProcessReport(launch.mark.processName(), Set.of(), sign));
       case "retire":
         if (listens) {
           touch(caller, process, "shuts down");
@@ -268,11 +276,19 @@ final class HistoriesSimulation {
 
   private ProcessReport report(Launch launch, boolean ofAnotherZeppelin) {
     boolean other = ofAnotherZeppelin && defect != Defect.PORT_NAMES_THE_PROCESS;
-    Optional<String> manager =
-        launch.hasManager() && !ofAnotherZeppelin && defect != Defect.MANAGER_IS_NOT_ASKED
-            ? Optional.of(launch.manager.session().map(ProcessReport::sign).orElse(""))
-            : Optional.empty();
+    String manager = launch.hasManager() && !ofAnotherZeppelin ? sign(launch.manager) : "";
     return new ProcessReport(other ? "md" : launch.mark.processName(), Set.of(), manager);
+  }
+
+  private static String sign(HistoryServer server) {
+    return server.session().map(ProcessReport::sign).orElse("");
+  }
+
+  private boolean leadsTo(HistoryServer server, Launch launch, String host) {
+    return host.isEmpty()
+        ? launch.manager.id.equals(server.id)
+            && launch.manager.history.isClone == server.history.isClone
+        : !server.history.isClone || defect == Defect.NAMES_LEAD_TO_THE_CLONE;
   }
 
   void adopt(HistoryServer server, ProcessEntry process) {
@@ -288,18 +304,14 @@ final class HistoriesSimulation {
     touch(server, launches.get(process.getPort()), act);
   }
 
-  /** The promises. A cluster that has never held a launch must also respect a cut-off manager. */
+  /** The promises. They also hold while all servers of the other cluster are down. */
   private void touch(HistoryServer server, Launch launch, String act) {
     count(act);
     String what = "a server " + act + " " + launch.mark.tag();
-    boolean used =
-        launch.manager.session().isPresent()
-            || (launch.hasManager() && !launch.holders.contains(server.history));
     require(
-        launch.manager.history == server.history || !used, what + ", which another cluster uses");
-    require(
-        server.history.reachesMajority(server) || !server.history.hasMajority(),
-        what + " beside a working majority");
+        launch.manager.history.isClone == server.history.isClone,
+        what + ", which another cluster uses");
+    require(server.history.reachesMajority(server), what + " without a majority");
   }
 
   private final class Yarn implements ResourceManager {

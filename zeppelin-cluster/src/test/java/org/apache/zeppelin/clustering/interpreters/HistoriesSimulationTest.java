@@ -44,8 +44,8 @@ public class HistoriesSimulationTest {
   }
 
   @Test
-  public void findsATakeoverFromAWorkingManager() {
-    assertFinds(Defect.MANAGER_IS_NOT_ASKED, "which another cluster uses");
+  public void findsATakeoverByAClone() {
+    assertFinds(Defect.NAMES_LEAD_TO_THE_CLONE, "which another cluster uses");
   }
 
   @Test
@@ -54,7 +54,7 @@ public class HistoriesSimulationTest {
   }
 
   @Test
-  public void findsALastServerBesideAMajority() {
-    assertFinds(Defect.LAST_BY_THE_DISK, "beside a working majority");
+  public void findsALastServerWithoutAMajority() {
+    assertFinds(Defect.LAST_BY_THE_DISK, "without a majority");
   }
 }

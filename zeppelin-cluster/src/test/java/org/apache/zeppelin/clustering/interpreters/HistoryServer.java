@@ -5,19 +5,17 @@ import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.fixtures.Sample;
 import org.apache.zeppelin.clustering.interpreters.HistoriesSimulation.Defect;
 import org.apache.zeppelin.clustering.interpreters.applications.LaunchMark;
 import org.apache.zeppelin.clustering.metadata.Commands;
-import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
@@ -43,13 +41,11 @@ final class HistoryServer {
   final SimulatedHistory history;
 
   private final HistoriesSimulation world;
-  private final Proofs proofs;
   private final Applications applications;
-  private final AddressCheck check;
   private final Handles handles;
-  private final Set<String> stoppedSessions = new HashSet<>();
   private final Set<Long> served = new HashSet<>();
   private String session = "";
+  private boolean trustsItsDisk;
 
   HistoryServer(String id, SimulatedHistory history, HistoriesSimulation world) {
     this.id = id;
@@ -59,9 +55,10 @@ final class HistoryServer {
     LocalInterpreters local =
         proxy(
             LocalInterpreters.class, (self, call, with) -> world.local(this, call.getName(), with));
-    proofs = new Proofs(metadata, this::session);
+    Supplier<Optional<Proof>> proofs =
+        () -> Proof.fromNow(metadata, () -> trustsItsDisk ? Optional.of(session) : session());
     applications = new Applications(metadata, local, proofs, () -> 0);
-    check = new AddressCheck(metadata, local, applications, proofs);
+    AddressCheck check = new AddressCheck(metadata, local, applications, proofs);
     handles = new Handles(metadata, local, applications, check);
   }
 
@@ -74,7 +71,7 @@ final class HistoryServer {
     if (method.equals("serverId")) {
       return id;
     }
-    if (!method.equals("local") && !history.reachesMajority(this)) {
+    if (!method.equals("local") && !trustsItsDisk && !history.reachesMajority(this)) {
       throw new MetadataException("no majority");
     }
     return method.equals("commit")
@@ -223,60 +220,21 @@ final class HistoryServer {
             .collect(Collectors.toList()));
   }
 
-  /** An orderly stop. */
+  /** An orderly stop. A server without a majority takes itself for the last, to test the proof. */
   void stop(Defect defect) {
-    String own =
-        defect == Defect.LAST_BY_THE_DISK
-            ? view().get(Keys.server(id)).map(Entry::getSession).orElse("")
-            : session;
-    Map<String, Boolean> answers = new HashMap<>();
-    for (HistoryServer other : history.servers) {
-      if (other != this && reaches(other.id) && view().get(Keys.server(other.id)).isPresent()) {
-        other.stoppedSessions.add(session);
-        answers.put(other.id, false);
-      }
-    }
-    Membership members = Membership.of(SimulatedHistory.SERVERS, List.of());
-    LastServer.amongSessions(view(), own, answers, stoppedSessions)
-        .filter(
-            any ->
-                session().isPresent()
-                    || defect == Defect.LAST_BY_THE_DISK
-                    || !LastServer.othersMayWork(members, id, this::refuses))
-        .ifPresent(this::endAll);
     if (session().isPresent()) {
       history.append(List.of(Commands.expire(session)));
+    } else {
+      trustsItsDisk = defect == Defect.LAST_BY_THE_DISK;
+      endAll();
     }
     history.servers.remove(this);
   }
 
-  private boolean reaches(String other) {
-    return !history.cutOff.contains(id) && !history.cutOff.contains(other);
-  }
-
-  private boolean refuses(String other) {
-    return reaches(other) && history.servers.stream().noneMatch(it -> it.id.equals(other));
-  }
-
-  private void endAll(Proof proof) {
+  /** As when all servers stop together. */
+  void endAll() {
     world.count("last");
-    proofs.stopAsLast(proof);
-    Set<String> spared = new HashSet<>();
-    for (Entry entry : running()) {
-      if (isUsedElsewhere(entry)) {
-        spared.add(ApplicationRecords.mark(view(), entry).orElseThrow().tag());
-      } else {
-        end(entry);
-      }
-    }
-    applications.leftovers(spared).forEach(it -> applications.kill(it, "last"));
-  }
-
-  private boolean isUsedElsewhere(Entry entry) {
-    try {
-      return check.of(entry) == AddressCheck.Finding.OTHER_HISTORY;
-    } catch (IOException e) {
-      return false;
-    }
+    running().forEach(this::end);
+    applications.leftovers(Set.of()).forEach(it -> applications.kill(it, "last"));
   }
 }

@@ -2,11 +2,9 @@
 package org.apache.zeppelin.clustering.interpreters;
 
 import static org.junit.Assert.assertEquals;
-import static org.junit.Assert.assertNotEquals;
 import static org.junit.Assert.assertTrue;
 
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Future;
@@ -16,7 +14,6 @@ import org.apache.zeppelin.clustering.interpreters.applications.Application.Stat
 import org.apache.zeppelin.clustering.interpreters.applications.LaunchMark;
 import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
 import org.apache.zeppelin.clustering.metadata.Commands;
-import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
@@ -54,58 +51,51 @@ public class OldKnowledgeTest extends ProcessServers {
     yarn.submit(List.of(cluster, cluster + "-9000-ba7816bf8f01cfea"));
   }
 
-  /** Afterwards, the metadata of server 0 have no other server, and its lease has ended. */
-  private TestNode stopTheOthers() throws Exception {
-    for (TestNode other : nodes.subList(1, 3)) {
-      other.cluster.stopAll();
-      other.servers.close();
-    }
-    TestNode last = nodes.get(0);
-    assertEquals(1, last.metadata.latest().list(Keys.SERVER_PREFIX).size());
-    last.cutOff();
-    TestNodes.await("the end of the lease", () -> last.servers.session().isEmpty());
-    return last;
-  }
-
-  private static ServerSocket listenAs(TestNode server) throws Exception {
-    return new ServerSocket(Membership.port(server.id), 1, InetAddress.getLoopbackAddress());
-  }
-
   @Test
-  public void theLastServerEndsOnlyTheApplicationsThatItKnows() throws Exception {
-    TestNode last = stopTheOthers();
+  public void serversThatStopTogetherEndOnlyTheApplicationsThatTheyKnow() throws Exception {
     submitUnknown();
+    nodes.get(2).cluster.stopAll();
+    nodes.get(2).servers.close();
+    TestNode last = nodes.get(0);
+    Future<?> second =
+        threads.submit(
+            () -> {
+              nodes.get(1).cluster.stopAll();
+              // The majority goes with this server.
+              last.cutOff();
+              return null;
+            });
+    TestNodes.await("the begin of its stop", () -> stops(nodes.get(1)));
+
     last.cluster.stopAll();
+
+    second.get();
     assertEquals(List.of(), world.alive());
     assertEquals(List.of(State.ENDED, State.QUEUED), yarn.states());
   }
 
-  @Test
-  public void aServerIsNotTheLastIfTheOthersHaveStartedAgain() throws Exception {
-    TestNode former = stopTheOthers();
-    try (ServerSocket one = listenAs(nodes.get(1));
-        ServerSocket other = listenAs(nodes.get(2))) {
-      assertNotEquals(one.getLocalPort(), other.getLocalPort());
-      former.cluster.stopAll();
+  private static boolean stops(TestNode node) {
+    try {
+      node.cluster.own().requireNotStopping();
+      return false;
+    } catch (IOException stopping) {
+      return true;
     }
-    assertTrue("the process lives", process.alive());
-    assertEquals(List.of(State.RUNNING), yarn.states());
   }
 
+  /** The others can have started again, also behind a firewall that refuses connections. */
   @Test
-  public void aRefusingFirewallDoesNotHideTheNewManager() throws Exception {
-    TestNode former = stopTheOthers();
-    process.managerSession = Optional.of("of server 1, after its restart");
-    former.cluster.stopAll();
-    assertTrue("the process lives", process.alive());
-    assertEquals(List.of(State.RUNNING), yarn.states());
-  }
+  public void aServerWithoutAMajorityEndsNothingElsewhere() throws Exception {
+    for (TestNode other : nodes.subList(1, 3)) {
+      other.cluster.keepAll();
+      other.servers.close();
+    }
+    TestNode last = nodes.get(0);
+    assertEquals(1, last.metadata.latest().sessions().size());
+    last.cutOff();
 
-  @Test
-  public void aServerWithoutALeaseSparesAProcessThatItCannotAsk() throws Exception {
-    TestNode former = stopTheOthers();
-    former.local.reachable = false;
-    former.cluster.stopAll();
+    last.cluster.stopAll();
+
     assertTrue("the process lives", process.alive());
     assertEquals(List.of(State.RUNNING), yarn.states());
   }

@@ -31,6 +31,9 @@ final class SimulatedHistory {
   /** The machines without a route to the others. They still reach the resource manager. */
   final List<String> cutOff = new ArrayList<>();
 
+  /** True if it runs on other machines than those that the names of its servers lead to. */
+  boolean isClone;
+
   private final List<MetadataState> disks = new ArrayList<>();
   private final Random random;
   private MetadataState state;

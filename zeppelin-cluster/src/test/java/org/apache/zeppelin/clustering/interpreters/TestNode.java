@@ -104,6 +104,7 @@ public final class TestNode {
             SERVER_SETTINGS,
             new ResourceSampler(),
             this::nanoTime);
+    local.session = servers::session;
     this.clients = new RpcClients(TestLimits.CLIENT, RpcSockets.plain(), System::nanoTime);
     this.cluster =
         new InterpreterCluster(

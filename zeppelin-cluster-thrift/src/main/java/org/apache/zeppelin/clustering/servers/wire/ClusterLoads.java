@@ -432,14 +432,14 @@ public class ClusterLoads implements org.apache.thrift.TBase<ClusterLoads, Clust
           case 2: // SERVERS
             if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
               {
-                org.apache.thrift.protocol.TList _list158 = iprot.readListBegin();
-                struct.servers = new java.util.ArrayList<ServerLoad>(_list158.size);
-                @org.apache.thrift.annotation.Nullable ServerLoad _elem159;
-                for (int _i160 = 0; _i160 < _list158.size; ++_i160)
+                org.apache.thrift.protocol.TList _list166 = iprot.readListBegin();
+                struct.servers = new java.util.ArrayList<ServerLoad>(_list166.size);
+                @org.apache.thrift.annotation.Nullable ServerLoad _elem167;
+                for (int _i168 = 0; _i168 < _list166.size; ++_i168)
                 {
-                  _elem159 = new ServerLoad();
-                  _elem159.read(iprot);
-                  struct.servers.add(_elem159);
+                  _elem167 = new ServerLoad();
+                  _elem167.read(iprot);
+                  struct.servers.add(_elem167);
                 }
                 iprot.readListEnd();
               }
@@ -473,9 +473,9 @@ public class ClusterLoads implements org.apache.thrift.TBase<ClusterLoads, Clust
         oprot.writeFieldBegin(SERVERS_FIELD_DESC);
         {
           oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.servers.size()));
-          for (ServerLoad _iter161 : struct.servers)
+          for (ServerLoad _iter169 : struct.servers)
           {
-            _iter161.write(oprot);
+            _iter169.write(oprot);
           }
           oprot.writeListEnd();
         }
@@ -502,9 +502,9 @@ public class ClusterLoads implements org.apache.thrift.TBase<ClusterLoads, Clust
       oprot.writeString(struct.leader);
       {
         oprot.writeI32(struct.servers.size());
-        for (ServerLoad _iter162 : struct.servers)
+        for (ServerLoad _iter170 : struct.servers)
         {
-          _iter162.write(oprot);
+          _iter170.write(oprot);
         }
       }
     }
@@ -515,14 +515,14 @@ public class ClusterLoads implements org.apache.thrift.TBase<ClusterLoads, Clust
       struct.leader = iprot.readString();
       struct.setLeaderIsSet(true);
       {
-        org.apache.thrift.protocol.TList _list163 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-        struct.servers = new java.util.ArrayList<ServerLoad>(_list163.size);
-        @org.apache.thrift.annotation.Nullable ServerLoad _elem164;
-        for (int _i165 = 0; _i165 < _list163.size; ++_i165)
+        org.apache.thrift.protocol.TList _list171 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+        struct.servers = new java.util.ArrayList<ServerLoad>(_list171.size);
+        @org.apache.thrift.annotation.Nullable ServerLoad _elem172;
+        for (int _i173 = 0; _i173 < _list171.size; ++_i173)
         {
-          _elem164 = new ServerLoad();
-          _elem164.read(iprot);
-          struct.servers.add(_elem164);
+          _elem172 = new ServerLoad();
+          _elem172.read(iprot);
+          struct.servers.add(_elem172);
         }
       }
       struct.setServersIsSet(true);

@@ -1392,14 +1392,14 @@ public class Heartbeat implements org.apache.thrift.TBase<Heartbeat, Heartbeat._
           case 4: // PROCESSES
             if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
               {
-                org.apache.thrift.protocol.TList _list74 = iprot.readListBegin();
-                struct.processes = new java.util.ArrayList<ProcessLiveness>(_list74.size);
-                @org.apache.thrift.annotation.Nullable ProcessLiveness _elem75;
-                for (int _i76 = 0; _i76 < _list74.size; ++_i76)
+                org.apache.thrift.protocol.TList _list82 = iprot.readListBegin();
+                struct.processes = new java.util.ArrayList<ProcessLiveness>(_list82.size);
+                @org.apache.thrift.annotation.Nullable ProcessLiveness _elem83;
+                for (int _i84 = 0; _i84 < _list82.size; ++_i84)
                 {
-                  _elem75 = new ProcessLiveness();
-                  _elem75.read(iprot);
-                  struct.processes.add(_elem75);
+                  _elem83 = new ProcessLiveness();
+                  _elem83.read(iprot);
+                  struct.processes.add(_elem83);
                 }
                 iprot.readListEnd();
               }
@@ -1411,14 +1411,14 @@ public class Heartbeat implements org.apache.thrift.TBase<Heartbeat, Heartbeat._
           case 5: // ATTACHED
             if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
               {
-                org.apache.thrift.protocol.TList _list77 = iprot.readListBegin();
-                struct.attached = new java.util.ArrayList<ProcessLiveness>(_list77.size);
-                @org.apache.thrift.annotation.Nullable ProcessLiveness _elem78;
-                for (int _i79 = 0; _i79 < _list77.size; ++_i79)
+                org.apache.thrift.protocol.TList _list85 = iprot.readListBegin();
+                struct.attached = new java.util.ArrayList<ProcessLiveness>(_list85.size);
+                @org.apache.thrift.annotation.Nullable ProcessLiveness _elem86;
+                for (int _i87 = 0; _i87 < _list85.size; ++_i87)
                 {
-                  _elem78 = new ProcessLiveness();
-                  _elem78.read(iprot);
-                  struct.attached.add(_elem78);
+                  _elem86 = new ProcessLiveness();
+                  _elem86.read(iprot);
+                  struct.attached.add(_elem86);
                 }
                 iprot.readListEnd();
               }
@@ -1430,15 +1430,15 @@ public class Heartbeat implements org.apache.thrift.TBase<Heartbeat, Heartbeat._
           case 6: // RUNS
             if (schemeField.type == org.apache.thrift.protocol.TType.MAP) {
               {
-                org.apache.thrift.protocol.TMap _map80 = iprot.readMapBegin();
-                struct.runs = new java.util.HashMap<java.lang.String,java.lang.Integer>(2*_map80.size);
-                @org.apache.thrift.annotation.Nullable java.lang.String _key81;
-                int _val82;
-                for (int _i83 = 0; _i83 < _map80.size; ++_i83)
+                org.apache.thrift.protocol.TMap _map88 = iprot.readMapBegin();
+                struct.runs = new java.util.HashMap<java.lang.String,java.lang.Integer>(2*_map88.size);
+                @org.apache.thrift.annotation.Nullable java.lang.String _key89;
+                int _val90;
+                for (int _i91 = 0; _i91 < _map88.size; ++_i91)
                 {
-                  _key81 = iprot.readString();
-                  _val82 = iprot.readI32();
-                  struct.runs.put(_key81, _val82);
+                  _key89 = iprot.readString();
+                  _val90 = iprot.readI32();
+                  struct.runs.put(_key89, _val90);
                 }
                 iprot.readMapEnd();
               }
@@ -1491,14 +1491,14 @@ public class Heartbeat implements org.apache.thrift.TBase<Heartbeat, Heartbeat._
           case 10: // WAITING
             if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
               {
-                org.apache.thrift.protocol.TList _list84 = iprot.readListBegin();
-                struct.waiting = new java.util.ArrayList<WaitingStart>(_list84.size);
-                @org.apache.thrift.annotation.Nullable WaitingStart _elem85;
-                for (int _i86 = 0; _i86 < _list84.size; ++_i86)
+                org.apache.thrift.protocol.TList _list92 = iprot.readListBegin();
+                struct.waiting = new java.util.ArrayList<WaitingStart>(_list92.size);
+                @org.apache.thrift.annotation.Nullable WaitingStart _elem93;
+                for (int _i94 = 0; _i94 < _list92.size; ++_i94)
                 {
-                  _elem85 = new WaitingStart();
-                  _elem85.read(iprot);
-                  struct.waiting.add(_elem85);
+                  _elem93 = new WaitingStart();
+                  _elem93.read(iprot);
+                  struct.waiting.add(_elem93);
                 }
                 iprot.readListEnd();
               }
@@ -1546,9 +1546,9 @@ public class Heartbeat implements org.apache.thrift.TBase<Heartbeat, Heartbeat._
           oprot.writeFieldBegin(PROCESSES_FIELD_DESC);
           {
             oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.processes.size()));
-            for (ProcessLiveness _iter87 : struct.processes)
+            for (ProcessLiveness _iter95 : struct.processes)
             {
-              _iter87.write(oprot);
+              _iter95.write(oprot);
             }
             oprot.writeListEnd();
           }
@@ -1560,9 +1560,9 @@ public class Heartbeat implements org.apache.thrift.TBase<Heartbeat, Heartbeat._
           oprot.writeFieldBegin(ATTACHED_FIELD_DESC);
           {
             oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.attached.size()));
-            for (ProcessLiveness _iter88 : struct.attached)
+            for (ProcessLiveness _iter96 : struct.attached)
             {
-              _iter88.write(oprot);
+              _iter96.write(oprot);
             }
             oprot.writeListEnd();
           }
@@ -1574,10 +1574,10 @@ public class Heartbeat implements org.apache.thrift.TBase<Heartbeat, Heartbeat._
           oprot.writeFieldBegin(RUNS_FIELD_DESC);
           {
             oprot.writeMapBegin(new org.apache.thrift.protocol.TMap(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.I32, struct.runs.size()));
-            for (java.util.Map.Entry<java.lang.String, java.lang.Integer> _iter89 : struct.runs.entrySet())
+            for (java.util.Map.Entry<java.lang.String, java.lang.Integer> _iter97 : struct.runs.entrySet())
             {
-              oprot.writeString(_iter89.getKey());
-              oprot.writeI32(_iter89.getValue());
+              oprot.writeString(_iter97.getKey());
+              oprot.writeI32(_iter97.getValue());
             }
             oprot.writeMapEnd();
           }
@@ -1604,9 +1604,9 @@ public class Heartbeat implements org.apache.thrift.TBase<Heartbeat, Heartbeat._
           oprot.writeFieldBegin(WAITING_FIELD_DESC);
           {
             oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.waiting.size()));
-            for (WaitingStart _iter90 : struct.waiting)
+            for (WaitingStart _iter98 : struct.waiting)
             {
-              _iter90.write(oprot);
+              _iter98.write(oprot);
             }
             oprot.writeListEnd();
           }
@@ -1674,28 +1674,28 @@ public class Heartbeat implements org.apache.thrift.TBase<Heartbeat, Heartbeat._
       if (struct.isSetProcesses()) {
         {
           oprot.writeI32(struct.processes.size());
-          for (ProcessLiveness _iter91 : struct.processes)
+          for (ProcessLiveness _iter99 : struct.processes)
           {
-            _iter91.write(oprot);
+            _iter99.write(oprot);
           }
         }
       }
       if (struct.isSetAttached()) {
         {
           oprot.writeI32(struct.attached.size());
-          for (ProcessLiveness _iter92 : struct.attached)
+          for (ProcessLiveness _iter100 : struct.attached)
           {
-            _iter92.write(oprot);
+            _iter100.write(oprot);
           }
         }
       }
       if (struct.isSetRuns()) {
         {
           oprot.writeI32(struct.runs.size());
-          for (java.util.Map.Entry<java.lang.String, java.lang.Integer> _iter93 : struct.runs.entrySet())
+          for (java.util.Map.Entry<java.lang.String, java.lang.Integer> _iter101 : struct.runs.entrySet())
           {
-            oprot.writeString(_iter93.getKey());
-            oprot.writeI32(_iter93.getValue());
+            oprot.writeString(_iter101.getKey());
+            oprot.writeI32(_iter101.getValue());
           }
         }
       }
@@ -1714,9 +1714,9 @@ public class Heartbeat implements org.apache.thrift.TBase<Heartbeat, Heartbeat._
       if (struct.isSetWaiting()) {
         {
           oprot.writeI32(struct.waiting.size());
-          for (WaitingStart _iter94 : struct.waiting)
+          for (WaitingStart _iter102 : struct.waiting)
           {
-            _iter94.write(oprot);
+            _iter102.write(oprot);
           }
         }
       }
@@ -1737,43 +1737,43 @@ public class Heartbeat implements org.apache.thrift.TBase<Heartbeat, Heartbeat._
       java.util.BitSet incoming = iprot.readBitSet(8);
       if (incoming.get(0)) {
         {
-          org.apache.thrift.protocol.TList _list95 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-          struct.processes = new java.util.ArrayList<ProcessLiveness>(_list95.size);
-          @org.apache.thrift.annotation.Nullable ProcessLiveness _elem96;
-          for (int _i97 = 0; _i97 < _list95.size; ++_i97)
+          org.apache.thrift.protocol.TList _list103 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+          struct.processes = new java.util.ArrayList<ProcessLiveness>(_list103.size);
+          @org.apache.thrift.annotation.Nullable ProcessLiveness _elem104;
+          for (int _i105 = 0; _i105 < _list103.size; ++_i105)
           {
-            _elem96 = new ProcessLiveness();
-            _elem96.read(iprot);
-            struct.processes.add(_elem96);
+            _elem104 = new ProcessLiveness();
+            _elem104.read(iprot);
+            struct.processes.add(_elem104);
           }
         }
         struct.setProcessesIsSet(true);
       }
       if (incoming.get(1)) {
         {
-          org.apache.thrift.protocol.TList _list98 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-          struct.attached = new java.util.ArrayList<ProcessLiveness>(_list98.size);
-          @org.apache.thrift.annotation.Nullable ProcessLiveness _elem99;
-          for (int _i100 = 0; _i100 < _list98.size; ++_i100)
+          org.apache.thrift.protocol.TList _list106 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+          struct.attached = new java.util.ArrayList<ProcessLiveness>(_list106.size);
+          @org.apache.thrift.annotation.Nullable ProcessLiveness _elem107;
+          for (int _i108 = 0; _i108 < _list106.size; ++_i108)
           {
-            _elem99 = new ProcessLiveness();
-            _elem99.read(iprot);
-            struct.attached.add(_elem99);
+            _elem107 = new ProcessLiveness();
+            _elem107.read(iprot);
+            struct.attached.add(_elem107);
           }
         }
         struct.setAttachedIsSet(true);
       }
       if (incoming.get(2)) {
         {
-          org.apache.thrift.protocol.TMap _map101 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.I32); 
-          struct.runs = new java.util.HashMap<java.lang.String,java.lang.Integer>(2*_map101.size);
-          @org.apache.thrift.annotation.Nullable java.lang.String _key102;
-          int _val103;
-          for (int _i104 = 0; _i104 < _map101.size; ++_i104)
+          org.apache.thrift.protocol.TMap _map109 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.I32); 
+          struct.runs = new java.util.HashMap<java.lang.String,java.lang.Integer>(2*_map109.size);
+          @org.apache.thrift.annotation.Nullable java.lang.String _key110;
+          int _val111;
+          for (int _i112 = 0; _i112 < _map109.size; ++_i112)
           {
-            _key102 = iprot.readString();
-            _val103 = iprot.readI32();
-            struct.runs.put(_key102, _val103);
+            _key110 = iprot.readString();
+            _val111 = iprot.readI32();
+            struct.runs.put(_key110, _val111);
           }
         }
         struct.setRunsIsSet(true);
@@ -1797,14 +1797,14 @@ public class Heartbeat implements org.apache.thrift.TBase<Heartbeat, Heartbeat._
       }
       if (incoming.get(7)) {
         {
-          org.apache.thrift.protocol.TList _list105 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-          struct.waiting = new java.util.ArrayList<WaitingStart>(_list105.size);
-          @org.apache.thrift.annotation.Nullable WaitingStart _elem106;
-          for (int _i107 = 0; _i107 < _list105.size; ++_i107)
+          org.apache.thrift.protocol.TList _list113 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+          struct.waiting = new java.util.ArrayList<WaitingStart>(_list113.size);
+          @org.apache.thrift.annotation.Nullable WaitingStart _elem114;
+          for (int _i115 = 0; _i115 < _list113.size; ++_i115)
           {
-            _elem106 = new WaitingStart();
-            _elem106.read(iprot);
-            struct.waiting.add(_elem106);
+            _elem114 = new WaitingStart();
+            _elem114.read(iprot);
+            struct.waiting.add(_elem114);
           }
         }
         struct.setWaitingIsSet(true);

@@ -20,6 +20,7 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
   private static final org.apache.thrift.protocol.TField WARM_STARTS_FIELD_DESC = new org.apache.thrift.protocol.TField("warmStarts", org.apache.thrift.protocol.TType.I64, (short)30);
   private static final org.apache.thrift.protocol.TField WARM_USES_FIELD_DESC = new org.apache.thrift.protocol.TField("warmUses", org.apache.thrift.protocol.TType.I64, (short)31);
   private static final org.apache.thrift.protocol.TField MEASURED_FIELD_DESC = new org.apache.thrift.protocol.TField("measured", org.apache.thrift.protocol.TType.MAP, (short)32);
+  private static final org.apache.thrift.protocol.TField KILL_COMMANDS_FIELD_DESC = new org.apache.thrift.protocol.TField("killCommands", org.apache.thrift.protocol.TType.LIST, (short)41);
   private static final org.apache.thrift.protocol.TField PORTS_FIELD_DESC = new org.apache.thrift.protocol.TField("ports", org.apache.thrift.protocol.TType.STRUCT, (short)50);
   private static final org.apache.thrift.protocol.TField FACTS_FIELD_DESC = new org.apache.thrift.protocol.TField("facts", org.apache.thrift.protocol.TType.MAP, (short)60);
   private static final org.apache.thrift.protocol.TField FACTS_AGE_MILLIS_FIELD_DESC = new org.apache.thrift.protocol.TField("factsAgeMillis", org.apache.thrift.protocol.TType.I64, (short)61);
@@ -36,6 +37,7 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
   private long warmStarts; // optional
   private long warmUses; // optional
   private @org.apache.thrift.annotation.Nullable java.util.Map<java.lang.String,ProcessMeasurement> measured; // optional
+  private @org.apache.thrift.annotation.Nullable java.util.List<java.lang.String> killCommands; // optional
   private @org.apache.thrift.annotation.Nullable TakeoverPorts ports; // optional
   private @org.apache.thrift.annotation.Nullable java.util.Map<java.lang.String,java.lang.String> facts; // optional
   private long factsAgeMillis; // optional
@@ -66,6 +68,10 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
      * By interpreter group, the processes on the server's machine, whichever server manages them.
      */
     MEASURED((short)32, "measured"),
+    /**
+     * For some applications with the cluster's identity that the server may not kill itself.
+     */
+    KILL_COMMANDS((short)41, "killCommands"),
     PORTS((short)50, "ports"),
     /**
      * By name, what must be the same on all servers. Secrets have only a short checksum.
@@ -109,6 +115,8 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
           return WARM_USES;
         case 32: // MEASURED
           return MEASURED;
+        case 41: // KILL_COMMANDS
+          return KILL_COMMANDS;
         case 50: // PORTS
           return PORTS;
         case 60: // FACTS
@@ -170,7 +178,7 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
   private static final int __CERTIFICATEMILLIS_ISSET_ID = 5;
   private static final int __RENEWALDUE_ISSET_ID = 6;
   private byte __isset_bitfield = 0;
-  private static final _Fields[] optionals = {_Fields.DISK_CAPACITY,_Fields.DISK_FREE,_Fields.PROCESSES,_Fields.NOTES,_Fields.WARM_STARTS,_Fields.WARM_USES,_Fields.MEASURED,_Fields.PORTS,_Fields.FACTS,_Fields.FACTS_AGE_MILLIS,_Fields.CERTIFICATE_MILLIS,_Fields.RENEWAL_DUE};
+  private static final _Fields[] optionals = {_Fields.DISK_CAPACITY,_Fields.DISK_FREE,_Fields.PROCESSES,_Fields.NOTES,_Fields.WARM_STARTS,_Fields.WARM_USES,_Fields.MEASURED,_Fields.KILL_COMMANDS,_Fields.PORTS,_Fields.FACTS,_Fields.FACTS_AGE_MILLIS,_Fields.CERTIFICATE_MILLIS,_Fields.RENEWAL_DUE};
   public static final java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> metaDataMap;
   static {
     java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> tmpMap = new java.util.EnumMap<_Fields, org.apache.thrift.meta_data.FieldMetaData>(_Fields.class);
@@ -194,6 +202,9 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
         new org.apache.thrift.meta_data.MapMetaData(org.apache.thrift.protocol.TType.MAP, 
             new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.STRING), 
             new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, ProcessMeasurement.class))));
+    tmpMap.put(_Fields.KILL_COMMANDS, new org.apache.thrift.meta_data.FieldMetaData("killCommands", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.ListMetaData(org.apache.thrift.protocol.TType.LIST, 
+            new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.STRING))));
     tmpMap.put(_Fields.PORTS, new org.apache.thrift.meta_data.FieldMetaData("ports", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
         new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, TakeoverPorts.class)));
     tmpMap.put(_Fields.FACTS, new org.apache.thrift.meta_data.FieldMetaData("facts", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
@@ -267,6 +278,10 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
       }
       this.measured = __this__measured;
     }
+    if (other.isSetKillCommands()) {
+      java.util.List<java.lang.String> __this__killCommands = new java.util.ArrayList<java.lang.String>(other.killCommands);
+      this.killCommands = __this__killCommands;
+    }
     if (other.isSetPorts()) {
       this.ports = new TakeoverPorts(other.ports);
     }
@@ -297,6 +312,7 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
     setWarmUsesIsSet(false);
     this.warmUses = 0;
     this.measured = null;
+    this.killCommands = null;
     this.ports = null;
     this.facts = null;
     setFactsAgeMillisIsSet(false);
@@ -537,6 +553,53 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
     }
   }
 
+  public int getKillCommandsSize() {
+    return (this.killCommands == null) ? 0 : this.killCommands.size();
+  }
+
+  @org.apache.thrift.annotation.Nullable
+  public java.util.Iterator<java.lang.String> getKillCommandsIterator() {
+    return (this.killCommands == null) ? null : this.killCommands.iterator();
+  }
+
+  public void addToKillCommands(java.lang.String elem) {
+    if (this.killCommands == null) {
+      this.killCommands = new java.util.ArrayList<java.lang.String>();
+    }
+    this.killCommands.add(elem);
+  }
+
+  /**
+   * For some applications with the cluster's identity that the server may not kill itself.
+   */
+  @org.apache.thrift.annotation.Nullable
+  public java.util.List<java.lang.String> getKillCommands() {
+    return this.killCommands;
+  }
+
+  /**
+   * For some applications with the cluster's identity that the server may not kill itself.
+   */
+  public ServerDetails setKillCommands(@org.apache.thrift.annotation.Nullable java.util.List<java.lang.String> killCommands) {
+    this.killCommands = killCommands;
+    return this;
+  }
+
+  public void unsetKillCommands() {
+    this.killCommands = null;
+  }
+
+  /** Returns true if field killCommands is set (has been assigned a value) and false otherwise */
+  public boolean isSetKillCommands() {
+    return this.killCommands != null;
+  }
+
+  public void setKillCommandsIsSet(boolean value) {
+    if (!value) {
+      this.killCommands = null;
+    }
+  }
+
   @org.apache.thrift.annotation.Nullable
   public TakeoverPorts getPorts() {
     return this.ports;
@@ -744,6 +807,14 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
       }
       break;
 
+    case KILL_COMMANDS:
+      if (value == null) {
+        unsetKillCommands();
+      } else {
+        setKillCommands((java.util.List<java.lang.String>)value);
+      }
+      break;
+
     case PORTS:
       if (value == null) {
         unsetPorts();
@@ -812,6 +883,9 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
     case MEASURED:
       return getMeasured();
 
+    case KILL_COMMANDS:
+      return getKillCommands();
+
     case PORTS:
       return getPorts();
 
@@ -853,6 +927,8 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
       return isSetWarmUses();
     case MEASURED:
       return isSetMeasured();
+    case KILL_COMMANDS:
+      return isSetKillCommands();
     case PORTS:
       return isSetPorts();
     case FACTS:
@@ -943,6 +1019,15 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
         return false;
     }
 
+    boolean this_present_killCommands = true && this.isSetKillCommands();
+    boolean that_present_killCommands = true && that.isSetKillCommands();
+    if (this_present_killCommands || that_present_killCommands) {
+      if (!(this_present_killCommands && that_present_killCommands))
+        return false;
+      if (!this.killCommands.equals(that.killCommands))
+        return false;
+    }
+
     boolean this_present_ports = true && this.isSetPorts();
     boolean that_present_ports = true && that.isSetPorts();
     if (this_present_ports || that_present_ports) {
@@ -1022,6 +1107,10 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
     hashCode = hashCode * 8191 + ((isSetMeasured()) ? 131071 : 524287);
     if (isSetMeasured())
       hashCode = hashCode * 8191 + measured.hashCode();
+
+    hashCode = hashCode * 8191 + ((isSetKillCommands()) ? 131071 : 524287);
+    if (isSetKillCommands())
+      hashCode = hashCode * 8191 + killCommands.hashCode();
 
     hashCode = hashCode * 8191 + ((isSetPorts()) ? 131071 : 524287);
     if (isSetPorts())
@@ -1120,6 +1209,16 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
     }
     if (isSetMeasured()) {
       lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.measured, other.measured);
+      if (lastComparison != 0) {
+        return lastComparison;
+      }
+    }
+    lastComparison = java.lang.Boolean.compare(isSetKillCommands(), other.isSetKillCommands());
+    if (lastComparison != 0) {
+      return lastComparison;
+    }
+    if (isSetKillCommands()) {
+      lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.killCommands, other.killCommands);
       if (lastComparison != 0) {
         return lastComparison;
       }
@@ -1248,6 +1347,16 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
         sb.append("null");
       } else {
         sb.append(this.measured);
+      }
+      first = false;
+    }
+    if (isSetKillCommands()) {
+      if (!first) sb.append(", ");
+      sb.append("killCommands:");
+      if (this.killCommands == null) {
+        sb.append("null");
+      } else {
+        sb.append(this.killCommands);
       }
       first = false;
     }
@@ -1434,6 +1543,24 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
               org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
             }
             break;
+          case 41: // KILL_COMMANDS
+            if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
+              {
+                org.apache.thrift.protocol.TList _list46 = iprot.readListBegin();
+                struct.killCommands = new java.util.ArrayList<java.lang.String>(_list46.size);
+                @org.apache.thrift.annotation.Nullable java.lang.String _elem47;
+                for (int _i48 = 0; _i48 < _list46.size; ++_i48)
+                {
+                  _elem47 = iprot.readString();
+                  struct.killCommands.add(_elem47);
+                }
+                iprot.readListEnd();
+              }
+              struct.setKillCommandsIsSet(true);
+            } else { 
+              org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+            }
+            break;
           case 50: // PORTS
             if (schemeField.type == org.apache.thrift.protocol.TType.STRUCT) {
               struct.ports = new TakeoverPorts();
@@ -1446,15 +1573,15 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
           case 60: // FACTS
             if (schemeField.type == org.apache.thrift.protocol.TType.MAP) {
               {
-                org.apache.thrift.protocol.TMap _map46 = iprot.readMapBegin();
-                struct.facts = new java.util.HashMap<java.lang.String,java.lang.String>(2*_map46.size);
-                @org.apache.thrift.annotation.Nullable java.lang.String _key47;
-                @org.apache.thrift.annotation.Nullable java.lang.String _val48;
-                for (int _i49 = 0; _i49 < _map46.size; ++_i49)
+                org.apache.thrift.protocol.TMap _map49 = iprot.readMapBegin();
+                struct.facts = new java.util.HashMap<java.lang.String,java.lang.String>(2*_map49.size);
+                @org.apache.thrift.annotation.Nullable java.lang.String _key50;
+                @org.apache.thrift.annotation.Nullable java.lang.String _val51;
+                for (int _i52 = 0; _i52 < _map49.size; ++_i52)
                 {
-                  _key47 = iprot.readString();
-                  _val48 = iprot.readString();
-                  struct.facts.put(_key47, _val48);
+                  _key50 = iprot.readString();
+                  _val51 = iprot.readString();
+                  struct.facts.put(_key50, _val51);
                 }
                 iprot.readMapEnd();
               }
@@ -1518,10 +1645,10 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
           oprot.writeFieldBegin(PROCESSES_FIELD_DESC);
           {
             oprot.writeMapBegin(new org.apache.thrift.protocol.TMap(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRUCT, struct.processes.size()));
-            for (java.util.Map.Entry<java.lang.String, ProcessDetails> _iter50 : struct.processes.entrySet())
+            for (java.util.Map.Entry<java.lang.String, ProcessDetails> _iter53 : struct.processes.entrySet())
             {
-              oprot.writeString(_iter50.getKey());
-              _iter50.getValue().write(oprot);
+              oprot.writeString(_iter53.getKey());
+              _iter53.getValue().write(oprot);
             }
             oprot.writeMapEnd();
           }
@@ -1533,10 +1660,10 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
           oprot.writeFieldBegin(NOTES_FIELD_DESC);
           {
             oprot.writeMapBegin(new org.apache.thrift.protocol.TMap(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRUCT, struct.notes.size()));
-            for (java.util.Map.Entry<java.lang.String, NoteDetails> _iter51 : struct.notes.entrySet())
+            for (java.util.Map.Entry<java.lang.String, NoteDetails> _iter54 : struct.notes.entrySet())
             {
-              oprot.writeString(_iter51.getKey());
-              _iter51.getValue().write(oprot);
+              oprot.writeString(_iter54.getKey());
+              _iter54.getValue().write(oprot);
             }
             oprot.writeMapEnd();
           }
@@ -1558,12 +1685,26 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
           oprot.writeFieldBegin(MEASURED_FIELD_DESC);
           {
             oprot.writeMapBegin(new org.apache.thrift.protocol.TMap(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRUCT, struct.measured.size()));
-            for (java.util.Map.Entry<java.lang.String, ProcessMeasurement> _iter52 : struct.measured.entrySet())
+            for (java.util.Map.Entry<java.lang.String, ProcessMeasurement> _iter55 : struct.measured.entrySet())
             {
-              oprot.writeString(_iter52.getKey());
-              _iter52.getValue().write(oprot);
+              oprot.writeString(_iter55.getKey());
+              _iter55.getValue().write(oprot);
             }
             oprot.writeMapEnd();
+          }
+          oprot.writeFieldEnd();
+        }
+      }
+      if (struct.killCommands != null) {
+        if (struct.isSetKillCommands()) {
+          oprot.writeFieldBegin(KILL_COMMANDS_FIELD_DESC);
+          {
+            oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRING, struct.killCommands.size()));
+            for (java.lang.String _iter56 : struct.killCommands)
+            {
+              oprot.writeString(_iter56);
+            }
+            oprot.writeListEnd();
           }
           oprot.writeFieldEnd();
         }
@@ -1580,10 +1721,10 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
           oprot.writeFieldBegin(FACTS_FIELD_DESC);
           {
             oprot.writeMapBegin(new org.apache.thrift.protocol.TMap(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRING, struct.facts.size()));
-            for (java.util.Map.Entry<java.lang.String, java.lang.String> _iter53 : struct.facts.entrySet())
+            for (java.util.Map.Entry<java.lang.String, java.lang.String> _iter57 : struct.facts.entrySet())
             {
-              oprot.writeString(_iter53.getKey());
-              oprot.writeString(_iter53.getValue());
+              oprot.writeString(_iter57.getKey());
+              oprot.writeString(_iter57.getValue());
             }
             oprot.writeMapEnd();
           }
@@ -1645,22 +1786,25 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
       if (struct.isSetMeasured()) {
         optionals.set(6);
       }
-      if (struct.isSetPorts()) {
+      if (struct.isSetKillCommands()) {
         optionals.set(7);
       }
-      if (struct.isSetFacts()) {
+      if (struct.isSetPorts()) {
         optionals.set(8);
       }
-      if (struct.isSetFactsAgeMillis()) {
+      if (struct.isSetFacts()) {
         optionals.set(9);
       }
-      if (struct.isSetCertificateMillis()) {
+      if (struct.isSetFactsAgeMillis()) {
         optionals.set(10);
       }
-      if (struct.isSetRenewalDue()) {
+      if (struct.isSetCertificateMillis()) {
         optionals.set(11);
       }
-      oprot.writeBitSet(optionals, 12);
+      if (struct.isSetRenewalDue()) {
+        optionals.set(12);
+      }
+      oprot.writeBitSet(optionals, 13);
       if (struct.isSetDiskCapacity()) {
         oprot.writeI64(struct.diskCapacity);
       }
@@ -1670,20 +1814,20 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
       if (struct.isSetProcesses()) {
         {
           oprot.writeI32(struct.processes.size());
-          for (java.util.Map.Entry<java.lang.String, ProcessDetails> _iter54 : struct.processes.entrySet())
+          for (java.util.Map.Entry<java.lang.String, ProcessDetails> _iter58 : struct.processes.entrySet())
           {
-            oprot.writeString(_iter54.getKey());
-            _iter54.getValue().write(oprot);
+            oprot.writeString(_iter58.getKey());
+            _iter58.getValue().write(oprot);
           }
         }
       }
       if (struct.isSetNotes()) {
         {
           oprot.writeI32(struct.notes.size());
-          for (java.util.Map.Entry<java.lang.String, NoteDetails> _iter55 : struct.notes.entrySet())
+          for (java.util.Map.Entry<java.lang.String, NoteDetails> _iter59 : struct.notes.entrySet())
           {
-            oprot.writeString(_iter55.getKey());
-            _iter55.getValue().write(oprot);
+            oprot.writeString(_iter59.getKey());
+            _iter59.getValue().write(oprot);
           }
         }
       }
@@ -1696,10 +1840,19 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
       if (struct.isSetMeasured()) {
         {
           oprot.writeI32(struct.measured.size());
-          for (java.util.Map.Entry<java.lang.String, ProcessMeasurement> _iter56 : struct.measured.entrySet())
+          for (java.util.Map.Entry<java.lang.String, ProcessMeasurement> _iter60 : struct.measured.entrySet())
           {
-            oprot.writeString(_iter56.getKey());
-            _iter56.getValue().write(oprot);
+            oprot.writeString(_iter60.getKey());
+            _iter60.getValue().write(oprot);
+          }
+        }
+      }
+      if (struct.isSetKillCommands()) {
+        {
+          oprot.writeI32(struct.killCommands.size());
+          for (java.lang.String _iter61 : struct.killCommands)
+          {
+            oprot.writeString(_iter61);
           }
         }
       }
@@ -1709,10 +1862,10 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
       if (struct.isSetFacts()) {
         {
           oprot.writeI32(struct.facts.size());
-          for (java.util.Map.Entry<java.lang.String, java.lang.String> _iter57 : struct.facts.entrySet())
+          for (java.util.Map.Entry<java.lang.String, java.lang.String> _iter62 : struct.facts.entrySet())
           {
-            oprot.writeString(_iter57.getKey());
-            oprot.writeString(_iter57.getValue());
+            oprot.writeString(_iter62.getKey());
+            oprot.writeString(_iter62.getValue());
           }
         }
       }
@@ -1730,7 +1883,7 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
     @Override
     public void read(org.apache.thrift.protocol.TProtocol prot, ServerDetails struct) throws org.apache.thrift.TException {
       org.apache.thrift.protocol.TTupleProtocol iprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
-      java.util.BitSet incoming = iprot.readBitSet(12);
+      java.util.BitSet incoming = iprot.readBitSet(13);
       if (incoming.get(0)) {
         struct.diskCapacity = iprot.readI64();
         struct.setDiskCapacityIsSet(true);
@@ -1741,32 +1894,32 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
       }
       if (incoming.get(2)) {
         {
-          org.apache.thrift.protocol.TMap _map58 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRUCT); 
-          struct.processes = new java.util.HashMap<java.lang.String,ProcessDetails>(2*_map58.size);
-          @org.apache.thrift.annotation.Nullable java.lang.String _key59;
-          @org.apache.thrift.annotation.Nullable ProcessDetails _val60;
-          for (int _i61 = 0; _i61 < _map58.size; ++_i61)
+          org.apache.thrift.protocol.TMap _map63 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRUCT); 
+          struct.processes = new java.util.HashMap<java.lang.String,ProcessDetails>(2*_map63.size);
+          @org.apache.thrift.annotation.Nullable java.lang.String _key64;
+          @org.apache.thrift.annotation.Nullable ProcessDetails _val65;
+          for (int _i66 = 0; _i66 < _map63.size; ++_i66)
           {
-            _key59 = iprot.readString();
-            _val60 = new ProcessDetails();
-            _val60.read(iprot);
-            struct.processes.put(_key59, _val60);
+            _key64 = iprot.readString();
+            _val65 = new ProcessDetails();
+            _val65.read(iprot);
+            struct.processes.put(_key64, _val65);
           }
         }
         struct.setProcessesIsSet(true);
       }
       if (incoming.get(3)) {
         {
-          org.apache.thrift.protocol.TMap _map62 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRUCT); 
-          struct.notes = new java.util.HashMap<java.lang.String,NoteDetails>(2*_map62.size);
-          @org.apache.thrift.annotation.Nullable java.lang.String _key63;
-          @org.apache.thrift.annotation.Nullable NoteDetails _val64;
-          for (int _i65 = 0; _i65 < _map62.size; ++_i65)
+          org.apache.thrift.protocol.TMap _map67 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRUCT); 
+          struct.notes = new java.util.HashMap<java.lang.String,NoteDetails>(2*_map67.size);
+          @org.apache.thrift.annotation.Nullable java.lang.String _key68;
+          @org.apache.thrift.annotation.Nullable NoteDetails _val69;
+          for (int _i70 = 0; _i70 < _map67.size; ++_i70)
           {
-            _key63 = iprot.readString();
-            _val64 = new NoteDetails();
-            _val64.read(iprot);
-            struct.notes.put(_key63, _val64);
+            _key68 = iprot.readString();
+            _val69 = new NoteDetails();
+            _val69.read(iprot);
+            struct.notes.put(_key68, _val69);
           }
         }
         struct.setNotesIsSet(true);
@@ -1781,49 +1934,62 @@ public class ServerDetails implements org.apache.thrift.TBase<ServerDetails, Ser
       }
       if (incoming.get(6)) {
         {
-          org.apache.thrift.protocol.TMap _map66 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRUCT); 
-          struct.measured = new java.util.HashMap<java.lang.String,ProcessMeasurement>(2*_map66.size);
-          @org.apache.thrift.annotation.Nullable java.lang.String _key67;
-          @org.apache.thrift.annotation.Nullable ProcessMeasurement _val68;
-          for (int _i69 = 0; _i69 < _map66.size; ++_i69)
+          org.apache.thrift.protocol.TMap _map71 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRUCT); 
+          struct.measured = new java.util.HashMap<java.lang.String,ProcessMeasurement>(2*_map71.size);
+          @org.apache.thrift.annotation.Nullable java.lang.String _key72;
+          @org.apache.thrift.annotation.Nullable ProcessMeasurement _val73;
+          for (int _i74 = 0; _i74 < _map71.size; ++_i74)
           {
-            _key67 = iprot.readString();
-            _val68 = new ProcessMeasurement();
-            _val68.read(iprot);
-            struct.measured.put(_key67, _val68);
+            _key72 = iprot.readString();
+            _val73 = new ProcessMeasurement();
+            _val73.read(iprot);
+            struct.measured.put(_key72, _val73);
           }
         }
         struct.setMeasuredIsSet(true);
       }
       if (incoming.get(7)) {
+        {
+          org.apache.thrift.protocol.TList _list75 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRING);
+          struct.killCommands = new java.util.ArrayList<java.lang.String>(_list75.size);
+          @org.apache.thrift.annotation.Nullable java.lang.String _elem76;
+          for (int _i77 = 0; _i77 < _list75.size; ++_i77)
+          {
+            _elem76 = iprot.readString();
+            struct.killCommands.add(_elem76);
+          }
+        }
+        struct.setKillCommandsIsSet(true);
+      }
+      if (incoming.get(8)) {
         struct.ports = new TakeoverPorts();
         struct.ports.read(iprot);
         struct.setPortsIsSet(true);
       }
-      if (incoming.get(8)) {
+      if (incoming.get(9)) {
         {
-          org.apache.thrift.protocol.TMap _map70 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRING); 
-          struct.facts = new java.util.HashMap<java.lang.String,java.lang.String>(2*_map70.size);
-          @org.apache.thrift.annotation.Nullable java.lang.String _key71;
-          @org.apache.thrift.annotation.Nullable java.lang.String _val72;
-          for (int _i73 = 0; _i73 < _map70.size; ++_i73)
+          org.apache.thrift.protocol.TMap _map78 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRING); 
+          struct.facts = new java.util.HashMap<java.lang.String,java.lang.String>(2*_map78.size);
+          @org.apache.thrift.annotation.Nullable java.lang.String _key79;
+          @org.apache.thrift.annotation.Nullable java.lang.String _val80;
+          for (int _i81 = 0; _i81 < _map78.size; ++_i81)
           {
-            _key71 = iprot.readString();
-            _val72 = iprot.readString();
-            struct.facts.put(_key71, _val72);
+            _key79 = iprot.readString();
+            _val80 = iprot.readString();
+            struct.facts.put(_key79, _val80);
           }
         }
         struct.setFactsIsSet(true);
       }
-      if (incoming.get(9)) {
+      if (incoming.get(10)) {
         struct.factsAgeMillis = iprot.readI64();
         struct.setFactsAgeMillisIsSet(true);
       }
-      if (incoming.get(10)) {
+      if (incoming.get(11)) {
         struct.certificateMillis = iprot.readI64();
         struct.setCertificateMillisIsSet(true);
       }
-      if (incoming.get(11)) {
+      if (incoming.get(12)) {
         struct.renewalDue = iprot.readBool();
         struct.setRenewalDueIsSet(true);
       }

@@ -1566,14 +1566,14 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
           case 4: // PROCESSES
             if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
               {
-                org.apache.thrift.protocol.TList _list108 = iprot.readListBegin();
-                struct.processes = new java.util.ArrayList<ProcessLiveness>(_list108.size);
-                @org.apache.thrift.annotation.Nullable ProcessLiveness _elem109;
-                for (int _i110 = 0; _i110 < _list108.size; ++_i110)
+                org.apache.thrift.protocol.TList _list116 = iprot.readListBegin();
+                struct.processes = new java.util.ArrayList<ProcessLiveness>(_list116.size);
+                @org.apache.thrift.annotation.Nullable ProcessLiveness _elem117;
+                for (int _i118 = 0; _i118 < _list116.size; ++_i118)
                 {
-                  _elem109 = new ProcessLiveness();
-                  _elem109.read(iprot);
-                  struct.processes.add(_elem109);
+                  _elem117 = new ProcessLiveness();
+                  _elem117.read(iprot);
+                  struct.processes.add(_elem117);
                 }
                 iprot.readListEnd();
               }
@@ -1585,14 +1585,14 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
           case 5: // ATTACHED
             if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
               {
-                org.apache.thrift.protocol.TList _list111 = iprot.readListBegin();
-                struct.attached = new java.util.ArrayList<ProcessLiveness>(_list111.size);
-                @org.apache.thrift.annotation.Nullable ProcessLiveness _elem112;
-                for (int _i113 = 0; _i113 < _list111.size; ++_i113)
+                org.apache.thrift.protocol.TList _list119 = iprot.readListBegin();
+                struct.attached = new java.util.ArrayList<ProcessLiveness>(_list119.size);
+                @org.apache.thrift.annotation.Nullable ProcessLiveness _elem120;
+                for (int _i121 = 0; _i121 < _list119.size; ++_i121)
                 {
-                  _elem112 = new ProcessLiveness();
-                  _elem112.read(iprot);
-                  struct.attached.add(_elem112);
+                  _elem120 = new ProcessLiveness();
+                  _elem120.read(iprot);
+                  struct.attached.add(_elem120);
                 }
                 iprot.readListEnd();
               }
@@ -1604,15 +1604,15 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
           case 6: // RUNS
             if (schemeField.type == org.apache.thrift.protocol.TType.MAP) {
               {
-                org.apache.thrift.protocol.TMap _map114 = iprot.readMapBegin();
-                struct.runs = new java.util.HashMap<java.lang.String,java.lang.Integer>(2*_map114.size);
-                @org.apache.thrift.annotation.Nullable java.lang.String _key115;
-                int _val116;
-                for (int _i117 = 0; _i117 < _map114.size; ++_i117)
+                org.apache.thrift.protocol.TMap _map122 = iprot.readMapBegin();
+                struct.runs = new java.util.HashMap<java.lang.String,java.lang.Integer>(2*_map122.size);
+                @org.apache.thrift.annotation.Nullable java.lang.String _key123;
+                int _val124;
+                for (int _i125 = 0; _i125 < _map122.size; ++_i125)
                 {
-                  _key115 = iprot.readString();
-                  _val116 = iprot.readI32();
-                  struct.runs.put(_key115, _val116);
+                  _key123 = iprot.readString();
+                  _val124 = iprot.readI32();
+                  struct.runs.put(_key123, _val124);
                 }
                 iprot.readMapEnd();
               }
@@ -1649,14 +1649,14 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
           case 10: // WAITING
             if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
               {
-                org.apache.thrift.protocol.TList _list118 = iprot.readListBegin();
-                struct.waiting = new java.util.ArrayList<WaitingStart>(_list118.size);
-                @org.apache.thrift.annotation.Nullable WaitingStart _elem119;
-                for (int _i120 = 0; _i120 < _list118.size; ++_i120)
+                org.apache.thrift.protocol.TList _list126 = iprot.readListBegin();
+                struct.waiting = new java.util.ArrayList<WaitingStart>(_list126.size);
+                @org.apache.thrift.annotation.Nullable WaitingStart _elem127;
+                for (int _i128 = 0; _i128 < _list126.size; ++_i128)
                 {
-                  _elem119 = new WaitingStart();
-                  _elem119.read(iprot);
-                  struct.waiting.add(_elem119);
+                  _elem127 = new WaitingStart();
+                  _elem127.read(iprot);
+                  struct.waiting.add(_elem127);
                 }
                 iprot.readListEnd();
               }
@@ -1668,13 +1668,13 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
           case 11: // CPU_SAMPLES
             if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
               {
-                org.apache.thrift.protocol.TList _list121 = iprot.readListBegin();
-                struct.cpuSamples = new java.util.ArrayList<java.lang.Short>(_list121.size);
-                short _elem122;
-                for (int _i123 = 0; _i123 < _list121.size; ++_i123)
+                org.apache.thrift.protocol.TList _list129 = iprot.readListBegin();
+                struct.cpuSamples = new java.util.ArrayList<java.lang.Short>(_list129.size);
+                short _elem130;
+                for (int _i131 = 0; _i131 < _list129.size; ++_i131)
                 {
-                  _elem122 = iprot.readI16();
-                  struct.cpuSamples.add(_elem122);
+                  _elem130 = iprot.readI16();
+                  struct.cpuSamples.add(_elem130);
                 }
                 iprot.readListEnd();
               }
@@ -1694,13 +1694,13 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
           case 13: // GUESTS
             if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
               {
-                org.apache.thrift.protocol.TList _list124 = iprot.readListBegin();
-                struct.guests = new java.util.ArrayList<java.lang.String>(_list124.size);
-                @org.apache.thrift.annotation.Nullable java.lang.String _elem125;
-                for (int _i126 = 0; _i126 < _list124.size; ++_i126)
+                org.apache.thrift.protocol.TList _list132 = iprot.readListBegin();
+                struct.guests = new java.util.ArrayList<java.lang.String>(_list132.size);
+                @org.apache.thrift.annotation.Nullable java.lang.String _elem133;
+                for (int _i134 = 0; _i134 < _list132.size; ++_i134)
                 {
-                  _elem125 = iprot.readString();
-                  struct.guests.add(_elem125);
+                  _elem133 = iprot.readString();
+                  struct.guests.add(_elem133);
                 }
                 iprot.readListEnd();
               }
@@ -1753,9 +1753,9 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
         oprot.writeFieldBegin(PROCESSES_FIELD_DESC);
         {
           oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.processes.size()));
-          for (ProcessLiveness _iter127 : struct.processes)
+          for (ProcessLiveness _iter135 : struct.processes)
           {
-            _iter127.write(oprot);
+            _iter135.write(oprot);
           }
           oprot.writeListEnd();
         }
@@ -1766,9 +1766,9 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
           oprot.writeFieldBegin(ATTACHED_FIELD_DESC);
           {
             oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.attached.size()));
-            for (ProcessLiveness _iter128 : struct.attached)
+            for (ProcessLiveness _iter136 : struct.attached)
             {
-              _iter128.write(oprot);
+              _iter136.write(oprot);
             }
             oprot.writeListEnd();
           }
@@ -1780,10 +1780,10 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
           oprot.writeFieldBegin(RUNS_FIELD_DESC);
           {
             oprot.writeMapBegin(new org.apache.thrift.protocol.TMap(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.I32, struct.runs.size()));
-            for (java.util.Map.Entry<java.lang.String, java.lang.Integer> _iter129 : struct.runs.entrySet())
+            for (java.util.Map.Entry<java.lang.String, java.lang.Integer> _iter137 : struct.runs.entrySet())
             {
-              oprot.writeString(_iter129.getKey());
-              oprot.writeI32(_iter129.getValue());
+              oprot.writeString(_iter137.getKey());
+              oprot.writeI32(_iter137.getValue());
             }
             oprot.writeMapEnd();
           }
@@ -1812,9 +1812,9 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
           oprot.writeFieldBegin(WAITING_FIELD_DESC);
           {
             oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.waiting.size()));
-            for (WaitingStart _iter130 : struct.waiting)
+            for (WaitingStart _iter138 : struct.waiting)
             {
-              _iter130.write(oprot);
+              _iter138.write(oprot);
             }
             oprot.writeListEnd();
           }
@@ -1826,9 +1826,9 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
           oprot.writeFieldBegin(CPU_SAMPLES_FIELD_DESC);
           {
             oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.I16, struct.cpuSamples.size()));
-            for (short _iter131 : struct.cpuSamples)
+            for (short _iter139 : struct.cpuSamples)
             {
-              oprot.writeI16(_iter131);
+              oprot.writeI16(_iter139);
             }
             oprot.writeListEnd();
           }
@@ -1845,9 +1845,9 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
           oprot.writeFieldBegin(GUESTS_FIELD_DESC);
           {
             oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRING, struct.guests.size()));
-            for (java.lang.String _iter132 : struct.guests)
+            for (java.lang.String _iter140 : struct.guests)
             {
-              oprot.writeString(_iter132);
+              oprot.writeString(_iter140);
             }
             oprot.writeListEnd();
           }
@@ -1882,9 +1882,9 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
       struct.load.write(oprot);
       {
         oprot.writeI32(struct.processes.size());
-        for (ProcessLiveness _iter133 : struct.processes)
+        for (ProcessLiveness _iter141 : struct.processes)
         {
-          _iter133.write(oprot);
+          _iter141.write(oprot);
         }
       }
       java.util.BitSet optionals = new java.util.BitSet();
@@ -1922,19 +1922,19 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
       if (struct.isSetAttached()) {
         {
           oprot.writeI32(struct.attached.size());
-          for (ProcessLiveness _iter134 : struct.attached)
+          for (ProcessLiveness _iter142 : struct.attached)
           {
-            _iter134.write(oprot);
+            _iter142.write(oprot);
           }
         }
       }
       if (struct.isSetRuns()) {
         {
           oprot.writeI32(struct.runs.size());
-          for (java.util.Map.Entry<java.lang.String, java.lang.Integer> _iter135 : struct.runs.entrySet())
+          for (java.util.Map.Entry<java.lang.String, java.lang.Integer> _iter143 : struct.runs.entrySet())
           {
-            oprot.writeString(_iter135.getKey());
-            oprot.writeI32(_iter135.getValue());
+            oprot.writeString(_iter143.getKey());
+            oprot.writeI32(_iter143.getValue());
           }
         }
       }
@@ -1950,18 +1950,18 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
       if (struct.isSetWaiting()) {
         {
           oprot.writeI32(struct.waiting.size());
-          for (WaitingStart _iter136 : struct.waiting)
+          for (WaitingStart _iter144 : struct.waiting)
           {
-            _iter136.write(oprot);
+            _iter144.write(oprot);
           }
         }
       }
       if (struct.isSetCpuSamples()) {
         {
           oprot.writeI32(struct.cpuSamples.size());
-          for (short _iter137 : struct.cpuSamples)
+          for (short _iter145 : struct.cpuSamples)
           {
-            oprot.writeI16(_iter137);
+            oprot.writeI16(_iter145);
           }
         }
       }
@@ -1971,9 +1971,9 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
       if (struct.isSetGuests()) {
         {
           oprot.writeI32(struct.guests.size());
-          for (java.lang.String _iter138 : struct.guests)
+          for (java.lang.String _iter146 : struct.guests)
           {
-            oprot.writeString(_iter138);
+            oprot.writeString(_iter146);
           }
         }
       }
@@ -1993,43 +1993,43 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
       struct.load.read(iprot);
       struct.setLoadIsSet(true);
       {
-        org.apache.thrift.protocol.TList _list139 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-        struct.processes = new java.util.ArrayList<ProcessLiveness>(_list139.size);
-        @org.apache.thrift.annotation.Nullable ProcessLiveness _elem140;
-        for (int _i141 = 0; _i141 < _list139.size; ++_i141)
+        org.apache.thrift.protocol.TList _list147 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+        struct.processes = new java.util.ArrayList<ProcessLiveness>(_list147.size);
+        @org.apache.thrift.annotation.Nullable ProcessLiveness _elem148;
+        for (int _i149 = 0; _i149 < _list147.size; ++_i149)
         {
-          _elem140 = new ProcessLiveness();
-          _elem140.read(iprot);
-          struct.processes.add(_elem140);
+          _elem148 = new ProcessLiveness();
+          _elem148.read(iprot);
+          struct.processes.add(_elem148);
         }
       }
       struct.setProcessesIsSet(true);
       java.util.BitSet incoming = iprot.readBitSet(10);
       if (incoming.get(0)) {
         {
-          org.apache.thrift.protocol.TList _list142 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-          struct.attached = new java.util.ArrayList<ProcessLiveness>(_list142.size);
-          @org.apache.thrift.annotation.Nullable ProcessLiveness _elem143;
-          for (int _i144 = 0; _i144 < _list142.size; ++_i144)
+          org.apache.thrift.protocol.TList _list150 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+          struct.attached = new java.util.ArrayList<ProcessLiveness>(_list150.size);
+          @org.apache.thrift.annotation.Nullable ProcessLiveness _elem151;
+          for (int _i152 = 0; _i152 < _list150.size; ++_i152)
           {
-            _elem143 = new ProcessLiveness();
-            _elem143.read(iprot);
-            struct.attached.add(_elem143);
+            _elem151 = new ProcessLiveness();
+            _elem151.read(iprot);
+            struct.attached.add(_elem151);
           }
         }
         struct.setAttachedIsSet(true);
       }
       if (incoming.get(1)) {
         {
-          org.apache.thrift.protocol.TMap _map145 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.I32); 
-          struct.runs = new java.util.HashMap<java.lang.String,java.lang.Integer>(2*_map145.size);
-          @org.apache.thrift.annotation.Nullable java.lang.String _key146;
-          int _val147;
-          for (int _i148 = 0; _i148 < _map145.size; ++_i148)
+          org.apache.thrift.protocol.TMap _map153 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.I32); 
+          struct.runs = new java.util.HashMap<java.lang.String,java.lang.Integer>(2*_map153.size);
+          @org.apache.thrift.annotation.Nullable java.lang.String _key154;
+          int _val155;
+          for (int _i156 = 0; _i156 < _map153.size; ++_i156)
           {
-            _key146 = iprot.readString();
-            _val147 = iprot.readI32();
-            struct.runs.put(_key146, _val147);
+            _key154 = iprot.readString();
+            _val155 = iprot.readI32();
+            struct.runs.put(_key154, _val155);
           }
         }
         struct.setRunsIsSet(true);
@@ -2049,27 +2049,27 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
       }
       if (incoming.get(5)) {
         {
-          org.apache.thrift.protocol.TList _list149 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-          struct.waiting = new java.util.ArrayList<WaitingStart>(_list149.size);
-          @org.apache.thrift.annotation.Nullable WaitingStart _elem150;
-          for (int _i151 = 0; _i151 < _list149.size; ++_i151)
+          org.apache.thrift.protocol.TList _list157 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+          struct.waiting = new java.util.ArrayList<WaitingStart>(_list157.size);
+          @org.apache.thrift.annotation.Nullable WaitingStart _elem158;
+          for (int _i159 = 0; _i159 < _list157.size; ++_i159)
           {
-            _elem150 = new WaitingStart();
-            _elem150.read(iprot);
-            struct.waiting.add(_elem150);
+            _elem158 = new WaitingStart();
+            _elem158.read(iprot);
+            struct.waiting.add(_elem158);
           }
         }
         struct.setWaitingIsSet(true);
       }
       if (incoming.get(6)) {
         {
-          org.apache.thrift.protocol.TList _list152 = iprot.readListBegin(org.apache.thrift.protocol.TType.I16);
-          struct.cpuSamples = new java.util.ArrayList<java.lang.Short>(_list152.size);
-          short _elem153;
-          for (int _i154 = 0; _i154 < _list152.size; ++_i154)
+          org.apache.thrift.protocol.TList _list160 = iprot.readListBegin(org.apache.thrift.protocol.TType.I16);
+          struct.cpuSamples = new java.util.ArrayList<java.lang.Short>(_list160.size);
+          short _elem161;
+          for (int _i162 = 0; _i162 < _list160.size; ++_i162)
           {
-            _elem153 = iprot.readI16();
-            struct.cpuSamples.add(_elem153);
+            _elem161 = iprot.readI16();
+            struct.cpuSamples.add(_elem161);
           }
         }
         struct.setCpuSamplesIsSet(true);
@@ -2080,13 +2080,13 @@ public class ServerLoad implements org.apache.thrift.TBase<ServerLoad, ServerLoa
       }
       if (incoming.get(8)) {
         {
-          org.apache.thrift.protocol.TList _list155 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRING);
-          struct.guests = new java.util.ArrayList<java.lang.String>(_list155.size);
-          @org.apache.thrift.annotation.Nullable java.lang.String _elem156;
-          for (int _i157 = 0; _i157 < _list155.size; ++_i157)
+          org.apache.thrift.protocol.TList _list163 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRING);
+          struct.guests = new java.util.ArrayList<java.lang.String>(_list163.size);
+          @org.apache.thrift.annotation.Nullable java.lang.String _elem164;
+          for (int _i165 = 0; _i165 < _list163.size; ++_i165)
           {
-            _elem156 = iprot.readString();
-            struct.guests.add(_elem156);
+            _elem164 = iprot.readString();
+            struct.guests.add(_elem164);
           }
         }
         struct.setGuestsIsSet(true);

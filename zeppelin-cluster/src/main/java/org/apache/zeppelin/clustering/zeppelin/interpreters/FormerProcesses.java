@@ -123,15 +123,43 @@ public final class FormerProcesses {
       return;
     }
     throw new IOException(
-        "The interpreter process of "
-            + process.getInterpreterGroupId()
-            + " at "
-            + process.getHost()
-            + ":"
-            + process.getPort()
-            + " has lost its server and does not stop. End "
-            + (process.getPid() > 0 ? "process " + process.getPid() : "the process at that port")
-            + " on that machine, then run the paragraph again");
+        describe(process) + " has lost its server and does not stop. End " + remedy(process));
+  }
+
+  private static String describe(ProcessEntry process) {
+    return "The interpreter process of "
+        + process.getInterpreterGroupId()
+        + " at "
+        + address(process);
+  }
+
+  private static String address(ProcessEntry process) {
+    return process.getHost() + ":" + process.getPort();
+  }
+
+  private static String remedy(ProcessEntry process) {
+    return (process.getPid() > 0 ? "process " + process.getPid() : "the process at that port")
+        + " on that machine, then run the paragraph again";
+  }
+
+  private static TSocket connect(ProcessEntry process) throws TException {
+    TSocket socket = new TSocket(process.getHost(), process.getPort(), CALL_TIMEOUT_MILLIS);
+    socket.setConnectTimeout(CONNECT_TIMEOUT_MILLIS);
+    socket.open();
+    return socket;
+  }
+
+  /** A process that hangs would execute a waiting request later, perhaps under another manager. */
+  private static RemoteInterpreterService.Client answering(TSocket socket) throws TException {
+    RemoteInterpreterService.Client client =
+        new RemoteInterpreterService.Client(new TBinaryProtocol(socket));
+    client.getStatus(APPLICATION, APPLICATION);
+    return client;
+  }
+
+  /** A process does not load an id that is loaded, and requests can overlap. */
+  private static String newId() {
+    return APPLICATION + "-" + UUID.randomUUID();
   }
 
   private boolean closesPort(ProcessEntry process, long millis) throws IOException {
@@ -147,9 +175,7 @@ public final class FormerProcesses {
 
   /** Returns true if the process has confirmed the request. */
   private static boolean shutdown(ProcessEntry process) {
-    try (TSocket socket = new TSocket(process.getHost(), process.getPort(), CALL_TIMEOUT_MILLIS)) {
-      socket.setConnectTimeout(CONNECT_TIMEOUT_MILLIS);
-      socket.open();
+    try (TSocket socket = connect(process)) {
       new RemoteInterpreterService.Client(new TBinaryProtocol(socket)).shutdown();
       return true;
     } catch (TException e) {
@@ -165,15 +191,20 @@ public final class FormerProcesses {
 
   /** See {@link org.apache.zeppelin.clustering.interpreters.LocalInterpreters#report}. */
   Optional<ProcessReport> report(ProcessEntry process) throws IOException {
-    try (TSocket socket = new TSocket(process.getHost(), process.getPort(), CALL_TIMEOUT_MILLIS)) {
-      socket.setConnectTimeout(CONNECT_TIMEOUT_MILLIS);
-      socket.open();
-      RemoteInterpreterService.Client client =
-          new RemoteInterpreterService.Client(new TBinaryProtocol(socket));
-      client.getStatus(APPLICATION, APPLICATION);
-      String id = APPLICATION + "-" + UUID.randomUUID();
+    return ask(process, "", "");
+  }
+
+  /** See {@link org.apache.zeppelin.clustering.interpreters.LocalInterpreters#callBack}. */
+  Optional<ProcessReport> callBack(ProcessEntry process, String host, int port) throws IOException {
+    return ask(process, host, String.valueOf(port));
+  }
+
+  private Optional<ProcessReport> ask(ProcessEntry process, String host, String port)
+      throws IOException {
+    try (TSocket socket = connect(process)) {
+      RemoteInterpreterService.Client client = answering(socket);
       StringBuilder answer = new StringBuilder();
-      load(client, LaunchReport.class, id, "", "", answer::append);
+      load(client, LaunchReport.class, newId(), host, port, answer::append);
       String[] lines = answer.toString().split("\n", REPORT_LINES);
       if (lines.length < REPORT_LINES || !lines[0].equals(LaunchReport.HEAD)) {
         // The question has no answer over a broken connection either.
@@ -187,20 +218,14 @@ public final class FormerProcesses {
                   .map(Longs::tryParse)
                   .filter(Objects::nonNull)
                   .collect(Collectors.toSet()),
-              Optional.of(lines[1]).filter(sign -> !sign.equals(LaunchReport.NO_MANAGER))));
+              lines[1]));
     } catch (TException e) {
       throw new IOException(
-          "The interpreter process of "
-              + process.getInterpreterGroupId()
-              + " at "
-              + process.getHost()
-              + ":"
-              + process.getPort()
+          describe(process)
               + " does not answer ("
               + e.getMessage()
               + "). If it hangs, end "
-              + (process.getPid() > 0 ? "process " + process.getPid() : "the process at that port")
-              + " on that machine, then run the paragraph again",
+              + remedy(process),
           e);
     }
   }
@@ -214,13 +239,8 @@ public final class FormerProcesses {
    */
   void reconnect(ProcessEntry process, String eventHost, int eventPort, boolean lost)
       throws IOException {
-    try (TSocket socket = new TSocket(process.getHost(), process.getPort(), CALL_TIMEOUT_MILLIS)) {
-      socket.setConnectTimeout(CONNECT_TIMEOUT_MILLIS);
-      socket.open();
-      RemoteInterpreterService.Client client =
-          new RemoteInterpreterService.Client(new TBinaryProtocol(socket));
-      // A process that hangs would execute a waiting request later, perhaps under another manager.
-      client.getStatus(APPLICATION, APPLICATION);
+    try (TSocket socket = connect(process)) {
+      RemoteInterpreterService.Client client = answering(socket);
       client.reconnect(eventHost, eventPort);
       keepValues(process, client, lost);
     } catch (InterpreterRPCException e) {
@@ -232,14 +252,7 @@ public final class FormerProcesses {
           e.toString());
     } catch (TException e) {
       throw new IOException(
-          "its process at "
-              + process.getHost()
-              + ":"
-              + process.getPort()
-              + " does not answer ("
-              + e.getMessage()
-              + ")",
-          e);
+          "its process at " + address(process) + " does not answer (" + e.getMessage() + ")", e);
     }
   }
 
@@ -264,9 +277,7 @@ public final class FormerProcesses {
    */
   Map<String, String> resendOutput(
       RemoteInterpreterService.Client client, String noteId, String paragraphId) {
-    // A process does not load an id that is loaded, and requests can overlap.
-    String id = APPLICATION + "-" + UUID.randomUUID();
-    return load(client, ResentOutput.class, id, noteId, paragraphId, answer -> {});
+    return load(client, ResentOutput.class, newId(), noteId, paragraphId, answer -> {});
   }
 
   /**
@@ -301,13 +312,7 @@ public final class FormerProcesses {
   private String deadPython(
       RemoteInterpreterService.Client client, String sessionId, String className, String mode) {
     StringBuilder answer = new StringBuilder();
-    load(
-        client,
-        DeadPython.class,
-        APPLICATION + "-" + UUID.randomUUID() + mode,
-        sessionId,
-        className,
-        answer::append);
+    load(client, DeadPython.class, newId() + mode, sessionId, className, answer::append);
     return answer.toString();
   }
 
@@ -317,8 +322,7 @@ public final class FormerProcesses {
    * @return what it has answered, or why it has not; empty if it has none
    */
   Map<String, String> backgroundWork(RemoteInterpreterService.Client client) {
-    String id = APPLICATION + "-" + UUID.randomUUID();
-    return load(client, BackgroundWork.class, id, "", "", answer -> {});
+    return load(client, BackgroundWork.class, newId(), "", "", answer -> {});
   }
 
   /**

@@ -245,6 +245,11 @@ public final class ZeppelinProcesses implements LocalInterpreters {
     return former.report(process);
   }
 
+  @Override
+  public Optional<ProcessReport> callBack(ProcessEntry process, String host) throws IOException {
+    return former.callBack(process, host, settings.getInterpreterEventServer().getPort());
+  }
+
   /** See {@link LiveOutput.Request}. */
   public void resendOutput(RunningProcess process, String noteId, String paragraphId)
       throws IOException {

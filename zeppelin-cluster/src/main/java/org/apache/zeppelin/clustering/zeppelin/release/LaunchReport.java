@@ -25,15 +25,14 @@ import org.apache.zeppelin.resource.ResourceSet;
  * <p>This class runs in the interpreter process, as a Helium application. The process asks its
  * server itself, because a clone of a cluster may have no route to the original. Zeppelin's client
  * for events has no timeout, and its Thrift classes are relocated, so this class writes the call.
+ * The ids of the note and the paragraph, unless empty, replace the host and the port of that
+ * server.
  */
 @TouchesZeppelin("ask a process for its launch and its manager")
 public final class LaunchReport extends Application {
 
   /** The first line of the answer. The manager, the pids and the name follow. */
   public static final String HEAD = "Report for a server of zeppelin-cluster, not an error:";
-
-  /** In place of the manager, if its port accepts no connection. */
-  public static final String NO_MANAGER = "none";
 
   /** The call to the event server, and its argument. */
   public static final String METHOD = "getResource";
@@ -64,14 +63,18 @@ public final class LaunchReport extends Application {
   @Override
   public void unload() throws ApplicationException {
     Thread server = ProcessServer.find();
+    String host = context().getNoteId();
+    String port = context().getParagraphId();
     ApplicationException answer =
         new ApplicationException(
             String.join(
                 "\n",
                 HEAD,
                 manager(
-                    String.valueOf(ProcessServer.EVENT_HOST.read(server)),
-                    (Integer) ProcessServer.EVENT_PORT.read(server)),
+                    host.isEmpty() ? String.valueOf(ProcessServer.EVENT_HOST.read(server)) : host,
+                    port.isEmpty()
+                        ? (Integer) ProcessServer.EVENT_PORT.read(server)
+                        : Integer.valueOf(port)),
                 pids(),
                 String.valueOf(ProcessServer.NAME.read(server))));
     answer.setStackTrace(new StackTraceElement[0]);
@@ -98,12 +101,10 @@ public final class LaunchReport extends Application {
     }
   }
 
-  /** Empty if the server accepts the connection, but gives no sign. */
+  /** Empty if the server gives no sign. */
   private static String manager(String host, int port) {
-    boolean connected = false;
     try (Socket socket = new Socket()) {
       socket.connect(new InetSocketAddress(host, port), CONNECT_MILLIS);
-      connected = true;
       socket.setSoTimeout(ANSWER_MILLIS);
       DataOutputStream out =
           new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
@@ -125,7 +126,7 @@ public final class LaunchReport extends Application {
       String sign = success ? read(in) : "";
       return sign.matches("[0-9a-f]+") && in.readByte() == STOP ? sign : "";
     } catch (IOException e) {
-      return connected ? "" : NO_MANAGER;
+      return "";
     }
   }
 

@@ -863,8 +863,10 @@ public class FormerProcessesTest {
     connect();
     MetadataView view = new InMemoryMetadata(Format.UNDERSTOOD_SHARED).local();
     when(service.getResource(LaunchReport.QUESTION))
-        .thenReturn(StandardCharsets.US_ASCII.encode(ProcessReport.sign(InMemoryMetadata.SESSION)))
-        .thenThrow(new InterpreterRPCException("as in an earlier release"));
+        .thenThrow(new InterpreterRPCException("as in an earlier release"))
+        .thenAnswer(
+            call -> StandardCharsets.US_ASCII.encode(ProcessReport.sign(InMemoryMetadata.SESSION)));
+    assertFalse(former.report(process).orElseThrow().hasWorkingManager());
 
     ProcessReport report = former.report(process).orElseThrow();
     assertTrue(report.hasManagerIn(view));
@@ -873,10 +875,10 @@ public class FormerProcessesTest {
     assertFalse(report.isOf(entry(HOST, port, Integer.MAX_VALUE), Optional.empty()));
     assertFalse(report.isOf(process.deepCopy().setInterpreterGroupId("sh"), Optional.empty()));
 
-    report = former.report(process).orElseThrow();
-    assertTrue(report.hasManager() && !report.hasWorkingManager());
     former.reconnect(process, HOST, FreePorts.one(), true);
-    assertFalse(former.report(process).orElseThrow().hasManager());
+    assertFalse(former.report(process).orElseThrow().hasWorkingManager());
+    assertTrue(former.callBack(process, HOST, eventPort).orElseThrow().hasManagerIn(view));
+    assertTrue(former.callBack(process, "", eventPort).orElseThrow().hasManagerIn(view));
   }
 
   /** Its manager was lost between the start and the first run. */
