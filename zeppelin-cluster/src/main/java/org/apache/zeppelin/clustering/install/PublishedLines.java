@@ -4,14 +4,13 @@ package org.apache.zeppelin.clustering.install;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
-import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.Table;
+import org.apache.zeppelin.clustering.metadata.records.ReportLines;
 import org.apache.zeppelin.clustering.words.Words;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,22 +21,22 @@ import org.slf4j.LoggerFactory;
  */
 public enum PublishedLines {
   /** See {@link InstallReport}. */
-  REPORT(Keys.LOCK_PREFIX + "report/"),
+  REPORT(Schema.INSTALL_REPORTS),
   /** Settings that do not have the effect that they seem to have. */
-  SETTINGS(Keys.LOCK_PREFIX + "settings/"),
-  /** Why logins are valid on this server only. Needs {@code Format.SITES}. */
-  UNSHARED_LOGINS(Keys.LOCK_PREFIX + "unshared-logins/"),
+  SETTINGS(Schema.SETTING_WARNINGS),
+  /** Why logins are valid on this server only. */
+  UNSHARED_LOGINS(Schema.UNSHARED_LOGINS),
   /** One number: the bytes of the largest note that the heap of the server allows. */
-  NOTE_LIMIT(Keys.LOCK_PREFIX + "note-limit/");
+  NOTE_LIMIT(Schema.NOTE_LIMITS);
 
   private static final Logger LOGGER = LoggerFactory.getLogger(PublishedLines.class);
   private static final int SHOWN_LINES = 50;
   private static final int LINE_CHARS = 1_000;
 
-  private final String prefix;
+  private final Table<ReportLines> table;
 
-  PublishedLines(String prefix) {
-    this.prefix = prefix;
+  PublishedLines(Table<ReportLines> table) {
+    this.table = table;
   }
 
   /**
@@ -54,17 +53,17 @@ public enum PublishedLines {
     if (all.size() > shown.size()) {
       shown.add("The report has " + Words.count(all.size() - shown.size(), "more line") + ".");
     }
-    String key = key(metadata.serverId());
-    EntryValue value = EntryValue.lock(new LockEntry(file, String.join("\n", shown)));
+    String server = metadata.serverId();
     try {
       metadata.update(
-          metadata.local().get(key),
-          entry ->
-              shown.equals(entry.map(PublishedLines::linesOf).orElse(List.of()))
+          table,
+          metadata.local().row(table, server),
+          row ->
+              shown.equals(row.map(Row::value).map(ReportLines::lines).orElse(List.of()))
                   ? List.of()
-                  : List.of(EntryCommands.set(key, EntryCommands.version(entry), value)));
+                  : List.of(table.set(server, Row.versionOf(row), new ReportLines(file, shown))));
     } catch (MetadataException e) {
-      LOGGER.debug("Lines not published key={}", key, e);
+      LOGGER.debug("Lines not published table={}", table, e);
     }
   }
 
@@ -76,22 +75,11 @@ public enum PublishedLines {
 
   /** Returns the lines that a server has published; none if it has nothing to report. */
   public List<String> of(MetadataView view, String server) {
-    return view.get(key(server)).map(PublishedLines::linesOf).orElse(List.of());
+    return view.value(table, server).map(ReportLines::lines).orElse(List.of());
   }
 
   /** Returns the path of the file with all lines, on the machine of the server. */
   public String file(MetadataView view, String server) {
-    return view.read(key(server), entry -> entry.getValue().getLock().getOwner()).orElse("");
-  }
-
-  /**
-   * The entry locks nothing: its two texts are the path and the lines. Every format can store it.
-   */
-  private String key(String server) {
-    return prefix + server;
-  }
-
-  private static List<String> linesOf(Entry entry) {
-    return entry.getValue().getLock().getOwnerSession().lines().collect(Collectors.toList());
+    return view.value(table, server).map(ReportLines::file).orElse("");
   }
 }

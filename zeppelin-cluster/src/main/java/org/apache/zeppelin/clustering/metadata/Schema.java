@@ -14,7 +14,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import org.apache.zeppelin.clustering.metadata.records.BackupState;
 import org.apache.zeppelin.clustering.metadata.records.Flag;
+import org.apache.zeppelin.clustering.metadata.records.ImportedFile;
+import org.apache.zeppelin.clustering.metadata.records.ReportLines;
 import org.apache.zeppelin.clustering.metadata.records.Run;
 import org.apache.zeppelin.clustering.metadata.records.RunPlan;
 import org.apache.zeppelin.clustering.metadata.records.RunState;
@@ -36,7 +39,6 @@ import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEndEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessUsersEntry;
-import org.apache.zeppelin.clustering.metadata.wire.RepositoryEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
 import org.apache.zeppelin.clustering.metadata.wire.SettingEntry;
 import org.apache.zeppelin.clustering.metadata.wire.StoreEntry;
@@ -103,29 +105,29 @@ public final class Schema {
           .writtenBy("servers")
           .about("what keeps a server from changing to own storage");
 
-  public static final Table<LockEntry> INSTALL_REPORTS =
-      table("lock/report/<server>", struct(LockEntry.class))
+  public static final Table<ReportLines> INSTALL_REPORTS =
+      table("lock/report/<server>", StorageCodecs.LINES)
           .since(Format.TREE)
           .backup(DROPPED)
           .writtenBy("install")
           .about("what the cluster did not take over from a server");
 
-  public static final Table<LockEntry> SETTING_WARNINGS =
-      table("lock/settings/<server>", struct(LockEntry.class))
+  public static final Table<ReportLines> SETTING_WARNINGS =
+      table("lock/settings/<server>", StorageCodecs.LINES)
           .since(Format.JOBS)
           .backup(DROPPED)
           .writtenBy("install")
           .about("settings that do not have the effect that they seem to have");
 
-  public static final Table<LockEntry> UNSHARED_LOGINS =
-      table("lock/unshared-logins/<server>", struct(LockEntry.class))
+  public static final Table<ReportLines> UNSHARED_LOGINS =
+      table("lock/unshared-logins/<server>", StorageCodecs.LINES)
           .since(Format.SITES)
           .backup(DROPPED)
           .writtenBy("install")
           .about("why logins are valid only on one server");
 
-  public static final Table<LockEntry> NOTE_LIMITS =
-      table("lock/note-limit/<server>", struct(LockEntry.class))
+  public static final Table<ReportLines> NOTE_LIMITS =
+      table("lock/note-limit/<server>", StorageCodecs.LINES)
           .since(Format.JOBS)
           .backup(DROPPED)
           .writtenBy("install")
@@ -184,8 +186,8 @@ public final class Schema {
           .writtenBy("notes", "storage", "search")
           .about("a note that has had an owner; the version is the log index of its last claim");
 
-  public static final Table<LockEntry> IMPORTED_NOTES =
-      table("lock/imported/<note>", struct(LockEntry.class))
+  public static final Table<ImportedFile> IMPORTED_NOTES =
+      table("lock/imported/<note>", StorageCodecs.IMPORTED_FILE)
           .since(Format.TREE)
           .backup(DROPPED)
           .writtenBy("zeppelin.notes")
@@ -207,8 +209,8 @@ public final class Schema {
           .writtenBy("content")
           .about("the segments with the text and the revisions of a note");
 
-  public static final Table<LockEntry> BACKUPS =
-      table("lock/backup/<server>", struct(LockEntry.class))
+  public static final Table<BackupState> BACKUPS =
+      table("lock/backup/<server>", StorageCodecs.BACKUP)
           .since(Format.TREE)
           .backup(DROPPED)
           .writtenBy("storage.transfer")
@@ -361,8 +363,8 @@ public final class Schema {
           .writtenBy("settings")
           .about("an interpreter setting");
 
-  public static final Table<RepositoryEntry> REPOSITORIES =
-      table("repository/<id>", struct(RepositoryEntry.class))
+  public static final Table<SettingEntry> REPOSITORIES =
+      table("repository/<id>", StorageCodecs.REPOSITORY)
           .since(1)
           .backup(REBUILT)
           .writtenBy("settings")

@@ -100,6 +100,10 @@ public final class Table<V> {
     return this;
   }
 
+  public Backup inBackup() {
+    return backup;
+  }
+
   // Commands.
 
   /** Writes the row, whatever its version is. */

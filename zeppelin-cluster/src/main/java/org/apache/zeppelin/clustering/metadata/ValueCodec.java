@@ -62,6 +62,11 @@ final class ValueCodec<V> {
     return text(any -> Flag.SET, any -> stored);
   }
 
+  /** Stores another type with the same bytes. */
+  <T> ValueCodec<T> as(Function<V, T> read, Function<T, V> write) {
+    return new ValueCodec<>(field, decoder.andThen(read), write.andThen(encoder));
+  }
+
   V decode(EntryValue stored) {
     return decoder.apply(stored.getFieldValue(field));
   }

@@ -2,13 +2,10 @@
 package org.apache.zeppelin.clustering.outside;
 
 import java.util.List;
-import java.util.Map;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
-import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
 
 /**
  * The state of a cluster after {@code restore --rehearsal}: no schedule fires, the webhook reports
@@ -23,11 +20,6 @@ public final class Rehearsal {
   /** Whether acting outside is paused. Does not block. */
   public static boolean isOn(MetadataView view) {
     return view.version(KEY) != 0;
-  }
-
-  /** The entries that a restore adds for a rehearsal, by key. */
-  public static Map<String, EntryValue> entries() {
-    return Map.of(KEY, EntryValue.lock(new LockEntry("restore", "")));
   }
 
   /** Returns false if there was no rehearsal. Blocks. */

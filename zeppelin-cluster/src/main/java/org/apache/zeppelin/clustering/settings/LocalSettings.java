@@ -5,7 +5,9 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.Table;
+import org.apache.zeppelin.clustering.metadata.wire.SettingEntry;
 
 /**
  * Interpreter settings and repositories of this server, by their keys in the metadata. Calls do not
@@ -13,15 +15,15 @@ import org.apache.zeppelin.clustering.metadata.state.Keys;
  */
 public interface LocalSettings {
 
-  /** Returns the prefixes of the keys, in the order in which their entries are applied. */
-  default List<String> prefixes() {
-    return List.of(Keys.REPOSITORY_PREFIX, Keys.SETTING_PREFIX);
+  /** Returns the tables, in the order in which their rows are applied. */
+  default List<Table<SettingEntry>> tables() {
+    return List.of(Schema.REPOSITORIES, Schema.SETTINGS);
   }
 
   /**
    * Returns everything on this server that the other servers may lack, as JSON for the metadata.
    */
-  Map<String, String> all();
+  Map<SettingKey, String> all();
 
   /**
    * Returns whether the JSON is a default of Zeppelin that nobody has changed.
@@ -37,7 +39,7 @@ public interface LocalSettings {
    *
    * @param json empty if the setting was removed
    */
-  boolean has(String key, Optional<String> json);
+  boolean has(SettingKey key, Optional<String> json);
 
   /**
    * Applies a committed change to this server.
@@ -46,5 +48,5 @@ public interface LocalSettings {
    * @param version of the change; interpreter processes with a lower epoch are outdated
    * @throws IOException if this server cannot apply the change; the message gives the reason
    */
-  void apply(String key, Optional<String> json, long version) throws IOException;
+  void apply(SettingKey key, Optional<String> json, long version) throws IOException;
 }

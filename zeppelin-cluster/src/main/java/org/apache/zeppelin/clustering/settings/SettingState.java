@@ -2,7 +2,8 @@
 package org.apache.zeppelin.clustering.settings;
 
 import java.util.Optional;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.wire.SettingEntry;
 
 /** State of a setting, as far as a change needs it. Immutable. */
 final class SettingState {
@@ -22,10 +23,8 @@ final class SettingState {
     this.failure = failure;
   }
 
-  static SettingState of(Optional<Entry> entry) {
-    return entry
-        .map(e -> new SettingState(e.getVersion(), SettingCommands.json(e).isPresent(), ""))
-        .orElse(NOTHING);
+  static SettingState of(Optional<Row<SettingEntry>> entry) {
+    return entry.map(e -> new SettingState(e.version(), e.value().isSetJson(), "")).orElse(NOTHING);
   }
 
   long version() {

@@ -16,14 +16,18 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.metadata.Blocking;
+import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.LogProgress;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.RowChange;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.Table;
 import org.apache.zeppelin.clustering.metadata.Watch;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.SettingEntry;
 import org.apache.zeppelin.clustering.reconcile.Task;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.servers.SessionListener;
@@ -49,10 +53,10 @@ public final class SharedSettings implements AutoCloseable {
   private final long waitMillis;
   private final LogProgress progress;
   private final Object following = new Object();
-  private final Map<String, SettingState> followed = new ConcurrentHashMap<>();
+  private final Map<SettingKey, SettingState> followed = new ConcurrentHashMap<>();
   private final CompletableFuture<Void> compared = new CompletableFuture<>();
   private final Task comparison;
-  private final Map<String, Optional<String>> restored = new ConcurrentHashMap<>();
+  private final Map<SettingKey, Optional<String>> restored = new ConcurrentHashMap<>();
   private boolean live;
   private Watch watch;
 
@@ -65,7 +69,7 @@ public final class SharedSettings implements AutoCloseable {
      * @param subjects by key, the names of the changed settings of this server that will be
      *     replaced
      */
-    void conflicts(Map<String, String> subjects) throws IOException;
+    void conflicts(Map<SettingKey, String> subjects) throws IOException;
   }
 
   /**
@@ -85,7 +89,7 @@ public final class SharedSettings implements AutoCloseable {
     this.report = report;
     this.waitMillis = waitMillis;
     this.progress = new LogProgress(nanoTicker);
-    String name = local.prefixes().contains(Keys.HELIUM_PREFIX) ? "helium" : "settings";
+    String name = local.tables().contains(Schema.HELIUM) ? "helium" : "settings";
     this.comparison =
         servers.reconciler().action(name, this::compare).backOff(RECHECK_MILLIS, RECHECK_MILLIS);
   }
@@ -93,11 +97,11 @@ public final class SharedSettings implements AutoCloseable {
   /**
    * Adds settings of a backup, which replace only defaults. Call this before {@link #start}.
    *
-   * @param settings by key; empty for a removed one. Keys with other prefixes are ignored
+   * @param settings by key; empty for a removed one. Keys of other tables are ignored
    */
-  public void restore(Map<String, Optional<String>> settings) {
+  public void restore(Map<SettingKey, Optional<String>> settings) {
     restored.putAll(settings);
-    restored.keySet().removeIf(key -> local.prefixes().stream().noneMatch(key::startsWith));
+    restored.keySet().removeIf(key -> !local.tables().contains(key.table()));
   }
 
   /**
@@ -128,9 +132,9 @@ public final class SharedSettings implements AutoCloseable {
     if (!compared.isDone()) {
       replaceDefaults();
     }
-    Map<String, String> mine = catchUp();
+    Map<SettingKey, String> mine = catchUp();
     while (!mine.isEmpty()) {
-      for (Map.Entry<String, String> each : mine.entrySet()) {
+      for (Map.Entry<SettingKey, String> each : mine.entrySet()) {
         contribute(each.getKey(), each.getValue());
       }
       mine = catchUp();
@@ -145,11 +149,11 @@ public final class SharedSettings implements AutoCloseable {
   private void replaceDefaults() throws IOException {
     synchronized (following) {
       restored.forEach(this::commitRestored);
-      Map<String, String> conflicts = new HashMap<>();
-      for (Map.Entry<String, String> mine : local.all().entrySet()) {
-        String key = mine.getKey();
+      Map<SettingKey, String> conflicts = new HashMap<>();
+      for (Map.Entry<SettingKey, String> mine : local.all().entrySet()) {
+        SettingKey key = mine.getKey();
         if (!local.isUntouched(mine.getValue()) && !replaceDefault(key, mine.getValue())) {
-          conflicts.put(key, subject(key));
+          conflicts.put(key, key.subject());
         }
       }
       report.conflicts(conflicts);
@@ -157,14 +161,15 @@ public final class SharedSettings implements AutoCloseable {
   }
 
   /** Runs at each start, so it replaces only the first value of an entry. */
-  private void commitRestored(String key, Optional<String> json) {
+  private void commitRestored(SettingKey key, Optional<String> json) {
     metadata.update(
-        Blocking.await(metadata.get(key)),
+        key.table(),
+        Blocking.await(metadata.row(key.table(), key.id())),
         entry ->
             entry.isEmpty()
                     || entry
-                        .filter(it -> it.getVersion() == it.getEpoch())
-                        .flatMap(SettingCommands::json)
+                        .filter(it -> it.version() == it.epoch())
+                        .flatMap(SharedSettings::json)
                         .filter(local::isUntouched)
                         .isPresent()
                 ? write(key, entry, json)
@@ -172,13 +177,14 @@ public final class SharedSettings implements AutoCloseable {
   }
 
   /** Returns false if the cluster keeps another value. */
-  private boolean replaceDefault(String key, String json) {
+  private boolean replaceDefault(SettingKey key, String json) {
     AtomicBoolean conflict = new AtomicBoolean();
     OptionalLong added =
         metadata.update(
-            Blocking.await(metadata.get(key)),
+            key.table(),
+            Blocking.await(metadata.row(key.table(), key.id())),
             entry -> {
-              Optional<String> present = entry.flatMap(SettingCommands::json);
+              Optional<String> present = entry.flatMap(SharedSettings::json);
               if (entry.isPresent() && local.has(key, present)) {
                 return List.of();
               }
@@ -192,14 +198,14 @@ public final class SharedSettings implements AutoCloseable {
   }
 
   /** Applies the committed settings, and returns those that only this server has. */
-  private Map<String, String> catchUp() {
+  private Map<SettingKey, String> catchUp() {
     synchronized (following) {
       // Changes that arrive meanwhile wait for the lock. Their versions show whether they are new.
-      for (String prefix : local.prefixes()) {
-        Blocking.await(metadata.list(prefix)).forEach(this::follow);
+      for (Table<SettingEntry> table : local.tables()) {
+        Blocking.await(metadata.rows(table)).forEach(row -> follow(table, row));
       }
       live = true;
-      Map<String, String> mine = new HashMap<>(local.all());
+      Map<SettingKey, String> mine = new HashMap<>(local.all());
       mine.keySet().removeAll(followed.keySet());
       return mine;
     }
@@ -209,10 +215,11 @@ public final class SharedSettings implements AutoCloseable {
    * Commits a setting that only this server has. If several servers have it, the first one wins. A
    * removed setting still has an entry, so it does not come back.
    */
-  private void contribute(String key, String json) {
+  private void contribute(SettingKey key, String json) {
     OptionalLong added =
         metadata.update(
-            metadata.local().get(key),
+            key.table(),
+            metadata.local().row(key.table(), key.id()),
             entry -> entry.isPresent() ? List.of() : write(key, entry, Optional.of(json)));
     if (added.isPresent()) {
       LOGGER.info("Setting of this server added to the cluster key={}", key);
@@ -227,7 +234,7 @@ public final class SharedSettings implements AutoCloseable {
    * @throws IOException if the change was refused, or if it was committed but not applied on this
    *     server
    */
-  public OptionalLong change(SettingChange change, String key, String json) throws IOException {
+  public OptionalLong change(SettingChange change, SettingKey key, String json) throws IOException {
     try {
       servers.requireSession(waitMillis);
       awaitCompared();
@@ -238,9 +245,9 @@ public final class SharedSettings implements AutoCloseable {
       return version;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new IOException("Interrupted while " + subject(key) + " was changed", e);
+      throw new IOException("Interrupted while " + key.subject() + " was changed", e);
     } catch (MetadataException e) {
-      throw new IOException(subject(key) + " cannot be changed now: " + e.getMessage(), e);
+      throw new IOException(key.subject() + " cannot be changed now: " + e.getMessage(), e);
     }
   }
 
@@ -254,23 +261,29 @@ public final class SharedSettings implements AutoCloseable {
     }
   }
 
-  private OptionalLong commit(SettingChange change, String key, Optional<String> json)
+  private OptionalLong commit(SettingChange change, SettingKey key, Optional<String> json)
       throws IOException {
     SettingState shown = followed.getOrDefault(key, SettingState.NOTHING);
     return metadata.update(
-        metadata.local().get(key),
+        key.table(),
+        metadata.local().row(key.table(), key.id()),
         entry ->
-            change.isNeeded(subject(key), shown, SettingState.of(entry))
+            change.isNeeded(key.subject(), shown, SettingState.of(entry))
                 ? write(key, entry, json)
                 : List.of());
   }
 
-  private List<Command> write(String key, Optional<Entry> entry, Optional<String> json) {
-    return SettingCommands.write(servers.requireSession(), key, entry, json);
+  private List<Command> write(
+      SettingKey key, Optional<Row<SettingEntry>> entry, Optional<String> json) {
+    return List.of(
+        EntryCommands.requireSession(servers.requireSession()),
+        key.table()
+            .set(key.id(), Row.versionOf(entry), new SettingEntry().setJson(json.orElse(null))));
   }
 
-  private void awaitDone(String key, long version) throws IOException, InterruptedException {
-    Operations.Attempt attempt = servers.operations().begin(Operations.Kind.SETTING, key);
+  private void awaitDone(SettingKey key, long version) throws IOException, InterruptedException {
+    Operations.Attempt attempt =
+        servers.operations().begin(Operations.Kind.SETTING, key.toString());
     Optional<String> failure =
         progress.await(version, waitMillis)
             ? followed
@@ -279,7 +292,7 @@ public final class SharedSettings implements AutoCloseable {
                 .map(it -> "on this server: " + it)
             : Optional.of("yet on this server");
     Optional<String> sentence =
-        failure.map(it -> subject(key) + " was changed in the cluster, but not " + it);
+        failure.map(it -> key.subject() + " was changed in the cluster, but not " + it);
     attempt.ended(sentence);
     if (sentence.isPresent()) {
       throw new IOException(sentence.get());
@@ -292,7 +305,7 @@ public final class SharedSettings implements AutoCloseable {
    * @param index first waits until this server has applied the log up to this index; 0 to not wait
    * @throws IOException if this server does not reach the index in time
    */
-  public long version(String key, long index) throws IOException {
+  public long version(SettingKey key, long index) throws IOException {
     try {
       awaitCompared();
       if (!progress.await(index, waitMillis)) {
@@ -305,34 +318,31 @@ public final class SharedSettings implements AutoCloseable {
     return followed.getOrDefault(key, SettingState.NOTHING).version();
   }
 
-  private static String subject(String key) {
-    if (key.startsWith(Keys.HELIUM_PREFIX)) {
-      return "The list of Helium packages";
-    }
-    boolean repository = key.startsWith(Keys.REPOSITORY_PREFIX);
-    return (repository ? "Repository " : "Interpreter ") + key.substring(key.indexOf('/') + 1);
+  /** Empty if the setting was removed. */
+  private static Optional<String> json(Row<SettingEntry> entry) {
+    return Optional.ofNullable(entry.value().getJson());
   }
 
   /** Applies the entry to this server, unless this was done before. The caller holds the lock. */
-  private void follow(Entry entry) {
-    String key = entry.getKey();
+  private void follow(Table<SettingEntry> table, Row<SettingEntry> entry) {
+    SettingKey key = new SettingKey(table, entry.id());
     SettingState before = followed.get(key);
-    if (before != null && before.version() >= entry.getVersion() && before.failure().isEmpty()) {
+    if (before != null && before.version() >= entry.version() && before.failure().isEmpty()) {
       return;
     }
-    Optional<String> json = SettingCommands.json(entry);
+    Optional<String> json = json(entry);
     String failure = "";
     try {
       // At first, an equal setting from this server's file need not be applied. Later, every change
       // is applied, even one with the same content.
       if (before != null || !local.has(key, json)) {
-        local.apply(key, json, entry.getVersion());
+        local.apply(key, json, entry.version());
       }
     } catch (IOException | RuntimeException | Error e) {
       failure = e.getMessage() == null ? e.toString() : e.getMessage();
-      LOGGER.warn("Cannot apply a change of the cluster: {}", subject(key), e);
+      LOGGER.warn("Cannot apply a change of the cluster: {}", key.subject(), e);
     }
-    followed.put(key, new SettingState(entry.getVersion(), json.isPresent(), failure));
+    followed.put(key, new SettingState(entry.version(), json.isPresent(), failure));
   }
 
   @Override
@@ -345,14 +355,18 @@ public final class SharedSettings implements AutoCloseable {
 
   /** Applies the changes in log order. */
   private final class Follower implements MetadataListener {
+    private final List<Table<SettingEntry>> tables = local.tables();
+
     @Override
-    public void changed(long index, String key, Optional<Entry> before, Optional<Entry> after) {
-      if (local.prefixes().stream().anyMatch(key::startsWith)) {
-        synchronized (following) {
-          // Before the first comparison, old log entries may be replayed. Only the latest state
-          // counts.
-          if (live) {
-            after.ifPresent(SharedSettings.this::follow);
+    public void changed(RowChange change) {
+      for (Table<SettingEntry> table : tables) {
+        if (change.isIn(table)) {
+          synchronized (following) {
+            // Before the first comparison, old log entries may be replayed. Only the latest state
+            // counts.
+            if (live) {
+              change.after(table).ifPresent(row -> follow(table, row));
+            }
           }
         }
       }

@@ -17,6 +17,8 @@ import java.util.concurrent.TimeUnit;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.Format;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.records.Flag;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
@@ -243,7 +245,7 @@ public class PlaceGuardTest {
   @Test
   public void aRehearsalTakesNoFreePlace() throws IOException {
     Cluster cluster = new Cluster(Notes.NONE);
-    Rehearsal.entries().forEach(cluster.entries::put);
+    cluster.entries.metadata.commit(List.of(Schema.REHEARSAL.put(Flag.SET))).join();
     assertFalse(cluster.writes(Place.COPY) || cluster.writes(Place.MIRROR));
     assertEquals(Map.of(), marks);
     assertTrue(Rehearsal.end(cluster.entries.metadata));

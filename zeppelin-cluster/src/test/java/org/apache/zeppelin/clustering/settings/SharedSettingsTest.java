@@ -8,10 +8,10 @@ import static org.junit.Assert.assertTrue;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -22,9 +22,11 @@ import org.apache.zeppelin.clustering.fixtures.TestThreads;
 import org.apache.zeppelin.clustering.interpreters.FakeWorld;
 import org.apache.zeppelin.clustering.interpreters.TestNode;
 import org.apache.zeppelin.clustering.interpreters.TestNodes;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.Table;
+import org.apache.zeppelin.clustering.metadata.wire.SettingEntry;
 import org.junit.After;
 import org.junit.AfterClass;
 import org.junit.Before;
@@ -39,9 +41,9 @@ import org.junit.rules.TemporaryFolder;
 public class SharedSettingsTest {
 
   private static final long WAIT_MILLIS = 4_000;
-  private static final String A = "setting/a";
-  private static final String B = "setting/b";
-  private static final String REPOSITORY = "repository/r";
+  private static final SettingKey A = SettingKey.interpreter("a");
+  private static final SettingKey B = SettingKey.interpreter("b");
+  private static final SettingKey REPOSITORY = SettingKey.repository("r");
 
   @Rule public final TestThreads threads = new TestThreads();
 
@@ -55,14 +57,14 @@ public class SharedSettingsTest {
 
   /** Replaces the settings of one server's Zeppelin. */
   private static final class Server implements LocalSettings {
-    final Map<String, String> present = new ConcurrentHashMap<>();
+    final Map<SettingKey, String> present = new ConcurrentHashMap<>();
     final List<String> applied = new CopyOnWriteArrayList<>();
-    final Map<String, String> conflicts = new ConcurrentHashMap<>();
-    volatile String broken = "";
+    final Map<SettingKey, String> conflicts = new ConcurrentHashMap<>();
+    volatile SettingKey broken;
     volatile CountDownLatch applies = new CountDownLatch(0);
 
     @Override
-    public Map<String, String> all() {
+    public Map<SettingKey, String> all() {
       return Map.copyOf(present);
     }
 
@@ -72,12 +74,12 @@ public class SharedSettingsTest {
     }
 
     @Override
-    public boolean has(String key, Optional<String> json) {
+    public boolean has(SettingKey key, Optional<String> json) {
       return Optional.ofNullable(present.get(key)).equals(json);
     }
 
     @Override
-    public void apply(String key, Optional<String> json, long version) throws IOException {
+    public void apply(SettingKey key, Optional<String> json, long version) throws IOException {
       try {
         applies.await();
       } catch (InterruptedException e) {
@@ -98,12 +100,12 @@ public class SharedSettingsTest {
       TestNodes.start(nodes);
     }
     Metadata metadata = nodes.get(0).metadata;
-    for (String prefix : new Server().prefixes()) {
-      for (Entry entry : metadata.list(prefix).get()) {
-        metadata.commit(List.of(EntryCommands.remove(entry.getKey()))).get();
+    for (Table<SettingEntry> table : new Server().tables()) {
+      for (Row<SettingEntry> entry : metadata.rows(table).get()) {
+        metadata.commit(List.of(table.remove(entry.id()))).get();
       }
       for (TestNode node : nodes) {
-        TestNodes.await("no settings", () -> node.metadata.local().list(prefix).isEmpty());
+        TestNodes.await("no settings", () -> node.metadata.local().rows(table).isEmpty());
       }
     }
     for (TestNode node : nodes) {
@@ -133,7 +135,7 @@ public class SharedSettingsTest {
     shared.forEach(SharedSettings::start);
   }
 
-  private void awaitEverywhere(Map<String, String> expected) throws Exception {
+  private void awaitEverywhere(Map<SettingKey, String> expected) throws Exception {
     for (Server server : servers) {
       TestNodes.await(
           expected + " instead of " + server.present, () -> server.present.equals(expected));
@@ -175,11 +177,16 @@ public class SharedSettingsTest {
   /** Each server is the one with the tuned setting for one key: first, second and last. */
   @Test
   public void aDefaultNeverReplacesATunedSettingAndOnlyTwoTunedOnesConflict() throws Exception {
-    Map<String, String> expected = new TreeMap<>(Map.of(A, "tuned first"));
+    Map<SettingKey, String> expected = new HashMap<>(Map.of(A, "tuned first"));
     for (int tuned = 0; tuned < 3; tuned++) {
-      expected.put(B + tuned, "tuned");
+      expected.put(SettingKey.interpreter("b" + tuned), "tuned");
       for (int server = 0; server < 3; server++) {
-        servers.get(server).present.put(B + tuned, server == tuned ? "tuned" : "default" + server);
+        servers
+            .get(server)
+            .present
+            .put(
+                SettingKey.interpreter("b" + tuned),
+                server == tuned ? "tuned" : "default" + server);
       }
     }
     servers.get(0).present.put(A, "tuned first");
@@ -221,7 +228,7 @@ public class SharedSettingsTest {
             () ->
                 servers.get(server).present.containsKey(A)
                     && shared.get(server).version(A, 0)
-                        == nodes.get(server).metadata.get(A).join().get().getVersion());
+                        == nodes.get(server).metadata.latest().version(Schema.SETTINGS, "a"));
         shared.get(server).change(SettingChange.EDIT, A, text);
       }
       assertEquals(text, servers.get(server).present.get(A));
@@ -233,7 +240,12 @@ public class SharedSettingsTest {
   public void allServersApplyChangesInTheSameOrder() throws Exception {
     startAll();
     threads.runAll(
-        30, 6, i -> shared.get(i % 3).change(SettingChange.STORE, "repository/" + i % 5, "n" + i));
+        30,
+        6,
+        i ->
+            shared
+                .get(i % 3)
+                .change(SettingChange.STORE, SettingKey.repository("r" + i % 5), "n" + i));
     for (Server server : servers) {
       TestNodes.await("the server has applied all changes", () -> server.applied.size() >= 30);
     }
@@ -315,7 +327,7 @@ public class SharedSettingsTest {
     shared.get(2).close();
     shared.get(1).change(SettingChange.REMOVE, A, null);
     shared.get(1).change(SettingChange.EDIT, B, "newer");
-    assertEquals(Map.of(A, "x", B, "y"), new TreeMap<>(servers.get(2).present));
+    assertEquals(Map.of(A, "x", B, "y"), new HashMap<>(servers.get(2).present));
 
     // Server 2 restarts with the settings in its old file.
     shared.set(2, part(nodes.get(2), servers.get(2)));
@@ -339,7 +351,7 @@ public class SharedSettingsTest {
         assertThrows(IOException.class, () -> shared.get(1).change(SettingChange.STORE, A, "z"))
             .getMessage();
     assertTrue(said, said.contains("not on this server: not installed"));
-    servers.get(1).broken = "";
+    servers.get(1).broken = null;
     shared.get(1).compareAgain();
     awaitEverywhere(Map.of(A, "z"));
   }

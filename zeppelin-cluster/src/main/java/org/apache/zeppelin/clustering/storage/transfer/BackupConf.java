@@ -20,7 +20,6 @@ import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.CredentialEntry;
 import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
-import org.apache.zeppelin.clustering.metadata.wire.RepositoryEntry;
 import org.apache.zeppelin.clustering.metadata.wire.SettingEntry;
 
 /** Converts the metadata to the files in Zeppelin's directory conf. Pure functions. */
@@ -93,7 +92,7 @@ final class BackupConf {
           .ifPresentOrElse(json -> settings.add(id, json), () -> removed.add(id));
     }
     JsonArray repositories = new JsonArray();
-    for (Row<RepositoryEntry> entry : view.rows(Schema.REPOSITORIES)) {
+    for (Row<SettingEntry> entry : view.rows(Schema.REPOSITORIES)) {
       parse(entry.value().getJson()).ifPresent(json -> repositories.add(forAllReleases(json)));
     }
     return NoteFiles.json(

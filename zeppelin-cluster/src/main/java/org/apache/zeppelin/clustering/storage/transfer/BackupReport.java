@@ -9,15 +9,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.Blocking;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.records.BackupState;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
-import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,19 +27,10 @@ public final class BackupReport {
 
   private static final Logger LOG = LoggerFactory.getLogger(BackupReport.class);
 
-  /**
-   * The entries lock nothing: their two texts are the times with the directory, and the failure.
-   * Every format can store them, and former releases do not read them.
-   */
-  private static final String PREFIX = Keys.LOCK_PREFIX + "backup/";
-
   private static final int FAILURE_CHARS = 1_000;
 
   private final String server;
-  private final long goodMillis;
-  private final long intervalMillis;
-  private final String failure;
-  private final String directory;
+  private final BackupState state;
 
   /**
    * @param goodMillis end of the last backup that was finished and verified; 0 if there is none
@@ -49,13 +38,18 @@ public final class BackupReport {
    */
   public BackupReport(
       String server, long goodMillis, long intervalMillis, String failure, String directory) {
-    this.directory = directory;
+    this(server, new BackupState(goodMillis, intervalMillis, directory, shortened(failure)));
+  }
+
+  private BackupReport(String server, BackupState state) {
     this.server = server;
-    this.goodMillis = goodMillis;
-    this.intervalMillis = intervalMillis;
-    // In whole code points: half of one would change in the metadata, and be committed for ever.
+    this.state = state;
+  }
+
+  /** In whole code points: half of one would change in the metadata, and be committed for ever. */
+  private static String shortened(String failure) {
     int[] start = failure.codePoints().limit(FAILURE_CHARS).toArray();
-    this.failure = new String(start, 0, start.length);
+    return new String(start, 0, start.length);
   }
 
   /**
@@ -66,25 +60,25 @@ public final class BackupReport {
    * @return true if the metadata had the report already
    */
   public static boolean publish(Metadata metadata, Optional<BackupReport> report) {
-    String key = PREFIX + metadata.serverId();
-    Optional<EntryValue> value = report.map(BackupReport::value);
-    Optional<Entry> present = metadata.local().get(key);
-    if (value.equals(present.map(Entry::getValue))) {
+    String self = metadata.serverId();
+    Optional<BackupState> value = report.map(own -> own.state);
+    Optional<Row<BackupState>> present = metadata.local().row(Schema.BACKUPS, self);
+    if (value.equals(present.map(Row::value))) {
       return true;
     }
-    long version = EntryCommands.version(present);
+    long version = Row.versionOf(present);
     List<Command> commands = new ArrayList<>();
     commands.add(
         value.isEmpty()
-            ? EntryCommands.remove(key, version)
-            : EntryCommands.set(key, version, value.get()));
+            ? Schema.BACKUPS.remove(self, version)
+            : Schema.BACKUPS.set(self, version, value.get()));
     if (value.isPresent()) {
       // This server continues the backups of removed servers.
       Collection<String> servers = metadata.status().servers();
       all(metadata.local()).stream()
-          .filter(each -> !servers.contains(each.server) && !key.equals(PREFIX + each.server))
-          .filter(each -> each.goodMillis <= report.get().goodMillis)
-          .forEach(each -> commands.add(EntryCommands.remove(PREFIX + each.server)));
+          .filter(each -> !servers.contains(each.server) && !self.equals(each.server))
+          .filter(each -> each.state.goodMillis() <= value.get().goodMillis())
+          .forEach(each -> commands.add(Schema.BACKUPS.remove(each.server)));
     }
     try {
       Blocking.await(metadata.commit(commands));
@@ -94,25 +88,10 @@ public final class BackupReport {
     return false;
   }
 
-  private EntryValue value() {
-    return EntryValue.lock(
-        new LockEntry(goodMillis + " " + intervalMillis + " " + directory, failure));
-  }
-
   private static List<BackupReport> all(MetadataView view) {
-    List<BackupReport> reports = new ArrayList<>();
-    for (Entry entry : view.list(PREFIX)) {
-      LockEntry texts = entry.getValue().getLock();
-      String[] times = texts.getOwner().split(" ", 3);
-      reports.add(
-          new BackupReport(
-              entry.getKey().substring(PREFIX.length()),
-              Long.parseLong(times[0]),
-              Long.parseLong(times[1]),
-              texts.getOwnerSession(),
-              times.length > 2 ? times[2] : ""));
-    }
-    return reports;
+    return view.rows(Schema.BACKUPS).stream()
+        .map(row -> new BackupReport(row.id(), row.value()))
+        .collect(Collectors.toList());
   }
 
   /**
@@ -141,22 +120,22 @@ public final class BackupReport {
 
   /** Time since the last good backup; empty if there is none. */
   public Optional<Duration> age(long nowMillis) {
-    return goodMillis == 0
+    return state.goodMillis() == 0
         ? Optional.empty()
-        : Optional.of(Duration.ofMillis(Math.max(0, nowMillis - goodMillis)));
+        : Optional.of(Duration.ofMillis(Math.max(0, nowMillis - state.goodMillis())));
   }
 
   /** On the server that writes the backups; empty if release 0.2.0 has made this report. */
   public String directory() {
-    return directory;
+    return state.directory();
   }
 
   public Duration interval() {
-    return Duration.ofMillis(intervalMillis);
+    return Duration.ofMillis(state.intervalMillis());
   }
 
   /** What was wrong with the last attempt, as a sentence without a period; empty if nothing. */
   public String failure() {
-    return failure;
+    return state.failure();
   }
 }

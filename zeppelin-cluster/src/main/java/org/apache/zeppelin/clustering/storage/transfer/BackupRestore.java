@@ -25,6 +25,9 @@ import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.files.DurableFiles;
 import org.apache.zeppelin.clustering.files.PrivateFiles;
 import org.apache.zeppelin.clustering.heap.Streamed;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.records.Flag;
+import org.apache.zeppelin.clustering.metadata.state.BackupBatch;
 import org.apache.zeppelin.clustering.outside.Rehearsal;
 
 /**
@@ -147,7 +150,13 @@ public final class BackupRestore {
             name, name.equals(BackupConf.CREDENTIALS) ? withOwnKey(content, credentials) : content);
       }
     }
-    Optional<byte[]> metadata = metadata(backup, credentials);
+    List<BackupBatch> metadata = new ArrayList<>(metadata(backup, credentials));
+    if (!logins) {
+      metadata.replaceAll(batch -> batch.without(Schema.LOGINS).without(Schema.TOKENS));
+    }
+    if (rehearsal) {
+      metadata.add(0, BackupBatch.of(Schema.REHEARSAL, Flag.SET));
+    }
     Path staged = places.notebook().resolve(aside.replace(NoteFiles.ASIDE, ".restoring-"));
     if (places.notebook().startsWith(places.cluster()) && !Files.exists(places.cluster())) {
       PrivateFiles.make(Files.createDirectories(places.cluster()));
@@ -157,13 +166,8 @@ public final class BackupRestore {
     int notes = copyNotes(backup, staged);
     moveAside(List.copyOf(conf.keySet()), List.of(staged, backup.toRealPath()));
     RestoredSettings.of(conf).ifPresent(content -> conf.put(RestoredSettings.FILE, content));
-    metadata.ifPresent(
-        content ->
-            conf.put(
-                RestoredMetadata.FILE, logins ? content : BackupMetadata.withoutLogins(content)));
-    if (rehearsal) {
-      byte[] entries = conf.getOrDefault(RestoredMetadata.FILE, new byte[0]);
-      conf.put(RestoredMetadata.FILE, BackupMetadata.withFirst(Rehearsal.entries(), entries));
+    if (!metadata.isEmpty()) {
+      conf.put(RestoredMetadata.FILE, RestoredMetadata.content(metadata));
     }
     // Before the notes, which would be public without their permissions.
     for (Map.Entry<String, byte[]> file : conf.entrySet()) {
@@ -175,7 +179,7 @@ public final class BackupRestore {
     }
     Files.delete(staged);
     out.accept("Notes copied to " + places.notebook() + ": " + notes);
-    if (logins && metadata.isPresent() && BackupMetadata.admitsUsers(metadata.get())) {
+    if (metadata.stream().anyMatch(batch -> batch.has(Schema.LOGINS) || batch.has(Schema.TOKENS))) {
       out.accept(
           "The logins and API tokens of the backup are valid again. When the cluster has imported"
               + " the notes, end those that were ended since: with 'zeppelin-cluster tokens', or"
@@ -187,10 +191,10 @@ public final class BackupRestore {
   }
 
   /** Empty for a backup of an earlier release, and if no cluster imports the backup. */
-  private Optional<byte[]> metadata(Path backup, CredentialsFile credentials) throws IOException {
+  private List<BackupBatch> metadata(Path backup, CredentialsFile credentials) throws IOException {
     Path file = backup.resolve(NoteBackup.CONF).resolve(BackupMetadata.FILE);
     if (!places.imports() || !Files.exists(file)) {
-      return Optional.empty();
+      return List.of();
     }
     byte[] content = Files.readAllBytes(file);
     String name = NoteBackup.CONF + "/" + BackupMetadata.FILE;
@@ -202,16 +206,16 @@ public final class BackupRestore {
       return withoutMetadata(file + " is damaged, or is left from an older backup");
     }
     try {
-      return Optional.of(BackupMetadata.decrypted(content, credentials));
+      return BackupMetadata.read(content, credentials);
     } catch (IOException | RuntimeException e) {
       // Without --force, a wrong key or checksum has already ended the command.
       return withoutMetadata(file + " is damaged, has another key, or is from a later release");
     }
   }
 
-  private Optional<byte[]> withoutMetadata(String reason) {
+  private List<BackupBatch> withoutMetadata(String reason) {
     out.accept("Runs, logins, API tokens and the users of paragraphs are not restored: " + reason);
-    return Optional.empty();
+    return List.of();
   }
 
   /** Names the notes of a backup that a plain Zeppelin lists under a substitute, as sentences. */

@@ -3,19 +3,18 @@ package org.apache.zeppelin.clustering.storage.transfer;
 
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.Blocking;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.state.BackupBatch;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
-import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 
@@ -34,6 +33,14 @@ public final class RestoredMetadata {
     this.file = conf.resolve(FILE);
   }
 
+  /** Returns the content of the file, which is not encrypted. */
+  static byte[] content(List<BackupBatch> batches) {
+    return batches.stream()
+        .map(batch -> batch.toJson() + "\n")
+        .collect(Collectors.joining())
+        .getBytes(StandardCharsets.UTF_8);
+  }
+
   /**
    * Commits the entries that the cluster lacks, and deletes the file. Blocks. After a failure, the
    * next call repeats no committed line, so a token that was revoked meanwhile does not return.
@@ -43,10 +50,10 @@ public final class RestoredMetadata {
       return;
     }
     try (BufferedReader lines = Files.newBufferedReader(file)) {
-      int number = 0;
+      long number = 0;
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         number++;
-        commitLine(number, BackupMetadata.parse(line));
+        commitLine(number, BackupBatch.parse(line));
       }
     } catch (IOException e) {
       throw new IOException(
@@ -59,24 +66,16 @@ public final class RestoredMetadata {
     Files.deleteIfExists(file);
   }
 
-  private void commitLine(int number, Map<String, EntryValue> values) throws IOException {
+  private void commitLine(long number, BackupBatch batch) throws IOException {
     MetadataView view = metadata.latest();
 
-    String done =
-        view.read(Keys.RESTORED, entry -> entry.getValue().getLock().getOwner()).orElse("0");
-    if (number <= Integer.parseInt(done)) {
+    if (number <= view.value(Schema.RESTORE_PROGRESS).orElse(0L)) {
       return;
     }
 
     List<Command> commands = new ArrayList<>();
-    EntryValue progress = EntryValue.lock(new LockEntry(String.valueOf(number), ""));
-    commands.add(EntryCommands.set(Keys.RESTORED, view.version(Keys.RESTORED), progress));
-    values.forEach(
-        (key, value) -> {
-          if (view.version(key) == 0) {
-            commands.add(EntryCommands.set(key, 0, value));
-          }
-        });
+    commands.add(Schema.RESTORE_PROGRESS.set(view.version(Schema.RESTORE_PROGRESS), number));
+    commands.addAll(batch.createMissing(view));
     Result result = Blocking.await(metadata.commit(commands));
     if (result.getCode() != ResultCode.OK) {
       throw new IOException("line " + number + " was not committed (" + result.getCode() + ")");

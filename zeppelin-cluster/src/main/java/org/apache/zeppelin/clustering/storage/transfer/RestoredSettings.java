@@ -7,10 +7,11 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.settings.SettingKey;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,8 +21,12 @@ import org.slf4j.LoggerFactory;
  */
 public final class RestoredSettings {
 
-  /** Beside interpreter.json. Has JSON texts by metadata key, and an empty text for a removal. */
+  /** Beside interpreter.json. Has JSON texts by name, and an empty text for a removal. */
   static final String FILE = "cluster-restored.json";
+
+  // The names in the file. A server reads it at each start, also after an upgrade.
+  private static final String INTERPRETER = "setting/";
+  private static final String HELIUM = "helium/packages";
 
   private static final Logger LOGGER = LoggerFactory.getLogger(RestoredSettings.class);
 
@@ -32,9 +37,8 @@ public final class RestoredSettings {
     Map<String, String> settings = new TreeMap<>();
     parse(conf.get(BackupConf.INTERPRETERS))
         .map(json -> json.getAsJsonArray(BackupConf.REMOVED))
-        .ifPresent(ids -> ids.forEach(id -> settings.put(Keys.setting(id.getAsString()), "")));
-    parse(conf.get(BackupConf.HELIUM))
-        .ifPresent(json -> settings.put(Keys.HELIUM_PACKAGES, json.toString()));
+        .ifPresent(ids -> ids.forEach(id -> settings.put(INTERPRETER + id.getAsString(), "")));
+    parse(conf.get(BackupConf.HELIUM)).ifPresent(json -> settings.put(HELIUM, json.toString()));
     return settings.isEmpty() ? Optional.empty() : Optional.of(NoteFiles.json(settings));
   }
 
@@ -50,9 +54,15 @@ public final class RestoredSettings {
     }
   }
 
-  /** Returns the settings by metadata key. The value of a removed setting is empty. */
-  public static Map<String, Optional<String>> read(Path conf) {
-    Map<String, Optional<String>> settings = new TreeMap<>();
+  private static SettingKey key(String name) {
+    return name.equals(HELIUM)
+        ? SettingKey.HELIUM
+        : SettingKey.interpreter(name.substring(INTERPRETER.length()));
+  }
+
+  /** Returns the settings. The value of a removed setting is empty. */
+  public static Map<SettingKey, Optional<String>> read(Path conf) {
+    Map<SettingKey, Optional<String>> settings = new HashMap<>();
     Path file = conf.resolve(FILE);
     try {
       if (Files.exists(file)) {
@@ -62,7 +72,7 @@ public final class RestoredSettings {
             .forEach(
                 each ->
                     settings.put(
-                        each.getKey(),
+                        key(each.getKey()),
                         Optional.of(each.getValue().getAsString())
                             .filter(json -> !json.isEmpty())));
       }

@@ -12,13 +12,10 @@ import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.install.NotebookDirectory;
 import org.apache.zeppelin.clustering.metadata.Blocking;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.records.ImportedFile;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
-import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
-import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.notebook.Note;
@@ -32,12 +29,6 @@ import org.apache.zeppelin.user.AuthenticationInfo;
  */
 @TouchesZeppelin("import notes from the former storage")
 final class ImportConflicts {
-
-  /**
-   * These entries lock nothing: their two texts are the server and the checksum. Every format can
-   * store them, and former releases do not read them.
-   */
-  private static final String PREFIX = Keys.LOCK_PREFIX + "imported/";
 
   private static final int DELETED_TOGETHER = 1_000;
 
@@ -62,10 +53,7 @@ final class ImportConflicts {
     List<Command> commands = new ArrayList<>();
     notes.forEach(
         (noteId, content) ->
-            commands.add(
-                Command.put(
-                    new PutCommand(
-                        PREFIX + noteId, EntryValue.lock(new LockEntry(server, content.sum))))));
+            commands.add(Schema.IMPORTED_NOTES.put(noteId, new ImportedFile(server, content.sum))));
     notes.values().forEach(content -> commands.addAll(content.records));
     commit(commands);
   }
@@ -73,8 +61,8 @@ final class ImportConflicts {
   /** Deletes the checksums. */
   void forget() throws IOException {
     List<Command> commands =
-        Blocking.await(metadata.list(PREFIX)).stream()
-            .map(entry -> EntryCommands.remove(entry.getKey()))
+        Blocking.await(metadata.rows(Schema.IMPORTED_NOTES)).stream()
+            .map(row -> Schema.IMPORTED_NOTES.remove(row.id()))
             .collect(Collectors.toList());
     for (List<Command> part : Lists.partition(commands, DELETED_TOGETHER)) {
       commit(part);
@@ -92,16 +80,16 @@ final class ImportConflicts {
 
   /** Returns whether the cluster has a note with this id that is not from this server. */
   boolean isFromAnother(String noteId) {
-    return metadata.local().get(Keys.path(noteId)).isPresent()
-        && imported(noteId).filter(file -> file.getOwner().equals(server)).isEmpty();
+    return metadata.local().has(Schema.PATHS, noteId)
+        && imported(noteId).filter(file -> file.server().equals(server)).isEmpty();
   }
 
   boolean hasChecksum(String noteId) {
     return imported(noteId).isPresent();
   }
 
-  private Optional<LockEntry> imported(String noteId) {
-    return metadata.local().get(PREFIX + noteId).map(entry -> entry.getValue().getLock());
+  private Optional<ImportedFile> imported(String noteId) {
+    return metadata.local().value(Schema.IMPORTED_NOTES, noteId);
   }
 
   /**
@@ -130,7 +118,7 @@ final class ImportConflicts {
           NotebookDirectory.finding(
               file,
               "the cluster has another note with this id"
-                  + imported(noteId).map(other -> ", from " + other.getOwner()).orElse("")
+                  + imported(noteId).map(other -> ", from " + other.server()).orElse("")
                   + ". "
                   + NotebookDirectory.IMPORT
                   + " to get it with a new id"));
@@ -147,9 +135,9 @@ final class ImportConflicts {
   }
 
   private boolean isEqual(String noteId, FormerNotes.Content own) throws IOException {
-    Optional<LockEntry> other = imported(noteId);
+    Optional<ImportedFile> other = imported(noteId);
     if (other.isPresent()) {
-      return other.get().getOwnerSession().equals(own.sum);
+      return other.get().checksum().equals(own.sum);
     }
     // The import is complete, or a former release has imported the note.
     if (own.note.isEmpty()) {

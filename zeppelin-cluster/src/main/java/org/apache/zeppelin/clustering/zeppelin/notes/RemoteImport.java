@@ -8,9 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
-import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
-import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.storage.remote.CopyMark;
 import org.apache.zeppelin.clustering.storage.remote.RemoteCopy;
 import org.apache.zeppelin.clustering.storage.remote.StoredFiles;
@@ -34,12 +32,9 @@ public final class RemoteImport {
     this.files = files;
   }
 
-  /** False if the cluster has imported its notes without a copy, or has an earlier release. */
+  /** False if the cluster has imported its notes without a copy. */
   boolean applies() {
-    MetadataView view = metadata.latest();
-    int format = view.format().number();
-    return (format >= Format.SITES || Format.hasSharedTree(format))
-        && (RemoteCopy.hasBegun(view) || !NoteImport.isComplete(metadata));
+    return RemoteCopy.hasBegun(metadata.latest()) || !NoteImport.isComplete(metadata);
   }
 
   /**

@@ -8,8 +8,8 @@ import java.util.OptionalLong;
 import java.util.regex.Pattern;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.OlderProcesses;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.settings.SettingChange;
+import org.apache.zeppelin.clustering.settings.SettingKey;
 import org.apache.zeppelin.clustering.settings.SharedSettings;
 import org.apache.zeppelin.dep.Dependency;
 import org.apache.zeppelin.interpreter.InterpreterException;
@@ -60,7 +60,7 @@ final class SettingGateway {
       case "addRepository":
         String json = RepositoryJson.of(arguments).toString();
         String repository = RepositoryJson.parse(json).get("id").getAsString();
-        shared.change(SettingChange.STORE, Keys.repository(repository), json);
+        shared.change(SettingChange.STORE, SettingKey.repository(repository), json);
         return null;
       case "removeRepository":
         removeRepository((String) arguments[0]);
@@ -88,7 +88,8 @@ final class SettingGateway {
             (InterpreterOption) arguments[3],
             (Map<String, InterpreterProperty>) arguments[4],
             (List<Dependency>) arguments[2]);
-    stopOlder(name, shared.change(SettingChange.CREATE, Keys.setting(name), json.toString()));
+    stopOlder(
+        name, shared.change(SettingChange.CREATE, SettingKey.interpreter(name), json.toString()));
     return settings.get(name);
   }
 
@@ -105,7 +106,7 @@ final class SettingGateway {
             (InterpreterOption) arguments[1],
             (Map<String, InterpreterProperty>) arguments[2],
             (List<Dependency>) arguments[3]);
-    stopOlder(id, shared.change(SettingChange.EDIT, Keys.setting(id), json.toString()));
+    stopOlder(id, shared.change(SettingChange.EDIT, SettingKey.interpreter(id), json.toString()));
   }
 
   private SettingJson json(
@@ -136,15 +137,15 @@ final class SettingGateway {
   }
 
   private void remove(String id) throws IOException {
-    if (settings.get(id) != null || shared.version(Keys.setting(id), 0) > 0) {
-      stopOlder(id, shared.change(SettingChange.REMOVE, Keys.setting(id), null));
+    if (settings.get(id) != null || shared.version(SettingKey.interpreter(id), 0) > 0) {
+      stopOlder(id, shared.change(SettingChange.REMOVE, SettingKey.interpreter(id), null));
     }
   }
 
   private void removeRepository(String id) throws IOException {
     boolean here = settings.getRepositories().stream().anyMatch(r -> r.getId().equals(id));
-    if (here || shared.version(Keys.repository(id), 0) > 0) {
-      shared.change(SettingChange.REMOVE, Keys.repository(id), null);
+    if (here || shared.version(SettingKey.repository(id), 0) > 0) {
+      shared.change(SettingChange.REMOVE, SettingKey.repository(id), null);
     }
   }
 

@@ -9,9 +9,9 @@ import java.util.Optional;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.OlderProcesses;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.settings.LocalSettings;
 import org.apache.zeppelin.clustering.settings.SettingChange;
+import org.apache.zeppelin.clustering.settings.SettingKey;
 import org.apache.zeppelin.clustering.settings.SharedSettings;
 import org.apache.zeppelin.clustering.storage.transfer.RestoredSettings;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinGroups;
@@ -46,7 +46,7 @@ public final class SettingsOfMember implements AutoCloseable {
     this.shared = share(services, local, "interpreter.json");
 
     this.packages = share(services, helium, "helium.json");
-    Map<String, Optional<String>> restored =
+    Map<SettingKey, Optional<String>> restored =
         RestoredSettings.read(Path.of(services.settings().zeppelin().getConfigFSDir(true)));
     shared.restore(restored);
     packages.restore(restored);
@@ -86,9 +86,8 @@ public final class SettingsOfMember implements AutoCloseable {
    */
   public void changeHelium(String json) throws IOException {
     try {
-      boolean first = packages.version(Keys.HELIUM_PACKAGES, 0) == 0;
-      packages.change(
-          first ? SettingChange.CREATE : SettingChange.EDIT, Keys.HELIUM_PACKAGES, json);
+      boolean first = packages.version(SettingKey.HELIUM, 0) == 0;
+      packages.change(first ? SettingChange.CREATE : SettingChange.EDIT, SettingKey.HELIUM, json);
     } catch (IOException e) {
       helium.restore();
       throw e;
@@ -115,7 +114,7 @@ public final class SettingsOfMember implements AutoCloseable {
   }
 
   public long version(String settingId, long index) throws IOException {
-    return shared.version(Keys.setting(settingId), index);
+    return shared.version(SettingKey.interpreter(settingId), index);
   }
 
   @Override

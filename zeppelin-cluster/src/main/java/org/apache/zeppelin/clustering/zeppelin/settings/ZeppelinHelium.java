@@ -12,8 +12,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.Table;
+import org.apache.zeppelin.clustering.metadata.wire.SettingEntry;
 import org.apache.zeppelin.clustering.settings.LocalSettings;
+import org.apache.zeppelin.clustering.settings.SettingKey;
 import org.apache.zeppelin.clustering.threads.ThreadFlag;
 import org.apache.zeppelin.helium.Helium;
 import org.slf4j.Logger;
@@ -100,27 +103,27 @@ public final class ZeppelinHelium implements LocalSettings {
   }
 
   @Override
-  public List<String> prefixes() {
-    return List.of(Keys.HELIUM_PREFIX);
+  public List<Table<SettingEntry>> tables() {
+    return List.of(Schema.HELIUM);
   }
 
   @Override
-  public Map<String, String> all() {
+  public Map<SettingKey, String> all() {
     // An empty configuration would replace that of a server that starts later.
     // A user commits a later change, which would conflict with itself if it came from here first.
     boolean empty = Packages.parse(initial).sameAs(Packages.parse("{}"));
-    return empty ? Map.of() : Map.of(Keys.HELIUM_PACKAGES, initial);
+    return empty ? Map.of() : Map.of(SettingKey.HELIUM, initial);
   }
 
   @Override
-  public boolean has(String key, Optional<String> json) {
+  public boolean has(SettingKey key, Optional<String> json) {
     // Also stores the committed configuration for the case that Helium is not created yet.
     committed = json.orElse("{}");
     return Packages.parse(committed).sameAs(Packages.parse(mine));
   }
 
   @Override
-  public void apply(String key, Optional<String> json, long version) throws IOException {
+  public void apply(SettingKey key, Optional<String> json, long version) throws IOException {
     committed = json.orElse("{}");
     if (helium != null) {
       follow(committed);

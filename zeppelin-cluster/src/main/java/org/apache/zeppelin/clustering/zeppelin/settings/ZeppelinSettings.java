@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.function.ObjLongConsumer;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.settings.LocalSettings;
+import org.apache.zeppelin.clustering.settings.SettingKey;
 import org.apache.zeppelin.clustering.threads.ThreadFlag;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinGroups;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
@@ -69,8 +69,8 @@ final class ZeppelinSettings implements LocalSettings {
   }
 
   @Override
-  public Map<String, String> all() {
-    Map<String, String> all = new HashMap<>();
+  public Map<SettingKey, String> all() {
+    Map<SettingKey, String> all = new HashMap<>();
     for (InterpreterSetting setting : settings.get()) {
       SettingJson json = SettingJson.of(setting);
       // Zeppelin creates a setting from each template, with the name of the template.
@@ -78,12 +78,13 @@ final class ZeppelinSettings implements LocalSettings {
       boolean untouched =
           template != null && json.sameAs(SettingJson.of(new InterpreterSetting(template)));
       all.put(
-          Keys.setting(setting.getId()),
+          SettingKey.interpreter(setting.getId()),
           untouched ? SettingJson.untouched(json.toString()) : json.toString());
     }
     for (RemoteRepository repository : settings.getRepositories()) {
       if (!OWN_REPOSITORIES.contains(repository.getId())) {
-        all.put(Keys.repository(repository.getId()), RepositoryJson.of(repository).toString());
+        all.put(
+            SettingKey.repository(repository.getId()), RepositoryJson.of(repository).toString());
       }
     }
     return all;
@@ -95,9 +96,9 @@ final class ZeppelinSettings implements LocalSettings {
   }
 
   @Override
-  public boolean has(String key, Optional<String> json) {
-    String id = id(key);
-    if (!isSetting(key)) {
+  public boolean has(SettingKey key, Optional<String> json) {
+    String id = key.id();
+    if (!key.isInterpreter()) {
       Optional<RemoteRepository> mine = repository(id);
       return json.isPresent()
           ? mine.isPresent()
@@ -115,16 +116,8 @@ final class ZeppelinSettings implements LocalSettings {
     return settings.getRepositories().stream().filter(r -> r.getId().equals(id)).findFirst();
   }
 
-  private static boolean isSetting(String key) {
-    return key.startsWith(Keys.SETTING_PREFIX);
-  }
-
-  private static String id(String key) {
-    return key.substring(key.indexOf('/') + 1);
-  }
-
   @Override
-  public void apply(String key, Optional<String> json, long version) throws IOException {
+  public void apply(SettingKey key, Optional<String> json, long version) throws IOException {
     try {
       following.run(() -> change(key, json, version));
       LOGGER.info(
@@ -133,19 +126,19 @@ final class ZeppelinSettings implements LocalSettings {
           json.isPresent() ? "set" : "removed",
           version);
     } finally {
-      if (isSetting(key)) {
-        changed.accept(id(key), version);
+      if (key.isInterpreter()) {
+        changed.accept(key.id(), version);
       }
     }
   }
 
-  private void change(String key, Optional<String> json, long version) throws IOException {
-    if (!isSetting(key)) {
-      repository(id(key), json);
+  private void change(SettingKey key, Optional<String> json, long version) throws IOException {
+    if (!key.isInterpreter()) {
+      repository(key.id(), json);
     } else if (json.isPresent()) {
       set(SettingJson.parse(json.get()), version);
     } else {
-      remove(id(key), version);
+      remove(key.id(), version);
     }
   }
 

@@ -10,17 +10,19 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.regex.Pattern;
-import org.apache.zeppelin.clustering.fixtures.TestFiles;
 import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
 import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.records.Flag;
+import org.apache.zeppelin.clustering.metadata.state.Codec;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.state.RecoveryMark;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
@@ -37,9 +39,6 @@ import org.junit.rules.TemporaryFolder;
 public class BackupMetadataTest {
 
   private static final CredentialsFile KEY = new ZeppelinCredentialsFile("0123456789abcdef");
-  private static final Pattern PREFIX = Pattern.compile("_PREFIX =\\s+\"([^\"]+)\"");
-  private static final Pattern RECORD =
-      Pattern.compile("\\b(LOCK|STORE|HELIUM)_PREFIX\\s+\\+\\s+\"?([\\w/-]+)");
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
 
@@ -65,52 +64,38 @@ public class BackupMetadataTest {
   }
 
   private MetadataView restore() throws IOException {
+    return restore(BackupMetadata.of(former.metadata.local(), KEY));
+  }
+
+  private MetadataView restore(byte[] backup) throws IOException {
     Path file = folder.getRoot().toPath().resolve(RestoredMetadata.FILE);
-    Files.write(
-        file, BackupMetadata.decrypted(BackupMetadata.of(former.metadata.local(), KEY), KEY));
+    Files.write(file, RestoredMetadata.content(BackupMetadata.read(backup, KEY)));
     new RestoredMetadata(next.metadata, file.getParent()).commit();
     assertFalse(Files.exists(file));
     return next.metadata.local();
   }
 
-  /** The prefixes in Keys, and the kinds of records that share one of them. */
-  private static Set<String> kinds() throws IOException {
-    Set<String> kinds = new TreeSet<>();
-    for (Path file :
-        TestFiles.below(Path.of(System.getProperty("basedir", "."), "src/main/java"))) {
-      String source = Files.readString(file);
-      if (file.endsWith("Keys.java")) {
-        PREFIX.matcher(source).results().forEach(found -> kinds.add(found.group(1)));
-      }
-      RECORD
-          .matcher(source)
-          .results()
-          .forEach(
-              found -> kinds.add(found.group(1).toLowerCase(Locale.ROOT) + "/" + found.group(2)));
-    }
-    kinds.removeAll(Set.of(Keys.LOCK_PREFIX, Keys.STORE_PREFIX, Keys.HELIUM_PREFIX));
-    return kinds;
+  @Test
+  public void recordsThatOnlyEarlierReleasesUseAreLeftOut() throws IOException {
+    String value = Base64.getEncoder().encodeToString(Codec.encode(text("ann")));
+    MetadataView view =
+        restore(NoteFiles.json(Map.of("lock/paths-kept", value, "lock/author/r", value)));
+    assertEquals(Optional.of("ann"), view.value(Schema.REVISION_AUTHORS, "r"));
+    assertEquals(0, view.version("lock/paths-kept"));
   }
 
   @Test
-  public void eachKindOfKeyIsCarriedOrDeclared() throws IOException {
-    Set<String> carried = kinds();
-    carried.removeIf(kind -> !BackupMetadata.carries(kind));
-    assertEquals(
-        "Add a new kind here if it is valid in another cluster, or else to BackupMetadata",
-        Set.of(
-            "client/",
-            "home/",
-            "last-permission/",
-            "last-used/",
-            "lock/author/",
-            "lock/locked-out/",
-            "lock/ran/",
-            "lock/rename/",
-            "login/",
-            "paragraph-users/",
-            "token/"),
-        carried);
+  public void aRecordOfALaterReleaseIsNotLeftOutSilently() {
+    // Thrift's compact form of a union with an empty struct in field 1000.
+    byte[] value = {0x0c, (byte) 0xd0, 0x0f, 0, 0};
+    byte[] file = NoteFiles.json(Map.of("later/x", Base64.getEncoder().encodeToString(value)));
+    assertThrows(IOException.class, () -> BackupMetadata.read(file, KEY));
+  }
+
+  @Test
+  public void namesOutsideOfAsciiReturn() throws IOException {
+    commit(former, Schema.LOCKED_OUT_USERS.put("jürgen", Flag.SET));
+    assertEquals(Set.of("jürgen"), restore().versions(Schema.LOCKED_OUT_USERS).keySet());
   }
 
   @Test
@@ -166,6 +151,6 @@ public class BackupMetadataTest {
     byte[] file = BackupMetadata.of(former.metadata.local(), KEY);
     assertFalse(new String(file, StandardCharsets.UTF_8).contains("digest"));
     CredentialsFile none = new ZeppelinCredentialsFile(null);
-    assertThrows(IOException.class, () -> BackupMetadata.decrypted(file, none));
+    assertThrows(IOException.class, () -> BackupMetadata.read(file, none));
   }
 }

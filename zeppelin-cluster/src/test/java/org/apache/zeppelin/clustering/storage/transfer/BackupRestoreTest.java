@@ -31,6 +31,7 @@ import org.apache.commons.vfs2.VFS;
 import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.fixtures.TestFiles;
 import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.state.BackupBatch;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.CredentialEntry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
@@ -38,7 +39,7 @@ import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
 import org.apache.zeppelin.clustering.metadata.wire.LoginEntry;
 import org.apache.zeppelin.clustering.metadata.wire.StoreEntry;
 import org.apache.zeppelin.clustering.metadata.wire.TokenEntry;
-import org.apache.zeppelin.clustering.outside.Rehearsal;
+import org.apache.zeppelin.clustering.settings.SettingKey;
 import org.apache.zeppelin.clustering.zeppelin.access.ZeppelinCredentialsFile;
 import org.apache.zeppelin.notebook.NoteInfo;
 import org.apache.zeppelin.notebook.repo.VFSNotebookRepo;
@@ -211,7 +212,8 @@ public class BackupRestoreTest {
     Files.writeString(backup.resolve("conf/helium.json"), "{}");
     restore().restore(backup, CLEAR, false);
     assertEquals(
-        Map.of(Keys.setting("sh"), Optional.empty(), Keys.HELIUM_PACKAGES, Optional.of("{}")),
+        Map.of(
+            SettingKey.interpreter("sh"), Optional.empty(), SettingKey.HELIUM, Optional.of("{}")),
         RestoredSettings.read(home.resolve("conf")));
     restore().empty();
     assertEquals(Map.of(), RestoredSettings.read(home.resolve("conf")));
@@ -617,7 +619,7 @@ public class BackupRestoreTest {
     assertFalse(Files.exists(home.resolve("notebook")));
     for (int round = 0; round < 2; round++) {
       restore().restore(backup, CLEAR, false, true);
-      assertEquals(Rehearsal.entries(), BackupMetadata.parse(Files.readAllLines(restored).get(0)));
+      assertTrue(BackupBatch.parse(Files.readAllLines(restored).get(0)).has(Schema.REHEARSAL));
       Files.deleteIfExists(backup.resolve("conf").resolve(BackupMetadata.FILE));
     }
     restore().restore(backup, CLEAR, false);

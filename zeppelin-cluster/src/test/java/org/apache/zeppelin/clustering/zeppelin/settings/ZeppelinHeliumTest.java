@@ -7,7 +7,7 @@ import static org.mockito.Mockito.mock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Map;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.settings.SettingKey;
 import org.apache.zeppelin.helium.Helium;
 import org.junit.Rule;
 import org.junit.Test;
@@ -24,7 +24,7 @@ public class ZeppelinHeliumTest {
   @Test
   public void theFileOfTheServerIsContributed() throws IOException {
     helium.read(Files.writeString(folder.newFile().toPath(), CLOCK));
-    assertEquals(Map.of(Keys.HELIUM_PACKAGES, CLOCK), helium.all());
+    assertEquals(Map.of(SettingKey.HELIUM, CLOCK), helium.all());
   }
 
   @Test
