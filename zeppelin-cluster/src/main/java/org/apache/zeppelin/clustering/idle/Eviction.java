@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.interpreters.ProcessCommands;
 import org.apache.zeppelin.clustering.interpreters.placement.Shortage;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.servers.wire.ProcessDetails;
@@ -21,7 +21,7 @@ final class Eviction {
 
   /** A process or a claim of any server. Immutable. */
   static final class Holder {
-    final Entry entry;
+    final Row<ProcessEntry> entry;
     private final ProcessEntry process;
     private final String machine;
     final boolean warm;
@@ -34,10 +34,15 @@ final class Eviction {
      * @param details as last reported
      * @param expectedBytes what it counts at least
      */
-    Holder(Entry entry, String machine, boolean warm, ProcessDetails details, long expectedBytes) {
+    Holder(
+        Row<ProcessEntry> entry,
+        String machine,
+        boolean warm,
+        ProcessDetails details,
+        long expectedBytes) {
       this.expectedBytes = expectedBytes;
       this.entry = entry;
-      this.process = entry.getValue().getProcess();
+      this.process = entry.value();
       this.machine = machine;
       this.warm = warm;
       this.details = details;
@@ -48,7 +53,7 @@ final class Eviction {
     }
   }
 
-  private final Optional<Entry> claim;
+  private final Optional<Row<ProcessEntry>> claim;
   private final String user;
   private final List<Holder> others;
   private final long allowedBytes;
@@ -116,7 +121,7 @@ final class Eviction {
       long starts = 1 + others.stream().filter(h -> !h.warm && h.is(ProcessState.STARTING)).count();
       return inTheWay(shortages)
           .filter(h -> h.warm && h.is(ProcessState.RUNNING) && stopping < starts)
-          .min(Comparator.comparingLong(h -> h.entry.getEpoch()));
+          .min(Comparator.comparingLong(h -> h.entry.epoch()));
     }
     return inTheWay(shortages)
         .filter(h -> stopping == 0 && h.is(ProcessState.RUNNING) && h.details.isEvictable())

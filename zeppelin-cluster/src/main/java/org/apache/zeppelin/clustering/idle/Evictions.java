@@ -16,8 +16,9 @@ import org.apache.zeppelin.clustering.interpreters.placement.ExpectedMemory;
 import org.apache.zeppelin.clustering.interpreters.placement.Shortage;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.wire.ConfEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.PropertyDiff;
 import org.apache.zeppelin.clustering.rpc.RpcCall;
@@ -106,7 +107,8 @@ public final class Evictions implements Room {
   private PropertyDiff pending(String group) {
     return metadata
         .local()
-        .read(Keys.conf(group), entry -> entry.getValue().getConf().getProperties())
+        .value(Schema.CONFS, group)
+        .map(ConfEntry::getProperties)
         .orElseGet(PropertyDiffs::none);
   }
 
@@ -145,8 +147,8 @@ public final class Evictions implements Room {
     MachineReports reports = new MachineReports(servers.loads().getServers());
     MetadataView view = metadata.local();
     List<Eviction.Holder> all = new ArrayList<>();
-    for (Entry entry : view.list(Keys.PROCESS_PREFIX)) {
-      ProcessEntry process = entry.getValue().getProcess();
+    for (Row<ProcessEntry> entry : view.rows(Schema.PROCESSES)) {
+      ProcessEntry process = entry.value();
       PropertyDiff conf =
           process.isSetProperties()
               ? process.getProperties()

@@ -28,8 +28,8 @@ import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.reconcile.Task;
@@ -85,7 +85,7 @@ public final class IdleProcesses implements IdleCalls, AutoCloseable {
   private static final class Watched {
     private final ProcessRef ref;
     private final IdleClock clock;
-    private Entry entry;
+    private Row<ProcessEntry> entry;
     private boolean warm;
     private long markVersion;
 
@@ -102,7 +102,7 @@ public final class IdleProcesses implements IdleCalls, AutoCloseable {
     }
 
     private ProcessEntry process() {
-      return entry.getValue().getProcess();
+      return entry.value();
     }
   }
 
@@ -208,7 +208,7 @@ public final class IdleProcesses implements IdleCalls, AutoCloseable {
 
   private synchronized List<Watched> observe() {
     Map<ProcessRef, Long> uses = new HashMap<>();
-    for (Entry entry : own.serving()) {
+    for (Row<ProcessEntry> entry : own.serving()) {
       ProcessRef ref = RunningProcess.of(entry).ref();
       update(ref, entry);
       uses.put(ref, own.uses(ref));
@@ -251,7 +251,7 @@ public final class IdleProcesses implements IdleCalls, AutoCloseable {
                 && !Collections.disjoint(notes, runs.notesOf(ref.getInterpreterGroupId())));
   }
 
-  private Watched update(ProcessRef ref, Entry entry) {
+  private Watched update(ProcessRef ref, Row<ProcessEntry> entry) {
     Watched it =
         watched.computeIfAbsent(ref, any -> new Watched(ref, new IdleClock(reportMillis, now())));
     MetadataView view = metadata.local();
@@ -329,7 +329,8 @@ public final class IdleProcesses implements IdleCalls, AutoCloseable {
         isQuiet(it) ? quieting.usersIfUnused(it.entry, false) : Optional.empty();
     if (usage.isPresent()) {
       String text = it.limit.notice(it.process().getSettingName());
-      IdleRecords.Message notice = new IdleRecords.Message(it.entry, text, usage.get());
+      IdleRecords.Message notice =
+          new IdleRecords.Message(it.entry.epoch(), it.process().getUserName(), text, usage.get());
       if (records.warn(it.ref.getInterpreterGroupId(), notice, servers.requireSession())) {
         LOGGER.info("Users of an idle process warned group={}", it.ref.getInterpreterGroupId());
         it.clock.warned(now());
@@ -422,9 +423,9 @@ public final class IdleProcesses implements IdleCalls, AutoCloseable {
    */
   public boolean keep(String interpreterGroupId, Predicate<String> mayKeep) throws IOException {
     Optional<RunningProcess> found =
-        Blocking.await(metadata.get(Keys.process(interpreterGroupId)))
-            .filter(entry -> entry.getValue().getProcess().getState() == ProcessState.RUNNING)
-            .filter(entry -> mayKeep.test(entry.getValue().getProcess().getUserName()))
+        Blocking.await(metadata.row(Schema.PROCESSES, interpreterGroupId))
+            .filter(entry -> entry.value().getState() == ProcessState.RUNNING)
+            .filter(entry -> mayKeep.test(entry.value().getUserName()))
             .map(RunningProcess::of);
     if (found.isEmpty()) {
       return false;

@@ -9,16 +9,14 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.interpreters.ProcessEnds;
 import org.apache.zeppelin.clustering.metadata.Blocking;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.RowChange;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.Watch;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.IdleNoticeEntry;
-import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessUsage;
 
@@ -29,20 +27,21 @@ import org.apache.zeppelin.clustering.rpc.wire.ProcessUsage;
  */
 public final class IdleRecords {
 
-  private static final String NOTICE = Keys.IDLE_NOTICE_PREFIX;
-
   private final Metadata metadata;
 
   /** A notice with its recipients. Immutable. */
   public static final class Message {
     private final IdleNoticeEntry notice;
 
-    Message(Entry process, String text, ProcessUsage usage) {
+    /**
+     * @param firstUser is advised to choose Keep; empty for nobody
+     */
+    Message(long epoch, String firstUser, String text, ProcessUsage usage) {
       this(
           new IdleNoticeEntry(
-              process.getEpoch(),
+              epoch,
               text,
-              process.getValue().getProcess().getUserName(),
+              firstUser,
               ProcessEnds.limited(usage.getNoteIds()),
               ProcessEnds.limited(usage.getUserNames())));
     }
@@ -76,7 +75,7 @@ public final class IdleRecords {
 
   /** The notices that apply now. Does not block. */
   public List<Message> notices() {
-    return metadata.local().list(NOTICE).stream()
+    return metadata.local().rows(Schema.IDLE_NOTICES).stream()
         .map(IdleRecords::read)
         .collect(Collectors.toList());
   }
@@ -86,36 +85,29 @@ public final class IdleRecords {
     return metadata.watch(
         new MetadataListener() {
           @Override
-          public void changed(
-              long index, String key, Optional<Entry> before, Optional<Entry> after) {
-            if (key.startsWith(NOTICE)) {
-              after.map(IdleRecords::read).ifPresent(listener);
-            }
+          public void changed(RowChange change) {
+            change.after(Schema.IDLE_NOTICES).map(IdleRecords::read).ifPresent(listener);
           }
         });
   }
 
   /** Blocks. Returns false if the notice was not committed. */
   boolean warn(String group, Message message, String session) {
-    Command put =
-        Command.put(
-            new PutCommand(NOTICE + group, EntryValue.idleNotice(message.notice))
-                .setSession(session));
+    Command put = Schema.IDLE_NOTICES.put(group, message.notice, session);
     return Blocking.await(metadata.commit(List.of(put))).getCode() == ResultCode.OK;
   }
 
   /** Deletes the notices of this session, except those of the given groups. Does not block. */
   @SuppressWarnings("FutureReturnValueIgnored") // If a commit fails, the next call repeats it.
   void withdrawExcept(Set<String> groups, String session) {
-    for (Entry notice : metadata.local().list(NOTICE)) {
-      if (session.equals(notice.getSession())
-          && !groups.contains(notice.getKey().substring(NOTICE.length()))) {
-        metadata.commit(List.of(EntryCommands.remove(notice.getKey(), notice.getVersion())));
+    for (Row<IdleNoticeEntry> notice : metadata.local().rows(Schema.IDLE_NOTICES)) {
+      if (session.equals(notice.session()) && !groups.contains(notice.id())) {
+        metadata.commit(List.of(Schema.IDLE_NOTICES.remove(notice.id(), notice.version())));
       }
     }
   }
 
-  private static Message read(Entry entry) {
-    return new Message(entry.getValue().getIdleNotice());
+  private static Message read(Row<IdleNoticeEntry> entry) {
+    return new Message(entry.value());
   }
 }

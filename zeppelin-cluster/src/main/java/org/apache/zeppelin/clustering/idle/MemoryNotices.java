@@ -5,7 +5,7 @@ import java.util.HashSet;
 import org.apache.zeppelin.clustering.interpreters.ProcessEnds;
 import org.apache.zeppelin.clustering.interpreters.ProcessRuns;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessUsage;
 import org.apache.zeppelin.clustering.servers.Servers;
@@ -31,8 +31,8 @@ public final class MemoryNotices {
   }
 
   /** Any server may call. Blocks for a commit. */
-  public void warn(Entry entry, String text) {
-    ProcessEntry process = entry.getValue().getProcess();
+  public void warn(Row<ProcessEntry> entry, String text) {
+    ProcessEntry process = entry.value();
     String group = process.getInterpreterGroupId();
     ProcessUsage usage =
         new ProcessUsage(true, new HashSet<>(runs.notesOf(group)), runs.usersOf(group));
@@ -40,11 +40,9 @@ public final class MemoryNotices {
     usage.addToUserNames(process.getUserName());
     ends.addUsers(RunningProcess.of(entry).ref(), usage);
     // The user of the entry would be advised to choose Keep, which does not help here.
-    Entry withoutUser = new Entry(entry);
-    withoutUser.getValue().getProcess().setUserName("");
     records.warn(
         PREFIX + group,
-        new IdleRecords.Message(withoutUser, text, usage),
+        new IdleRecords.Message(entry.epoch(), "", text, usage),
         servers.requireSession());
   }
 }

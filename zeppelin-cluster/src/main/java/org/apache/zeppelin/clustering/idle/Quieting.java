@@ -14,7 +14,7 @@ import org.apache.zeppelin.clustering.interpreters.RunRegistry;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.interpreters.UseCheck;
 import org.apache.zeppelin.clustering.interpreters.life.StopCause;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.rpc.RpcCall;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
@@ -72,8 +72,8 @@ final class Quieting implements UseCheck {
   }
 
   @Override
-  public boolean hold(Entry entry, StopCause.Veto veto) {
-    ProcessEntry process = entry.getValue().getProcess();
+  public boolean hold(Row<ProcessEntry> entry, StopCause.Veto veto) {
+    ProcessEntry process = entry.value();
     // First without a hold, which delays the runs of all servers.
     if (usersIfUnused(entry, false).isEmpty()) {
       return false;
@@ -103,10 +103,10 @@ final class Quieting implements UseCheck {
   }
 
   /** Asks all servers. Returns who has used the process; empty if it is in use, or may be. */
-  Optional<ProcessUsage> usersIfUnused(Entry entry, boolean hold) {
+  Optional<ProcessUsage> usersIfUnused(Row<ProcessEntry> entry, boolean hold) {
     ProcessRef ref = RunningProcess.of(entry).ref();
     ProcessUsage all = usageHere(ref, hold);
-    all.addToNoteIds(entry.getValue().getProcess().getNoteId());
+    all.addToNoteIds(entry.value().getNoteId());
     AtomicBoolean silent = new AtomicBoolean();
     Map<String, ProcessUsage> others =
         peers.callOthers(

@@ -10,7 +10,7 @@ import org.apache.zeppelin.clustering.interpreters.applications.LaunchMark;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.outside.Moment;
 import org.apache.zeppelin.clustering.outside.Proof;
@@ -53,8 +53,8 @@ final class AddressCheck {
   /**
    * @throws IOException if the process does not answer, or this server has no majority
    */
-  Finding of(Entry entry) throws IOException {
-    ProcessEntry process = entry.getValue().getProcess();
+  Finding of(Row<ProcessEntry> entry) throws IOException {
+    ProcessEntry process = entry.value();
     if (process.isExisting() || hasItsPid(process)) {
       return Finding.OURS;
     }
@@ -80,10 +80,10 @@ final class AddressCheck {
   }
 
   private Finding judge(
-      Entry entry, Optional<ProcessReport> report, MetadataView before, Proof proof)
+      Row<ProcessEntry> entry, Optional<ProcessReport> report, MetadataView before, Proof proof)
       throws IOException {
     MetadataView view = proof.view();
-    ProcessEntry process = entry.getValue().getProcess();
+    ProcessEntry process = entry.value();
     if (report.filter(ProcessReport::hasWorkingManager).isPresent()) {
       return report.get().hasManagerIn(before) || report.get().hasManagerIn(view)
           ? Finding.OURS
@@ -94,7 +94,7 @@ final class AddressCheck {
         recorded
             ? ApplicationRecords.mark(view, entry)
                 .flatMap(it -> ApplicationRecords.written(view, it.tag()))
-            : Moment.at(view, entry.getEpoch());
+            : Moment.at(view, entry.epoch());
     if (held.filter(proof::hasWitnessed).isPresent()) {
       return Finding.OURS;
     }
@@ -126,8 +126,8 @@ final class AddressCheck {
   }
 
   /** Only an application that contains the process says something about its port. */
-  private boolean hasEnded(MetadataView view, Entry entry) {
-    return entry.getValue().getProcess().getPid() == 0
+  private boolean hasEnded(MetadataView view, Row<ProcessEntry> entry) {
+    return entry.value().getPid() == 0
         && ApplicationRecords.of(view, entry).flatMap(applications::ended).isPresent();
   }
 

@@ -12,15 +12,14 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.apache.zeppelin.clustering.interpreters.applications.Application;
 import org.apache.zeppelin.clustering.interpreters.applications.LaunchMark;
-import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.records.Application;
 import org.apache.zeppelin.clustering.metadata.retry.RetryingWriter;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.rpc.wire.StaleException;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
@@ -59,13 +58,14 @@ final class ApplicationLaunches {
    * @throws StaleException if the claim or the setting has changed while the application waited
    * @throws ApplicationFailedException if the application has failed, or has not started in time
    */
-  LocalProcess start(GroupRequest request, Entry claim) throws IOException, StaleException {
+  LocalProcess start(GroupRequest request, Row<ProcessEntry> claim)
+      throws IOException, StaleException {
     Optional<LaunchMark> mark =
         local.isApplication(request)
             ? ApplicationRecords.mark(metadata.local(), claim)
             : Optional.empty();
     if (mark.isEmpty()) {
-      return local.start(request, claim.getEpoch());
+      return local.start(request, claim.epoch());
     }
     Launch launch = new Launch(request, claim, mark.get());
     byGroup.put(request.interpreterGroupId(), launch);
@@ -85,29 +85,23 @@ final class ApplicationLaunches {
 
   /** One launch. Zeppelin's launcher runs on a thread of its own, so that it can be interrupted. */
   private final class Launch {
-    private final Entry claim;
+    private final Row<ProcessEntry> claim;
     private final LaunchMark mark;
     private final FutureTask<LocalProcess> launcher;
     private volatile Optional<Application> own = Optional.empty();
 
-    Launch(GroupRequest request, Entry claim, LaunchMark mark) {
+    Launch(GroupRequest request, Row<ProcessEntry> claim, LaunchMark mark) {
       this.claim = claim;
       this.mark = mark;
-      GroupRequest marked =
-          request.marked(
-              mark.tags(),
-              // A server of an earlier release would refuse the events of a process with that name.
-              metadata.local().format().number() < Format.SITES
-                  ? request.interpreterGroupId()
-                  : mark.processName());
-      this.launcher = new FutureTask<>(() -> local.start(marked, claim.getEpoch()));
+      GroupRequest marked = request.marked(mark.tags(), mark.processName());
+      this.launcher = new FutureTask<>(() -> local.start(marked, claim.epoch()));
     }
 
     LocalProcess run() throws IOException, StaleException {
-      if (metadata.local().version(Keys.APPLICATIONS_USED) == 0) {
-        write(Keys.APPLICATIONS_USED, ApplicationRecords.firstUse());
+      if (!metadata.local().has(Schema.APPLICATIONS_USED)) {
+        write("first application", ApplicationRecords.firstUse());
       }
-      write(ApplicationRecords.key(mark), ApplicationRecords.record(mark, own));
+      write("application " + mark.tag(), ApplicationRecords.record(mark, own));
       if (local.resourceManager().isEmpty()) {
         LOGGER.warn(
             "Application not watched tag={}: this server has no client for YARN. Export"
@@ -154,7 +148,7 @@ final class ApplicationLaunches {
     private synchronized void seen(Application application) {
       if (own.filter(application::looksLike).isEmpty()) {
         own = Optional.of(application);
-        write(ApplicationRecords.key(mark), ApplicationRecords.record(mark, own));
+        write("application " + mark.tag(), ApplicationRecords.record(mark, own));
       }
     }
 
@@ -169,11 +163,11 @@ final class ApplicationLaunches {
 
     private Optional<String> obsolete() {
       MetadataView view = metadata.local();
-      ProcessEntry process = claim.getValue().getProcess();
-      if (view.version(Keys.setting(process.getSettingId())) > claim.getEpoch()) {
+      ProcessEntry process = claim.value();
+      if (view.version(Schema.SETTINGS, process.getSettingId()) > claim.epoch()) {
         return Optional.of("the setting of " + process.getSettingName() + " was changed");
       }
-      return view.index() >= claim.getEpoch()
+      return view.index() >= claim.epoch()
               && ProcessCommands.entry(view, ProcessCommands.ref(claim)).isEmpty()
           ? Optional.of("the interpreter was restarted, or no paragraph waits for it")
           : Optional.empty();
@@ -184,7 +178,7 @@ final class ApplicationLaunches {
       end(thread);
       Optional<String> obsolete = obsolete();
       if (obsolete.isPresent()) {
-        throw new StaleException(obsolete.get(), claim.getEpoch());
+        throw new StaleException(obsolete.get(), claim.epoch());
       }
       if (own.isEmpty()) {
         Throwables.throwIfUnchecked(failure);

@@ -1,22 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.interpreters;
 
-import com.google.gson.Gson;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.apache.zeppelin.clustering.interpreters.applications.Application;
 import org.apache.zeppelin.clustering.interpreters.applications.LaunchMark;
 import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.records.Application;
+import org.apache.zeppelin.clustering.metadata.records.Flag;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
-import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
-import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
 import org.apache.zeppelin.clustering.outside.Moment;
 import org.apache.zeppelin.clustering.outside.Moment.Relation;
 import org.apache.zeppelin.clustering.outside.Proof;
@@ -31,20 +28,18 @@ import org.apache.zeppelin.clustering.outside.Proof;
  */
 public final class ApplicationRecords {
 
-  private static final Gson GSON = new Gson();
-
   private ApplicationRecords() {}
 
   /** Empty until the cluster has an identity, and for a very old process without a record. */
-  static Optional<LaunchMark> mark(MetadataView view, Entry process) {
+  static Optional<LaunchMark> mark(MetadataView view, Row<ProcessEntry> process) {
     return identity(view).flatMap(cluster -> mark(view, cluster, process));
   }
 
   private static Optional<LaunchMark> mark(
-      MetadataView view, ClusterIdentity cluster, Entry process) {
-    String group = process.getValue().getProcess().getInterpreterGroupId();
-    Optional<String> life = view.history().lifeAt(process.getEpoch());
-    LaunchMark mark = new LaunchMark(cluster, life.orElse(""), group, process.getEpoch());
+      MetadataView view, ClusterIdentity cluster, Row<ProcessEntry> process) {
+    String group = process.value().getInterpreterGroupId();
+    Optional<String> life = view.history().lifeAt(process.epoch());
+    LaunchMark mark = new LaunchMark(cluster, life.orElse(""), group, process.epoch());
     // A process can outlive the oldest life that the history has.
     return life.isPresent()
         ? Optional.of(mark)
@@ -53,7 +48,7 @@ public final class ApplicationRecords {
 
   /** The tags that have a record. */
   static Set<String> recorded(MetadataView view) {
-    return view.versions(Keys.APPLICATION_PREFIX).keySet();
+    return view.versions(Schema.APPLICATIONS).keySet();
   }
 
   /** Whether the launch with this tag is one of the present history alone. */
@@ -68,77 +63,63 @@ public final class ApplicationRecords {
 
   /** The last write of the record. */
   static Optional<Moment> written(MetadataView view, String tag) {
-    long version = view.version(Keys.APPLICATION_PREFIX + tag);
+    long version = view.version(Schema.APPLICATIONS, tag);
     return version == 0 ? Optional.empty() : Moment.at(view, version);
   }
 
   /** Writes the record again as it is, unless it was changed or deleted. Empty without a record. */
   static Optional<Command> renew(MetadataView view, String tag) {
-    return view.get(Keys.APPLICATION_PREFIX + tag)
-        .map(record -> EntryCommands.set(record.getKey(), record.getVersion(), record.getValue()));
+    return view.row(Schema.APPLICATIONS, tag)
+        .map(record -> Schema.APPLICATIONS.set(tag, record.version(), record.value()));
   }
 
   static Command delete(String tag) {
-    return EntryCommands.remove(Keys.APPLICATION_PREFIX + tag);
+    return Schema.APPLICATIONS.remove(tag);
   }
 
   static Optional<ClusterIdentity> identity(MetadataView view) {
-    return view.read(
-        Keys.IDENTITY, entry -> ClusterIdentity.parse(entry.getValue().getLock().getOwner()));
+    return view.value(Schema.IDENTITY).map(ClusterIdentity::parse);
   }
 
   /** The tags of the claims and processes that exist. */
   static Set<String> tags(MetadataView view) {
-    return view.list(Keys.PROCESS_PREFIX).stream()
+    return view.rows(Schema.PROCESSES).stream()
         .flatMap(process -> mark(view, process).stream())
         .map(LaunchMark::tag)
         .collect(Collectors.toSet());
-  }
-
-  static String key(LaunchMark mark) {
-    return Keys.APPLICATION_PREFIX + mark.tag();
   }
 
   /**
    * @param application empty until it is submitted
    */
   static Command record(LaunchMark mark, Optional<Application> application) {
-    return put(key(mark), application.map(GSON::toJson).orElse(""));
+    return Schema.APPLICATIONS.put(mark.tag(), application);
   }
 
   /** Records that the cluster may have applications, so that the servers look for orphans. */
   static Command firstUse() {
-    return put(Keys.APPLICATIONS_USED, "");
-  }
-
-  private static Command put(String key, String text) {
-    return Command.put(new PutCommand(key, EntryValue.lock(new LockEntry(text, ""))));
+    return Schema.APPLICATIONS_USED.put(Flag.SET);
   }
 
   /** True if the entry is a claim whose process is submitted to a resource manager. */
-  static boolean isAwaited(MetadataView view, Entry process) {
-    return process.getValue().getProcess().getState() == ProcessState.STARTING
-        && isRecorded(view, process);
+  static boolean isAwaited(MetadataView view, Row<ProcessEntry> process) {
+    return process.value().getState() == ProcessState.STARTING && isRecorded(view, process);
   }
 
   /** True if the process was launched with the tags of this cluster. */
-  static boolean isRecorded(MetadataView view, Entry process) {
-    return text(view, process).isPresent();
+  static boolean isRecorded(MetadataView view, Row<ProcessEntry> process) {
+    return mark(view, process)
+        .filter(mark -> view.has(Schema.APPLICATIONS, mark.tag()))
+        .isPresent();
   }
 
   /** The application as it was last seen during the start of the process. */
-  public static Optional<Application> of(MetadataView view, Entry process) {
-    return text(view, process).map(json -> GSON.fromJson(json, Application.class));
+  public static Optional<Application> of(MetadataView view, Row<ProcessEntry> process) {
+    return mark(view, process).flatMap(mark -> ofTag(view, mark.tag()));
   }
 
   /** The application as it was last seen, also after the end of its entry. */
   static Optional<Application> ofTag(MetadataView view, String tag) {
-    return view.read(Keys.APPLICATION_PREFIX + tag, entry -> entry.getValue().getLock().getOwner())
-        .map(json -> GSON.fromJson(json, Application.class));
-  }
-
-  private static Optional<String> text(MetadataView view, Entry process) {
-    return mark(view, process)
-        .flatMap(mark -> view.read(key(mark), entry -> entry.getValue().getLock().getOwner()));
+    return view.value(Schema.APPLICATIONS, tag).flatMap(submitted -> submitted);
   }
 }

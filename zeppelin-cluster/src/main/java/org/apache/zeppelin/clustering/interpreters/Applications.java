@@ -14,15 +14,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import org.apache.zeppelin.clustering.interpreters.applications.Application;
 import org.apache.zeppelin.clustering.interpreters.applications.LaunchMark;
 import org.apache.zeppelin.clustering.interpreters.applications.ResourceManager;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.records.Application;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.outside.Proof;
 import org.apache.zeppelin.clustering.servers.wire.ServerDetails;
 import org.apache.zeppelin.clustering.words.Repeats;
@@ -79,8 +80,8 @@ final class Applications {
    *
    * @param serving the entries of the processes that this server is connected to as their manager
    */
-  void endOrphans(List<Entry> serving) {
-    if (metadata.local().version(Keys.APPLICATIONS_USED) == 0) {
+  void endOrphans(List<Row<ProcessEntry>> serving) {
+    if (!metadata.local().has(Schema.APPLICATIONS_USED)) {
       return;
     }
     Optional<List<Application>> listed = remains();
@@ -119,7 +120,7 @@ final class Applications {
    * Renews the records in each life, so that servers which join later witness them. Deletes those
    * that have been unused for long.
    */
-  private void maintainRecords(Proof proof, Set<String> used, List<Entry> serving) {
+  private void maintainRecords(Proof proof, Set<String> used, List<Row<ProcessEntry>> serving) {
     MetadataView view = proof.view();
     Set<String> served = new HashSet<>();
     serving.forEach(it -> ApplicationRecords.mark(view, it).ifPresent(m -> served.add(m.tag())));
@@ -146,7 +147,7 @@ final class Applications {
   }
 
   /** Makes the application of a process, if it has one, that of this history. */
-  void acquire(Entry process) {
+  void acquire(Row<ProcessEntry> process) {
     MetadataView view = metadata.local();
     ApplicationRecords.mark(view, process)
         .flatMap(mark -> ApplicationRecords.renew(view, mark.tag()))
@@ -156,7 +157,7 @@ final class Applications {
   /**
    * Gives up the application of a process that another history uses, so that no server kills it.
    */
-  void release(Entry process) {
+  void release(Row<ProcessEntry> process) {
     MetadataView view = metadata.local();
     if (ApplicationRecords.isRecorded(view, process)) {
       String tag = ApplicationRecords.mark(view, process).orElseThrow().tag();
@@ -170,7 +171,7 @@ final class Applications {
    * @param spared the tags of the processes that go on
    */
   List<Application> leftovers(Set<String> spared) {
-    if (metadata.local().version(Keys.APPLICATIONS_USED) == 0) {
+    if (!metadata.local().has(Schema.APPLICATIONS_USED)) {
       return List.of();
     }
     List<Application> left = new ArrayList<>(remains().orElse(List.of()));
@@ -242,7 +243,7 @@ final class Applications {
   }
 
   /** True if this server has a majority, but has not witnessed the application of the process. */
-  boolean isInherited(Entry process) {
+  boolean isInherited(Row<ProcessEntry> process) {
     return proofs
         .get()
         .flatMap(

@@ -14,8 +14,8 @@ import org.apache.zeppelin.clustering.interpreters.placement.Candidate;
 import org.apache.zeppelin.clustering.interpreters.placement.PlacementRequest;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.metadata.wire.ServerState;
@@ -45,12 +45,12 @@ final class Candidates {
   /** True if one of the servers has an unused warm process, or one that is ending. */
   boolean haveSpareProcess(Set<String> ids) {
     MetadataView view = servers.view().metadata();
-    return view.list(Keys.PROCESS_PREFIX).stream()
-        .filter(entry -> ids.contains(entry.getValue().getProcess().getManager()))
+    return view.rows(Schema.PROCESSES).stream()
+        .filter(entry -> ids.contains(entry.value().getManager()))
         .anyMatch(
             entry ->
                 WarmProcesses.isUnused(view, entry)
-                    || entry.getValue().getProcess().getState() == ProcessState.STOPPING);
+                    || entry.value().getState() == ProcessState.STOPPING);
   }
 
   /**
@@ -71,8 +71,8 @@ final class Candidates {
     machines.forEach(
         (group, machine) ->
             now.metadata()
-                .get(ProcessCommands.key(group))
-                .ifPresent(entry -> moved.put(entry.getValue().getProcess(), machine)));
+                .row(Schema.PROCESSES, group)
+                .ifPresent(entry -> moved.put(entry.value(), machine)));
 
     return now.servers().stream()
         .map(server -> candidate(server, now.metadata(), request, moved, later, homes))
@@ -80,10 +80,10 @@ final class Candidates {
   }
 
   private static List<ProcessEntry> laterClaims(MetadataView view, GroupRequest request) {
-    Optional<Entry> own = view.get(ProcessCommands.key(request.interpreterGroupId()));
-    return view.list(Keys.PROCESS_PREFIX).stream()
+    Optional<Row<ProcessEntry>> own = view.row(Schema.PROCESSES, request.interpreterGroupId());
+    return view.rows(Schema.PROCESSES).stream()
         .filter(entry -> own.isPresent() && ProcessCommands.precedes(own.get(), entry))
-        .map(entry -> entry.getValue().getProcess())
+        .map(Row::value)
         .filter(process -> process.getState() == ProcessState.STARTING)
         .collect(Collectors.toList());
   }
@@ -101,8 +101,8 @@ final class Candidates {
     Set<String> excluded = new HashSet<>(Set.of(own.get()));
     laterClaims(view, request)
         .forEach(claim -> isolatedRun(claim.getInterpreterGroupId()).ifPresent(excluded::add));
-    return view.list(Keys.PROCESS_PREFIX).stream()
-        .map(entry -> entry.getValue().getProcess())
+    return view.rows(Schema.PROCESSES).stream()
+        .map(Row::value)
         .filter(process -> process.getUserName().equals(request.userName()))
         .flatMap(process -> isolatedRun(process.getInterpreterGroupId()).stream())
         .anyMatch(run -> !excluded.contains(run));

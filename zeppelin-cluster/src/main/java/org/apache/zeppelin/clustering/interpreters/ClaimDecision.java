@@ -3,7 +3,7 @@ package org.apache.zeppelin.clustering.interpreters;
 
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 
 /**
@@ -29,11 +29,11 @@ public enum ClaimDecision {
    * @param entry the group's entry from a linearizable read
    * @param sessionOpen true for the id of an open session
    */
-  public static ClaimDecision of(Optional<Entry> entry, Predicate<String> sessionOpen) {
+  public static ClaimDecision of(Optional<Row<ProcessEntry>> entry, Predicate<String> sessionOpen) {
     if (entry.isEmpty()) {
       return CLAIM;
     }
-    ProcessEntry process = entry.get().getValue().getProcess();
+    ProcessEntry process = entry.get().value();
     boolean managed = sessionOpen.test(process.getManagerSession());
     switch (process.getState()) {
       case RUNNING:

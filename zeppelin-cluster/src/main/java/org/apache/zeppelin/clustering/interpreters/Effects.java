@@ -12,9 +12,9 @@ import org.apache.zeppelin.clustering.interpreters.life.Effect.Outcome;
 import org.apache.zeppelin.clustering.interpreters.life.StopCause;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
@@ -62,7 +62,7 @@ final class Effects {
     ProcessRef ref = effect.ref;
     switch (effect.kind) {
       case WRITE:
-        return write(effect.entry);
+        return write(effect.entry, effect.next);
       case DELETE:
         return effect.cause == StopCause.UNUSED
             ? commit(ProcessCommands.remove(effect.entry))
@@ -114,21 +114,21 @@ final class Effects {
   }
 
   /** A conflict can concern only the mark of a warm process, which any server may change. */
-  Outcome write(Entry next) {
-    List<Command> commands = ProcessCommands.write(metadata.local(), next);
+  Outcome write(Row<ProcessEntry> entry, ProcessEntry next) {
+    List<Command> commands = ProcessCommands.write(metadata.local(), entry, next);
     Outcome outcome = commit(commands);
     return outcome == Outcome.REFUSED
-            && metadata.local().version(next.getKey()) == next.getVersion()
-            && !commands.equals(ProcessCommands.write(metadata.local(), next))
-        ? write(next)
+            && metadata.local().version(Schema.PROCESSES, entry.id()) == entry.version()
+            && !commands.equals(ProcessCommands.write(metadata.local(), entry, next))
+        ? write(entry, next)
         : outcome;
   }
 
   /** Deletes the entry of a process that has ended, and records why. */
-  Outcome delete(Entry entry, String reason) {
+  Outcome delete(Row<ProcessEntry> entry, String reason) {
     List<Command> commands = new ArrayList<>(ProcessCommands.remove(entry));
     if (!WarmProcesses.isUnused(metadata.local(), entry)) {
-      String group = entry.getValue().getProcess().getInterpreterGroupId();
+      String group = entry.value().getInterpreterGroupId();
       ProcessUsage usage =
           new ProcessUsage(false, new HashSet<>(runs.notesOf(group)), runs.usersOf(group));
       commands.addAll(ends.record(entry, reason, System.currentTimeMillis(), usage));
@@ -147,9 +147,9 @@ final class Effects {
     return Outcome.DONE;
   }
 
-  private Outcome connect(Entry entry, boolean lost, Consumer<LocalProcess> connected)
+  private Outcome connect(Row<ProcessEntry> entry, boolean lost, Consumer<LocalProcess> connected)
       throws IOException {
-    ProcessEntry process = entry.getValue().getProcess();
+    ProcessEntry process = entry.value();
     Handle handle = handles.of(entry);
     Outcome outcome = hasLostItsAddress(entry) ? Outcome.REFUSED : outcome(handle.probe());
     if (outcome == Outcome.DONE) {
@@ -179,9 +179,9 @@ final class Effects {
   }
 
   /** Calls the address only while the entry reserves it for this process. */
-  void retire(Entry entry) throws IOException {
-    if (metadata.local().version(entry.getKey()) != entry.getVersion()) {
-      throw new IOException("The entry " + entry.getKey() + " has changed during the stop");
+  void retire(Row<ProcessEntry> entry) throws IOException {
+    if (metadata.local().version(Schema.PROCESSES, entry.id()) != entry.version()) {
+      throw new IOException("The entry of " + entry.id() + " has changed during the stop");
     }
     if (!hasLostItsAddress(entry)) {
       handles.of(entry).end();
@@ -189,11 +189,11 @@ final class Effects {
   }
 
   /** A newer process at the same address proves that this one has ended. */
-  private boolean hasLostItsAddress(Entry entry) {
-    ProcessEntry process = entry.getValue().getProcess();
-    return metadata.local().list(Keys.PROCESS_PREFIX).stream()
-        .filter(other -> other.getEpoch() > entry.getEpoch())
-        .map(other -> other.getValue().getProcess())
+  private boolean hasLostItsAddress(Row<ProcessEntry> entry) {
+    ProcessEntry process = entry.value();
+    return metadata.local().rows(Schema.PROCESSES).stream()
+        .filter(other -> other.epoch() > entry.epoch())
+        .map(Row::value)
         .anyMatch(
             other ->
                 process.getHost().equals(other.getHost()) && process.getPort() == other.getPort());

@@ -5,10 +5,10 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.interpreters.AddressCheck.Finding;
-import org.apache.zeppelin.clustering.interpreters.applications.Application;
 import org.apache.zeppelin.clustering.interpreters.life.ProcessLife;
 import org.apache.zeppelin.clustering.metadata.Metadata;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.records.Application;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.probe.Probe;
 import org.apache.zeppelin.clustering.words.Repeats;
@@ -35,8 +35,8 @@ final class Handles {
   }
 
   /** In Spark's client mode, the process has a pid. Its application is an orphan after its end. */
-  Handle of(Entry entry) {
-    ProcessEntry process = entry.getValue().getProcess();
+  Handle of(Row<ProcessEntry> entry) {
+    ProcessEntry process = entry.value();
     return process.getPid() == 0 && ApplicationRecords.isRecorded(metadata.local(), entry)
         ? new InApplication(entry)
         : new OnMachine(entry);
@@ -44,12 +44,12 @@ final class Handles {
 
   /** Only a server on its machine can check and kill the pid; the others have the address. */
   private final class OnMachine implements Handle {
-    private final Entry entry;
+    private final Row<ProcessEntry> entry;
     private final ProcessEntry process;
 
-    OnMachine(Entry entry) {
+    OnMachine(Row<ProcessEntry> entry) {
       this.entry = entry;
-      this.process = entry.getValue().getProcess();
+      this.process = entry.value();
     }
 
     @Override
@@ -87,7 +87,7 @@ final class Handles {
         case UNPROVEN:
         default:
           refusals
-              .admit(entry.getKey())
+              .admit(entry.id())
               .ifPresent(
                   more ->
                       LOGGER.warn(
@@ -144,10 +144,10 @@ final class Handles {
 
   /** An application on YARN, or a pod. Without a client, only its address is left. */
   private final class InApplication implements Handle {
-    private final Entry entry;
+    private final Row<ProcessEntry> entry;
     private final Handle address;
 
-    InApplication(Entry entry) {
+    InApplication(Row<ProcessEntry> entry) {
       this.entry = entry;
       this.address = new OnMachine(entry);
     }

@@ -2,7 +2,6 @@
 package org.apache.zeppelin.clustering.interpreters;
 
 import com.google.common.collect.Lists;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -15,18 +14,15 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.metadata.Blocking;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.HomeEntry;
 import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
-import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.slf4j.Logger;
@@ -63,16 +59,16 @@ public final class HomeEntries {
 
   /** The home of an entry, then the machines that have stood in for it. */
   public static List<String> machines(MetadataView view, String name) {
-    return view.get(Keys.HOME_PREFIX + name).map(HomeEntries::machines).orElse(List.of());
+    return view.row(Schema.HOMES, name).map(HomeEntries::machines).orElse(List.of());
   }
 
-  static List<String> machines(Entry entry) {
-    return entry.getValue().getHome().getMachines();
+  static List<String> machines(Row<HomeEntry> entry) {
+    return List.copyOf(entry.value().getMachines());
   }
 
   /** The homes of the notes that are older than the cluster. */
   public static List<String> ofBroughtNotes(MetadataView view) {
-    return view.list(Keys.HOME_PREFIX + BROUGHT).stream()
+    return view.rows(Schema.HOMES, BROUGHT).stream()
         .map(entry -> machines(entry).get(0))
         .distinct()
         .collect(Collectors.toList());
@@ -80,7 +76,7 @@ public final class HomeEntries {
 
   /** The name of the entry for the machine that has brought the note. */
   static Optional<String> origin(MetadataView view, String noteId) {
-    long created = view.read(Keys.permission(noteId), Entry::getEpoch).orElse(Long.MAX_VALUE);
+    long created = view.row(Schema.PERMISSIONS, noteId).map(Row::epoch).orElse(Long.MAX_VALUE);
     List<String> newer = broughtAfter(view, created);
     return Stream.of(machines(view, ORIGIN + noteId), machines(view, ORIGIN), newer)
         .flatMap(List::stream)
@@ -90,10 +86,10 @@ public final class HomeEntries {
 
   /** The oldest first. */
   private static List<String> broughtAfter(MetadataView view, long index) {
-    return view.list(Keys.HOME_PREFIX + BROUGHT).stream()
-        .filter(entry -> entry.getEpoch() > index)
-        .sorted(Comparator.comparingLong(Entry::getEpoch))
-        .map(entry -> entry.getKey().substring(Keys.HOME_PREFIX.length()))
+    return view.rows(Schema.HOMES, BROUGHT).stream()
+        .filter(entry -> entry.epoch() > index)
+        .sorted(Comparator.comparingLong(Row::epoch))
+        .map(Row::id)
         .collect(Collectors.toList());
   }
 
@@ -136,8 +132,7 @@ public final class HomeEntries {
     Set<String> names = new LinkedHashSet<>(List.of(Scopes.SHARED));
     names.addAll(users);
     for (String noteId : noteIds) {
-      view.get(Keys.permission(noteId))
-          .ifPresent(entry -> names.addAll(users(entry.getValue().getPermission())));
+      view.row(Schema.PERMISSIONS, noteId).ifPresent(entry -> names.addAll(users(entry.value())));
     }
     names.add(BROUGHT + machine);
     List<String> earlier = ofBroughtNotes(view);
@@ -170,9 +165,9 @@ public final class HomeEntries {
   /** Like {@link #bring}, unless another server was first, or this one joins a cluster in use. */
   public void bringFirst(String server, Collection<String> noteIds) {
     MetadataView view = metadata.latest();
-    long joined = view.read(Keys.server(server), Entry::getEpoch).orElse(Long.MAX_VALUE);
+    long joined = view.row(Schema.SERVERS, server).map(Row::epoch).orElse(Long.MAX_VALUE);
     if (ofBroughtNotes(view).isEmpty()
-        && view.list(Keys.HOME_PREFIX).stream().allMatch(home -> home.getEpoch() > joined)) {
+        && view.rows(Schema.HOMES).stream().allMatch(home -> home.epoch() > joined)) {
       bring(server, noteIds, List.of());
     }
   }
@@ -253,34 +248,30 @@ public final class HomeEntries {
   static List<Command> replace(
       MetadataView view, String name, long version, List<String> machines) {
     List<Command> commands = new ArrayList<>();
-    commands.add(
-        EntryCommands.set(
-            Keys.HOME_PREFIX + name, version, EntryValue.home(new HomeEntry(machines))));
-    view.versions(Keys.HOME_PREFIX).entrySet().stream()
+    commands.add(Schema.HOMES.set(name, version, new HomeEntry(machines)));
+    view.versions(Schema.HOMES).entrySet().stream()
         .filter(other -> !other.getKey().equals(name) && !other.getKey().equals(Scopes.SHARED))
         .filter(other -> !other.getKey().startsWith(BROUGHT) && !other.getKey().startsWith(ORIGIN))
         .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
         .skip(MOST_SCOPES - 1)
         .limit(COMMITTED_TOGETHER)
-        .forEach(old -> commands.add(EntryCommands.remove(Keys.HOME_PREFIX + old.getKey())));
+        .forEach(old -> commands.add(Schema.HOMES.remove(old.getKey())));
     return commands;
   }
 
   private static List<Command> removals(MetadataView view, Predicate<String> named) {
-    return view.versions(Keys.HOME_PREFIX).keySet().stream()
+    return view.versions(Schema.HOMES).keySet().stream()
         .filter(named)
-        .map(name -> EntryCommands.remove(Keys.HOME_PREFIX + name))
+        .map(name -> Schema.HOMES.remove(name))
         .collect(Collectors.toList());
   }
 
   private static boolean isName(String name) {
-    return !name.isBlank()
-        && (Keys.HOME_PREFIX + name).getBytes(StandardCharsets.UTF_8).length <= Keys.MAX_KEY_BYTES;
+    return !name.isBlank() && Schema.HOMES.fits(name);
   }
 
   private static Command put(String name, String machine) {
-    return Command.put(
-        new PutCommand(Keys.HOME_PREFIX + name, EntryValue.home(new HomeEntry(List.of(machine)))));
+    return Schema.HOMES.put(name, new HomeEntry(List.of(machine)));
   }
 
   private void commit(Stream<Command> commands) {

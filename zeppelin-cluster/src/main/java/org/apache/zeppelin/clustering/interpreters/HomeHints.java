@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.interpreters.life.ProcessLife;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 
 /** Tells users that their files may be on another machine. Thread-safe; does not block. */
@@ -77,12 +77,12 @@ public final class HomeHints {
         .map(
             own ->
                 "Interpreter "
-                    + own.getValue().getProcess().getSettingName()
+                    + own.value().getSettingName()
                     + " was not on its home machine, so local files may be missing or old");
   }
 
-  private Optional<String> away(Entry own, Scopes scopes) {
-    ProcessEntry process = own.getValue().getProcess();
+  private Optional<String> away(Row<ProcessEntry> own, Scopes scopes) {
+    ProcessEntry process = own.value();
     return homes
         .otherThan(process.getLauncher(), scopes)
         .map(
@@ -118,9 +118,7 @@ public final class HomeHints {
             .filter(
                 other -> !WarmProcesses.isUnused(view, other) && !machine(other).equals(machine))
             .limit(MOST_NAMED)
-            .map(
-                other ->
-                    other.getValue().getProcess().getSettingName() + " runs on " + machine(other))
+            .map(other -> other.value().getSettingName() + " runs on " + machine(other))
             .collect(Collectors.joining(", and "));
     if (!others.isEmpty()) {
       return Optional.of(HINT + machine + ", but interpreter " + others + REMEDY);
@@ -140,12 +138,11 @@ public final class HomeHints {
   }
 
   /** Empty unless the group has a process on the machine of a server. */
-  private static Optional<Entry> launched(MetadataView view, String group) {
-    return view.get(Keys.process(group))
-        .filter(entry -> entry.getValue().getProcess().isSetLauncher());
+  private static Optional<Row<ProcessEntry>> launched(MetadataView view, String group) {
+    return view.row(Schema.PROCESSES, group).filter(entry -> entry.value().isSetLauncher());
   }
 
-  private static String machine(Entry process) {
-    return ProcessLife.machineOf(process.getValue().getProcess());
+  private static String machine(Row<ProcessEntry> process) {
+    return ProcessLife.machineOf(process.value());
   }
 }

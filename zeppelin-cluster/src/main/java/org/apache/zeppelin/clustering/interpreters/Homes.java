@@ -13,13 +13,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.interpreters.life.ProcessLife;
 import org.apache.zeppelin.clustering.metadata.Blocking;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.HomeEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
@@ -115,12 +115,11 @@ final class Homes {
   private static Optional<String> ofOlderProcess(
       MetadataView view, String scope, List<String> servers) {
     String end = "-" + Scopes.inGroupId(scope);
-    return view.versions(Keys.PROCESS_PREFIX).keySet().stream()
-        .filter(group -> group.endsWith(end))
-        .flatMap(group -> view.get(Keys.process(group)).stream())
+    return view.rows(Schema.PROCESSES).stream()
+        .filter(entry -> entry.id().endsWith(end))
         .filter(entry -> !WarmProcesses.isUnused(view, entry))
-        .sorted(Comparator.comparingLong(Entry::getEpoch))
-        .map(entry -> entry.getValue().getProcess())
+        .sorted(Comparator.comparingLong(Row::epoch))
+        .map(Row::value)
         .filter(process -> process.getInterpreterGroupId().equals(process.getSettingId() + end))
         .filter(process -> process.getPid() != 0 && !process.isSetLauncher())
         // A process from before the cluster has no user. Its home comes with the notes.
@@ -145,8 +144,8 @@ final class Homes {
   boolean isAway(String group, Scopes scopes) {
     return metadata
         .local()
-        .get(Keys.process(group))
-        .map(entry -> entry.getValue().getProcess().getLauncher())
+        .row(Schema.PROCESSES, group)
+        .map(entry -> entry.value().getLauncher())
         .flatMap(launcher -> otherThan(launcher, scopes))
         .isPresent();
   }
@@ -164,10 +163,9 @@ final class Homes {
    */
   void record(Scopes scopes, String server) {
     for (String scope : written(scopes)) {
-      String key = Keys.HOME_PREFIX + scope;
-      Optional<Entry> known = metadata.local().get(key);
+      Optional<Row<HomeEntry>> known = metadata.local().row(Schema.HOMES, scope);
       if (!adding(scopes, scope, known, server).isEmpty()) {
-        metadata.update(known, present -> adding(scopes, scope, present, server));
+        metadata.update(Schema.HOMES, known, present -> adding(scopes, scope, present, server));
         // Waits until the local state has the change.
         metadata.latest();
       }
@@ -175,7 +173,7 @@ final class Homes {
   }
 
   private List<Command> adding(
-      Scopes scopes, String scope, Optional<Entry> present, String server) {
+      Scopes scopes, String scope, Optional<Row<HomeEntry>> present, String server) {
     List<String> before = present.map(HomeEntries::machines).orElse(List.of());
     if (before.contains(Membership.host(server))) {
       return List.of();
@@ -191,7 +189,7 @@ final class Homes {
     machines.add(Membership.host(server));
     return machines.size() > MOST_MACHINES
         ? List.of()
-        : HomeEntries.replace(view, scope, EntryCommands.version(present), List.copyOf(machines));
+        : HomeEntries.replace(view, scope, Row.versionOf(present), List.copyOf(machines));
   }
 
   /**
@@ -208,10 +206,10 @@ final class Homes {
     }
     boolean decided = true;
     for (String scope : scopes.widestFirst()) {
-      Entry home = metadata.local().get(Keys.HOME_PREFIX + scope).orElse(null);
-      if (home != null && home.getEpoch() > index && HomeEntries.machines(home).contains(machine)) {
-        List<Entry> others = others(group, scopes, scope).collect(Collectors.toList());
-        if (others.stream().anyMatch(other -> hasStarted(other, machine, home.getEpoch()))) {
+      Row<HomeEntry> home = metadata.local().row(Schema.HOMES, scope).orElse(null);
+      if (home != null && home.epoch() > index && HomeEntries.machines(home).contains(machine)) {
+        List<Row<ProcessEntry>> others = others(group, scopes, scope).collect(Collectors.toList());
+        if (others.stream().anyMatch(other -> hasStarted(other, machine, home.epoch()))) {
           return true;
         }
         // A claim does not say on which machine its process starts.
@@ -230,8 +228,8 @@ final class Homes {
     return names(view, scopes)
         .map(
             name ->
-                view.get(Keys.HOME_PREFIX + name)
-                    .filter(entry -> entry.getEpoch() <= index || origin.equals(Optional.of(name)))
+                view.row(Schema.HOMES, name)
+                    .filter(entry -> entry.epoch() <= index || origin.equals(Optional.of(name)))
                     .flatMap(entry -> HomeEntries.machines(entry).stream().findFirst())
                     .or(() -> ofOlderProcess(view, name, members.get())))
         .flatMap(Optional::stream)
@@ -239,36 +237,35 @@ final class Homes {
   }
 
   /** Returns false if the entry has changed meanwhile. */
-  private boolean remove(String machine, String scope, Entry home) {
+  private boolean remove(String machine, String scope, Row<HomeEntry> home) {
     List<String> left = new ArrayList<>(HomeEntries.machines(home));
     left.remove(machine);
     List<Command> commands =
         left.isEmpty()
-            ? List.of(EntryCommands.remove(home.getKey(), home.getVersion()))
-            : HomeEntries.replace(metadata.local(), scope, home.getVersion(), left);
+            ? List.of(Schema.HOMES.remove(home.id(), home.version()))
+            : HomeEntries.replace(metadata.local(), scope, home.version(), left);
     ResultCode code = Blocking.await(metadata.commit(commands)).getCode();
     metadata.latest();
     return code != ResultCode.CONFLICT;
   }
 
   /** The other processes that can follow the scope. */
-  private Stream<Entry> others(String group, Scopes scopes, String scope) {
-    return metadata.latest().list(Keys.PROCESS_PREFIX).stream()
-        .filter(entry -> !entry.getKey().equals(Keys.process(group)))
+  private Stream<Row<ProcessEntry>> others(String group, Scopes scopes, String scope) {
+    return metadata.latest().rows(Schema.PROCESSES).stream()
+        .filter(entry -> !entry.id().equals(group))
         .filter(
             entry ->
                 scope.equals(Scopes.SHARED)
-                    || entry.getValue().getProcess().getUserName().equals(scopes.user)
-                    || entry.getValue().getProcess().getNoteId().equals(scopes.noteId));
+                    || entry.value().getUserName().equals(scopes.user)
+                    || entry.value().getNoteId().equals(scopes.noteId));
   }
 
-  private static boolean isStarting(Entry process) {
-    return process.getValue().getProcess().getState() == ProcessState.STARTING;
+  private static boolean isStarting(Row<ProcessEntry> process) {
+    return process.value().getState() == ProcessState.STARTING;
   }
 
-  private static boolean hasStarted(Entry process, String machine, long afterIndex) {
-    return process.getVersion() > afterIndex
-        && machine.equals(ProcessLife.machineOf(process.getValue().getProcess()));
+  private static boolean hasStarted(Row<ProcessEntry> process, String machine, long afterIndex) {
+    return process.version() > afterIndex && machine.equals(ProcessLife.machineOf(process.value()));
   }
 
   /** The widest scope is included, because the neighbours follow it. */
@@ -280,7 +277,7 @@ final class Homes {
 
   /** Empty while the server is offline. */
   private static Optional<ServerEntry> server(MetadataView view, String id) {
-    return view.get(Keys.server(id)).map(entry -> entry.getValue().getServer());
+    return view.value(Schema.SERVERS, id);
   }
 
   private static List<String> hosts(List<String> servers) {

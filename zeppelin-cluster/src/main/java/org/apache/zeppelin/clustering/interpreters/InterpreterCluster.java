@@ -59,7 +59,7 @@ public final class InterpreterCluster implements AutoCloseable {
   private final ApplicationLaunches submitted;
   private final LateApplications late;
   private final ServerStop stop;
-  private final Homecoming homecoming;
+  private final ProcessFailback failback;
   private final MachineWatch machine;
   private final OlderProcesses older;
   private final ProcessImport imports;
@@ -188,7 +188,7 @@ public final class InterpreterCluster implements AutoCloseable {
     servers.details().add(control::addTo);
     this.late = new LateApplications(metadata, id, peers, supervisor, control, applications);
     this.stop = new ServerStop(metadata, servers, peers, supervisor, handles, applications);
-    this.homecoming = new Homecoming(metadata, servers, local, control);
+    this.failback = new ProcessFailback(metadata, servers, local, control);
     this.machine =
         new MachineWatch(
             metadata,
@@ -255,7 +255,7 @@ public final class InterpreterCluster implements AutoCloseable {
     starts.deleteUnusedClaims();
     finder.withdrawAbandoned();
     warm().deleteVoid();
-    DaemonThreads.offer(executor, homecoming::check);
+    DaemonThreads.offer(executor, failback::check);
     DaemonThreads.offer(executor, choice::reviewFailures);
   }
 

@@ -9,15 +9,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
-import org.apache.zeppelin.clustering.interpreters.applications.Application;
-import org.apache.zeppelin.clustering.interpreters.applications.Application.State;
 import org.apache.zeppelin.clustering.interpreters.applications.LaunchMark;
 import org.apache.zeppelin.clustering.metadata.Blocking;
-import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.records.Application;
+import org.apache.zeppelin.clustering.metadata.records.Application.State;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.servers.Peers;
@@ -99,7 +99,7 @@ public final class LateApplications {
   /** Call this at intervals. Asks the resource manager only while an application does not run. */
   void follow() {
     MetadataView view = metadata.local();
-    if (view.version(Keys.APPLICATIONS_USED) == 0) {
+    if (!view.has(Schema.APPLICATIONS_USED)) {
       return;
     }
     Set<ProcessRef> refs = new HashSet<>();
@@ -107,13 +107,14 @@ public final class LateApplications {
     waits.forEach(wait -> refs.add(wait.process));
     Supplier<List<Application>> live = Suppliers.memoize(applications::live);
     for (ProcessRef ref : refs) {
-      Optional<Entry> entry = ProcessCommands.entry(view, ref).filter(it -> isPending(view, it));
+      Optional<Row<ProcessEntry>> entry =
+          ProcessCommands.entry(view, ref).filter(it -> isPending(view, it));
       Optional<Application> own =
           entry.flatMap(it -> ApplicationRecords.mark(view, it)).flatMap(it -> it.own(live.get()));
       // A process without a pid is inside its application, so that has left the queue.
       Optional<Application> queued =
           own.filter(it -> it.state() == State.QUEUED)
-              .filter(any -> entry.orElseThrow().getValue().getProcess().getPid() != 0);
+              .filter(any -> entry.orElseThrow().value().getPid() != 0);
       waits.stream()
           .filter(wait -> wait.process.equals(ref))
           .forEach(wait -> wait.tell(queued.map(Application::describe).orElse("")));
@@ -122,13 +123,13 @@ public final class LateApplications {
     }
   }
 
-  private static boolean isPending(MetadataView view, Entry entry) {
-    return entry.getValue().getProcess().isSetHost()
+  private static boolean isPending(MetadataView view, Row<ProcessEntry> entry) {
+    return entry.value().isSetHost()
         && ApplicationRecords.isRecorded(view, entry)
         && ApplicationRecords.of(view, entry).filter(it -> it.state() == State.RUNNING).isEmpty();
   }
 
-  private void record(MetadataView view, Entry entry, Application application) {
+  private void record(MetadataView view, Row<ProcessEntry> entry, Application application) {
     // Only while it serves: a write makes the application one of this history.
     if (supervisor.uses(ProcessCommands.ref(entry)) >= 0
         && ApplicationRecords.of(view, entry).filter(application::looksLike).isEmpty()) {
@@ -142,9 +143,9 @@ public final class LateApplications {
    * The process cannot be cancelled or closed while its interpreter opens. It has no variables yet,
    * and would submit another application if only this one ended.
    */
-  private void endIfNeedless(Entry entry, Application queued) {
+  private void endIfNeedless(Row<ProcessEntry> entry, Application queued) {
     ProcessRef ref = ProcessCommands.ref(entry);
-    if (entry.getValue().getProcess().getState() == ProcessState.STOPPING) {
+    if (entry.value().getState() == ProcessState.STOPPING) {
       applications.kill(queued, "its interpreter is being stopped");
     } else if (waits.stream().anyMatch(wait -> wait.process.equals(ref))
         && !isAwaited(ref)
@@ -158,9 +159,6 @@ public final class LateApplications {
 
   /** A server that does not answer may have such a run. */
   private boolean isAwaitedElsewhere(ProcessRef ref) {
-    if (metadata.local().format().number() < Format.SITES) {
-      return true;
-    }
     Map<String, Boolean> answers =
         peers.callOthers(
             serverId,

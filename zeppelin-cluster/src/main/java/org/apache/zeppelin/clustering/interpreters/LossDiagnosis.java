@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.apache.zeppelin.clustering.metadata.KeyChanges;
 import org.apache.zeppelin.clustering.metadata.Metadata;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.slf4j.Logger;
@@ -57,13 +57,12 @@ public final class LossDiagnosis {
    */
   public Optional<String> of(RunningProcess process) {
     String group = process.interpreterGroupId();
-    String key = ProcessCommands.key(group);
     long end = nanoTicker.getAsLong() + TimeUnit.MILLISECONDS.toNanos(waitMillis);
     boolean last = false;
     boolean gone = false;
     try {
       while (true) {
-        CompletableFuture<Void> change = changes.next(key);
+        CompletableFuture<Void> change = changes.next(group);
         Optional<String> reason = recorded(group, process.epoch());
         if (reason.isPresent() || last) {
           return reason.isPresent() || !gone
@@ -71,13 +70,11 @@ public final class LossDiagnosis {
               : Optional.of(
                   "the interpreter process has ended. Its log file is on host " + process.host());
         }
-        Optional<Entry> entry = ProcessCommands.entry(metadata.local(), process.ref());
+        Optional<Row<ProcessEntry>> entry = ProcessCommands.entry(metadata.local(), process.ref());
         boolean alive =
             entry.isPresent() && finder.verify(entry.get()) == ProcessFinder.Verdict.ALIVE;
         Optional<ProcessEntry> stopping =
-            entry
-                .map(e -> e.getValue().getProcess())
-                .filter(p -> p.getState() == ProcessState.STOPPING);
+            entry.map(Row::value).filter(p -> p.getState() == ProcessState.STOPPING);
         if (stopping.isPresent() && end - nanoTicker.getAsLong() <= 0) {
           // Its interpreters can take longer to close.
           return stopping.map(

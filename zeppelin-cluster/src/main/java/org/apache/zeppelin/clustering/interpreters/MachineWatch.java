@@ -24,9 +24,10 @@ import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.RowChange;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.Watch;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.servers.MachineReports;
@@ -124,7 +125,7 @@ public final class MachineWatch implements AutoCloseable {
    * @param warning shows a text to the users of a process; may block
    */
   public void measureWith(
-      LocalMachine machine, Config settings, BiConsumer<Entry, String> warning) {
+      LocalMachine machine, Config settings, BiConsumer<Row<ProcessEntry>, String> warning) {
     measuring = Optional.of(new Measuring(machine, settings, warning));
   }
 
@@ -134,11 +135,10 @@ public final class MachineWatch implements AutoCloseable {
             metadata.watch(
                 new MetadataListener() {
                   @Override
-                  public void changed(
-                      long index, String key, Optional<Entry> before, Optional<Entry> after) {
-                    if (key.startsWith(Keys.PROCESS_PREFIX)
-                        && after.isPresent()
-                        && needsSurvey(before, after.get())) {
+                  public void changed(RowChange change) {
+                    Optional<Row<ProcessEntry>> after = change.after(Schema.PROCESSES);
+                    if (after.isPresent()
+                        && needsSurvey(change.before(Schema.PROCESSES), after.get())) {
                       outdated.set(true);
                     }
                   }
@@ -146,12 +146,12 @@ public final class MachineWatch implements AutoCloseable {
     timer.execute(this::repeat);
   }
 
-  private boolean needsSurvey(Optional<Entry> before, Entry after) {
-    ProcessEntry now = after.getValue().getProcess();
+  private boolean needsSurvey(Optional<Row<ProcessEntry>> before, Row<ProcessEntry> after) {
+    ProcessEntry now = after.value();
     boolean same =
         before
-            .filter(old -> old.getEpoch() == after.getEpoch())
-            .map(old -> old.getValue().getProcess())
+            .filter(old -> old.epoch() == after.epoch())
+            .map(Row::value)
             .filter(
                 old ->
                     old.isSetHost() == now.isSetHost() && old.getManager().equals(now.getManager()))
@@ -259,9 +259,9 @@ public final class MachineWatch implements AutoCloseable {
     // Before the metadata is read: a process that is launched later is left to the next survey.
     List<LaunchedProcess> launched = local.launched();
     Set<LaunchedProcess> found = new HashSet<>(launched);
-    List<Entry> elsewhere = new ArrayList<>();
-    for (Entry entry : metadata.local().list(Keys.PROCESS_PREFIX)) {
-      ProcessEntry process = entry.getValue().getProcess();
+    List<Row<ProcessEntry>> elsewhere = new ArrayList<>();
+    for (Row<ProcessEntry> entry : metadata.local().rows(Schema.PROCESSES)) {
+      ProcessEntry process = entry.value();
       if (measuring.isPresent()
           && process.getPid() > 0
           && process.getManager().equals(servers.id())) {
@@ -306,8 +306,8 @@ public final class MachineWatch implements AutoCloseable {
           .session()
           .map(
               any ->
-                  Blocking.await(metadata.list(Keys.PROCESS_PREFIX)).stream()
-                      .map(entry -> entry.getValue().getProcess())
+                  Blocking.await(metadata.rows(Schema.PROCESSES)).stream()
+                      .map(Row::value)
                       .collect(
                           Collectors.toMap(
                               ProcessEntry::getInterpreterGroupId, process -> process)));
@@ -317,14 +317,14 @@ public final class MachineWatch implements AutoCloseable {
     }
   }
 
-  private void askOtherMachines(List<Entry> processes) {
+  private void askOtherMachines(List<Row<ProcessEntry>> processes) {
     MachineReports reports =
         new MachineReports(processes.isEmpty() ? List.of() : servers.loads().getServers());
     Map<String, ProcessMeasurement> measurements = new HashMap<>();
     Map<String, String> machines = new HashMap<>();
     Map<String, Optional<String>> byHost = new HashMap<>();
-    for (Entry entry : processes) {
-      ProcessEntry process = entry.getValue().getProcess();
+    for (Row<ProcessEntry> entry : processes) {
+      ProcessEntry process = entry.value();
       String group = process.getInterpreterGroupId();
       reports.measurement(entry).ifPresent(it -> measurements.put(group, it));
       byHost
@@ -342,18 +342,18 @@ public final class MachineWatch implements AutoCloseable {
   }
 
   /** Empty for an orphan, and for a process that is starting. */
-  private Optional<Entry> entryOf(LaunchedProcess process) {
+  private Optional<Row<ProcessEntry>> entryOf(LaunchedProcess process) {
     return metadata
         .local()
-        .get(Keys.process(process.interpreterGroupId()))
-        .filter(entry -> entry.getValue().getProcess().getPid() == process.pid());
+        .row(Schema.PROCESSES, process.interpreterGroupId())
+        .filter(entry -> entry.value().getPid() == process.pid());
   }
 
   /** The measurements and their consequences. For the timer's thread, except {@link #prepare}. */
   private final class Measuring {
     private final LocalMachine machine;
     private final Config settings;
-    private final BiConsumer<Entry, String> warning;
+    private final BiConsumer<Row<ProcessEntry>, String> warning;
     private final MemoryGuard guard;
     private final Map<LaunchedProcess, ProcessGauge> gauges = new HashMap<>();
     private final Set<LaunchedProcess> killed = new HashSet<>();
@@ -366,7 +366,8 @@ public final class MachineWatch implements AutoCloseable {
     private long nextMillis = now();
     private long releasedMillis = now();
 
-    private Measuring(LocalMachine machine, Config settings, BiConsumer<Entry, String> warning) {
+    private Measuring(
+        LocalMachine machine, Config settings, BiConsumer<Row<ProcessEntry>, String> warning) {
       this.machine = machine;
       this.settings = settings;
       this.warning = warning;
@@ -380,8 +381,7 @@ public final class MachineWatch implements AutoCloseable {
       if (!here.containsKey(process)) {
         machine.preferAsVictim(process);
       }
-      Optional<String> setting =
-          entryOf(process).map(entry -> entry.getValue().getProcess().getSettingId());
+      Optional<String> setting = entryOf(process).map(entry -> entry.value().getSettingId());
       Map<String, String> properties = setting.map(machine::properties).orElse(Map.of());
       return (long) Settings.PROCESS_MEMORY_MAX_MB.validIn(properties).orElse(0) << 20;
     }
@@ -425,7 +425,7 @@ public final class MachineWatch implements AutoCloseable {
               return;
             }
             used.put(process, use.memoryBytes);
-            Optional<Entry> entry = entryOf(process);
+            Optional<Row<ProcessEntry>> entry = entryOf(process);
             if (entry.isEmpty()) {
               unnamed.add(process);
               return;
@@ -445,17 +445,17 @@ public final class MachineWatch implements AutoCloseable {
             named.put(
                 process.interpreterGroupId(),
                 gauge.measurement(
-                    entry.get().getEpoch(), settings.get(Settings.IDLE_CPU_PERCENT) / 100.0));
+                    entry.get().epoch(), settings.get(Settings.IDLE_CPU_PERCENT) / 100.0));
           });
       publish(named);
       used.keySet().removeAll(killed);
       return used;
     }
 
-    private void warn(Entry process, long bytes, long limit) {
+    private void warn(Row<ProcessEntry> process, long bytes, long limit) {
       String text =
           "Interpreter "
-              + process.getValue().getProcess().getSettingName()
+              + process.value().getSettingName()
               + " uses "
               + Words.size(bytes)
               + " of memory. Above "

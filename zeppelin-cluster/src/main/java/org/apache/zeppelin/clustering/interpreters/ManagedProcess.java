@@ -13,7 +13,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.config.Settings;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.rpc.wire.InterpreterParam;
 import org.apache.zeppelin.clustering.rpc.wire.StaleException;
@@ -45,7 +45,7 @@ final class ManagedProcess {
 
   private final Set<String> closing = new HashSet<>();
   private final Object sessionsLock = new Object();
-  private final Supplier<Entry> written;
+  private final Supplier<Row<ProcessEntry>> written;
   private boolean offered;
   private boolean answerPending;
 
@@ -55,14 +55,17 @@ final class ManagedProcess {
    * @param written returns the entry as this server last wrote it
    * @param closeMillis how long to wait for interpreters that are being closed
    */
-  ManagedProcess(LocalProcess process, Entry entry, Supplier<Entry> written, long closeMillis) {
+  ManagedProcess(
+      LocalProcess process,
+      Row<ProcessEntry> entry,
+      Supplier<Row<ProcessEntry>> written,
+      long closeMillis) {
     this.closeMillis = closeMillis;
     this.process = process;
     this.written = written;
-    if (entry.getValue().getProcess().isSetSessions()) {
+    if (entry.value().isSetSessions()) {
       entry
-          .getValue()
-          .getProcess()
+          .value()
           .getSessions()
           .forEach((session, classes) -> classesBySession.put(session, new HashSet<>(classes)));
     }
@@ -87,7 +90,7 @@ final class ManagedProcess {
   }
 
   private String interpreterGroupId() {
-    return written.get().getValue().getProcess().getInterpreterGroupId();
+    return written.get().value().getInterpreterGroupId();
   }
 
   /**
@@ -146,7 +149,7 @@ final class ManagedProcess {
     long version;
     synchronized (sessionsLock) {
       record.write(sessions());
-      version = written.get().getVersion();
+      version = written.get().version();
       offered = true;
       answerPending = true;
     }
@@ -277,7 +280,7 @@ final class ManagedProcess {
    * @throws IllegalStateException if an interpreter has failed, or was not closed in time
    */
   void closeSessions(Runnable cancelRuns) {
-    ProcessEntry now = written.get().getValue().getProcess();
+    ProcessEntry now = written.get().value();
     closeInTime(cancelRuns, now.isSetSessions() ? now.getSessions() : Map.of());
   }
 

@@ -8,7 +8,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.apache.zeppelin.clustering.metadata.KeyChanges;
 import org.apache.zeppelin.clustering.metadata.Metadata;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.servers.Peers;
 
 /** Stops the processes that were started before a change of their setting. Thread-safe. */
@@ -57,7 +59,7 @@ public final class OlderProcesses {
     long end = nanoTicker.getAsLong() + TimeUnit.MILLISECONDS.toNanos(waitMillis);
     // After this, the local map contains all processes that were started before the change.
     ProcessFinder.await(metadata.applied(version).thenAccept(view -> {}), waitMillis);
-    Optional<Entry> older = olderThan(settingId, version);
+    Optional<Row<ProcessEntry>> older = olderThan(settingId, version);
     while (older.isPresent()) {
       if (end - nanoTicker.getAsLong() <= 0) {
         throw new IOException(
@@ -66,21 +68,21 @@ public final class OlderProcesses {
                 + waitMillis
                 + " ms; restart the interpreter");
       }
-      String key = older.get().getKey();
-      CompletableFuture<Void> change = changes.next(key);
-      if (metadata.local().get(key).equals(older)) {
+      String group = older.get().id();
+      CompletableFuture<Void> change = changes.next(group);
+      if (metadata.local().row(Schema.PROCESSES, group).equals(older)) {
         ProcessFinder.await(change, RECHECK_MILLIS);
       }
       older = olderThan(settingId, version);
     }
   }
 
-  private Optional<Entry> olderThan(String settingId, long version) {
-    return metadata.local().list(ProcessCommands.key("")).stream()
-        .filter(entry -> entry.getEpoch() < version)
-        .filter(entry -> entry.getValue().getProcess().isSetHost())
-        .filter(entry -> entry.getValue().getProcess().getSettingId().equals(settingId))
-        .filter(entry -> peers.sessionOpen(entry.getValue().getProcess().getManagerSession()))
+  private Optional<Row<ProcessEntry>> olderThan(String settingId, long version) {
+    return metadata.local().rows(Schema.PROCESSES).stream()
+        .filter(entry -> entry.epoch() < version)
+        .filter(entry -> entry.value().isSetHost())
+        .filter(entry -> entry.value().getSettingId().equals(settingId))
+        .filter(entry -> peers.sessionOpen(entry.value().getManagerSession()))
         .findFirst();
   }
 }

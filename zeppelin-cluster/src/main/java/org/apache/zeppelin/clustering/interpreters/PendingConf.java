@@ -11,13 +11,13 @@ import java.util.regex.Pattern;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.RowChange;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.ConfEntry;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.PropertyDiff;
-import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.servers.Servers;
 
@@ -37,27 +37,29 @@ public final class PendingConf {
 
   /** Properties for the next process of the group; empty if the setting was changed after them. */
   public Optional<PropertyDiff> ofGroup(String interpreterGroupId) {
-    return current(Blocking.await(metadata.get(Keys.conf(interpreterGroupId))));
+    return current(Blocking.await(metadata.row(Schema.CONFS, interpreterGroupId)));
   }
 
   /** Properties for the session; empty if the setting was changed after them. */
   public Optional<PropertyDiff> ofSession(String interpreterGroupId, String sessionId) {
-    return current(Blocking.await(metadata.get(session(interpreterGroupId, sessionId))));
+    return current(
+        Blocking.await(metadata.row(Schema.CONFS, session(interpreterGroupId, sessionId))));
   }
 
   /** Like {@link #has}, as far as this server knows. Does not block. */
   public boolean isKnown(String interpreterGroupId) {
-    String group = Keys.conf(interpreterGroupId);
-    return metadata.local().get(group).isPresent() || !metadata.local().list(group + "/").isEmpty();
+    MetadataView view = metadata.local();
+    return view.has(Schema.CONFS, interpreterGroupId)
+        || !view.rows(Schema.CONFS, interpreterGroupId + "/").isEmpty();
   }
 
-  private Optional<PropertyDiff> current(Optional<Entry> conf) {
-    return conf.filter(this::isCurrent).map(entry -> entry.getValue().getConf().getProperties());
+  private Optional<PropertyDiff> current(Optional<Row<ConfEntry>> conf) {
+    return conf.filter(this::isCurrent).map(entry -> entry.value().getProperties());
   }
 
-  private boolean isCurrent(Entry conf) {
-    return Blocking.await(metadata.get(Keys.setting(conf.getValue().getConf().getSettingId())))
-        .filter(setting -> setting.getVersion() > conf.getVersion())
+  private boolean isCurrent(Row<ConfEntry> conf) {
+    return Blocking.await(metadata.row(Schema.SETTINGS, conf.value().getSettingId()))
+        .filter(setting -> setting.version() > conf.version())
         .isEmpty();
   }
 
@@ -70,9 +72,9 @@ public final class PendingConf {
       throws IOException {
     return set(
         settingId,
-        Keys.conf(interpreterGroupId),
+        interpreterGroupId,
         properties,
-        EntryCommands.requireAbsent(ProcessCommands.key(interpreterGroupId)));
+        Schema.PROCESSES.requireAbsent(interpreterGroupId));
   }
 
   /** Sets properties for a session, whichever server opens it. */
@@ -82,13 +84,12 @@ public final class PendingConf {
     set(settingId, session(interpreterGroupId, sessionId), properties);
   }
 
-  private boolean set(String settingId, String key, PropertyDiff properties, Command... conditions)
+  private boolean set(String settingId, String id, PropertyDiff properties, Command... conditions)
       throws IOException {
     String session = servers.requireSession();
-    EntryValue value = EntryValue.conf(new ConfEntry(settingId, properties));
     List<Command> commands = new ArrayList<>(List.of(conditions));
     commands.add(0, EntryCommands.requireSession(session));
-    commands.add(Command.put(new PutCommand(key, value)));
+    commands.add(Schema.CONFS.put(id, new ConfEntry(settingId, properties)));
     return Blocking.await(metadata.commit(commands)).getCode() == ResultCode.OK;
   }
 
@@ -98,25 +99,23 @@ public final class PendingConf {
    * @param last true to delete those of its group too, unless another session has set any
    */
   public void drop(String interpreterGroupId, String sessionId, boolean last) {
-    String group = Keys.conf(interpreterGroupId);
     String session = session(interpreterGroupId, sessionId);
-    List<Entry> all = entries(interpreterGroupId);
+    List<Row<ConfEntry>> all = entries(interpreterGroupId);
     boolean alone =
-        last && all.stream().map(Entry::getKey).allMatch(Set.of(group, session)::contains);
-    drop(all, conf -> alone || conf.getKey().equals(session));
+        last && all.stream().map(Row::id).allMatch(Set.of(interpreterGroupId, session)::contains);
+    drop(all, conf -> alone || conf.id().equals(session));
   }
 
-  private List<Entry> entries(String interpreterGroupId) {
-    String group = Keys.conf(interpreterGroupId);
-    List<Entry> all = new ArrayList<>(Blocking.await(metadata.list(group)));
-    all.removeIf(conf -> !(conf.getKey() + "/").startsWith(group + "/"));
+  private List<Row<ConfEntry>> entries(String interpreterGroupId) {
+    List<Row<ConfEntry>> all = metadata.latest().rows(Schema.CONFS, interpreterGroupId);
+    all.removeIf(conf -> !(conf.id() + "/").startsWith(interpreterGroupId + "/"));
     return all;
   }
 
-  private void drop(List<Entry> entries, Predicate<Entry> which) {
-    for (Entry conf : entries) {
+  private void drop(List<Row<ConfEntry>> entries, Predicate<Row<ConfEntry>> which) {
+    for (Row<ConfEntry> conf : entries) {
       if (which.test(conf)) {
-        Blocking.await(metadata.commit(List.of(EntryCommands.remove(conf.getKey()))));
+        Blocking.await(metadata.commit(List.of(Schema.CONFS.remove(conf.id()))));
       }
     }
   }
@@ -124,36 +123,42 @@ public final class PendingConf {
   /** Deletes the properties that were set for all groups of the setting. */
   public void dropAllOf(String settingId) {
     drop(
-        Blocking.await(metadata.list(Keys.CONF_PREFIX)),
-        conf -> conf.getValue().getConf().getSettingId().equals(settingId));
+        Blocking.await(metadata.rows(Schema.CONFS)),
+        conf -> conf.value().getSettingId().equals(settingId));
   }
 
   /**
    * Lets the leader delete the properties that no process can get after this change: those of a
    * changed setting, a removed note or an ended client session. Does not block.
    */
-  void changed(long index, String key, boolean removed) {
-    String id = key.substring(key.indexOf('/') + 1);
-    if (key.startsWith(Keys.SETTING_PREFIX)) {
-      discard(index, conf -> conf.getValue().getConf().getSettingId().equals(id));
-    } else if (removed
-        && (key.startsWith(Keys.PERMISSION_PREFIX) || key.startsWith(Keys.CLIENT_SESSION_PREFIX))) {
-      // Zeppelin joins the ids of groups with "-", and those of sessions with ":".
-      Pattern part = Pattern.compile("[-/:]" + Pattern.quote(id) + "([-/]|$)");
-      discard(index, conf -> part.matcher(conf.getKey()).find());
+  void changed(RowChange change) {
+    change
+        .id(Schema.SETTINGS)
+        .ifPresent(id -> discard(change.index(), conf -> conf.value().getSettingId().equals(id)));
+    if (change.deletes()) {
+      change
+          .id(Schema.PERMISSIONS)
+          .or(() -> change.id(Schema.CLIENT_SESSIONS))
+          .ifPresent(id -> discardWithPart(change.index(), id));
     }
   }
 
-  private void discard(long beforeIndex, Predicate<Entry> which) {
-    for (Entry conf : metadata.local().list(Keys.CONF_PREFIX)) {
-      if (conf.getVersion() < beforeIndex && which.test(conf) && metadata.status().leading()) {
+  private void discardWithPart(long beforeIndex, String id) {
+    // Zeppelin joins the ids of groups with "-", and those of sessions with ":".
+    Pattern part = Pattern.compile("(^|[-/:])" + Pattern.quote(id) + "([-/]|$)");
+    discard(beforeIndex, conf -> part.matcher(conf.id()).find());
+  }
+
+  private void discard(long beforeIndex, Predicate<Row<ConfEntry>> which) {
+    for (Row<ConfEntry> conf : metadata.local().rows(Schema.CONFS)) {
+      if (conf.version() < beforeIndex && which.test(conf) && metadata.status().leading()) {
         // If this commit fails, the entry stays unused until its setting is restarted.
-        metadata.commit(List.of(EntryCommands.remove(conf.getKey(), conf.getVersion())));
+        metadata.commit(List.of(Schema.CONFS.remove(conf.id(), conf.version())));
       }
     }
   }
 
   private static String session(String interpreterGroupId, String sessionId) {
-    return Keys.conf(interpreterGroupId) + "/" + sessionId;
+    return interpreterGroupId + "/" + sessionId;
   }
 }

@@ -5,8 +5,9 @@ import java.util.Optional;
 import org.apache.zeppelin.clustering.metadata.KeyChanges;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.RowChange;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.metadata.wire.Session;
@@ -40,25 +41,27 @@ final class ProcessChanges implements MetadataListener {
   }
 
   @Override
-  public void changed(long index, String key, Optional<Entry> before, Optional<Entry> after) {
-    if (!key.startsWith(Keys.PROCESS_PREFIX)) {
-      conf.changed(index, key, after.isEmpty());
+  public void changed(RowChange change) {
+    if (!change.isIn(Schema.PROCESSES)) {
+      conf.changed(change);
       return;
     }
+    Optional<Row<ProcessEntry>> before = change.before(Schema.PROCESSES);
+    Optional<Row<ProcessEntry>> after = change.after(Schema.PROCESSES);
     if (before.isPresent()) {
       // The manager keeps its group until the process has ended.
       boolean managed = supervisor.follows(ProcessCommands.ref(before.get()));
-      ProcessEntry old = before.get().getValue().getProcess();
-      long epoch = before.get().getEpoch();
+      ProcessEntry old = before.get().value();
+      long epoch = before.get().epoch();
       if (old.isSetHost()) {
         after
-            .filter(entry -> entry.getEpoch() == epoch)
+            .filter(entry -> entry.epoch() == epoch)
             .ifPresentOrElse(
                 entry -> updated(old, entry, managed), () -> removed(old, epoch, managed));
       }
     }
     after.ifPresent(this::showWebUrl);
-    changes.changed(key);
+    change.id(Schema.PROCESSES).ifPresent(changes::changed);
   }
 
   private void removed(ProcessEntry old, long epoch, boolean managed) {
@@ -71,41 +74,41 @@ final class ProcessChanges implements MetadataListener {
     }
   }
 
-  private void updated(ProcessEntry old, Entry entry, boolean managed) {
-    ProcessEntry now = entry.getValue().getProcess();
+  private void updated(ProcessEntry old, Row<ProcessEntry> entry, boolean managed) {
+    ProcessEntry now = entry.value();
     if (now.getState() == ProcessState.RUNNING) {
       if (!old.getManagerSession().equals(now.getManagerSession())) {
         groups.moved(RunningProcess.of(entry));
       }
       if (now.isSilent() && !old.isSilent()) {
-        groups.silent(now.getInterpreterGroupId(), entry.getEpoch());
+        groups.silent(now.getInterpreterGroupId(), entry.epoch());
       }
     } else if (old.getState() == ProcessState.RUNNING && !managed) {
       // A stop takes seconds, in which runs would fail. They wait for the next process instead.
-      groups.stopping(now.getInterpreterGroupId(), entry.getEpoch());
+      groups.stopping(now.getInterpreterGroupId(), entry.epoch());
     }
   }
 
-  private void showWebUrl(Entry entry) {
-    ProcessEntry process = entry.getValue().getProcess();
+  private void showWebUrl(Row<ProcessEntry> entry) {
+    ProcessEntry process = entry.value();
     if (process.isSetWebUrl()) {
-      groups.webUrl(process.getInterpreterGroupId(), entry.getEpoch(), process.getWebUrl());
+      groups.webUrl(process.getInterpreterGroupId(), entry.epoch(), process.getWebUrl());
     }
   }
 
   @Override
   public void sessionExpired(long index, Session session, String reason) {
-    for (Entry entry : metadata.local().list(Keys.PROCESS_PREFIX)) {
-      ProcessEntry process = entry.getValue().getProcess();
+    for (Row<ProcessEntry> entry : metadata.local().rows(Schema.PROCESSES)) {
+      ProcessEntry process = entry.value();
       if (process.getManagerSession().equals(session.getId())
           && !supervisor.follows(ProcessCommands.ref(entry))) {
         if (ClaimDecision.of(Optional.of(entry), id -> false) != ClaimDecision.ADOPT) {
           groups.forget(
               process.getInterpreterGroupId(),
-              entry.getEpoch(),
+              entry.epoch(),
               "its manager " + session.getOwner() + " was lost");
         }
-        changes.changed(entry.getKey());
+        changes.changed(entry.id());
       }
     }
     supervisor.tick();

@@ -7,10 +7,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
@@ -23,11 +22,6 @@ import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 public final class ProcessCommands {
 
   private ProcessCommands() {}
-
-  /** Metadata key of the group's process. */
-  public static String key(String interpreterGroupId) {
-    return Keys.process(interpreterGroupId);
-  }
 
   /**
    * Claims the right to start the process. The log index of the claim becomes the epoch. The claim
@@ -45,7 +39,7 @@ public final class ProcessCommands {
       GroupRequest request, String server, String session, long version) {
     return List.of(
         EntryCommands.requireSession(session),
-        EntryCommands.remove(key(request.interpreterGroupId()), version),
+        Schema.PROCESSES.remove(request.interpreterGroupId(), version),
         start(request, server, session));
   }
 
@@ -53,20 +47,20 @@ public final class ProcessCommands {
    * True if the first process was claimed before the second. Claims of one log entry have the same
    * epoch, and count in the order of their groups.
    */
-  public static boolean precedes(Entry first, Entry second) {
-    return first.getEpoch() == second.getEpoch()
+  public static boolean precedes(Row<ProcessEntry> first, Row<ProcessEntry> second) {
+    return first.epoch() == second.epoch()
         ? ref(first).getInterpreterGroupId().compareTo(ref(second).getInterpreterGroupId()) < 0
-        : first.getEpoch() < second.getEpoch();
+        : first.epoch() < second.epoch();
   }
 
-  static ProcessRef ref(Entry entry) {
-    return new ProcessRef(entry.getValue().getProcess().getInterpreterGroupId(), entry.getEpoch());
+  static ProcessRef ref(Row<ProcessEntry> entry) {
+    return new ProcessRef(entry.value().getInterpreterGroupId(), entry.epoch());
   }
 
   /** The entry of this process, and not that of an earlier or later one of its group. */
-  static Optional<Entry> entry(MetadataView view, ProcessRef process) {
-    return view.get(key(process.getInterpreterGroupId()))
-        .filter(entry -> entry.getEpoch() == process.getEpoch());
+  static Optional<Row<ProcessEntry>> entry(MetadataView view, ProcessRef process) {
+    return view.row(Schema.PROCESSES, process.getInterpreterGroupId())
+        .filter(entry -> entry.epoch() == process.getEpoch());
   }
 
   /** The change that turns a claim into the entry of a running process. */
@@ -88,15 +82,14 @@ public final class ProcessCommands {
    * Replaces this version of the entry by its new value, for the manager that the value names. A
    * new manager also gets the mark of a warm process.
    */
-  static List<Command> write(MetadataView view, Entry next) {
-    ProcessEntry value = next.getValue().getProcess();
+  static List<Command> write(MetadataView view, Row<ProcessEntry> entry, ProcessEntry value) {
     List<Command> commands = new ArrayList<>();
     commands.add(EntryCommands.requireSession(value.getManagerSession()));
-    commands.add(replace(next, value));
-    view.get(next.getKey())
+    commands.add(replace(entry, value));
+    view.row(Schema.PROCESSES, entry.id())
         .ifPresent(
             before -> {
-              ProcessEntry old = before.getValue().getProcess();
+              ProcessEntry old = before.value();
               if (!old.getManagerSession().equals(value.getManagerSession())) {
                 WarmProcesses.passedOn(view, before, value).ifPresent(commands::add);
               }
@@ -105,24 +98,23 @@ public final class ProcessCommands {
   }
 
   /** Marks the process as stopping, so that no server attaches to it any more. */
-  public static List<Command> stopping(Entry running, String session) {
-    ProcessEntry value = running.getValue().getProcess().deepCopy().setState(ProcessState.STOPPING);
+  public static List<Command> stopping(Row<ProcessEntry> running, String session) {
+    ProcessEntry value = running.value().deepCopy().setState(ProcessState.STOPPING);
     return List.of(EntryCommands.requireSession(session), replace(running, value));
   }
 
   /** Replaces the user and the note for which a warm process was started. Any server may. */
-  static Command firstUse(Entry warm, String user, String noteId) {
-    return replace(
-        warm, warm.getValue().getProcess().deepCopy().setUserName(user).setNoteId(noteId));
+  static Command firstUse(Row<ProcessEntry> warm, String user, String noteId) {
+    return replace(warm, warm.value().deepCopy().setUserName(user).setNoteId(noteId));
   }
 
   /** Deletes the entry if it still has this version. */
-  public static List<Command> remove(Entry entry) {
-    return List.of(EntryCommands.remove(entry.getKey(), entry.getVersion()));
+  public static List<Command> remove(Row<ProcessEntry> entry) {
+    return List.of(Schema.PROCESSES.remove(entry.id(), entry.version()));
   }
 
-  private static Command replace(Entry entry, ProcessEntry value) {
-    return EntryCommands.set(entry.getKey(), entry.getVersion(), EntryValue.process(value));
+  private static Command replace(Row<ProcessEntry> entry, ProcessEntry value) {
+    return Schema.PROCESSES.set(entry.id(), entry.version(), value);
   }
 
   private static Command start(GroupRequest request, String server, String session) {
@@ -136,7 +128,6 @@ public final class ProcessCommands {
             ProcessState.STARTING,
             server,
             session);
-    return EntryCommands.set(
-        key(request.interpreterGroupId()), 0, EntryValue.process(starting), session);
+    return Schema.PROCESSES.set(request.interpreterGroupId(), 0, starting, session);
   }
 }

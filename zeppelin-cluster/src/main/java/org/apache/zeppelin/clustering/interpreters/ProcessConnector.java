@@ -13,7 +13,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
 import org.apache.zeppelin.clustering.rpc.KeepAlive;
@@ -22,7 +23,6 @@ import org.apache.zeppelin.clustering.rpc.TunnelRefusedException;
 import org.apache.zeppelin.clustering.rpc.TunnelRefusedException.Reason;
 import org.apache.zeppelin.clustering.rpc.TunnelRequest;
 import org.apache.zeppelin.clustering.rpc.TunnelTargets;
-import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.threads.Pause;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -85,17 +85,17 @@ public final class ProcessConnector implements TunnelTargets, AutoCloseable {
   public ProcessConnection connect(
       String interpreterGroupId, String host, int port, BooleanSupplier wanted) throws IOException {
     long begin = nanoTicker.getAsLong();
-    Entry process = process(interpreterGroupId, host, port, wanted);
+    Row<ProcessEntry> process = process(interpreterGroupId, host, port, wanted);
     while (true) {
       IOException failure = null;
-      for (ServerEntry carrier : carriers(process.getValue().getProcess())) {
+      for (ServerEntry carrier : carriers(process.value())) {
         try {
           return ProcessConnection.over(
               tunnels.open(
                   carrier.getId(),
                   carrier.getHost(),
                   carrier.getServicePort(),
-                  new TunnelRequest(serverId, interpreterGroupId, process.getEpoch())));
+                  new TunnelRequest(serverId, interpreterGroupId, process.epoch())));
         } catch (TunnelRefusedException e) {
           if (e.reason() == Reason.SILENT) {
             throw e;
@@ -132,12 +132,12 @@ public final class ProcessConnector implements TunnelTargets, AutoCloseable {
    * Returns the entry of the process. Waits briefly for a new process, because this server may not
    * have applied the log up to its start.
    */
-  private Entry process(String interpreterGroupId, String host, int port, BooleanSupplier wanted)
-      throws IOException {
+  private Row<ProcessEntry> process(
+      String interpreterGroupId, String host, int port, BooleanSupplier wanted) throws IOException {
     long end = nanoTicker.getAsLong() + TimeUnit.MILLISECONDS.toNanos(APPLY_MILLIS);
     while (true) {
-      Optional<Entry> process =
-          entry(interpreterGroupId).filter(e -> isAt(e.getValue().getProcess(), host, port));
+      Optional<Row<ProcessEntry>> process =
+          entry(interpreterGroupId).filter(e -> isAt(e.value(), host, port));
       if (process.isPresent()) {
         return process.get();
       }
@@ -181,8 +181,8 @@ public final class ProcessConnector implements TunnelTargets, AutoCloseable {
    */
   private List<ServerEntry> carriers(ProcessEntry process) {
     List<ServerEntry> others =
-        metadata.get().list(Servers.KEY_PREFIX).stream()
-            .map(entry -> entry.getValue().getServer())
+        metadata.get().rows(Schema.SERVERS).stream()
+            .map(Row::value)
             .filter(server -> !server.getId().equals(serverId))
             .collect(Collectors.toList());
     return Stream.concat(
@@ -192,8 +192,8 @@ public final class ProcessConnector implements TunnelTargets, AutoCloseable {
         .collect(Collectors.toList());
   }
 
-  private Optional<Entry> entry(String interpreterGroupId) {
-    return metadata.get().get(ProcessCommands.key(interpreterGroupId));
+  private Optional<Row<ProcessEntry>> entry(String interpreterGroupId) {
+    return metadata.get().row(Schema.PROCESSES, interpreterGroupId);
   }
 
   private static boolean isAt(ProcessEntry process, String host, int port) {
@@ -208,8 +208,8 @@ public final class ProcessConnector implements TunnelTargets, AutoCloseable {
   public InetSocketAddress addressOf(TunnelRequest request) throws TunnelRefusedException {
     ProcessEntry process =
         entry(request.interpreterGroupId())
-            .filter(entry -> entry.getEpoch() == request.epoch())
-            .map(entry -> entry.getValue().getProcess())
+            .filter(entry -> entry.epoch() == request.epoch())
+            .map(Row::value)
             .filter(ProcessEntry::isSetHost)
             .orElseThrow(
                 () ->

@@ -15,7 +15,8 @@ import org.apache.zeppelin.clustering.interpreters.life.StopCause;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
@@ -88,21 +89,19 @@ public final class ProcessControl {
    * @throws IOException if the process may still run
    */
   public Optional<ProcessEntry> stop(String interpreterGroupId, String reason) throws IOException {
-    Optional<Entry> entry = running(interpreterGroupId);
+    Optional<Row<ProcessEntry>> entry = running(interpreterGroupId);
     if (entry.isEmpty()) {
       return Optional.empty();
     }
     boolean stopped = use.end(RunningProcess.of(entry.get()), reason);
     Optional<ProcessEntry> left =
-        entry(interpreterGroupId)
-            .filter(now -> now.getEpoch() == entry.get().getEpoch())
-            .map(now -> now.getValue().getProcess());
+        entry(interpreterGroupId).filter(now -> now.epoch() == entry.get().epoch()).map(Row::value);
     if (left.filter(process -> process.getState() == ProcessState.RUNNING).isPresent()) {
       throw new IOException(
           "The process of "
               + interpreterGroupId
               + " was not stopped, because its server "
-              + entry.get().getValue().getProcess().getManager()
+              + entry.get().value().getManager()
               + " has failed. Another server takes the process over. Try again in some seconds");
     }
     if (!stopped && left.filter(process -> reason.equals(process.getLost())).isEmpty()) {
@@ -112,7 +111,7 @@ public final class ProcessControl {
               + " was not stopped, because it has just ended. If the group has a new process, try"
               + " again");
     }
-    return entry.map(before -> before.getValue().getProcess());
+    return entry.map(Row::value);
   }
 
   /**
@@ -122,7 +121,7 @@ public final class ProcessControl {
    * @throws IOException if the manager does not answer
    */
   public Optional<ProcessEntry> move(String interpreterGroupId, String server) throws IOException {
-    Optional<Entry> entry = running(interpreterGroupId);
+    Optional<Row<ProcessEntry>> entry = running(interpreterGroupId);
     if (entry.isEmpty()) {
       return Optional.empty();
     }
@@ -133,7 +132,7 @@ public final class ProcessControl {
     if (!process.manager().equals(server)) {
       move(process, server);
     }
-    return entry.map(before -> before.getValue().getProcess());
+    return entry.map(Row::value);
   }
 
   void move(RunningProcess process, String server) throws IOException {
@@ -171,9 +170,9 @@ public final class ProcessControl {
    * @throws RefusedException if the process cannot be handed over now; the message gives the reason
    */
   void moveHere(ProcessRef ref, String server) throws TException {
-    for (Entry silent : supervisor.silent()) {
+    for (Row<ProcessEntry> silent : supervisor.silent()) {
       if (ProcessCommands.ref(silent).equals(ref)) {
-        requestTakeover(ref, silent.getVersion(), server);
+        requestTakeover(ref, silent.version(), server);
         return;
       }
     }
@@ -215,9 +214,9 @@ public final class ProcessControl {
    * @throws UnavailableException when this server cannot take it over; the manager then keeps it
    */
   void take(ProcessRef ref, long version) throws StaleException, UnavailableException {
-    Optional<Entry> present =
-        entry(ref.getInterpreterGroupId()).filter(entry -> entry.getEpoch() == ref.getEpoch());
-    ProcessEntry process = present.map(e -> e.getValue().getProcess()).orElse(null);
+    Optional<Row<ProcessEntry>> present =
+        entry(ref.getInterpreterGroupId()).filter(entry -> entry.epoch() == ref.getEpoch());
+    ProcessEntry process = present.map(Row::value).orElse(null);
     if (process == null || process.getState() != ProcessState.RUNNING || process.isExisting()) {
       throw new StaleException(
           ref + " cannot be taken over: it is not running, or an administrator started it", 0);
@@ -250,9 +249,9 @@ public final class ProcessControl {
     }
   }
 
-  private Optional<Entry> running(String interpreterGroupId) {
-    Optional<Entry> entry = entry(interpreterGroupId);
-    ProcessState state = entry.map(e -> e.getValue().getProcess().getState()).orElse(null);
+  private Optional<Row<ProcessEntry>> running(String interpreterGroupId) {
+    Optional<Row<ProcessEntry>> entry = entry(interpreterGroupId);
+    ProcessState state = entry.map(e -> e.value().getState()).orElse(null);
     if (state != null && state != ProcessState.RUNNING) {
       throw new ServerChangeException(
           "The process of "
@@ -264,8 +263,8 @@ public final class ProcessControl {
     return entry;
   }
 
-  private Optional<Entry> entry(String interpreterGroupId) {
-    return Blocking.await(metadata.get(ProcessCommands.key(interpreterGroupId)));
+  private Optional<Row<ProcessEntry>> entry(String interpreterGroupId) {
+    return Blocking.await(metadata.row(Schema.PROCESSES, interpreterGroupId));
   }
 
   /**
@@ -275,11 +274,11 @@ public final class ProcessControl {
    * @return how many processes this server still manages
    */
   int giveAway(Drain drain, boolean all) {
-    List<Entry> mine = new ArrayList<>(supervisor.serving());
+    List<Row<ProcessEntry>> mine = new ArrayList<>(supervisor.serving());
     mine.addAll(supervisor.silent());
     Map<String, String> reasons = new HashMap<>();
-    for (Entry entry : mine) {
-      ProcessEntry process = entry.getValue().getProcess();
+    for (Row<ProcessEntry> entry : mine) {
+      ProcessEntry process = entry.value();
       ProcessRef ref = ProcessCommands.ref(entry);
       boolean restarts =
           drain == Drain.RESTART && !process.isSilent() && !supervisor.isOfAnotherMachine(entry);
@@ -312,14 +311,14 @@ public final class ProcessControl {
   }
 
   /** Returns the reason if no server takes the process. */
-  private Optional<String> handOver(Entry entry) {
+  private Optional<String> handOver(Row<ProcessEntry> entry) {
     String reason = "no other server is online";
     ProcessRef ref = ProcessCommands.ref(entry);
     for (String server : takers()) {
       try {
-        if (entry.getValue().getProcess().isSilent()) {
+        if (entry.value().isSilent()) {
           // No session can change before the entry does.
-          requestTakeover(ref, entry.getVersion(), server);
+          requestTakeover(ref, entry.version(), server);
         } else {
           offer(supervisor.require(ref), ref, server);
         }
@@ -338,11 +337,11 @@ public final class ProcessControl {
   /** Ids of the other servers that are online, the one with the fewest processes first. */
   private List<String> takers() {
     List<String> managers =
-        metadata.local().list(ProcessCommands.key("")).stream()
-            .map(entry -> entry.getValue().getProcess().getManager())
+        metadata.local().rows(Schema.PROCESSES).stream()
+            .map(entry -> entry.value().getManager())
             .collect(Collectors.toList());
-    return metadata.local().list(Servers.KEY_PREFIX).stream()
-        .map(entry -> entry.getValue().getServer())
+    return metadata.local().rows(Schema.SERVERS).stream()
+        .map(Row::value)
         .filter(server -> server.getState() == ServerState.ONLINE)
         .map(ServerEntry::getId)
         .filter(id -> !id.equals(servers.id()))

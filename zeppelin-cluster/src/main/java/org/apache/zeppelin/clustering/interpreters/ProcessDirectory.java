@@ -6,7 +6,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
@@ -33,8 +34,8 @@ public final class ProcessDirectory {
 
   /** All running processes. */
   public List<ProcessEntry> running() {
-    return metadata.local().list(ProcessCommands.key("")).stream()
-        .map(entry -> entry.getValue().getProcess())
+    return metadata.local().rows(Schema.PROCESSES).stream()
+        .map(Row::value)
         .filter(process -> process.getState() == ProcessState.RUNNING)
         .collect(Collectors.toList());
   }
@@ -48,7 +49,7 @@ public final class ProcessDirectory {
   /** True while no server may attach to the group's process: it is unused, or still warms up. */
   public boolean isWarm(String interpreterGroupId) {
     MetadataView view = metadata.local();
-    return view.get(ProcessCommands.key(interpreterGroupId))
+    return view.row(Schema.PROCESSES, interpreterGroupId)
         .filter(
             entry ->
                 WarmProcesses.isUnused(view, entry) || WarmUps.runsIn(view, interpreterGroupId))
@@ -63,7 +64,7 @@ public final class ProcessDirectory {
   /** The entry of the process if it runs; empty from the beginning of its stop. */
   public Optional<ProcessEntry> entryOf(ProcessRef process) {
     return ProcessCommands.entry(metadata.local(), process)
-        .map(entry -> entry.getValue().getProcess())
+        .map(Row::value)
         .filter(entry -> entry.getState() == ProcessState.RUNNING);
   }
 
@@ -100,20 +101,20 @@ public final class ProcessDirectory {
   /** Address of the web page that the process serves, if the process has reported one. */
   public Optional<String> webUrlOf(RunningProcess process) {
     return ProcessCommands.entry(metadata.local(), process.ref())
-        .map(entry -> entry.getValue().getProcess().getWebUrl());
+        .map(entry -> entry.value().getWebUrl());
   }
 
   /** Why the process is being ended; empty if it is not, or if there is no special reason. */
   public Optional<String> endReason(RunningProcess process) {
     return ProcessCommands.entry(metadata.local(), process.ref())
-        .map(entry -> entry.getValue().getProcess().getLost());
+        .map(entry -> entry.value().getLost());
   }
 
   private Optional<ProcessEntry> process(String interpreterGroupId) {
-    return entry(interpreterGroupId).map(entry -> entry.getValue().getProcess());
+    return entry(interpreterGroupId).map(Row::value);
   }
 
-  private Optional<Entry> entry(String interpreterGroupId) {
-    return metadata.local().get(ProcessCommands.key(interpreterGroupId));
+  private Optional<Row<ProcessEntry>> entry(String interpreterGroupId) {
+    return metadata.local().row(Schema.PROCESSES, interpreterGroupId);
   }
 }

@@ -20,18 +20,16 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.Blocking;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.Table;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEndEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessUsersEntry;
-import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
@@ -56,13 +54,11 @@ public final class ProcessEnds {
   static final int MOST_ENDS = 1_000;
 
   private static final Logger LOGGER = LoggerFactory.getLogger(ProcessEnds.class);
-  private static final String ENDED = Keys.PROCESS_END_PREFIX;
-  private static final String USERS = Keys.PROCESS_USERS_PREFIX;
 
   // A record that the log refuses would also prevent the deletion of the process entry.
   private static final int MOST_NAMES = 500;
   private static final int MOST_REASON_CHARS = 1_000;
-  private static final int MOST_GROUP_BYTES = Keys.MAX_KEY_BYTES - 32;
+  private static final int MOST_GROUP_BYTES = Table.MAX_KEY_BYTES - 32;
 
   private static final String AFRESH = " has started afresh, without its earlier variables.";
   private static final long RETRY_MILLIS = 200;
@@ -91,21 +87,21 @@ public final class ProcessEnds {
    * @param wallMillis time of the end; shown in the time zone of this server
    * @param usage the notes and users that the caller has seen; is not changed
    */
-  public List<Command> record(Entry process, String reason, long wallMillis, ProcessUsage usage) {
+  public List<Command> record(
+      Row<ProcessEntry> process, String reason, long wallMillis, ProcessUsage usage) {
     MetadataView view = metadata.local();
-    ProcessEntry ended = process.getValue().getProcess();
+    ProcessEntry ended = process.value();
     String group = ended.getInterpreterGroupId();
-    Optional<ProcessEndEntry> earlier =
-        view.get(ENDED + group).map(entry -> entry.getValue().getProcessEnd());
+    Optional<ProcessEndEntry> earlier = view.value(Schema.PROCESS_ENDS, group);
     if (!losesVariables(ended)
         || !hasNextProcess(view, ended)
         || group.getBytes(StandardCharsets.UTF_8).length > MOST_GROUP_BYTES
-        || earlier.filter(end -> end.getEpoch() >= process.getEpoch()).isPresent()) {
+        || earlier.filter(end -> end.getEpoch() >= process.epoch()).isPresent()) {
       return List.of();
     }
     List<String> notes = new ArrayList<>(List.of(ended.getNoteId()));
     notes.addAll(usage.getNoteIds());
-    usersOf(group, process.getEpoch()).ifPresent(known -> notes.addAll(known.getNoteIds()));
+    usersOf(group, process.epoch()).ifPresent(known -> notes.addAll(known.getNoteIds()));
     earlier.ifPresent(untold -> notes.addAll(untold.getNoteIds()));
     String text =
         String.format(
@@ -113,17 +109,17 @@ public final class ProcessEnds {
             ended.getSettingName(),
             TIME.format(Instant.ofEpochMilli(wallMillis).atZone(ZoneId.systemDefault())),
             Ascii.truncate(Words.printable(reason), MOST_REASON_CHARS, ".."));
-    return put(group, new ProcessEndEntry(process.getEpoch(), text, first(notes), false));
+    return put(group, new ProcessEndEntry(process.epoch(), text, first(notes), false));
   }
 
   private List<Command> put(String name, ProcessEndEntry end) {
     List<Command> commands = new ArrayList<>();
-    metadata.local().versions(ENDED).entrySet().stream()
+    metadata.local().versions(Schema.PROCESS_ENDS).entrySet().stream()
         .filter(other -> !other.getKey().equals(name))
         .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
         .skip(MOST_ENDS - 1)
-        .forEach(old -> commands.add(EntryCommands.remove(ENDED + old.getKey())));
-    commands.add(Command.put(new PutCommand(ENDED + name, EntryValue.processEnd(end))));
+        .forEach(old -> commands.add(Schema.PROCESS_ENDS.remove(old.getKey())));
+    commands.add(Schema.PROCESS_ENDS.put(name, end));
     return commands;
   }
 
@@ -134,7 +130,7 @@ public final class ProcessEnds {
    */
   public void sessionEnds(ProcessRef process, String sessionId) {
     if (ProcessCommands.entry(metadata.local(), process)
-        .map(entry -> needsRecord(entry.getValue().getProcess(), sessionId))
+        .map(entry -> needsRecord(entry.value(), sessionId))
         .orElse(true)) {
       recordPart(process, sessionId, "", "Its session was restarted.");
     }
@@ -194,17 +190,16 @@ public final class ProcessEnds {
   public Optional<String> endOfPart(String part, long index) {
     return metadata
         .local()
-        .get(ENDED + part)
-        .filter(entry -> entry.getVersion() > index)
-        .map(entry -> entry.getValue().getProcessEnd().getText());
+        .row(Schema.PROCESS_ENDS, part)
+        .filter(entry -> entry.version() > index)
+        .map(entry -> entry.value().getText());
   }
 
   /** A sentence on why a former process of the same group has ended, if that is still known. */
   public Optional<String> endOfFormer(Variables present, long epoch) {
     return metadata
         .local()
-        .get(ENDED + present.process().interpreterGroupId())
-        .map(entry -> entry.getValue().getProcessEnd())
+        .value(Schema.PROCESS_ENDS, present.process().interpreterGroupId())
         .filter(end -> end.getEpoch() == epoch)
         .map(end -> end.getText().replaceFirst(".*?" + Pattern.quote(AFRESH + " "), ""))
         .or(() -> present.lossOf(epoch).map(reason -> "Its process has ended: " + reason + "."));
@@ -238,7 +233,7 @@ public final class ProcessEnds {
   }
 
   private static boolean exists(MetadataView view, String noteId) {
-    return view.version(Keys.permission(noteId)) != 0;
+    return view.has(Schema.PERMISSIONS, noteId);
   }
 
   /**
@@ -247,15 +242,15 @@ public final class ProcessEnds {
    */
   public Optional<String> takeReason(ProcessRef process, String noteId) {
     MetadataView view = metadata.local();
-    String key = ENDED + process.getInterpreterGroupId();
+    String group = process.getInterpreterGroupId();
     AtomicReference<String> reason = new AtomicReference<>();
     try {
       metadata.update(
-          view.get(key),
+          Schema.PROCESS_ENDS,
+          view.row(Schema.PROCESS_ENDS, group),
           present -> {
             reason.set(null);
-            ProcessEndEntry end =
-                present.map(entry -> entry.getValue().getProcessEnd()).orElse(null);
+            ProcessEndEntry end = present.map(entry -> entry.value().deepCopy()).orElse(null);
             if (end == null || end.getEpoch() >= process.getEpoch()) {
               return List.of();
             }
@@ -266,11 +261,11 @@ public final class ProcessEnds {
             }
             end.setTold(true);
             reason.set(end.getText());
-            long version = present.get().getVersion();
+            long version = present.get().version();
             return List.of(
                 end.getNoteIds().isEmpty()
-                    ? EntryCommands.remove(key, version)
-                    : EntryCommands.set(key, version, EntryValue.processEnd(end)));
+                    ? Schema.PROCESS_ENDS.remove(group, version)
+                    : Schema.PROCESS_ENDS.set(group, version, end));
           });
     } catch (MetadataException e) {
       LOGGER.info("Reason of a new process not recorded as told process={}", process, e);
@@ -296,24 +291,21 @@ public final class ProcessEnds {
   private Optional<ProcessUsersEntry> usersOf(String group, long epoch) {
     return metadata
         .local()
-        .get(USERS + group)
-        .map(entry -> entry.getValue().getProcessUsers())
+        .value(Schema.PROCESS_USERS, group)
         .filter(known -> known.getEpoch() == epoch);
   }
 
   /** Adds notes and users to those that are recorded for the process. Commits only a change. */
   @SuppressWarnings("FutureReturnValueIgnored") // If a commit fails, the next call repeats it.
-  public void rememberUsers(Entry process, ProcessUsage usage) {
-    String group = process.getValue().getProcess().getInterpreterGroupId();
+  public void rememberUsers(Row<ProcessEntry> process, ProcessUsage usage) {
+    String group = process.value().getInterpreterGroupId();
     ProcessUsage both = usage.deepCopy();
-    addUsers(new ProcessRef(group, process.getEpoch()), both);
+    addUsers(new ProcessRef(group, process.epoch()), both);
     ProcessUsersEntry all =
         new ProcessUsersEntry(
-            process.getEpoch(), limited(both.getNoteIds()), limited(both.getUserNames()));
-    if (!all.getNoteIds().isEmpty()
-        && !usersOf(group, process.getEpoch()).equals(Optional.of(all))) {
-      metadata.commit(
-          List.of(Command.put(new PutCommand(USERS + group, EntryValue.processUsers(all)))));
+            process.epoch(), limited(both.getNoteIds()), limited(both.getUserNames()));
+    if (!all.getNoteIds().isEmpty() && !usersOf(group, process.epoch()).equals(Optional.of(all))) {
+      metadata.commit(List.of(Schema.PROCESS_USERS.put(group, all)));
     }
   }
 
@@ -321,11 +313,11 @@ public final class ProcessEnds {
   @SuppressWarnings("FutureReturnValueIgnored") // If a commit fails, the next call repeats it.
   public void forgetUsersOfEnded() {
     MetadataView view = metadata.local();
-    view.versions(USERS)
+    view.versions(Schema.PROCESS_USERS)
         .forEach(
             (group, version) -> {
-              if (view.version(Keys.process(group)) == 0) {
-                metadata.commit(List.of(EntryCommands.remove(USERS + group, version)));
+              if (!view.has(Schema.PROCESSES, group)) {
+                metadata.commit(List.of(Schema.PROCESS_USERS.remove(group, version)));
               }
             });
   }

@@ -19,12 +19,13 @@ import java.util.function.LongSupplier;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.health.Operations;
-import org.apache.zeppelin.clustering.interpreters.applications.Application;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.KeyChanges;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.records.Application;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.rpc.RpcCall;
@@ -152,8 +153,8 @@ final class ProcessFinder {
   }
 
   private boolean hasPresentClaim(GroupRequest request) {
-    return Blocking.await(metadata.get(ProcessCommands.key(request.interpreterGroupId())))
-        .filter(claim -> claim.getEpoch() > request.settingVersion())
+    return Blocking.await(metadata.row(Schema.PROCESSES, request.interpreterGroupId()))
+        .filter(claim -> claim.epoch() > request.settingVersion())
         .isPresent();
   }
 
@@ -169,7 +170,7 @@ final class ProcessFinder {
         }
         MetadataView view = metadata.local();
         String reason =
-            view.get(ProcessCommands.key(request.interpreterGroupId()))
+            view.row(Schema.PROCESSES, request.interpreterGroupId())
                 .filter(claim -> ApplicationRecords.isAwaited(view, claim))
                 .flatMap(claim -> ApplicationRecords.of(view, claim))
                 .map(Application::describe)
@@ -198,7 +199,7 @@ final class ProcessFinder {
             flight.abandoned = true;
           }
           if (flight.abandoned) {
-            view.get(ProcessCommands.key(group))
+            view.row(Schema.PROCESSES, group)
                 .filter(starts::isOwnClaim)
                 .ifPresent(claim -> metadata.commit(ProcessCommands.remove(claim)));
           }
@@ -241,7 +242,7 @@ final class ProcessFinder {
    */
   private RunningProcess search(GroupRequest request, Flight flight, WaitListener listener)
       throws IOException {
-    String key = ProcessCommands.key(request.interpreterGroupId());
+    String group = request.interpreterGroupId();
     long deadline = nanoTicker.getAsLong() + TimeUnit.MILLISECONDS.toNanos(startTimeoutMillis);
     String lastObstacle = "";
     while (deadline - nanoTicker.getAsLong() > 0) {
@@ -249,8 +250,8 @@ final class ProcessFinder {
         throw ProcessStarts.cancelled(request, List.of());
       }
       String session = session();
-      CompletableFuture<Void> change = changes.next(key);
-      Optional<Entry> entry = Blocking.await(metadata.get(key));
+      CompletableFuture<Void> change = changes.next(group);
+      Optional<Row<ProcessEntry>> entry = Blocking.await(metadata.row(Schema.PROCESSES, group));
       switch (ClaimDecision.of(entry, peers::sessionOpen)) {
         case CLAIM:
           Optional<RunningProcess> started = starts.claim(request, session, listener);
@@ -260,7 +261,7 @@ final class ProcessFinder {
           break;
         case ATTACH:
           RunningProcess process = RunningProcess.of(entry.get());
-          if (ProcessDirectory.isSilent(entry.get().getValue().getProcess())) {
+          if (ProcessDirectory.isSilent(entry.get().value())) {
             // Each run waits by itself, so that it can be cancelled.
             return process;
           }
@@ -292,9 +293,9 @@ final class ProcessFinder {
         case WAIT:
         default:
           lastObstacle =
-              entry.get().getValue().getProcess().getManager()
+              entry.get().value().getManager()
                   + " reports the state "
-                  + entry.get().getValue().getProcess().getState()
+                  + entry.get().value().getState()
                   + " for the process";
           await(change, RECHECK_MILLIS);
           break;
@@ -310,8 +311,8 @@ final class ProcessFinder {
   }
 
   /** Checks with the manager whether the process of an entry still runs. */
-  Verdict verify(Entry entry) {
-    ProcessEntry process = entry.getValue().getProcess();
+  Verdict verify(Row<ProcessEntry> entry) {
+    ProcessEntry process = entry.value();
     ProcessRef ref = RunningProcess.of(entry).ref();
     try {
       if (process.getManager().equals(servers.id())) {
@@ -324,22 +325,22 @@ final class ProcessFinder {
       }
     } catch (StaleException e) {
       LOGGER.info(
-          "Interpreter process has ended, its entry still exists entry={}: {}",
-          entry.getKey(),
+          "Interpreter process has ended, its entry still exists group={}: {}",
+          entry.id(),
           e.getMessage());
       return Verdict.GONE;
     } catch (TException e) {
       LOGGER.info(
-          "Process check failed manager={} entry={}: {}",
+          "Process check failed manager={} group={}: {}",
           process.getManager(),
-          entry.getKey(),
+          entry.id(),
           e.getMessage());
       return Verdict.UNKNOWN;
     }
     if (!local.plausible(process)) {
       LOGGER.warn(
-          "Pid of the entry belongs to another process entry={} pid={}",
-          entry.getKey(),
+          "Pid of the entry belongs to another process group={} pid={}",
+          entry.id(),
           process.getPid());
       return Verdict.GONE;
     }
@@ -347,8 +348,8 @@ final class ProcessFinder {
   }
 
   /** Why this server cannot connect to a process of another manager; empty if it can. */
-  private Optional<String> unreachable(Entry entry) {
-    ProcessEntry process = entry.getValue().getProcess();
+  private Optional<String> unreachable(Row<ProcessEntry> entry) {
+    ProcessEntry process = entry.value();
     if (process.getManager().equals(servers.id())) {
       return Optional.empty();
     }
@@ -368,21 +369,21 @@ final class ProcessFinder {
    */
   Optional<RunningProcess> existing(String interpreterGroupId, BooleanSupplier cancelled)
       throws IOException {
-    String key = ProcessCommands.key(interpreterGroupId);
     long deadline = nanoTicker.getAsLong() + TimeUnit.MILLISECONDS.toNanos(startTimeoutMillis);
     while (deadline - nanoTicker.getAsLong() > 0) {
       if (cancelled.getAsBoolean()) {
         return Optional.empty();
       }
       session();
-      CompletableFuture<Void> change = changes.next(key);
-      Optional<Entry> entry = Blocking.await(metadata.get(key));
+      CompletableFuture<Void> change = changes.next(interpreterGroupId);
+      Optional<Row<ProcessEntry>> entry =
+          Blocking.await(metadata.row(Schema.PROCESSES, interpreterGroupId));
       switch (ClaimDecision.of(entry, peers::sessionOpen)) {
         case ADOPT:
           adopt(entry.get());
           break;
         case ATTACH:
-          if (ProcessDirectory.isSilent(entry.get().getValue().getProcess())) {
+          if (ProcessDirectory.isSilent(entry.get().value())) {
             return Optional.of(RunningProcess.of(entry.get()));
           }
           switch (verify(entry.get())) {
@@ -395,7 +396,7 @@ final class ProcessFinder {
           }
           break;
         case WAIT:
-          if (entry.get().getValue().getProcess().getState() == ProcessState.STARTING) {
+          if (entry.get().value().getState() == ProcessState.STARTING) {
             return Optional.empty();
           }
           await(change, RECHECK_MILLIS);
@@ -419,13 +420,13 @@ final class ProcessFinder {
    * @throws StaleException when the process has ended
    */
   RunningProcess again(RunningProcess lost) throws IOException, StaleException {
-    String key = ProcessCommands.key(lost.interpreterGroupId());
+    String group = lost.interpreterGroupId();
     boolean waited = false;
     while (true) {
-      CompletableFuture<Void> change = changes.next(key);
-      Optional<Entry> entry = Blocking.await(metadata.get(key));
-      if (entry.filter(e -> e.getEpoch() == lost.epoch()).isEmpty()) {
-        throw new StaleException(lost + " has ended", entry.map(Entry::getEpoch).orElse(0L));
+      CompletableFuture<Void> change = changes.next(group);
+      Optional<Row<ProcessEntry>> entry = Blocking.await(metadata.row(Schema.PROCESSES, group));
+      if (entry.filter(e -> e.epoch() == lost.epoch()).isEmpty()) {
+        throw new StaleException(lost + " has ended", entry.map(Row::epoch).orElse(0L));
       }
       switch (ClaimDecision.of(entry, peers::sessionOpen)) {
         case ADOPT:
@@ -450,9 +451,9 @@ final class ProcessFinder {
    * restarted has no record of its former processes.
    */
   boolean succeeded(RunningProcess known) {
-    return Blocking.await(metadata.get(ProcessCommands.key(known.interpreterGroupId())))
-        .filter(entry -> entry.getEpoch() == known.epoch())
-        .map(entry -> entry.getValue().getProcess().getManagerSession())
+    return Blocking.await(metadata.row(Schema.PROCESSES, known.interpreterGroupId()))
+        .filter(entry -> entry.epoch() == known.epoch())
+        .map(entry -> entry.value().getManagerSession())
         .filter(session -> !session.equals(known.managerSession()))
         .isPresent();
   }
@@ -466,10 +467,10 @@ final class ProcessFinder {
     return servers.requireSession();
   }
 
-  private void adopt(Entry entry) throws IOException {
-    CompletableFuture<Void> change = changes.next(entry.getKey());
+  private void adopt(Row<ProcessEntry> entry) throws IOException {
+    CompletableFuture<Void> change = changes.next(entry.id());
     supervisor.takeOver(ProcessCommands.ref(entry));
-    if (metadata.local().version(entry.getKey()) == entry.getVersion()) {
+    if (metadata.local().version(Schema.PROCESSES, entry.id()) == entry.version()) {
       // This server already manages the process, and is moving it to its new session.
       await(change, RECHECK_MILLIS);
     }
@@ -480,22 +481,23 @@ final class ProcessFinder {
    * it.
    */
   void awaitSilent(ProcessRef ref) throws IOException {
-    String key = ProcessCommands.key(ref.getInterpreterGroupId());
-    CompletableFuture<Void> change = changes.next(key);
-    Optional<Entry> silent = ProcessCommands.entry(metadata.local(), ref);
+    String group = ref.getInterpreterGroupId();
+    CompletableFuture<Void> change = changes.next(group);
+    Optional<Row<ProcessEntry>> silent = ProcessCommands.entry(metadata.local(), ref);
     silent.ifPresent(this::verify);
     await(change, RECHECK_MILLIS);
     // A user can make a process of their own hang.
-    silent.filter(entry -> entry.getKey().endsWith("-shared_process")).ifPresent(this::countWait);
+    silent.filter(entry -> entry.id().endsWith("-shared_process")).ifPresent(this::countWait);
   }
 
-  private void countWait(Entry awaited) {
-    ProcessEntry process = awaited.getValue().getProcess();
+  private void countWait(Row<ProcessEntry> awaited) {
+    ProcessEntry process = awaited.value();
     Operations.Attempt send =
         servers.operations().begin(Operations.Kind.SEND, process.getSettingName());
     if (metadata
         .local()
-        .read(awaited.getKey(), now -> ProcessDirectory.isSilent(now.getValue().getProcess()))
+        .value(Schema.PROCESSES, awaited.id())
+        .map(ProcessDirectory::isSilent)
         .orElse(false)) {
       send.failed(
           "Runs wait for the process "

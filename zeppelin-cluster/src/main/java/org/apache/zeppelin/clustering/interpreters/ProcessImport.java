@@ -8,10 +8,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.zeppelin.clustering.metadata.Blocking;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.servers.Servers;
@@ -58,13 +57,13 @@ public final class ProcessImport {
    * @return false if the group has another process, or another group has this address
    */
   public boolean add(ProcessEntry process) {
-    String key = ProcessCommands.key(process.getInterpreterGroupId());
-    Optional<Entry> present =
-        Blocking.await(metadata.list(ProcessCommands.key(""))).stream()
+    String group = process.getInterpreterGroupId();
+    Optional<Row<ProcessEntry>> present =
+        Blocking.await(metadata.rows(Schema.PROCESSES)).stream()
             .filter(entry -> hasAddress(entry, process))
             .findFirst();
     if (present.isPresent()) {
-      return present.get().getKey().equals(key);
+      return present.get().id().equals(group);
     }
     ProcessEntry unmanaged =
         process
@@ -74,16 +73,16 @@ public final class ProcessImport {
             .setState(ProcessState.RUNNING)
             .setManager(servers.id())
             .setManagerSession("");
-    Blocking.await(
-        metadata.commit(List.of(EntryCommands.set(key, 0, EntryValue.process(unmanaged)))));
-    Optional<Entry> added =
-        Blocking.await(metadata.get(key)).filter(entry -> hasAddress(entry, process));
+    Blocking.await(metadata.commit(List.of(Schema.PROCESSES.set(group, 0, unmanaged))));
+    Optional<Row<ProcessEntry>> added =
+        Blocking.await(metadata.row(Schema.PROCESSES, group))
+            .filter(entry -> hasAddress(entry, process));
     supervisor.tick();
     return added.isPresent();
   }
 
-  private static boolean hasAddress(Entry entry, ProcessEntry process) {
-    ProcessEntry other = entry.getValue().getProcess();
+  private static boolean hasAddress(Row<ProcessEntry> entry, ProcessEntry process) {
+    ProcessEntry other = entry.value();
     return process.getHost().equals(other.getHost()) && process.getPort() == other.getPort();
   }
 }

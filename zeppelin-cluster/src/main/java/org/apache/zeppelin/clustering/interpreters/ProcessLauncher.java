@@ -5,7 +5,9 @@ import java.io.IOException;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.metrics.OperationMetrics;
 import org.apache.zeppelin.clustering.rpc.wire.StaleException;
@@ -92,21 +94,23 @@ final class ProcessLauncher {
 
   private RunningProcess startNow(GroupRequest request, long epoch)
       throws IOException, StaleException {
-    Entry claim = presentClaim(request.interpreterGroupId(), epoch);
+    Row<ProcessEntry> claim = presentClaim(request.interpreterGroupId(), epoch);
     supervisor.awaitPredecessors(ProcessCommands.ref(claim));
     return supervisor.launched(claim, applications.start(request, claim));
   }
 
-  private Entry presentClaim(String interpreterGroupId, long epoch) throws StaleException {
-    Optional<Entry> entry = Blocking.await(metadata.get(ProcessCommands.key(interpreterGroupId)));
+  private Row<ProcessEntry> presentClaim(String interpreterGroupId, long epoch)
+      throws StaleException {
+    Optional<Row<ProcessEntry>> entry =
+        Blocking.await(metadata.row(Schema.PROCESSES, interpreterGroupId));
     boolean mine =
         entry.isPresent()
-            && entry.get().getEpoch() == epoch
-            && entry.get().getValue().getProcess().getState() == ProcessState.STARTING;
+            && entry.get().epoch() == epoch
+            && entry.get().value().getState() == ProcessState.STARTING;
     if (!mine) {
       throw new StaleException(
           "the claim of epoch " + epoch + " to start " + interpreterGroupId + " is no longer valid",
-          entry.map(Entry::getEpoch).orElse(0L));
+          entry.map(Row::epoch).orElse(0L));
     }
     return entry.get();
   }

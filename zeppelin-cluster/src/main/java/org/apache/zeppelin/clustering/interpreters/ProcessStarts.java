@@ -14,9 +14,10 @@ import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.retry.RetryingWriter;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
@@ -244,8 +245,8 @@ final class ProcessStarts {
   }
 
   private Optional<RunningProcess> running(GroupRequest request) {
-    return Blocking.await(metadata.get(ProcessCommands.key(request.interpreterGroupId())))
-        .filter(e -> e.getValue().getProcess().getState() == ProcessState.RUNNING)
+    return Blocking.await(metadata.row(Schema.PROCESSES, request.interpreterGroupId()))
+        .filter(e -> e.value().getState() == ProcessState.RUNNING)
         .map(RunningProcess::of);
   }
 
@@ -271,13 +272,13 @@ final class ProcessStarts {
         server,
         settings.get(Settings.START_TIMEOUT_MS),
         client -> client.startInterpreterProcess(param));
-    Entry started =
-        Blocking.await(metadata.get(ProcessCommands.key(request.interpreterGroupId())))
-            .filter(entry -> entry.getEpoch() == epoch)
-            .filter(entry -> entry.getValue().getProcess().getState() == ProcessState.RUNNING)
+    Row<ProcessEntry> started =
+        Blocking.await(metadata.row(Schema.PROCESSES, request.interpreterGroupId()))
+            .filter(entry -> entry.epoch() == epoch)
+            .filter(entry -> entry.value().getState() == ProcessState.RUNNING)
             .orElseThrow(() -> new IOException("the process ended immediately after its start"));
     try {
-      local.requireReachable(started.getValue().getProcess(), peers.entry(server).getHost());
+      local.requireReachable(started.value(), peers.entry(server).getHost());
     } catch (IOException e) {
       ProcessRef ref = RunningProcess.of(started).ref();
       peers.callIdempotent(
@@ -308,16 +309,15 @@ final class ProcessStarts {
   }
 
   private long claimAgain(GroupRequest request, long epoch) throws IOException {
-    Optional<Entry> claim =
-        Blocking.await(metadata.get(ProcessCommands.key(request.interpreterGroupId())));
-    while (claim.isEmpty() || claim.get().getEpoch() == epoch) {
+    Optional<Row<ProcessEntry>> claim =
+        Blocking.await(metadata.row(Schema.PROCESSES, request.interpreterGroupId()));
+    while (claim.isEmpty() || claim.get().epoch() == epoch) {
       String session = servers.requireSession();
       // The claim is missing if the process ran briefly and ended.
       List<Command> commands =
           claim.isEmpty()
               ? ProcessCommands.claim(request, servers.id(), session)
-              : ProcessCommands.claimAgain(
-                  request, servers.id(), session, claim.get().getVersion());
+              : ProcessCommands.claimAgain(request, servers.id(), session, claim.get().version());
       Result again = Blocking.await(metadata.commit(commands));
       if (again.getCode() == ResultCode.OK) {
         return again.getIndex();
@@ -326,7 +326,7 @@ final class ProcessStarts {
         break;
       }
       // The manager of the failed process may have changed or deleted its entry meanwhile.
-      claim = Blocking.await(metadata.get(ProcessCommands.key(request.interpreterGroupId())));
+      claim = Blocking.await(metadata.row(Schema.PROCESSES, request.interpreterGroupId()));
     }
     throw new IOException(
         "Another server has taken over the start of interpreter "
@@ -339,9 +339,10 @@ final class ProcessStarts {
    * is retried.
    */
   private void releaseClaim(String interpreterGroupId) {
-    String key = ProcessCommands.key(interpreterGroupId);
     try {
-      Optional<Entry> claim = Blocking.await(metadata.get(key)).filter(this::isOwnClaim);
+      Optional<Row<ProcessEntry>> claim =
+          Blocking.await(metadata.row(Schema.PROCESSES, interpreterGroupId))
+              .filter(this::isOwnClaim);
       if (claim.isPresent()) {
         Blocking.await(metadata.commit(ProcessCommands.remove(claim.get())));
       }
@@ -349,9 +350,12 @@ final class ProcessStarts {
       LOGGER.warn("Claim not deleted yet, retrying group={}", interpreterGroupId, e);
       metadata
           .local()
-          .get(key)
+          .row(Schema.PROCESSES, interpreterGroupId)
           .filter(this::isOwnClaim)
-          .ifPresent(claim -> retryingWriter.commit(key, ProcessCommands.remove(claim)));
+          .ifPresent(
+              claim ->
+                  retryingWriter.commit(
+                      "claim of " + interpreterGroupId, ProcessCommands.remove(claim)));
     }
   }
 
@@ -360,19 +364,18 @@ final class ProcessStarts {
    * applied later. Does not block.
    */
   void deleteUnusedClaims() {
-    for (Entry entry : metadata.local().list(ProcessCommands.key(""))) {
+    for (Row<ProcessEntry> entry : metadata.local().rows(Schema.PROCESSES)) {
       // After the read: a start that uses this claim has ended, or is found here.
-      if (isOwnClaim(entry)
-          && !inUse.contains(entry.getValue().getProcess().getInterpreterGroupId())) {
-        LOGGER.info("Deleting unused claim entry={}", entry.getKey());
+      if (isOwnClaim(entry) && !inUse.contains(entry.value().getInterpreterGroupId())) {
+        LOGGER.info("Deleting unused claim group={}", entry.id());
         // If this commit fails, the next call repeats it.
         metadata.commit(ProcessCommands.remove(entry));
       }
     }
   }
 
-  boolean isOwnClaim(Entry entry) {
-    ProcessEntry process = entry.getValue().getProcess();
+  boolean isOwnClaim(Row<ProcessEntry> entry) {
+    ProcessEntry process = entry.value();
     return servers.id().equals(process.getManager()) && !process.isSetHost();
   }
 

@@ -21,7 +21,8 @@ import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.rpc.RpcCall;
 import org.apache.zeppelin.clustering.rpc.wire.InterpreterParam;
@@ -102,13 +103,12 @@ public final class ProcessUse {
    * @throws IOException when the address cannot be committed
    */
   public void webUrlHere(String interpreterGroupId, String url) throws IOException {
-    Optional<Entry> process =
+    Optional<Row<ProcessEntry>> process =
         metadata
             .local()
-            .get(ProcessCommands.key(interpreterGroupId))
+            .row(Schema.PROCESSES, interpreterGroupId)
             .filter(entry -> supervisor.uses(ProcessCommands.ref(entry)) >= 0);
-    if (process.isEmpty()
-        || Objects.equals(url, process.get().getValue().getProcess().getWebUrl())) {
+    if (process.isEmpty() || Objects.equals(url, process.get().value().getWebUrl())) {
       return;
     }
     // The URL is null if Spark runs without its web UI.
@@ -237,8 +237,8 @@ public final class ProcessUse {
    */
   public void stopSetting(String settingId) throws IOException {
     List<Callable<Void>> stops = new ArrayList<>();
-    for (Entry entry : Blocking.await(metadata.list(ProcessCommands.key("")))) {
-      ProcessEntry process = entry.getValue().getProcess();
+    for (Row<ProcessEntry> entry : Blocking.await(metadata.rows(Schema.PROCESSES))) {
+      ProcessEntry process = entry.value();
       if (process.getSettingId().equals(settingId) && process.isSetHost()) {
         stops.add(
             () -> {
@@ -284,8 +284,8 @@ public final class ProcessUse {
   }
 
   private Optional<RunningProcess> running(String interpreterGroupId) {
-    return Blocking.await(metadata.get(ProcessCommands.key(interpreterGroupId)))
-        .filter(e -> e.getValue().getProcess().isSetHost())
+    return Blocking.await(metadata.row(Schema.PROCESSES, interpreterGroupId))
+        .filter(e -> e.value().isSetHost())
         .map(RunningProcess::of);
   }
 

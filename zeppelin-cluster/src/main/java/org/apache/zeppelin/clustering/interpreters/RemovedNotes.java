@@ -9,8 +9,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.RowChange;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.reconcile.Reconciler;
@@ -50,38 +51,38 @@ final class RemovedNotes implements MetadataListener {
   }
 
   @Override
-  public void changed(long index, String key, Optional<Entry> before, Optional<Entry> after) {
-    if (key.startsWith(Keys.PERMISSION_PREFIX)) {
-      String noteId = key.substring(Keys.PERMISSION_PREFIX.length());
-      if (after.isPresent()) {
+  public void changed(RowChange change) {
+    if (change.isIn(Schema.PERMISSIONS)) {
+      String noteId = change.id(Schema.PERMISSIONS).orElseThrow();
+      if (!change.deletes()) {
         // The note is new, or restored from a backup.
         removed.remove(noteId);
       } else {
         removed.add(noteId);
         runs.forgetNote(noteId);
-        metadata.local().list(ProcessCommands.key("")).forEach(this::look);
+        metadata.local().rows(Schema.PROCESSES).forEach(this::look);
         if (metadata.status().leading()) {
           new HomeEntries(metadata).forget(noteId);
         }
       }
-    } else if (key.startsWith(Keys.PROCESS_PREFIX) && !removed.isEmpty()) {
-      after.ifPresent(this::look);
+    } else if (!removed.isEmpty()) {
+      change.after(Schema.PROCESSES).ifPresent(this::look);
     }
   }
 
-  private void look(Entry entry) {
-    ProcessEntry process = entry.getValue().getProcess();
+  private void look(Row<ProcessEntry> entry) {
+    ProcessEntry process = entry.value();
     if (isManaged(process) && (isOfRemoved(process) || !removedSessions(process).isEmpty())) {
       ending.wake(process.getInterpreterGroupId());
     }
   }
 
   private boolean end(String group) throws IOException {
-    Optional<Entry> entry = metadata.local().get(ProcessCommands.key(group));
-    if (entry.isEmpty() || !isManaged(entry.get().getValue().getProcess())) {
+    Optional<Row<ProcessEntry>> entry = metadata.local().row(Schema.PROCESSES, group);
+    if (entry.isEmpty() || !isManaged(entry.get().value())) {
       return true;
     }
-    ProcessEntry process = entry.get().getValue().getProcess();
+    ProcessEntry process = entry.get().value();
     if (isOfRemoved(process)) {
       LOGGER.info("Ending interpreters of a removed note process={}", group);
       use.stop(group);

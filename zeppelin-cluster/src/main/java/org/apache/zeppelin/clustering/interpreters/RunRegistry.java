@@ -9,7 +9,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.rpc.RpcCall;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
@@ -135,7 +136,7 @@ public final class RunRegistry {
   /** True for a process of that epoch that an administrator started and another server manages. */
   private boolean existingElsewhere(ProcessRef ref) {
     return ProcessCommands.entry(metadata.local(), ref)
-        .map(entry -> entry.getValue().getProcess())
+        .map(Row::value)
         .filter(ProcessEntry::isExisting)
         .filter(process -> !process.getManager().equals(serverId))
         .isPresent();
@@ -169,10 +170,7 @@ public final class RunRegistry {
   }
 
   private Optional<String> ownerOf(String noteId) {
-    return metadata
-        .local()
-        .get(Keys.note(noteId))
-        .map(entry -> entry.getValue().getNote().getOwner());
+    return metadata.local().row(Schema.NOTE_CLAIMS, noteId).map(entry -> entry.value().getOwner());
   }
 
   /** Current and recent runs in interpreter processes, as reported to this server. */

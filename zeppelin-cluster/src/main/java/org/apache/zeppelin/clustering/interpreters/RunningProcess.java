@@ -3,7 +3,7 @@ package org.apache.zeppelin.clustering.interpreters;
 
 import java.util.Objects;
 import java.util.Optional;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.PropertyDiff;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
@@ -51,11 +51,11 @@ public final class RunningProcess {
   }
 
   /** Reads the entry of a process that has an address. */
-  public static RunningProcess of(Entry entry) {
-    ProcessEntry process = entry.getValue().getProcess();
+  public static RunningProcess of(Row<ProcessEntry> entry) {
+    ProcessEntry process = entry.value();
     return new RunningProcess(
         process.getInterpreterGroupId(),
-        entry.getEpoch(),
+        entry.epoch(),
         process.getManager(),
         process.getManagerSession(),
         process.getHost(),

@@ -11,15 +11,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
-import org.apache.zeppelin.clustering.interpreters.applications.Application;
 import org.apache.zeppelin.clustering.interpreters.applications.LaunchMark;
-import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.records.Application;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.outside.Proof;
@@ -140,13 +139,13 @@ final class ServerStop {
   }
 
   private boolean isAnyProcessStopping() {
-    return metadata.local().list(Keys.PROCESS_PREFIX).stream()
-        .anyMatch(entry -> entry.getValue().getProcess().getState() == ProcessState.STOPPING);
+    return metadata.local().rows(Schema.PROCESSES).stream()
+        .anyMatch(entry -> entry.value().getState() == ProcessState.STOPPING);
   }
 
   private void nameTheRest() {
-    for (Entry entry : unattended()) {
-      ProcessEntry process = entry.getValue().getProcess();
+    for (Row<ProcessEntry> entry : unattended()) {
+      ProcessEntry process = entry.value();
       LOGGER.warn(
           "Process left running group={}: this server reaches no majority. The servers take it over"
               + " when they start again. If the cluster is stopped for good, {}",
@@ -180,10 +179,7 @@ final class ServerStop {
   /** Also records which of them stop too. */
   private void tellOthers() {
     MetadataView view = metadata.local();
-    if (view.format().number() < Format.SITES) {
-      return;
-    }
-    String own = view.get(Keys.server(serverId)).map(Entry::getSession).orElse("");
+    String own = view.row(Schema.SERVERS, serverId).map(Row::session).orElse("");
     Map<String, Boolean> stops =
         peers.callOthers(
             serverId,
@@ -196,9 +192,9 @@ final class ServerStop {
   }
 
   /** The processes that no manager ends: it has left them, or has not connected to them yet. */
-  private List<Entry> unattended() {
+  private List<Row<ProcessEntry>> unattended() {
     MetadataView view = metadata.local();
-    return view.list(Keys.PROCESS_PREFIX).stream()
+    return view.rows(Schema.PROCESSES).stream()
         .filter(entry -> !supervisor.isStopping(ProcessCommands.ref(entry).getInterpreterGroupId()))
         .filter(entry -> outlivesManager(view, entry))
         .collect(Collectors.toList());
@@ -207,17 +203,17 @@ final class ServerStop {
   /** Another server ends or keeps the processes of its own machine, with their applications. */
   private Set<String> tagsOfOtherServers() {
     MetadataView view = metadata.local();
-    return view.list(Keys.PROCESS_PREFIX).stream()
-        .filter(entry -> entry.getValue().getProcess().getState() == ProcessState.RUNNING)
-        .filter(entry -> !entry.getValue().getProcess().getManager().equals(serverId))
+    return view.rows(Schema.PROCESSES).stream()
+        .filter(entry -> entry.value().getState() == ProcessState.RUNNING)
+        .filter(entry -> !entry.value().getManager().equals(serverId))
         .filter(entry -> !outlivesManager(view, entry))
         .flatMap(entry -> ApplicationRecords.mark(view, entry).stream())
         .map(LaunchMark::tag)
         .collect(Collectors.toSet());
   }
 
-  private static boolean outlivesManager(MetadataView view, Entry entry) {
-    ProcessEntry process = entry.getValue().getProcess();
+  private static boolean outlivesManager(MetadataView view, Row<ProcessEntry> entry) {
+    ProcessEntry process = entry.value();
     if (process.getState() != ProcessState.RUNNING) {
       return false;
     }
@@ -227,7 +223,7 @@ final class ServerStop {
         : ApplicationRecords.isRecorded(view, entry);
   }
 
-  private void retire(Entry entry) {
+  private void retire(Row<ProcessEntry> entry) {
     try {
       handles.of(entry).end();
     } catch (IOException | MetadataException e) {

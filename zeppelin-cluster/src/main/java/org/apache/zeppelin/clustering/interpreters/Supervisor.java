@@ -34,7 +34,7 @@ import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
@@ -109,8 +109,8 @@ public final class Supervisor {
             this::entered);
   }
 
-  static boolean isExpendable(MetadataView view, Entry entry) {
-    return WarmProcesses.isUnused(view, entry) || !hasVariables(entry.getValue().getProcess());
+  static boolean isExpendable(MetadataView view, Row<ProcessEntry> entry) {
+    return WarmProcesses.isUnused(view, entry) || !hasVariables(entry.value());
   }
 
   /** False if users lose nothing with the process. */
@@ -236,7 +236,7 @@ public final class Supervisor {
   }
 
   private ManagedProcess manage(
-      ProcessLife<ManagedProcess> life, LocalProcess process, Entry entry) {
+      ProcessLife<ManagedProcess> life, LocalProcess process, Row<ProcessEntry> entry) {
     process
         .exited()
         .thenRunAsync(() -> tell(life.ref(), it -> it.probed(Outcome.REFUSED)), executor);
@@ -244,7 +244,7 @@ public final class Supervisor {
         process, entry, () -> entryOf(life), settings.get(Settings.INTERPRETER_CLOSE_TIMEOUT_MS));
   }
 
-  private synchronized Entry entryOf(ProcessLife<ManagedProcess> life) {
+  private synchronized Row<ProcessEntry> entryOf(ProcessLife<ManagedProcess> life) {
     return life.entry();
   }
 
@@ -262,7 +262,8 @@ public final class Supervisor {
    *
    * @throws StaleException if the claim or the setting has changed; the process is then stopped
    */
-  RunningProcess launched(Entry claim, LocalProcess process) throws StaleException, IOException {
+  RunningProcess launched(Row<ProcessEntry> claim, LocalProcess process)
+      throws StaleException, IOException {
     ProcessRef ref = ProcessCommands.ref(claim);
     Consumer<ProcessEntry> address = ProcessCommands.address(process, System.currentTimeMillis());
     try {
@@ -273,7 +274,7 @@ public final class Supervisor {
                   life ->
                       life.launched(
                           claim, manage(life, process, claim), process.pid() != 0, address)));
-      Entry entry = ask(ref, ProcessLife::entry);
+      Row<ProcessEntry> entry = ask(ref, ProcessLife::entry);
       if (phase != Phase.STOPPING && entry != null) {
         return RunningProcess.of(entry);
       }
@@ -386,7 +387,7 @@ public final class Supervisor {
                     ? life.settled()
                     : CompletableFuture.failedFuture(life.refusal().orElseThrow())));
     if (ProcessCommands.entry(metadata.local(), ref)
-        .filter(entry -> entry.getValue().getProcess().getState() == ProcessState.RUNNING)
+        .filter(entry -> entry.value().getState() == ProcessState.RUNNING)
         .isPresent()) {
       throw new UnavailableException("another server has taken over " + ref + " before its stop");
     }
@@ -415,9 +416,8 @@ public final class Supervisor {
   }
 
   /** Deletes the entry of any manager, after proof that its process has ended. */
-  void deleteEnded(Entry entry) {
-    effects.delete(
-        entry, StopCause.EXITED.reason(ProcessLife.machineOf(entry.getValue().getProcess())));
+  void deleteEnded(Row<ProcessEntry> entry) {
+    effects.delete(entry, StopCause.EXITED.reason(ProcessLife.machineOf(entry.value())));
   }
 
   /** Stops the processes that are older than this version of their setting. Does not block. */
@@ -425,7 +425,7 @@ public final class Supervisor {
     refs(life ->
             life.phase() != Phase.LAUNCHING
                 && life.ref().getEpoch() < version
-                && life.entry().getValue().getProcess().getSettingId().equals(settingId))
+                && life.entry().value().getSettingId().equals(settingId))
         .forEach(ref -> beginStop(ref, StopCause.SETTING_CHANGED, ""));
   }
 
@@ -438,8 +438,8 @@ public final class Supervisor {
   }
 
   /** True if the process outlives a shutdown of this machine. */
-  boolean isOfAnotherMachine(Entry entry) {
-    ProcessEntry process = entry.getValue().getProcess();
+  boolean isOfAnotherMachine(Row<ProcessEntry> entry) {
+    ProcessEntry process = entry.value();
     String ownHost = Membership.host(servers.id());
     if (process.isSetLauncher()) {
       return !Machine.same(Membership.host(process.getLauncher()), ownHost);
@@ -451,7 +451,7 @@ public final class Supervisor {
   }
 
   /** Begins to stop these processes, also without a majority. Starts and takeovers end here. */
-  void stopAll(Predicate<Entry> which) {
+  void stopAll(Predicate<Row<ProcessEntry>> which) {
     synchronized (this) {
       shuttingDown = true;
     }
@@ -510,28 +510,24 @@ public final class Supervisor {
   }
 
   /** The entries of the processes, in any phase. Do not modify them. */
-  List<Entry> managed() {
+  List<Row<ProcessEntry>> managed() {
     return select(life -> life.entry() != null, ProcessLife::entry);
   }
 
   /** The entries of the processes that accept runs. Do not modify them. */
-  public List<Entry> serving() {
+  public List<Row<ProcessEntry>> serving() {
     return select(ProcessLife::isServing, ProcessLife::entry);
   }
 
   /** The entries of the processes that are kept although they do not answer. */
-  List<Entry> silent() {
+  List<Row<ProcessEntry>> silent() {
     return select(life -> life.phase() == Phase.SILENT, ProcessLife::entry);
   }
 
   /** The entry of the process if it does not answer, however briefly. */
   Optional<ProcessEntry> unanswering(ProcessRef ref) {
     return ask(
-        ref,
-        life ->
-            life.isUnanswering()
-                ? Optional.of(life.entry().getValue().getProcess())
-                : Optional.empty());
+        ref, life -> life.isUnanswering() ? Optional.of(life.entry().value()) : Optional.empty());
   }
 
   /** The number of processes, in any phase. */

@@ -13,7 +13,8 @@ import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.rpc.RpcCall;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
@@ -77,10 +78,10 @@ public final class Surroundings {
     List<String> names =
         FOR_EVERYBODY.matcher(code).find() ? List.of(EVERYBODY) : names(user, noteId);
     names.forEach(name -> lastRuns.merge(name, view.index(), Long::max));
-    for (Entry entry : WarmProcesses.unused(view)) {
-      ProcessEntry process = entry.getValue().getProcess();
+    for (Row<ProcessEntry> entry : WarmProcesses.unused(view)) {
+      ProcessEntry process = entry.value();
       if (!ONLY_DISPLAY.contains(process.getSettingName())
-          && hasRunSince(entry.getEpoch(), process.getUserName(), process.getNoteId())) {
+          && hasRunSince(entry.epoch(), process.getUserName(), process.getNoteId())) {
         DaemonThreads.offer(executor, () -> end(ProcessCommands.ref(entry)));
       }
     }
@@ -117,7 +118,7 @@ public final class Surroundings {
     MetadataView view = metadata.local();
     boolean outdated =
         !ONLY_DISPLAY.contains(request.settingName())
-            && view.get(ProcessCommands.key(process.getInterpreterGroupId()))
+            && view.row(Schema.PROCESSES, process.getInterpreterGroupId())
                 .filter(entry -> WarmProcesses.isUnused(view, entry))
                 .isPresent()
             && (isOutdatedHere(process, request.runner(), request.noteId())

@@ -7,16 +7,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.Table;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
@@ -73,10 +72,8 @@ public final class TakeoverCheck implements AutoCloseable {
     int members = Math.max(1, metadata.status().servers().size());
     boolean certain = false;
     try {
-      List<ServerEntry> online = list(Servers.KEY_PREFIX, EntryValue::getServer);
-      certain =
-          check(online, list(Keys.PROCESS_PREFIX, EntryValue::getProcess))
-              && online.size() >= members;
+      List<ServerEntry> online = list(Schema.SERVERS);
+      certain = check(online, list(Schema.PROCESSES)) && online.size() >= members;
     } catch (MetadataException e) {
       LOGGER.debug("Ports of other servers not checked: no leader answers", e);
     }
@@ -84,11 +81,8 @@ public final class TakeoverCheck implements AutoCloseable {
     checks.wakeAfter(pause);
   }
 
-  private <T> List<T> list(String prefix, Function<EntryValue, T> value) {
-    return metadata.local().list(prefix).stream()
-        .map(Entry::getValue)
-        .map(value)
-        .collect(Collectors.toList());
+  private <T> List<T> list(Table<T> table) {
+    return metadata.local().rows(table).stream().map(Row::value).collect(Collectors.toList());
   }
 
   /** Returns true if all these servers have announced their ports, and none is blocked. */

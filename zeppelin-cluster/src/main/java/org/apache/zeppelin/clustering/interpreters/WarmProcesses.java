@@ -8,13 +8,11 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.Blocking;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
@@ -37,7 +35,6 @@ import org.slf4j.LoggerFactory;
 public final class WarmProcesses {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(WarmProcesses.class);
-  private static final String PREFIX = Keys.WARM_PREFIX;
 
   private final Metadata metadata;
   private final LongAdder started = new LongAdder();
@@ -48,76 +45,72 @@ public final class WarmProcesses {
   }
 
   /** True if the process of this entry is warm and unused. It may still be starting. */
-  public static boolean isUnused(MetadataView view, Entry process) {
+  public static boolean isUnused(MetadataView view, Row<ProcessEntry> process) {
     return mark(view, process).isPresent();
   }
 
   /** Changes when a warm process is {@linkplain #expect expected} again; 0 for any other. */
-  public static long version(MetadataView view, Entry process) {
-    return mark(view, process).map(Entry::getVersion).orElse(0L);
+  public static long version(MetadataView view, Row<ProcessEntry> process) {
+    return mark(view, process).map(Row::version).orElse(0L);
   }
 
   /** The time from the last wish for a warm process until its expected use; otherwise 0. */
-  public static long keepMillis(MetadataView view, Entry process) {
-    return mark(view, process).map(m -> m.getValue().getWarm().getKeepMillis()).orElse(0L);
+  public static long keepMillis(MetadataView view, Row<ProcessEntry> process) {
+    return mark(view, process).map(m -> m.value().getKeepMillis()).orElse(0L);
   }
 
   /** The entries of all warm and unused processes, including those that are starting. */
-  public static List<Entry> unused(MetadataView view) {
-    return view.versions(PREFIX).keySet().stream()
-        .sorted()
-        .flatMap(group -> view.get(ProcessCommands.key(group)).stream())
+  public static List<Row<ProcessEntry>> unused(MetadataView view) {
+    return view.rows(Schema.WARM_PROCESSES).stream()
+        .flatMap(mark -> view.row(Schema.PROCESSES, mark.id()).stream())
         .filter(process -> isUnused(view, process))
         .collect(Collectors.toList());
   }
 
-  private static Optional<Entry> mark(MetadataView view, Entry entry) {
-    ProcessEntry process = entry.getValue().getProcess();
-    return view.get(PREFIX + process.getInterpreterGroupId())
-        .filter(mark -> mark.getEpoch() == entry.getEpoch())
+  private static Optional<Row<WarmEntry>> mark(MetadataView view, Row<ProcessEntry> entry) {
+    ProcessEntry process = entry.value();
+    return view.row(Schema.WARM_PROCESSES, process.getInterpreterGroupId())
+        .filter(mark -> mark.epoch() == entry.epoch())
         .filter(mark -> sessionOf(mark).equals(process.getManagerSession()));
   }
 
-  private static String sessionOf(Entry mark) {
-    return mark.getValue().getWarm().getManagerSession();
+  private static String sessionOf(Row<WarmEntry> mark) {
+    return mark.value().getManagerSession();
   }
 
   /** Adds the mark to the claim of a process. Both get the same epoch. */
   static List<Command> marked(List<Command> claim, String group, long keepMillis, String session) {
     List<Command> commands = new ArrayList<>(claim);
-    commands.add(EntryCommands.requireAbsent(Keys.conf(group)));
-    commands.add(EntryCommands.remove(PREFIX + group));
-    commands.add(EntryCommands.set(PREFIX + group, 0, value(keepMillis, session)));
+    commands.add(Schema.CONFS.requireAbsent(group));
+    commands.add(Schema.WARM_PROCESSES.remove(group));
+    commands.add(Schema.WARM_PROCESSES.set(group, 0, new WarmEntry(keepMillis, session)));
     return commands;
   }
 
   /** The command that passes the mark on to the next manager; empty if there is no valid mark. */
-  static Optional<Command> passedOn(MetadataView view, Entry before, ProcessEntry after) {
+  static Optional<Command> passedOn(
+      MetadataView view, Row<ProcessEntry> before, ProcessEntry after) {
     return mark(view, before)
         .map(
             mark ->
-                EntryCommands.set(
-                    mark.getKey(),
-                    mark.getVersion(),
-                    value(mark.getValue().getWarm().getKeepMillis(), after.getManagerSession())));
+                Schema.WARM_PROCESSES.set(
+                    mark.id(),
+                    mark.version(),
+                    new WarmEntry(mark.value().getKeepMillis(), after.getManagerSession())));
   }
 
   /** Starts the idle time of a process again, if it is warm and unused. Blocks for a commit. */
-  public void expect(Entry process, long keepMillis) {
+  public void expect(Row<ProcessEntry> process, long keepMillis) {
     MetadataView view = metadata.local();
     mark(view, process)
         .ifPresent(
             mark ->
                 commit(
                     List.of(
-                        EntryCommands.set(
-                            mark.getKey(),
-                            mark.getVersion(),
-                            value(keepMillis, sessionOf(mark))))));
-  }
-
-  private static EntryValue value(long keepMillis, String session) {
-    return EntryValue.warm(new WarmEntry(keepMillis, session));
+                        Schema.WARM_PROCESSES.set(
+                            mark.id(),
+                            mark.version(),
+                            new WarmEntry(keepMillis, sessionOf(mark))))));
   }
 
   /**
@@ -131,10 +124,10 @@ public final class WarmProcesses {
    */
   boolean use(ProcessRef process, String user, String noteId, Consumer<ProcessRef> first) {
     String group = process.getInterpreterGroupId();
-    Optional<Entry> mark = metadata.local().get(PREFIX + group);
-    while (mark.filter(m -> m.getEpoch() == process.getEpoch()).isPresent()) {
+    Optional<Row<WarmEntry>> mark = metadata.local().row(Schema.WARM_PROCESSES, group);
+    while (mark.filter(m -> m.epoch() == process.getEpoch()).isPresent()) {
       List<Command> commands = new ArrayList<>();
-      commands.add(EntryCommands.remove(PREFIX + group, mark.get().getVersion()));
+      commands.add(Schema.WARM_PROCESSES.remove(group, mark.get().version()));
       ProcessCommands.entry(metadata.local(), process)
           .filter(any -> !user.isEmpty())
           .ifPresent(entry -> commands.add(ProcessCommands.firstUse(entry, user, noteId)));
@@ -144,7 +137,7 @@ public final class WarmProcesses {
         first.accept(process);
       }
       // The local view then has a stop that was committed before.
-      mark = Blocking.await(metadata.get(PREFIX + group));
+      mark = Blocking.await(metadata.row(Schema.WARM_PROCESSES, group));
     }
     // The copy of a manager that lags can still lack the claim.
     return metadata.local().index() < process.getEpoch() || isUsable(process);
@@ -152,14 +145,9 @@ public final class WarmProcesses {
 
   /** False if the process has ended or is being stopped, according to the local view. */
   boolean isUsable(ProcessRef process) {
-    return metadata
-        .local()
-        .read(
-            ProcessCommands.key(process.getInterpreterGroupId()),
-            entry ->
-                entry.getEpoch() == process.getEpoch()
-                    && entry.getValue().getProcess().getState() != ProcessState.STOPPING)
-        .orElse(false);
+    return ProcessCommands.entry(metadata.local(), process)
+        .filter(entry -> entry.value().getState() != ProcessState.STOPPING)
+        .isPresent();
   }
 
   /**
@@ -170,23 +158,23 @@ public final class WarmProcesses {
    * @return false if it has been used, is still starting, has ended, or has no manager now
    */
   public boolean endIfUnused(ProcessRef process, String why) {
-    String key = ProcessCommands.key(process.getInterpreterGroupId());
+    String group = process.getInterpreterGroupId();
     while (true) {
-      Optional<Entry> entry =
-          Blocking.await(metadata.get(key))
-              .filter(e -> e.getEpoch() == process.getEpoch())
-              .filter(e -> e.getValue().getProcess().getState() == ProcessState.RUNNING);
+      Optional<Row<ProcessEntry>> entry =
+          Blocking.await(metadata.row(Schema.PROCESSES, group))
+              .filter(e -> e.epoch() == process.getEpoch())
+              .filter(e -> e.value().getState() == ProcessState.RUNNING);
       MetadataView view = metadata.local();
-      Optional<Entry> mark =
+      Optional<Row<WarmEntry>> mark =
           entry.flatMap(e -> mark(view, e)).filter(m -> view.session(sessionOf(m)).isPresent());
       if (mark.isEmpty()) {
         return false;
       }
       List<Command> commands =
           new ArrayList<>(ProcessCommands.stopping(entry.get(), sessionOf(mark.get())));
-      commands.add(EntryCommands.remove(mark.get().getKey(), mark.get().getVersion()));
+      commands.add(Schema.WARM_PROCESSES.remove(group, mark.get().version()));
       if (commit(commands)) {
-        LOGGER.info("Ending unused warm process entry={}: {}", key, why);
+        LOGGER.info("Ending unused warm process group={}: {}", group, why);
         return true;
       }
     }
@@ -200,16 +188,15 @@ public final class WarmProcesses {
   @SuppressWarnings("FutureReturnValueIgnored") // The next call repeats a commit that fails.
   void deleteVoid() {
     MetadataView view = metadata.local();
-    for (Entry mark : view.list(PREFIX)) {
-      String group = mark.getKey().substring(PREFIX.length());
-      boolean valid =
-          view.get(ProcessCommands.key(group)).filter(p -> isUnused(view, p)).isPresent();
+    for (Row<WarmEntry> mark : view.rows(Schema.WARM_PROCESSES)) {
+      String group = mark.id();
+      boolean valid = view.row(Schema.PROCESSES, group).filter(p -> isUnused(view, p)).isPresent();
       boolean mine =
           view.session(sessionOf(mark))
               .map(s -> s.getOwner().equals(metadata.serverId()))
               .orElse(true);
       if (!valid && mine) {
-        metadata.commit(List.of(EntryCommands.remove(mark.getKey(), mark.getVersion())));
+        metadata.commit(List.of(Schema.WARM_PROCESSES.remove(mark.id(), mark.version())));
       }
     }
   }

@@ -10,12 +10,10 @@ import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
-import org.apache.zeppelin.clustering.metadata.wire.WarmOfferEntry;
 import org.apache.zeppelin.clustering.metadata.wire.WarmUpEntry;
 import org.apache.zeppelin.clustering.rpc.wire.InterpreterParam;
 import org.apache.zeppelin.clustering.servers.Servers;
@@ -31,8 +29,6 @@ public final class WarmUps {
   /** The id of note and paragraph for warm-up code. No note has an id with an underscore. */
   public static final String RUN = "warm_up";
 
-  private static final String PREFIX = Keys.WARM_UP_PREFIX;
-  private static final String OFFER = Keys.WARM_OFFER_PREFIX;
   private static final long RECHECK_MILLIS = 20;
 
   private final Metadata metadata;
@@ -43,70 +39,57 @@ public final class WarmUps {
     this.servers = servers;
   }
 
-  /** A server of 0.2.0 starts warm processes only while each server has this entry. */
-  public void offer() {
-    if (metadata.local().get(OFFER + servers.id()).isEmpty()) {
-      servers
-          .session()
-          .ifPresent(
-              session -> set(OFFER + servers.id(), 0, EntryValue.warmOffer(new WarmOfferEntry())));
-    }
-  }
-
   /** True while a warm-up occupies the machine, or still shows in its load. */
   public static boolean occupies(MetadataView view, String host) {
-    return view.get(PREFIX + host).isPresent();
+    return view.has(Schema.WARM_UPS, host);
   }
 
   /** True while warm-up code may run in the process of the group. */
   static boolean runsIn(MetadataView view, String interpreterGroupId) {
-    return view.list(PREFIX).stream()
-        .anyMatch(
-            entry ->
-                entry.getValue().getWarmUp().getInterpreterGroupId().equals(interpreterGroupId));
+    return view.rows(Schema.WARM_UPS).stream()
+        .anyMatch(entry -> entry.value().getInterpreterGroupId().equals(interpreterGroupId));
   }
 
   /** Returns false if the machine is occupied. Otherwise, call {@link #end} afterwards. */
   public boolean begin(String host, String interpreterGroupId) {
-    return set(PREFIX + host, 0, EntryValue.warmUp(new WarmUpEntry(interpreterGroupId)));
+    return set(host, 0, new WarmUpEntry(interpreterGroupId));
   }
 
   /** True if the paragraphs of users still wait for the warm-up of this server on the machine. */
   public boolean holds(String host) {
-    return Blocking.await(metadata.get(PREFIX + host)).filter(this::isOwn).isPresent();
+    return Blocking.await(metadata.row(Schema.WARM_UPS, host)).filter(this::isOwn).isPresent();
   }
 
   /** Lets the paragraphs of users go ahead. The machine stays occupied. */
   public void finished(String host) {
-    Blocking.await(metadata.get(PREFIX + host))
+    Blocking.await(metadata.row(Schema.WARM_UPS, host))
         .filter(this::isOwn)
-        .ifPresent(
-            entry ->
-                set(entry.getKey(), entry.getVersion(), EntryValue.warmUp(new WarmUpEntry(""))));
+        .ifPresent(entry -> set(entry.id(), entry.version(), new WarmUpEntry("")));
   }
 
-  private boolean set(String key, long version, EntryValue value) {
+  private boolean set(String host, long version, WarmUpEntry value) {
     String session = servers.requireSession();
     List<Command> commands =
         List.of(
-            EntryCommands.requireSession(session), EntryCommands.set(key, version, value, session));
+            EntryCommands.requireSession(session),
+            Schema.WARM_UPS.set(host, version, value, session));
     return Blocking.await(metadata.commit(commands)).getCode() == ResultCode.OK;
   }
 
   /** Frees the machines of this server, also after a commit that has timed out. */
   public void end() {
-    if (metadata.local().list(PREFIX).stream().anyMatch(this::isOwn)) {
-      for (Entry entry : Blocking.await(metadata.list(PREFIX))) {
+    if (metadata.local().rows(Schema.WARM_UPS).stream().anyMatch(this::isOwn)) {
+      for (Row<WarmUpEntry> entry : Blocking.await(metadata.rows(Schema.WARM_UPS))) {
         if (isOwn(entry)) {
           Blocking.await(
-              metadata.commit(List.of(EntryCommands.remove(entry.getKey(), entry.getVersion()))));
+              metadata.commit(List.of(Schema.WARM_UPS.remove(entry.id(), entry.version()))));
         }
       }
     }
   }
 
-  private boolean isOwn(Entry entry) {
-    return servers.session().filter(entry.getSession()::equals).isPresent();
+  private boolean isOwn(Row<WarmUpEntry> entry) {
+    return servers.session().filter(entry.session()::equals).isPresent();
   }
 
   /**

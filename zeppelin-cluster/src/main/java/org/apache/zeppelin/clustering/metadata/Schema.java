@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import org.apache.zeppelin.clustering.metadata.records.Application;
 import org.apache.zeppelin.clustering.metadata.records.BackupState;
 import org.apache.zeppelin.clustering.metadata.records.Flag;
 import org.apache.zeppelin.clustering.metadata.records.ImportedFile;
@@ -392,7 +393,7 @@ public final class Schema {
           .since(2)
           .backup(DROPPED)
           .writtenBy("interpreters")
-          .about("the properties that `%conf` has set");
+          .about("the properties that `%conf` has set for a group, or for a session below it");
 
   public static final Table<HomeEntry> HOMES =
       table("home/<scope>", struct(HomeEntry.class))
@@ -413,7 +414,7 @@ public final class Schema {
           .since(Format.RECORDS)
           .backup(DROPPED)
           .writtenBy("interpreters")
-          .about("why the last process of a group has ended");
+          .about("why the last process of a group, or a part of a process, has ended");
 
   public static final Table<IdleNoticeEntry> IDLE_NOTICES =
       table("idle-notice/<group>", struct(IdleNoticeEntry.class))
@@ -421,7 +422,7 @@ public final class Schema {
           .endsWithSession()
           .backup(DROPPED)
           .writtenBy("idle")
-          .about("the warning before an idle process is stopped");
+          .about("the warning before a process is stopped for idleness, or for its memory");
 
   public static final Table<WarmEntry> WARM_PROCESSES =
       table("warm/<group>", struct(WarmEntry.class))
@@ -444,7 +445,7 @@ public final class Schema {
           .endsWithSession()
           .backup(DROPPED)
           .writtenBy("interpreters")
-          .about("a server accepts warm processes");
+          .about("servers up to 0.4.0 write it for those of 0.2.0; nobody reads it");
 
   public static final Table<LastUsedEntry> LAST_USED =
       table("last-used/<user>", struct(LastUsedEntry.class))
@@ -453,15 +454,15 @@ public final class Schema {
           .writtenBy("warm")
           .about("the interpreters that a user has used lately");
 
-  public static final Table<LockEntry> APPLICATIONS =
-      table("lock/application/<tag>", struct(LockEntry.class))
+  public static final Table<Optional<Application>> APPLICATIONS =
+      table("lock/application/<tag>", InterpreterCodecs.APPLICATION)
           .since(Format.SITES)
           .backup(DROPPED)
           .writtenBy("interpreters")
-          .about("what is known of an application on YARN");
+          .about("the last seen state of an application on YARN or of a pod, once it is submitted");
 
-  public static final Table<LockEntry> APPLICATIONS_USED =
-      table("lock/applications-used", struct(LockEntry.class))
+  public static final Table<Flag> APPLICATIONS_USED =
+      table("lock/applications-used", flag(""))
           .since(Format.SITES)
           .backup(DROPPED)
           .writtenBy("interpreters")

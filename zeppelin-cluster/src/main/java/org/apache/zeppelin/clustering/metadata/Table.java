@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.metadata;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
@@ -22,6 +23,8 @@ import org.apache.zeppelin.clustering.metadata.wire.Result;
  * it.
  */
 public final class Table<V> {
+  /** Long enough for ids of interpreter groups, which contain names of users and settings. */
+  public static final int MAX_KEY_BYTES = 1024;
 
   /** What a backup does with the rows of a table. */
   public enum Backup {
@@ -102,6 +105,11 @@ public final class Table<V> {
 
   public Backup inBackup() {
     return backup;
+  }
+
+  /** Whether the id is short enough for a row. */
+  public boolean fits(String id) {
+    return key(id).getBytes(StandardCharsets.UTF_8).length <= MAX_KEY_BYTES;
   }
 
   // Commands.

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.servers.wire.ProcessDetails;
 import org.apache.zeppelin.clustering.servers.wire.ProcessMeasurement;
@@ -37,9 +37,9 @@ public final class MachineReports {
         .findFirst();
   }
 
-  private Optional<String> measurer(Entry entry) {
-    ProcessEntry process = entry.getValue().getProcess();
-    return measurer(process.getInterpreterGroupId(), entry.getEpoch(), process.getManager());
+  private Optional<String> measurer(Row<ProcessEntry> entry) {
+    ProcessEntry process = entry.value();
+    return measurer(process.getInterpreterGroupId(), entry.epoch(), process.getManager());
   }
 
   private Optional<ProcessMeasurement> measuredBy(String server, String group) {
@@ -49,33 +49,33 @@ public final class MachineReports {
   }
 
   /** Id of the server on whose machine the process runs; empty if unknown. */
-  public Optional<String> machine(Entry process) {
+  public Optional<String> machine(Row<ProcessEntry> process) {
     return measurer(process)
-        .or(() -> Optional.ofNullable(process.getValue().getProcess().getLauncher()))
+        .or(() -> Optional.ofNullable(process.value().getLauncher()))
         .or(() -> ofManager(process).map(ProcessDetails::getMachine));
   }
 
   /** Id of the server whose load includes the process. */
-  public String countsFor(Entry process) {
-    return machine(process).orElse(process.getValue().getProcess().getManager());
+  public String countsFor(Row<ProcessEntry> process) {
+    return machine(process).orElse(process.value().getManager());
   }
 
   /** Do not modify the result. */
-  public Optional<ProcessMeasurement> measurement(Entry process) {
-    String group = process.getValue().getProcess().getInterpreterGroupId();
+  public Optional<ProcessMeasurement> measurement(Row<ProcessEntry> process) {
+    String group = process.value().getInterpreterGroupId();
     return measurer(process).flatMap(server -> measuredBy(server, group));
   }
 
   /** The report of the manager, with the measurement of the machine. */
-  public ProcessDetails details(Entry process) {
+  public ProcessDetails details(Row<ProcessEntry> process) {
     ProcessDetails details =
         ofManager(process).map(ProcessDetails::new).orElseGet(ProcessDetails::new);
     measurement(process).ifPresent(measured -> copy(measured, details));
     return details;
   }
 
-  private Optional<ProcessDetails> ofManager(Entry entry) {
-    ProcessEntry process = entry.getValue().getProcess();
+  private Optional<ProcessDetails> ofManager(Row<ProcessEntry> entry) {
+    ProcessEntry process = entry.value();
     return Optional.ofNullable(byServer.get(process.getManager()))
         .map(ServerDetails::getProcesses)
         .map(all -> all.get(process.getInterpreterGroupId()));

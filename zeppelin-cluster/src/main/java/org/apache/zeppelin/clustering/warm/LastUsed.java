@@ -6,12 +6,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.LastUsedEntry;
 import org.apache.zeppelin.clustering.metadata.wire.UsedInterpreter;
 
@@ -19,21 +17,20 @@ import org.apache.zeppelin.clustering.metadata.wire.UsedInterpreter;
 public final class LastUsed {
 
   static final int KEPT = 4;
-  private static final String PREFIX = Keys.LAST_USED_PREFIX;
 
   private LastUsed() {}
 
   public static Set<String> users(MetadataView view) {
-    return view.versions(PREFIX).keySet();
+    return view.versions(Schema.LAST_USED).keySet();
   }
 
   /** The id of the note is empty if the setting has the same session for all notes. */
   public static List<UsedInterpreter> of(MetadataView view, String user) {
-    return listed(view.get(PREFIX + user)).collect(Collectors.toList());
+    return listed(view.row(Schema.LAST_USED, user)).collect(Collectors.toList());
   }
 
-  private static Stream<UsedInterpreter> listed(Optional<Entry> entry) {
-    return entry.stream().flatMap(e -> e.getValue().getLastUsed().getInterpreters().stream());
+  private static Stream<UsedInterpreter> listed(Optional<Row<LastUsedEntry>> entry) {
+    return entry.stream().flatMap(e -> e.value().getInterpreters().stream());
   }
 
   /**
@@ -41,7 +38,7 @@ public final class LastUsed {
    * newer half, so that a note with two interpreters does not commit for each paragraph.
    */
   public static List<Command> add(MetadataView view, String user, UsedInterpreter used) {
-    Optional<Entry> entry = view.get(PREFIX + user);
+    Optional<Row<LastUsedEntry>> entry = view.row(Schema.LAST_USED, user);
     if (listed(entry).limit(KEPT / 2).anyMatch(used::equals)) {
       return List.of();
     }
@@ -50,7 +47,6 @@ public final class LastUsed {
             .distinct()
             .limit(KEPT)
             .collect(Collectors.toList());
-    EntryValue value = EntryValue.lastUsed(new LastUsedEntry(all));
-    return List.of(EntryCommands.set(PREFIX + user, EntryCommands.version(entry), value));
+    return List.of(Schema.LAST_USED.set(user, Row.versionOf(entry), new LastUsedEntry(all)));
   }
 }

@@ -7,8 +7,9 @@ import java.util.Map;
 import java.util.TreeSet;
 import org.apache.zeppelin.clustering.interpreters.ApplicationRecords;
 import org.apache.zeppelin.clustering.interpreters.ProcessDirectory;
-import org.apache.zeppelin.clustering.interpreters.applications.Application;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.records.Application;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
@@ -79,7 +80,10 @@ final class ProcessJson {
     this.heartbeat = ClusterApi.time(heard);
     this.attached = List.copyOf(using);
     this.webUrl = process.getWebUrl();
-    this.application = ApplicationRecords.of(view, entry).map(it -> json(it, process)).orElse(null);
+    this.application =
+        ApplicationRecords.of(view, Schema.PROCESSES.row(entry))
+            .map(it -> json(it, process))
+            .orElse(null);
   }
 
   private static Map<String, String> json(Application application, ProcessEntry process) {

@@ -16,6 +16,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.interpreters.WarmProcesses;
 import org.apache.zeppelin.clustering.metadata.Membership;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
@@ -128,13 +129,15 @@ final class StatusLists {
     JsonObject json =
         GSON.toJsonTree(new ProcessJson(entry, status.metadata(), status.loads()))
             .getAsJsonObject();
-    reports.machine(entry).ifPresent(server -> json.addProperty("machine", server));
+    reports
+        .machine(Schema.PROCESSES.row(entry))
+        .ifPresent(server -> json.addProperty("machine", server));
     if (!viewer.admin()) {
       ADDRESSES.forEach(json::remove);
     }
     json.addProperty("user", process.getUserName());
     json.addProperty("runs", runs(process.getInterpreterGroupId()));
-    ProcessDetails details = reports.details(entry);
+    ProcessDetails details = reports.details(Schema.PROCESSES.row(entry));
     // The note that started the process is known before its manager reports.
     Set<String> notes = new LinkedHashSet<>();
     if (details.isSetNoteIds()) {
@@ -151,7 +154,8 @@ final class StatusLists {
     if (details.isSetMemoryUsed()) {
       json.addProperty("memoryUsed", details.getMemoryUsed());
     }
-    json.addProperty("warm", WarmProcesses.isUnused(status.metadata(), entry));
+    json.addProperty(
+        "warm", WarmProcesses.isUnused(status.metadata(), Schema.PROCESSES.row(entry)));
     if (isIdle(process, details)) {
       json.addProperty("idleSeconds", TimeUnit.MILLISECONDS.toSeconds(details.getIdleMillis()));
       json.addProperty("evictable", details.isEvictable());
@@ -175,8 +179,8 @@ final class StatusLists {
     List<ProcessDetails> idle = new ArrayList<>();
     for (Entry entry : status.metadata().list(Keys.PROCESS_PREFIX)) {
       ProcessEntry process = entry.getValue().getProcess();
-      ProcessDetails details = reports.details(entry);
-      if (WarmProcesses.isUnused(status.metadata(), entry)) {
+      ProcessDetails details = reports.details(Schema.PROCESSES.row(entry));
+      if (WarmProcesses.isUnused(status.metadata(), Schema.PROCESSES.row(entry))) {
         warm.add(details);
       } else if (isIdle(process, details)) {
         idle.add(details);

@@ -17,15 +17,15 @@ import org.apache.zeppelin.clustering.interpreters.TakeoverCheck;
 import org.apache.zeppelin.clustering.interpreters.applications.ResourceManager;
 import org.apache.zeppelin.clustering.interpreters.placement.Placement;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.records.Run;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.ServerState;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.probe.ConnectProbe;
 import org.apache.zeppelin.clustering.runs.RunCoordinator;
 import org.apache.zeppelin.clustering.servers.Drain;
 import org.apache.zeppelin.clustering.servers.Peers;
-import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.servers.wire.TakeoverPorts;
 import org.apache.zeppelin.clustering.threads.Parts;
 import org.apache.zeppelin.clustering.zeppelin.access.ZeppelinPermissions;
@@ -191,7 +191,7 @@ final class MemberInterpreters implements AutoCloseable {
                 gateways.connections,
                 launches,
                 manager,
-                () -> services.metadata().local().list(Keys.PROCESS_PREFIX),
+                () -> services.metadata().local().rows(Schema.PROCESSES),
                 cluster.runs().ofProcesses(),
                 permissions::mayRun,
                 user ->
@@ -202,7 +202,7 @@ final class MemberInterpreters implements AutoCloseable {
                     cluster.processes()::running,
                     gateways.logins::roles,
                     permissions::mayRun,
-                    noteId -> services.metadata().local().version(Keys.permission(noteId)) > 0),
+                    noteId -> services.metadata().local().has(Schema.PERMISSIONS, noteId)),
                 System::nanoTime),
             values,
             variables,
@@ -319,8 +319,8 @@ final class MemberInterpreters implements AutoCloseable {
 
   /** True if another server is online, and can take over processes. */
   static boolean hasSuccessor(MetadataView view, String self) {
-    return view.list(Servers.KEY_PREFIX).stream()
-        .map(entry -> entry.getValue().getServer())
+    return view.rows(Schema.SERVERS).stream()
+        .map(Row::value)
         .anyMatch(
             server -> server.getState() == ServerState.ONLINE && !server.getId().equals(self));
   }

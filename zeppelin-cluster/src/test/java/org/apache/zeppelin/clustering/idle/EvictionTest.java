@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 import org.apache.zeppelin.clustering.interpreters.placement.ExpectedMemory;
 import org.apache.zeppelin.clustering.interpreters.placement.Shortage;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.SampleRows;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.servers.wire.ProcessDetails;
@@ -30,7 +30,7 @@ public class EvictionTest {
       String group, String user, String server, ProcessState state, boolean warm) {
     ProcessEntry process = new ProcessEntry(group, "s", "s", user, "", state, "manager", "session");
     ProcessDetails details = new ProcessDetails();
-    Entry entry = new Entry().setValue(EntryValue.process(process)).setEpoch(all.size() + 1);
+    Row<ProcessEntry> entry = SampleRows.process(process, all.size() + 1);
     all.add(new Eviction.Holder(entry, server, warm, details, 100));
     return details;
   }
@@ -48,7 +48,7 @@ public class EvictionTest {
   private String victim(Map<String, Shortage> shortages) {
     return eviction()
         .victim(shortages, process -> process.getInterpreterGroupId().startsWith("stream"))
-        .map(holder -> holder.entry.getValue().getProcess().getInterpreterGroupId())
+        .map(holder -> holder.entry.value().getInterpreterGroupId())
         .orElse("");
   }
 
@@ -144,7 +144,14 @@ public class EvictionTest {
     for (String group : List.of("first", "own", "third")) {
       add(group, "ann", "a", ProcessState.STARTING, false);
     }
-    all.forEach(holder -> holder.entry.setEpoch(1));
+    all.replaceAll(
+        holder ->
+            new Eviction.Holder(
+                SampleRows.process(holder.entry.value(), 1),
+                "a",
+                false,
+                new ProcessDetails(),
+                100));
     assertEquals(100, eviction().bytesOfUser());
   }
 }

@@ -19,9 +19,9 @@ import org.apache.zeppelin.clustering.interpreters.WarmProcesses;
 import org.apache.zeppelin.clustering.interpreters.placement.Shortage;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.SampleRows;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.servers.Servers;
@@ -36,9 +36,9 @@ public class EvictionsTest {
     ProcessEntry process =
         new ProcessEntry("warm", "s", "s", "bob", "", ProcessState.RUNNING, "a", "session");
     process.setHost("localhost");
-    Entry entry = new Entry().setValue(EntryValue.process(process)).setEpoch(1);
+    Row<ProcessEntry> entry = SampleRows.process(process, 1);
     MetadataView view = mock(MetadataView.class);
-    when(view.list(Keys.PROCESS_PREFIX)).thenReturn(List.of(entry));
+    when(view.rows(Schema.PROCESSES)).thenReturn(List.of(entry));
     Metadata metadata = mock(Metadata.class);
     when(metadata.local()).thenReturn(view);
     Servers servers = mock(Servers.class, RETURNS_DEEP_STUBS);

@@ -7,6 +7,7 @@ import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyLong;
 import static org.mockito.ArgumentMatchers.eq;
+import static org.mockito.Mockito.CALLS_REAL_METHODS;
 import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
 import static org.mockito.Mockito.atLeastOnce;
 import static org.mockito.Mockito.mock;
@@ -35,9 +36,10 @@ import org.apache.zeppelin.clustering.interpreters.UseCheck;
 import org.apache.zeppelin.clustering.interpreters.life.StopCause;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.SampleRows;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.metadata.wire.WarmEntry;
@@ -64,7 +66,7 @@ public class IdleProcessesTest {
   private final InterpreterCluster cluster = mock(InterpreterCluster.class, RETURNS_DEEP_STUBS);
   private final Supervisor own = mock(Supervisor.class);
   private final Metadata metadata = mock(Metadata.class, RETURNS_DEEP_STUBS);
-  private final MetadataView view = mock(MetadataView.class);
+  private final MetadataView view = mock(MetadataView.class, CALLS_REAL_METHODS);
   private final LocalIdle local = mock(LocalIdle.class);
   private final ClusterService.Iface other = mock(ClusterService.Iface.class);
   private final ProcessEntry process =
@@ -81,8 +83,7 @@ public class IdleProcessesTest {
     when(servers.session()).thenReturn(Optional.empty());
     when(servers.loads()).thenReturn(new ClusterLoads("a", List.of()));
     when(cluster.own()).thenReturn(own);
-    when(own.serving())
-        .thenReturn(List.of(new Entry().setEpoch(7).setValue(EntryValue.process(process))));
+    when(own.serving()).thenReturn(List.of(SampleRows.process(process, 7)));
     when(cluster.warm().endIfUnused(any(), any())).thenReturn(true);
     when(servers.drain()).thenReturn(Optional.empty());
     when(other.askUsage(REF, false)).thenReturn(new ProcessUsage(false, Set.of(), Set.of()));
@@ -100,7 +101,7 @@ public class IdleProcessesTest {
     idle.start(Set::of, Set::of);
     idle.close();
     verify(cluster).checkUseWith(check.capture());
-    Entry entry = own.serving().get(0);
+    Row<ProcessEntry> entry = own.serving().get(0);
     when(own.stopIfUnused(any(), any(), any(), anyLong()))
         .thenAnswer(
             call -> {
@@ -125,12 +126,10 @@ public class IdleProcessesTest {
   }
 
   private void markAsWarm(long version, long keepMillis) {
-    Entry mark =
-        new Entry()
-            .setEpoch(7)
-            .setVersion(version)
-            .setValue(EntryValue.warm(new WarmEntry(keepMillis, "session")));
-    when(view.get("warm/group")).thenReturn(Optional.of(mark));
+    Row<WarmEntry> mark =
+        SampleRows.row(
+            Schema.WARM_PROCESSES, "group", new WarmEntry(keepMillis, "session"), 7, version);
+    when(view.row(Schema.WARM_PROCESSES, "group")).thenReturn(Optional.of(mark));
   }
 
   private void passTheLimit() {
@@ -223,8 +222,9 @@ public class IdleProcessesTest {
   @Test
   public void aUserCannotKeepTheProcessOfAnother() throws IOException {
 
-    Optional<Entry> entry = Optional.of(own.serving().get(0));
-    when(metadata.get(any())).thenReturn(CompletableFuture.completedFuture(entry));
+    Optional<Row<ProcessEntry>> entry = Optional.of(own.serving().get(0));
+    when(metadata.row(Schema.PROCESSES, "group"))
+        .thenReturn(CompletableFuture.completedFuture(entry));
     when(own.touch(REF)).thenReturn(true);
     idle.close();
     assertFalse(idle.keep("group", "bob"::equals));
@@ -274,15 +274,14 @@ public class IdleProcessesTest {
 
   @Test
   public void theUsersOfAProcessAreKnownAfterARestartOfAllServers() {
-    String key = "process-users/group";
     when(metadata.commit(any()))
         .thenAnswer(
             call -> {
               Command command = call.<List<Command>>getArgument(0).get(0);
-              when(view.get(key))
+              when(view.value(Schema.PROCESS_USERS, "group"))
                   .thenReturn(
                       command.isSetPut()
-                          ? Optional.of(new Entry().setValue(command.getPut().getValue()))
+                          ? Optional.of(command.getPut().getValue().getProcessUsers())
                           : Optional.empty());
               return new CompletableFuture<>();
             });
@@ -302,9 +301,9 @@ public class IdleProcessesTest {
     verify(metadata).commit(any());
 
     when(own.serving()).thenReturn(List.of());
-    when(view.versions("process-users/")).thenReturn(new TreeMap<>(Map.of("group", 9L)));
+    when(view.versions(Schema.PROCESS_USERS)).thenReturn(new TreeMap<>(Map.of("group", 9L)));
     when(metadata.status().leading()).thenReturn(true);
     idle.check();
-    assertEquals(Optional.empty(), view.get(key));
+    assertEquals(Optional.empty(), view.value(Schema.PROCESS_USERS, "group"));
   }
 }

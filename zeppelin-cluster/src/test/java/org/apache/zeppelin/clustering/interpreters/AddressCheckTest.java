@@ -17,8 +17,6 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.fixtures.Sample;
 import org.apache.zeppelin.clustering.interpreters.AddressCheck.Finding;
-import org.apache.zeppelin.clustering.interpreters.applications.Application;
-import org.apache.zeppelin.clustering.interpreters.applications.Application.State;
 import org.apache.zeppelin.clustering.interpreters.applications.LaunchMark;
 import org.apache.zeppelin.clustering.interpreters.applications.ResourceManager;
 import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
@@ -26,8 +24,11 @@ import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
 import org.apache.zeppelin.clustering.metadata.Membership;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.records.Application;
+import org.apache.zeppelin.clustering.metadata.records.Application.State;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
@@ -45,7 +46,7 @@ public class AddressCheckTest {
 
   private final LocalInterpreters local = mock(LocalInterpreters.class);
   private InMemoryMetadata metadata = new InMemoryMetadata(Format.UNDERSTOOD_SHARED);
-  private Entry entry;
+  private Row<ProcessEntry> entry;
 
   private void launch(long pid, String launcher) {
     String identity = ClusterIdentity.NEW.completed(42).toString();
@@ -54,7 +55,7 @@ public class AddressCheckTest {
     metadata.apply(
         Commands.put(Keys.IDENTITY, EntryValue.lock(new LockEntry(identity, ""))),
         Commands.put(Keys.process(GROUP), EntryValue.process(process)));
-    entry = metadata.local().get(Keys.process(GROUP)).orElseThrow();
+    entry = metadata.local().row(Schema.PROCESSES, GROUP).orElseThrow();
   }
 
   private LaunchMark launchAnApplication() {
@@ -128,7 +129,7 @@ public class AddressCheckTest {
   public void anOrphanFromBeforeARestartIsReportedUntilItEnds() throws IOException {
     Set<String> tags = Set.copyOf(launchAnApplication().tags());
     ResourceManager yarn = listing(new Application("0", tags, State.QUEUED, "", "", ""));
-    metadata.apply(Commands.delete(entry.getKey()));
+    metadata.apply(Schema.PROCESSES.remove(GROUP));
     metadata.startFrom(metadata.local());
     Applications applications = applications();
     assertFalse(afterACheck(applications).isSetKillCommands());
@@ -235,7 +236,7 @@ public class AddressCheckTest {
     for (int i = 0; i < 1_002; i++) {
       metadata.elect();
     }
-    assertEquals(Optional.empty(), metadata.local().history().lifeAt(entry.getEpoch()));
+    assertEquals(Optional.empty(), metadata.local().history().lifeAt(entry.epoch()));
     assertEquals(Set.of(tag), ApplicationRecords.tags(metadata.local()));
     applications().endOrphans(List.of(entry));
     assertEquals(Finding.OURS, finding());

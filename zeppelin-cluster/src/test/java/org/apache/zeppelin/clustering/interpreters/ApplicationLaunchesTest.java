@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.interpreters;
 
-import static org.apache.zeppelin.clustering.interpreters.applications.Application.State.ENDED;
-import static org.apache.zeppelin.clustering.interpreters.applications.Application.State.QUEUED;
-import static org.apache.zeppelin.clustering.interpreters.applications.Application.State.RUNNING;
-import static org.apache.zeppelin.clustering.interpreters.applications.Application.State.STARTING;
+import static org.apache.zeppelin.clustering.metadata.records.Application.State.ENDED;
+import static org.apache.zeppelin.clustering.metadata.records.Application.State.QUEUED;
+import static org.apache.zeppelin.clustering.metadata.records.Application.State.RUNNING;
+import static org.apache.zeppelin.clustering.metadata.records.Application.State.STARTING;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertNotEquals;
@@ -23,9 +23,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.Slow;
-import org.apache.zeppelin.clustering.interpreters.applications.Application.State;
 import org.apache.zeppelin.clustering.interpreters.applications.LaunchMark;
 import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
+import org.apache.zeppelin.clustering.metadata.records.Application.State;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
@@ -101,7 +101,7 @@ public class ApplicationLaunchesTest extends ProcessServers {
   }
 
   private void awaitNoClaim() throws Exception {
-    TestNodes.await("no claim", () -> nodes.get(0).applied(ProcessCommands.key(GROUP)).isEmpty());
+    TestNodes.await("no claim", () -> nodes.get(0).applied(Keys.process(GROUP)).isEmpty());
   }
 
   @Test
@@ -241,7 +241,7 @@ public class ApplicationLaunchesTest extends ProcessServers {
     yarn.set(0, RUNNING, "");
     waiter.process.get();
     nodes.get(0).crash();
-    String key = ProcessCommands.key(GROUP);
+    String key = Keys.process(GROUP);
     TestNodes.await(
         "a takeover",
         () ->

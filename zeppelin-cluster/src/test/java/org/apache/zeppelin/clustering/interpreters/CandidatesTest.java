@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.interpreters;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
+import static org.mockito.Mockito.CALLS_REAL_METHODS;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
@@ -20,9 +21,9 @@ import org.apache.zeppelin.clustering.fixtures.Sample;
 import org.apache.zeppelin.clustering.interpreters.placement.Candidate;
 import org.apache.zeppelin.clustering.interpreters.placement.Placement;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.SampleRows;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
@@ -41,7 +42,7 @@ public class CandidatesTest {
 
   private static final String GROUP = "sample-ann-note";
 
-  private final MetadataView metadata = mock(MetadataView.class);
+  private final MetadataView metadata = mock(MetadataView.class, CALLS_REAL_METHODS);
   private final Servers servers = mock(Servers.class);
   private final Candidates candidates = new Candidates(servers);
 
@@ -55,14 +56,13 @@ public class CandidatesTest {
     when(metadata.processes("a")).thenReturn(3);
     when(metadata.processes("a", "ann")).thenReturn(2);
     when(metadata.processes("b")).thenReturn(1);
-    when(metadata.get(ProcessCommands.key(GROUP))).thenReturn(Optional.empty());
+    when(metadata.row(Schema.PROCESSES, GROUP)).thenReturn(Optional.empty());
   }
 
   private void claimed(String manager, String user) {
     ProcessEntry claim = Sample.process(GROUP, user, ProcessState.STARTING, manager);
-    when(metadata.get(ProcessCommands.key(GROUP)))
-        .thenReturn(
-            Optional.of(new Entry(ProcessCommands.key(GROUP), EntryValue.process(claim), 1, 1, 1)));
+    when(metadata.row(Schema.PROCESSES, GROUP))
+        .thenReturn(Optional.of(SampleRows.process(claim, 1)));
   }
 
   private List<String> counts() {
@@ -101,23 +101,23 @@ public class CandidatesTest {
     when(view.servers()).thenReturn(List.of(busy));
     GroupRequest request = Sample.request(GROUP, "ann", "note");
     assertEquals(1, candidates.present(request, List.of()).get(0).cpu(), 0);
-    when(metadata.get("warm-up/host")).thenReturn(Optional.of(new Entry()));
+    when(metadata.has(Schema.WARM_UPS, "host")).thenReturn(true);
     assertEquals(0.5, candidates.present(request, List.of()).get(0).cpu(), 0);
   }
 
   /** Each entry is a group of ann on server a, in the order of the epochs; "+" marks a claim. */
   private void entries(String... groups) {
-    List<Entry> all = new ArrayList<>();
+    List<Row<ProcessEntry>> all = new ArrayList<>();
     for (String each : groups) {
       String group = each.replace("+", "");
       ProcessState state = each.endsWith("+") ? ProcessState.STARTING : ProcessState.RUNNING;
       ProcessEntry process = new ProcessEntry(group, "s", "s", "ann", "note", state, "a", "x");
-      Entry entry = new Entry().setValue(EntryValue.process(process)).setEpoch(all.size() + 1);
+      Row<ProcessEntry> entry = SampleRows.process(process, all.size() + 1);
 
-      when(metadata.get(ProcessCommands.key(group))).thenReturn(Optional.of(entry));
+      when(metadata.row(Schema.PROCESSES, group)).thenReturn(Optional.of(entry));
       all.add(entry);
     }
-    when(metadata.list(Keys.PROCESS_PREFIX)).thenReturn(all);
+    when(metadata.rows(Schema.PROCESSES)).thenReturn(all);
     when(metadata.processes("a")).thenReturn(all.size());
     when(metadata.processes("a", "ann")).thenReturn(all.size());
   }
@@ -131,7 +131,10 @@ public class CandidatesTest {
 
   private void inOneLogEntry(String... groups) {
     entries(groups);
-    metadata.list(Keys.PROCESS_PREFIX).forEach(entry -> entry.setEpoch(1));
+    List<Row<ProcessEntry>> all = metadata.rows(Schema.PROCESSES);
+    all.replaceAll(entry -> SampleRows.process(entry.value(), 1));
+    all.forEach(
+        entry -> when(metadata.row(Schema.PROCESSES, entry.id())).thenReturn(Optional.of(entry)));
   }
 
   @Test
@@ -172,8 +175,8 @@ public class CandidatesTest {
   public void aProcessCountsForItsMachine() {
     ProcessEntry moved =
         new ProcessEntry("moved", "s", "s", "ann", "note", ProcessState.RUNNING, "a", "session");
-    when(metadata.get(ProcessCommands.key("moved")))
-        .thenReturn(Optional.of(new Entry().setValue(EntryValue.process(moved))));
+    when(metadata.row(Schema.PROCESSES, "moved"))
+        .thenReturn(Optional.of(SampleRows.process(moved, 0)));
     ServerLoad load = new ServerLoad().setGuests(List.of("moved"));
     ServerView machine = ServerView.present(new ServerEntry().setId("b"), Optional.of(load), false);
     ClusterView view = servers.view();

@@ -16,6 +16,7 @@ import java.util.TreeSet;
 import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.state.ApplyResult;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.state.MetadataState;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.LogRecord;
@@ -34,7 +35,7 @@ import org.apache.zeppelin.clustering.metadata.wire.Result;
 final class ClaimSimulation {
   static final long GRACE_MILLIS = 30_000;
   static final String GROUP = "sample-shared_process";
-  static final String KEY = ProcessCommands.key(GROUP);
+  static final String KEY = Keys.process(GROUP);
 
   /** Defects that a test switches on to check that the simulation detects them. */
   enum Defect {

@@ -23,8 +23,9 @@ import org.apache.zeppelin.clustering.interpreters.life.StopCause;
 import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ExpireSessionCommand;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
@@ -99,7 +100,7 @@ final class ClaimingServer {
 
   void requireNothingLeft() {
     assertTrue("a caller waits for ever", replies.stream().allMatch(CompletableFuture::isDone));
-    long epoch = world.state().get(KEY).orElseThrow().getEpoch();
+    long epoch = world.state().row(Schema.PROCESSES, GROUP).orElseThrow().epoch();
     assertTrue("a connection is left", connections.stream().allMatch(it -> it.epoch == epoch));
   }
 
@@ -129,9 +130,9 @@ final class ClaimingServer {
     lives.tell(ref, now(), event);
   }
 
-  private Optional<Entry> read() {
+  private Optional<Row<ProcessEntry>> read() {
     view = world.state();
-    return view.get(KEY);
+    return view.row(Schema.PROCESSES, GROUP);
   }
 
   void tick() {
@@ -146,7 +147,7 @@ final class ClaimingServer {
     if (!answers()) {
       return;
     }
-    Optional<Entry> entry = read();
+    Optional<Row<ProcessEntry>> entry = read();
     switch (ClaimDecision.of(entry, it -> view.session(it).isPresent())) {
       case CLAIM:
         later(this::claim);
@@ -155,7 +156,7 @@ final class ClaimingServer {
         later(() -> send(entry.get()));
         break;
       case WAIT:
-        ProcessEntry waited = entry.get().getValue().getProcess();
+        ProcessEntry waited = entry.get().value();
         if (!waited.isSetHost()
             && waited.getManager().equals(id)
             && (world.healed || world.fails(4))) {
@@ -181,13 +182,13 @@ final class ClaimingServer {
     }
     ClaimingServer target = world.anyServer();
     if (world.commit(commands).getCode() == ResultCode.OK && target.answers()) {
-      Entry claim = target.read().orElseThrow();
+      Row<ProcessEntry> claim = target.read().orElseThrow();
       target.later(() -> target.launch(claim));
     }
   }
 
-  private void launch(Entry claim) {
-    Running process = new Running(this, claim.getEpoch());
+  private void launch(Row<ProcessEntry> claim) {
+    Running process = new Running(this, claim.epoch());
     world.processes.put(process.epoch, process);
     LocalProcess local = new FakeWorld.FakeProcess(id, GROUP, (int) process.epoch, false, () -> {});
     tell(
@@ -209,8 +210,8 @@ final class ClaimingServer {
     return process;
   }
 
-  private void send(Entry entry) {
-    String name = entry.getValue().getProcess().getManager();
+  private void send(Row<ProcessEntry> entry) {
+    String name = entry.value().getManager();
     ClaimingServer manager =
         world.servers.stream().filter(it -> it.id.equals(name)).findAny().get();
     if (!manager.answers()) {
@@ -224,12 +225,12 @@ final class ClaimingServer {
               life.needed();
               return world.defect == Defect.UNCOUNTED_RUN ? life.refusal() : life.use(1);
             });
-    Running process = world.processes.get(entry.getEpoch());
+    Running process = world.processes.get(entry.epoch());
     if (refusal.isPresent()) {
       if (refusal.get() instanceof StaleException || world.defect == Defect.SILENT_ADOPTION) {
         world.commit(ProcessCommands.remove(entry));
       }
-    } else if (world.state().version(KEY) == entry.getVersion() && process.alive) {
+    } else if (world.state().version(KEY) == entry.version() && process.alive) {
       // A run that a former manager has admitted is found by the hold at its server instead.
       ran = true;
       process.runs++;
@@ -253,8 +254,7 @@ final class ClaimingServer {
           } else if (dice < 4) {
             replies.add(life.stopIfUnused(StopCause.IDLE, "", life.uses()));
           } else {
-            replies.add(
-                life.change(entry -> {}).thenRun(() -> offer(ref, life.entry().getVersion())));
+            replies.add(life.change(entry -> {}).thenRun(() -> offer(ref, life.entry().version())));
           }
         });
   }
@@ -290,10 +290,10 @@ final class ClaimingServer {
     switch (effect.kind) {
       case WRITE:
         if (world.defect == Defect.ADDRESS_WITHOUT_FENCE
-            && read().filter(it -> it.getValue().getProcess().isSetHost()).isPresent()) {
-          world.commit(List.of(Commands.put(KEY, effect.entry.getValue())));
+            && read().filter(it -> it.value().isSetHost()).isPresent()) {
+          world.commit(List.of(Schema.PROCESSES.put(GROUP, effect.next)));
         }
-        return commit(ProcessCommands.write(view, effect.entry));
+        return commit(ProcessCommands.write(view, effect.entry, effect.next));
       case DELETE:
         return commit(ProcessCommands.remove(effect.entry));
       case TAKE_OVER:

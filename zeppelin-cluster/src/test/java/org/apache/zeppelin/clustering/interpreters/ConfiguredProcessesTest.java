@@ -12,8 +12,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.zeppelin.clustering.Slow;
+import org.apache.zeppelin.clustering.metadata.SampleRows;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.wire.ClientSessionEntry;
+import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
 import org.apache.zeppelin.clustering.metadata.wire.PropertyDiff;
+import org.apache.zeppelin.clustering.metadata.wire.SettingEntry;
 import org.junit.Test;
 import org.junit.experimental.categories.Category;
 
@@ -86,11 +91,27 @@ public class ConfiguredProcessesTest extends ProcessServers {
     conf(0).setForGroup("edited", "edited-ann", FIVE);
     for (int node = 0; node < nodes.size(); node++) {
       nodes.get(node).metadata.latest();
-      conf(node).changed(0, Keys.setting("sample"), false);
-      conf(node).changed(Long.MAX_VALUE, Keys.permission("NOTE2"), false);
-      conf(node).changed(Long.MAX_VALUE, Keys.permission("NOTE"), true);
-      conf(node).changed(Long.MAX_VALUE, Keys.clientSession("sample_1"), true);
-      conf(node).changed(Long.MAX_VALUE, Keys.setting("edited"), false);
+      conf(node).changed(SampleRows.change(0, Schema.SETTINGS, "sample", null, new SettingEntry()));
+      conf(node)
+          .changed(
+              SampleRows.change(
+                  Long.MAX_VALUE, Schema.PERMISSIONS, "NOTE2", null, new PermissionEntry()));
+      conf(node)
+          .changed(
+              SampleRows.change(
+                  Long.MAX_VALUE, Schema.PERMISSIONS, "NOTE", new PermissionEntry(), null));
+      conf(node)
+          .changed(
+              SampleRows.change(
+                  Long.MAX_VALUE,
+                  Schema.CLIENT_SESSIONS,
+                  "sample_1",
+                  new ClientSessionEntry(),
+                  null));
+      conf(node)
+          .changed(
+              SampleRows.change(
+                  Long.MAX_VALUE, Schema.SETTINGS, "edited", null, new SettingEntry()));
     }
     TestNodes.await(
         "the deletions",

@@ -18,11 +18,13 @@ import org.apache.zeppelin.clustering.interpreters.applications.LaunchMark;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
 import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
 import org.apache.zeppelin.clustering.rpc.wire.StaleException;
 import org.apache.zeppelin.clustering.servers.Drain;
@@ -285,16 +287,16 @@ public class DrainedProcessesTest extends ProcessServers {
   @Test
   public void processThatHasChangedSinceTheOfferIsNotTaken() throws Exception {
     RunningProcess process = find(0);
-    long offered = entry().getVersion();
+    long offered = entry().version();
     create(0, process, "one", "Sample");
     assertThrows(
         StaleException.class, () -> nodes.get(1).cluster.rpc().takeProcess(process.ref(), offered));
-    assertEquals(nodes.get(0).id, entry().getValue().getProcess().getManager());
-    nodes.get(1).cluster.rpc().takeProcess(process.ref(), entry().getVersion());
-    assertEquals(nodes.get(1).id, entry().getValue().getProcess().getManager());
+    assertEquals(nodes.get(0).id, entry().value().getManager());
+    nodes.get(1).cluster.rpc().takeProcess(process.ref(), entry().version());
+    assertEquals(nodes.get(1).id, entry().value().getManager());
   }
 
-  private Entry entry() {
-    return Blocking.await(nodes.get(1).metadata.get(ProcessCommands.key(GROUP))).orElseThrow();
+  private Row<ProcessEntry> entry() {
+    return Blocking.await(nodes.get(1).metadata.row(Schema.PROCESSES, GROUP)).orElseThrow();
   }
 }

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.apache.zeppelin.clustering.interpreters.applications.Application;
-import org.apache.zeppelin.clustering.interpreters.applications.Application.State;
 import org.apache.zeppelin.clustering.interpreters.applications.ResourceManager;
+import org.apache.zeppelin.clustering.metadata.records.Application;
+import org.apache.zeppelin.clustering.metadata.records.Application.State;
 
 /** A resource manager with a full queue. The id of an application is its position, from 0. */
 final class FakeYarn implements ResourceManager {

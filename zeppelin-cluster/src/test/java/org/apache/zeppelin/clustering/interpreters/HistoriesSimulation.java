@@ -11,10 +11,10 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import org.apache.zeppelin.clustering.interpreters.applications.Application;
-import org.apache.zeppelin.clustering.interpreters.applications.Application.State;
 import org.apache.zeppelin.clustering.interpreters.applications.LaunchMark;
 import org.apache.zeppelin.clustering.interpreters.applications.ResourceManager;
+import org.apache.zeppelin.clustering.metadata.records.Application;
+import org.apache.zeppelin.clustering.metadata.records.Application.State;
 import org.apache.zeppelin.clustering.metadata.state.MetadataState;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.probe.Probe;
@@ -238,7 +238,7 @@ final class HistoriesSimulation {
     first.takeOver();
     List<Launch> served =
         first.running().stream()
-            .map(it -> launches.get(it.getValue().getProcess().getPort()))
+            .map(it -> launches.get(it.value().getPort()))
             .collect(Collectors.toList());
     first.endAll();
     require(served.stream().allMatch(it -> it.state == State.ENDED), "a stop leaves a process");

@@ -19,9 +19,10 @@ import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
@@ -109,12 +110,12 @@ final class HistoryServer {
 
   /** Returns the mark of the claim; empty if the group has an entry. */
   Optional<LaunchMark> claim(String group) {
-    if (session().isEmpty() || view().get(Keys.process(group)).isPresent()) {
+    if (session().isEmpty() || view().row(Schema.PROCESSES, group).isPresent()) {
       return Optional.empty();
     }
     history.append(ProcessCommands.claim(Sample.request(group, "ann", "note"), id, session));
     LaunchMark mark =
-        ApplicationRecords.mark(view(), view().get(Keys.process(group)).orElseThrow())
+        ApplicationRecords.mark(view(), view().row(Schema.PROCESSES, group).orElseThrow())
             .orElseThrow();
     history.append(List.of(ApplicationRecords.record(mark, Optional.empty())));
     return Optional.of(mark);
@@ -122,68 +123,71 @@ final class HistoryServer {
 
   /** Returns false if the claim is gone, or this server cannot commit. */
   boolean register(LaunchMark mark, int port) {
-    Optional<Entry> claim = entryOf(mark).filter(any -> session().isPresent());
+    Optional<Row<ProcessEntry>> claim = entryOf(mark).filter(any -> session().isPresent());
     claim.ifPresent(
         entry -> {
-          entry
-              .getValue()
-              .getProcess()
-              .setState(ProcessState.RUNNING)
-              .setHost("192.0.2.1")
-              .setPort(port);
-          take(entry);
-          served.add(entry.getEpoch());
+          take(
+              entry,
+              entry
+                  .value()
+                  .deepCopy()
+                  .setState(ProcessState.RUNNING)
+                  .setHost("192.0.2.1")
+                  .setPort(port));
+          served.add(entry.epoch());
         });
     return claim.isPresent();
   }
 
-  private Optional<Entry> entryOf(LaunchMark mark) {
-    return view().list(Keys.PROCESS_PREFIX).stream()
+  private Optional<Row<ProcessEntry>> entryOf(LaunchMark mark) {
+    return view().rows(Schema.PROCESSES).stream()
         .filter(it -> ApplicationRecords.mark(view(), it).orElseThrow().tag().equals(mark.tag()))
         .findAny();
   }
 
-  private void take(Entry entry) {
-    entry.getValue().getProcess().setManager(id).setManagerSession(session);
-    history.append(ProcessCommands.write(view(), entry));
+  private Row<ProcessEntry> take(Row<ProcessEntry> entry, ProcessEntry next) {
+    next.setManager(id).setManagerSession(session);
+    history.append(ProcessCommands.write(view(), entry, next));
+    return view().row(Schema.PROCESSES, entry.id()).orElseThrow();
   }
 
-  List<Entry> running() {
-    List<Entry> all = new ArrayList<>(view().list(Keys.PROCESS_PREFIX));
-    all.removeIf(it -> !it.getValue().getProcess().isSetHost());
+  List<Row<ProcessEntry>> running() {
+    List<Row<ProcessEntry>> all = new ArrayList<>(view().rows(Schema.PROCESSES));
+    all.removeIf(it -> !it.value().isSetHost());
     return all;
   }
 
-  private void delete(Entry entry) {
-    history.append(List.of(Commands.delete(entry.getKey())));
+  private void delete(Row<ProcessEntry> entry) {
+    history.append(List.of(Schema.PROCESSES.remove(entry.id())));
   }
 
-  private boolean isManaged(Entry entry) {
-    return entry.getValue().getProcess().getManagerSession().equals(session);
+  private boolean isManaged(Row<ProcessEntry> entry) {
+    return entry.value().getManagerSession().equals(session);
   }
 
   /** Takes over the processes of lost managers, and tries the silent ones again. */
   void takeOver() {
-    for (Entry entry : session().isPresent() ? running() : List.<Entry>of()) {
-      ProcessEntry process = entry.getValue().getProcess();
+    for (Row<ProcessEntry> entry :
+        session().isPresent() ? running() : List.<Row<ProcessEntry>>of()) {
+      ProcessEntry process = entry.value();
       if (view().session(process.getManagerSession()).isEmpty()) {
-        take(entry);
-        served.remove(entry.getEpoch());
+        entry = take(entry, process.deepCopy());
+        served.remove(entry.epoch());
       }
-      if (isManaged(entry) && !served.contains(entry.getEpoch())) {
+      if (isManaged(entry) && !served.contains(entry.epoch())) {
         connect(entry);
       }
     }
   }
 
-  private void connect(Entry entry) {
+  private void connect(Row<ProcessEntry> entry) {
     try {
       Handle handle = handles.of(entry);
       if (handle.probe() == Probe.Outcome.REFUSED) {
         delete(entry);
       } else if (handle.acquire(true)) {
-        world.adopt(this, entry.getValue().getProcess());
-        served.add(entry.getEpoch());
+        world.adopt(this, entry.value());
+        served.add(entry.epoch());
       }
     } catch (ForeignProcessException e) {
       world.count("foreign");
@@ -204,7 +208,7 @@ final class HistoryServer {
     }
   }
 
-  private boolean end(Entry entry) {
+  private boolean end(Row<ProcessEntry> entry) {
     try {
       handles.of(entry).end();
       return true;
@@ -216,7 +220,7 @@ final class HistoryServer {
   void endOrphans() {
     applications.endOrphans(
         running().stream()
-            .filter(it -> isManaged(it) && served.contains(it.getEpoch()))
+            .filter(it -> isManaged(it) && served.contains(it.epoch()))
             .collect(Collectors.toList()));
   }
 

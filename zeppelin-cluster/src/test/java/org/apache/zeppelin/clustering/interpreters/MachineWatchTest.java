@@ -5,6 +5,7 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.eq;
 import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
 import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.mock;
@@ -13,7 +14,6 @@ import static org.mockito.Mockito.times;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
-import com.google.common.collect.Iterables;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -26,12 +26,12 @@ import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.CompareAndSetCommand;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.SampleRows;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
+import org.apache.zeppelin.clustering.metadata.wire.WarmEntry;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.servers.wire.ProcessDetails;
@@ -49,7 +49,7 @@ public class MachineWatchTest {
   private final LocalInterpreters local = mock(LocalInterpreters.class);
   private final LocalMachine machine = mock(LocalMachine.class);
   private final WarmProcesses warm = mock(WarmProcesses.class);
-  private final Map<String, Entry> entries = new HashMap<>();
+  private final Map<String, Row<ProcessEntry>> entries = new HashMap<>();
   private final Map<LaunchedProcess, Long> megabytes = new HashMap<>();
   private final List<String> events = new ArrayList<>();
   private long foreign;
@@ -62,9 +62,9 @@ public class MachineWatchTest {
     when(servers.id()).thenReturn("host:1");
     when(servers.session()).thenReturn(Optional.of("session"));
     when(metadata.local()).thenReturn(view);
-    when(metadata.list(any())).thenThrow(new MetadataException("no majority", null));
-    when(view.get(any()))
-        .thenAnswer(call -> Optional.ofNullable(entries.get(call.<String>getArgument(0))));
+    when(metadata.rows(Schema.PROCESSES)).thenThrow(new MetadataException("no majority", null));
+    when(view.row(eq(Schema.PROCESSES), any()))
+        .thenAnswer(call -> Optional.ofNullable(entries.get(call.<String>getArgument(1))));
     when(local.launched()).thenAnswer(call -> List.copyOf(megabytes.keySet()));
     when(machine.capacity()).thenReturn(8_000 * MB);
     when(machine.available())
@@ -103,15 +103,15 @@ public class MachineWatchTest {
                 group, group, group, "ann", "note", ProcessState.RUNNING, "other:1", "session")
             .setHost("host")
             .setPid(process.pid());
-    entries.put(Keys.process(group), new Entry().setEpoch(1).setValue(EntryValue.process(entry)));
+    entries.put(group, SampleRows.process(entry, 1));
     megabytes.put(process, size);
     return process;
   }
 
   private LaunchedProcess launchWarm() {
-    CompareAndSetCommand mark =
-        Iterables.getLast(WarmProcesses.marked(List.of(), "warm", 0, "session")).getCompareAndSet();
-    entries.put(mark.getKey(), new Entry().setEpoch(1).setValue(mark.getValue()));
+    Row<WarmEntry> mark =
+        SampleRows.row(Schema.WARM_PROCESSES, "warm", new WarmEntry(0, "session"), 1, 1);
+    when(view.row(Schema.WARM_PROCESSES, "warm")).thenReturn(Optional.of(mark));
     return launch("warm", 100);
   }
 
@@ -238,12 +238,12 @@ public class MachineWatchTest {
   @Test
   public void anOrphanWithASuccessorEndsAsSoonAsTheMetadataIsReadable() {
     LaunchedProcess orphan = launch("group", 100);
-    entries.get(Keys.process("group")).getValue().getProcess().setPid(99);
+    entries.get("group").value().setPid(99);
     seconds(2, () -> {});
     verify(local, never()).end(any());
     doAnswer(call -> CompletableFuture.completedFuture(List.copyOf(entries.values())))
         .when(metadata)
-        .list(any());
+        .rows(Schema.PROCESSES);
     seconds(1, () -> {});
     verify(local).end(orphan);
   }

@@ -27,8 +27,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.fixtures.TestThreads;
 import org.apache.zeppelin.clustering.metadata.Await;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.SampleRows;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.rpc.wire.InterpreterParam;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
@@ -49,7 +49,7 @@ public class ManagedProcessTest {
   private final ManagedProcess managed = managed(new ProcessEntry(), 60_000);
 
   private ManagedProcess managed(ProcessEntry value, long closeMillis) {
-    Entry entry = new Entry().setValue(EntryValue.process(value));
+    Row<ProcessEntry> entry = SampleRows.process(value, 0);
     return new ManagedProcess(process, entry, () -> entry, closeMillis);
   }
 

@@ -10,10 +10,10 @@ import java.util.Optional;
 import java.util.concurrent.Future;
 import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.interpreters.FakeWorld.FakeProcess;
-import org.apache.zeppelin.clustering.interpreters.applications.Application.State;
 import org.apache.zeppelin.clustering.interpreters.applications.LaunchMark;
 import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
 import org.apache.zeppelin.clustering.metadata.Commands;
+import org.apache.zeppelin.clustering.metadata.records.Application.State;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
@@ -125,7 +125,7 @@ public class OldKnowledgeTest extends ProcessServers {
 
   private void assertIsLeftAlone() throws Exception {
     nodes.get(0).crash();
-    String key = ProcessCommands.key(GROUP);
+    String key = Keys.process(GROUP);
     TestNodes.await(
         "a decision", () -> nodes.get(1).applied(key).isEmpty() || !process.reportsTo.isEmpty());
     assertEquals(List.of(), process.reportsTo);

@@ -25,8 +25,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.fixtures.Sample;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.SampleRows;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
@@ -77,24 +78,21 @@ public class ProcessConnectorTest {
         Sample.process(GROUP, "ann", ProcessState.RUNNING, manager + ":6000")
             .setHost(THERE)
             .setPort(process.getLocalPort());
-    when(metadata.get("process/" + GROUP))
-        .thenReturn(Optional.of(entry("process/" + GROUP, EntryValue.process(entry))));
-  }
-
-  private static Entry entry(String key, EntryValue value) {
-    return new Entry().setKey(key).setVersion(20).setEpoch(EPOCH).setValue(value);
+    when(metadata.row(Schema.PROCESSES, GROUP))
+        .thenReturn(Optional.of(SampleRows.process(entry, EPOCH)));
   }
 
   private void members(Integer... servers) {
-    List<Entry> entries = Stream.of(servers).map(this::member).collect(Collectors.toList());
-    when(metadata.list("server/")).thenReturn(entries);
+    List<Row<ServerEntry>> entries =
+        Stream.of(servers).map(this::member).collect(Collectors.toList());
+    when(metadata.rows(Schema.SERVERS)).thenReturn(entries);
   }
 
-  private Entry member(int server) {
+  private Row<ServerEntry> member(int server) {
     ServerEntry entry =
         new ServerEntry(
             id(server), "127.0.0." + server, 7000, 8080, 1, ServerState.ONLINE, List.of(), "1");
-    return entry("server/" + id(server), EntryValue.server(entry));
+    return SampleRows.row(Schema.SERVERS, id(server), entry, 1, 1);
   }
 
   private ProcessConnector connector(ProcessTls tls) {
@@ -188,7 +186,7 @@ public class ProcessConnectorTest {
 
   @Test
   public void connectFailsIfTheProcessHasEnded() {
-    when(metadata.get("process/" + GROUP)).thenReturn(Optional.empty());
+    when(metadata.row(Schema.PROCESSES, GROUP)).thenReturn(Optional.empty());
     assertThrows(IOException.class, () -> connect(ProcessTls.PREFER));
   }
 
@@ -201,7 +199,7 @@ public class ProcessConnectorTest {
         new InetSocketAddress(THERE, process.getLocalPort()),
         there.addressOf(new TunnelRequest(id(2), GROUP, EPOCH)));
     assertEquals(Reason.UNKNOWN, refusal(there, new TunnelRequest(id(2), GROUP, EPOCH - 1)));
-    when(metadata.get("process/other")).thenReturn(Optional.empty());
+    when(metadata.row(Schema.PROCESSES, "other")).thenReturn(Optional.empty());
     assertEquals(Reason.UNKNOWN, refusal(there, new TunnelRequest(id(2), "other", EPOCH)));
     assertEquals(
         Reason.ELSEWHERE,

@@ -5,7 +5,6 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
-import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
@@ -18,7 +17,9 @@ import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.interpreters.NodesOfCase.OnRaft;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.servers.Drain;
 import org.apache.zeppelin.clustering.servers.ServerChangeException;
 import org.apache.zeppelin.clustering.servers.Servers;
@@ -76,10 +77,10 @@ public class ProcessControlTest extends ProcessServers {
   @Test
   public void aProcessThatHasJustEndedIsReported() throws Exception {
     find(0);
-    Entry running =
-        Blocking.await(nodes.get(0).metadata.get(ProcessCommands.key(GROUP))).orElseThrow();
+    Row<ProcessEntry> running =
+        Blocking.await(nodes.get(0).metadata.row(Schema.PROCESSES, GROUP)).orElseThrow();
     Metadata metadata = mock(Metadata.class);
-    when(metadata.get(any()))
+    when(metadata.row(Schema.PROCESSES, GROUP))
         .thenReturn(CompletableFuture.completedFuture(Optional.of(running)))
         .thenReturn(CompletableFuture.completedFuture(Optional.empty()));
     ProcessUse use = mock(ProcessUse.class);
@@ -151,7 +152,7 @@ public class ProcessControlTest extends ProcessServers {
     nodes.get(2).crash();
     TestNodes.await(
         "a leader",
-        () -> Blocking.await(nodes.get(1).metadata.get(ProcessCommands.key(GROUP))).isPresent());
+        () -> Blocking.await(nodes.get(1).metadata.row(Schema.PROCESSES, GROUP)).isPresent());
     String refusal = refusal(1, nodes.get(2).id);
     assertFalse(refusal, refusal.contains("Internal error"));
     assertEquals(nodes.get(0).id, manager());

@@ -15,10 +15,12 @@ import java.util.stream.IntStream;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.SampleRows;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.Codec;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
@@ -43,8 +45,8 @@ public class ProcessEndsTest {
         .setSessions(Map.of("session", Set.of(classes)));
   }
 
-  private static Entry entry(ProcessEntry process, long epoch) {
-    return new Entry().setEpoch(epoch).setValue(EntryValue.process(process));
+  private static Row<ProcessEntry> entry(ProcessEntry process, long epoch) {
+    return SampleRows.process(process, epoch);
   }
 
   private static ProcessUsage usage(String... notes) {
@@ -71,7 +73,7 @@ public class ProcessEndsTest {
             .setManager(InMemoryMetadata.SERVER)
             .setManagerSession(InMemoryMetadata.SESSION);
     metadata.apply(EntryCommands.set(Keys.process(group), 0, EntryValue.process(process)));
-    long epoch = metadata.local().get(Keys.process(group)).orElseThrow().getEpoch();
+    long epoch = metadata.local().row(Schema.PROCESSES, group).orElseThrow().epoch();
     ends.sessionEnds(new ProcessRef(group, epoch), "session");
     return ends.endOfPart(ProcessEnds.part(group, "session", ""), 0).isPresent();
   }

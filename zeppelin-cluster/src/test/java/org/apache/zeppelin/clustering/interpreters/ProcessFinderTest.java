@@ -17,6 +17,7 @@ import org.apache.zeppelin.clustering.fixtures.Sample;
 import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.metadata.AppliedLog;
 import org.apache.zeppelin.clustering.metadata.KeyChanges;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
@@ -50,7 +51,7 @@ public class ProcessFinderTest {
   @Test
   public void theWaitForTheEndOfAProcessCanBeCancelled() throws Exception {
     ProcessEntry process = Sample.process(GROUP, "ann", ProcessState.STOPPING, "other");
-    log.put(ProcessCommands.key(GROUP), EntryValue.process(process.setManagerSession("manager")));
+    log.put(Keys.process(GROUP), EntryValue.process(process.setManagerSession("manager")));
     when(peers.sessionOpen("manager")).thenReturn(true);
     when(servers.session()).thenReturn(Optional.of("session"));
     when(changes.next(any())).thenReturn(CompletableFuture.completedFuture(null));

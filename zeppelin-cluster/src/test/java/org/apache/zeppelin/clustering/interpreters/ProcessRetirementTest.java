@@ -11,7 +11,8 @@ import static org.mockito.Mockito.when;
 import java.io.IOException;
 import org.apache.zeppelin.clustering.fixtures.Sample;
 import org.apache.zeppelin.clustering.metadata.AppliedLog;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
@@ -32,12 +33,12 @@ public class ProcessRetirementTest {
   private final Effects effects =
       new Effects(
           log.metadata(), local, new Handles(log.metadata(), local, null, check), null, null, null);
-  private final Entry old = put("old", 4000);
+  private final Row<ProcessEntry> old = put("old", 4000);
 
-  private Entry put(String group, int port) {
+  private Row<ProcessEntry> put(String group, int port) {
     ProcessEntry process = Sample.process(group, "ann", ProcessState.RUNNING, "lost");
     log.put("process/" + group, EntryValue.process(process.setHost("host").setPort(port)));
-    return log.state().get("process/" + group).orElseThrow();
+    return log.state().row(Schema.PROCESSES, group).orElseThrow();
   }
 
   @Before
@@ -71,7 +72,7 @@ public class ProcessRetirementTest {
   /** The port may belong to a new process whose address is not committed yet. */
   @Test
   public void processThatAnotherServerHasEndedIsNotEndedAgain() throws Exception {
-    log.remove(old.getKey());
+    log.remove("process/old");
 
     assertThrows(IOException.class, () -> effects.retire(old));
     verify(local, never()).retire(any());

@@ -22,6 +22,7 @@ import org.apache.zeppelin.clustering.metadata.AppliedLog;
 import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataUnavailableException;
+import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.rpc.wire.UnavailableException;
@@ -37,7 +38,7 @@ import org.junit.Test;
 public class TimedOutCommitsTest {
 
   private static final String GROUP = "sample-shared_process";
-  private static final String KEY = ProcessCommands.key(GROUP);
+  private static final String KEY = Keys.process(GROUP);
   private static final GroupRequest REQUEST = Sample.request(GROUP, "user", "note");
 
   private final AppliedLog log = new AppliedLog();

@@ -21,10 +21,13 @@ import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.fixtures.Sample;
 import org.apache.zeppelin.clustering.interpreters.NodesOfCase.OnRaft;
 import org.apache.zeppelin.clustering.metadata.Blocking;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.SampleRows;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
+import org.apache.zeppelin.clustering.metadata.wire.WarmEntry;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.junit.Test;
@@ -47,8 +50,8 @@ public class WarmProcessesTest extends ProcessServers {
     return process;
   }
 
-  private List<Entry> marks() {
-    return Blocking.await(nodes.get(2).metadata.list("warm/"));
+  private List<Row<WarmEntry>> marks() {
+    return Blocking.await(nodes.get(2).metadata.rows(Schema.WARM_PROCESSES));
   }
 
   private int unused() {
@@ -59,7 +62,7 @@ public class WarmProcessesTest extends ProcessServers {
   private void ended() throws Exception {
     TestNodes.await(
         "the end of the process",
-        () -> Blocking.await(nodes.get(2).metadata.get(ProcessCommands.key(GROUP))).isEmpty());
+        () -> Blocking.await(nodes.get(2).metadata.row(Schema.PROCESSES, GROUP)).isEmpty());
     assertEquals(List.of(), world.alive());
     TestNodes.await("no mark is left", () -> marks().isEmpty());
   }
@@ -210,11 +213,13 @@ public class WarmProcessesTest extends ProcessServers {
     cluster(0).control().move(GROUP, nodes.get(2).id);
     assertEquals(1, unused());
 
-    Entry entry = Blocking.await(nodes.get(0).metadata.get(ProcessCommands.key(GROUP))).get();
+    Row<ProcessEntry> entry =
+        Blocking.await(nodes.get(0).metadata.row(Schema.PROCESSES, GROUP)).get();
     assertEquals(7, WarmProcesses.keepMillis(nodes.get(0).metadata.local(), entry));
     String session = nodes.get(0).servers.requireSession();
-    entry.getValue().getProcess().setManager(nodes.get(0).id).setManagerSession(session);
-    Command takeover = EntryCommands.set(entry.getKey(), entry.getVersion(), entry.getValue());
+    ProcessEntry taken =
+        entry.value().deepCopy().setManager(nodes.get(0).id).setManagerSession(session);
+    Command takeover = Schema.PROCESSES.set(GROUP, entry.version(), taken);
     nodes.get(0).commit(List.of(takeover));
     assertEquals(0, unused());
     assertFalse(cluster(1).warm().endIfUnused(process.ref(), "test"));
@@ -226,7 +231,7 @@ public class WarmProcessesTest extends ProcessServers {
   public void theMarkIsPassedOnWhileTheProcessIsExpectedAgain() throws Exception {
     warm();
     Metadata real = nodes.get(2).metadata;
-    Entry entry = Blocking.await(real.get(ProcessCommands.key(GROUP))).orElseThrow();
+    Row<ProcessEntry> entry = Blocking.await(real.row(Schema.PROCESSES, GROUP)).orElseThrow();
     Metadata overtaken = mock(Metadata.class, delegatesTo(real));
     doAnswer(
             call -> {
@@ -238,11 +243,12 @@ public class WarmProcessesTest extends ProcessServers {
         .commit(any());
     String session = nodes.get(2).servers.requireSession();
 
-    Entry moved = entry.deepCopy();
-    moved.getValue().getProcess().setManager(nodes.get(2).id).setManagerSession(session);
-    new Effects(overtaken, null, null, null, null, null).write(moved);
+    ProcessEntry moved =
+        entry.value().deepCopy().setManager(nodes.get(2).id).setManagerSession(session);
+    new Effects(overtaken, null, null, null, null, null).write(entry, moved);
 
     assertEquals(1, unused());
-    assertEquals(3, WarmProcesses.keepMillis(real.local(), moved));
+    assertEquals(
+        3, WarmProcesses.keepMillis(real.local(), SampleRows.process(moved, entry.epoch())));
   }
 }

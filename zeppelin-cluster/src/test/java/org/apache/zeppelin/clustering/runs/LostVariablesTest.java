@@ -25,12 +25,13 @@ import org.apache.zeppelin.clustering.interpreters.Variables;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.SampleRows;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.records.Run;
 import org.apache.zeppelin.clustering.metadata.records.RunPlan;
 import org.apache.zeppelin.clustering.metadata.records.RunState;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
@@ -83,8 +84,7 @@ public class LostVariablesTest {
             .setManagerSession(manager)
             .setHost(host)
             .setPid(pid);
-    RunningProcess process =
-        RunningProcess.of(new Entry().setEpoch(epoch).setValue(EntryValue.process(entry)));
+    RunningProcess process = RunningProcess.of(SampleRows.process(entry, epoch));
     return new Variables(process, "ann", language, language.equals(MARKDOWN), former -> loss);
   }
 
@@ -127,7 +127,7 @@ public class LostVariablesTest {
     ProcessEntry process =
         Sample.process(GROUP, "ann", ProcessState.STOPPING, "a")
             .setSessions(Map.of("ann", Set.of(language)));
-    Entry entry = new Entry().setEpoch(1).setValue(EntryValue.process(process));
+    Row<ProcessEntry> entry = SampleRows.process(process, 1);
     ProcessUsage usage = new ProcessUsage(false, Set.of(), Set.of());
     assertFails(
         ": it was restarted. Run the note again.",

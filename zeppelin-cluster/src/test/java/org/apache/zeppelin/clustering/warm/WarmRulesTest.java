@@ -4,20 +4,16 @@ package org.apache.zeppelin.clustering.warm;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
-import static org.mockito.ArgumentMatchers.any;
-import static org.mockito.Mockito.mock;
-import static org.mockito.Mockito.when;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.interpreters.GroupRequest;
-import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.Format;
+import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.UsedInterpreter;
 import org.junit.Test;
 
@@ -116,18 +112,18 @@ public class WarmRulesTest {
 
   @Test
   public void anInterpreterThatIsUsedAgainStaysAmongTheLastOnes() {
-    MetadataView view = mock(MetadataView.class);
+    InMemoryMetadata metadata = new InMemoryMetadata(Format.UNDERSTOOD);
     int commits = 0;
     for (String name : "a b a b c d a e f".split(" ")) {
-      for (Command command : LastUsed.add(view, "ann", new UsedInterpreter(name, "class", ""))) {
+      for (Command command :
+          LastUsed.add(metadata.local(), "ann", new UsedInterpreter(name, "class", ""))) {
         commits++;
-        when(view.get(any()))
-            .thenReturn(Optional.of(new Entry().setValue(command.getCompareAndSet().getValue())));
+        metadata.apply(command);
       }
     }
     assertEquals(
         "fead",
-        LastUsed.of(view, "ann").stream()
+        LastUsed.of(metadata.local(), "ann").stream()
             .map(UsedInterpreter::getSettingId)
             .collect(Collectors.joining()));
     assertEquals(7, commits);

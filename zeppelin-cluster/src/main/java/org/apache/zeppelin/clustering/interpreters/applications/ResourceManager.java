@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.interpreters.applications;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import org.apache.zeppelin.clustering.metadata.records.Application;
 
 /**
  * Finds and ends applications by their tags, whichever server has submitted them. Thread-safe;

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.interpreters.life;
 
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 
 /**
@@ -13,7 +14,7 @@ import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 public final class Effect<P> {
   /** What the caller does. */
   public enum Kind {
-    /** Commits the value of {@link #entry}, if the stored entry still has its version. */
+    /** Commits {@link #next}, if the stored entry still has the version of {@link #entry}. */
     WRITE,
     /** Deletes this version of the entry, and records the reason for the users. */
     DELETE,
@@ -55,8 +56,11 @@ public final class Effect<P> {
   public final Kind kind;
   public final ProcessRef ref;
 
-  /** The last entry that the life has read; for a write, with the new value. Do not modify. */
-  public final Entry entry;
+  /** The last entry that the life has read. Do not modify. */
+  public final Row<ProcessEntry> entry;
+
+  /** The new value of a write; otherwise null. */
+  public final ProcessEntry next;
 
   /** Null if this server is not connected to the process. */
   public final P process;
@@ -66,10 +70,18 @@ public final class Effect<P> {
 
   public final String reason;
 
-  Effect(Kind kind, ProcessRef ref, Entry entry, P process, StopCause cause, String reason) {
+  Effect(
+      Kind kind,
+      ProcessRef ref,
+      Row<ProcessEntry> entry,
+      ProcessEntry next,
+      P process,
+      StopCause cause,
+      String reason) {
     this.kind = kind;
     this.ref = ref;
     this.entry = entry;
+    this.next = next;
     this.process = process;
     this.cause = cause;
     this.reason = reason;

@@ -10,8 +10,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.interpreters.life.ProcessLife.Phase;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
@@ -27,7 +27,7 @@ import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 public final class Lives<P> {
   private final Map<ProcessRef, ProcessLife<P>> byRef = new LinkedHashMap<>();
   private final long graceMillis;
-  private final BiPredicate<MetadataView, Entry> expendable;
+  private final BiPredicate<MetadataView, Row<ProcessEntry>> expendable;
   private final Consumer<Effect<P>> effects;
   private final Consumer<ProcessLife<P>> changed;
 
@@ -39,7 +39,7 @@ public final class Lives<P> {
    */
   public Lives(
       long graceMillis,
-      BiPredicate<MetadataView, Entry> expendable,
+      BiPredicate<MetadataView, Row<ProcessEntry>> expendable,
       Consumer<Effect<P>> effects,
       Consumer<ProcessLife<P>> changed) {
     this.changed = changed;
@@ -84,11 +84,10 @@ public final class Lives<P> {
    */
   public void tick(Situation now, boolean leading) {
     List.copyOf(byRef.keySet()).forEach(ref -> tell(ref, now, ProcessLife::tick));
-    for (String group : now.view.versions(Keys.PROCESS_PREFIX).keySet()) {
-      now.view
-          .read(Keys.process(group), entry -> needs(entry, now, leading) ? entry.getEpoch() : 0L)
-          .filter(epoch -> epoch != 0)
-          .ifPresent(epoch -> tell(new ProcessRef(group, epoch), now, ProcessLife::takeOver));
+    for (Row<ProcessEntry> entry : now.view.rows(Schema.PROCESSES)) {
+      if (needs(entry, now, leading)) {
+        tell(new ProcessRef(entry.id(), entry.epoch()), now, ProcessLife::takeOver);
+      }
     }
   }
 
@@ -96,8 +95,8 @@ public final class Lives<P> {
    * A running process of an administrator is left to its former manager, which may return: another
    * server can only end its interpreters.
    */
-  private static boolean needs(Entry entry, Situation now, boolean leading) {
-    ProcessEntry process = entry.getValue().getProcess();
+  private static boolean needs(Row<ProcessEntry> entry, Situation now, boolean leading) {
+    ProcessEntry process = entry.value();
     return process.getManager().equals(now.server)
         || (leading
             && now.view.session(process.getManagerSession()).isEmpty()

@@ -14,8 +14,8 @@ import org.apache.zeppelin.clustering.interpreters.life.Effect.Kind;
 import org.apache.zeppelin.clustering.interpreters.life.Effect.Outcome;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
@@ -81,14 +81,14 @@ public final class ProcessLife<P> {
 
   private final ProcessRef ref;
   private final long graceMillis;
-  private final BiPredicate<MetadataView, Entry> expendable;
+  private final BiPredicate<MetadataView, Row<ProcessEntry>> expendable;
   private final Consumer<Effect<P>> effects;
   private Situation now;
   private Phase phase = Phase.RELEASED;
 
   // The entry; null until this server has applied the claim.
-  private Entry entry;
-  private Entry ownEntry;
+  private Row<ProcessEntry> entry;
+  private Row<ProcessEntry> ownEntry;
   private boolean deleted;
 
   /** The one version of another manager's entry that this server may replace. */
@@ -137,7 +137,7 @@ public final class ProcessLife<P> {
   ProcessLife(
       ProcessRef ref,
       long graceMillis,
-      BiPredicate<MetadataView, Entry> expendable,
+      BiPredicate<MetadataView, Row<ProcessEntry>> expendable,
       Consumer<Effect<P>> effects) {
     this.ref = ref;
     this.graceMillis = graceMillis;
@@ -159,13 +159,14 @@ public final class ProcessLife<P> {
   }
 
   private void read() {
-    String key = Keys.process(ref.getInterpreterGroupId());
+    String group = ref.getInterpreterGroupId();
     if (deleted
         || now.view.index() < ref.getEpoch()
-        || (entry != null && entry.getVersion() == now.view.version(key))) {
+        || (entry != null && entry.version() == now.view.version(Schema.PROCESSES, group))) {
       return;
     }
-    Optional<Entry> stored = now.view.get(key).filter(it -> it.getEpoch() == ref.getEpoch());
+    Optional<Row<ProcessEntry>> stored =
+        now.view.row(Schema.PROCESSES, group).filter(it -> it.epoch() == ref.getEpoch());
     deleted = stored.isEmpty();
     entry = stored.orElse(entry);
     ownEntry = isManager() ? entry : ownEntry;
@@ -193,7 +194,7 @@ public final class ProcessLife<P> {
       if (isAnnounced() || (process == null && stored().isExisting())) {
         followStop();
       }
-    } else if (stored().isSetHost() && entry.getVersion() != takenVersion) {
+    } else if (stored().isSetHost() && entry.version() != takenVersion) {
       // A stop that has reached the process goes on, because only this server may have its pid.
       if (phase != Phase.STOPPING || step == Step.ANNOUNCE || process == null) {
         release();
@@ -220,7 +221,7 @@ public final class ProcessLife<P> {
    * @return the phase after the commit
    */
   public CompletableFuture<Phase> launched(
-      Entry claim, P started, boolean pid, Consumer<ProcessEntry> withAddress) {
+      Row<ProcessEntry> claim, P started, boolean pid, Consumer<ProcessEntry> withAddress) {
     entry = entry == null ? claim : entry;
     process = started;
     hasPid = pid;
@@ -242,7 +243,7 @@ public final class ProcessLife<P> {
 
   /** Takes the process over if its entry still has the version that the manager has offered. */
   public void accept(long version) {
-    if (phase == Phase.RELEASED && isStarted() && entry.getVersion() == version) {
+    if (phase == Phase.RELEASED && isStarted() && entry.version() == version) {
       adopt(true);
     }
   }
@@ -408,7 +409,7 @@ public final class ProcessLife<P> {
       if (!changes.isEmpty() && changes.peek().attempt == effect) {
         changes.remove().reply.complete(null);
       }
-    } else if (!deleted && entry.getVersion() == effect.entry.getVersion()) {
+    } else if (!deleted && entry.version() == effect.entry.version()) {
       commitFailed = true;
       failChanges(failure);
       if (phase != Phase.QUIETING && !shuttingDown && !hasEnded()) {
@@ -482,7 +483,7 @@ public final class ProcessLife<P> {
   }
 
   private void adopt(boolean byOffer) {
-    takenVersion = entry.getVersion();
+    takenVersion = entry.version();
     formerManager = stored().getManager();
     exited = false;
     offered = byOffer && !stored().isSilent();
@@ -497,7 +498,7 @@ public final class ProcessLife<P> {
     busyMillis = now.nowMillis;
     if (exited) {
       beginStop(StopCause.EXITED, machine());
-    } else if (now.view.version(Keys.setting(stored().getSettingId())) > ref.getEpoch()) {
+    } else if (now.view.version(Schema.SETTINGS, stored().getSettingId()) > ref.getEpoch()) {
       beginStop(StopCause.SETTING_CHANGED, "");
     } else {
       enter(Phase.SERVING);
@@ -537,7 +538,7 @@ public final class ProcessLife<P> {
   private void release() {
     if (process != null) {
       if (address != null && !hasEnded()) {
-        emit(Kind.LET_GO, entry, process);
+        emit(Kind.LET_GO, null, process);
       }
       formerConnections.add(process);
     }
@@ -583,7 +584,7 @@ public final class ProcessLife<P> {
       failChanges(null);
     }
     if (phase == Phase.RELEASED && deleted) {
-      formerConnections.forEach(former -> emit(Kind.DISCONNECT, entry, former));
+      formerConnections.forEach(former -> emit(Kind.DISCONNECT, null, former));
       formerConnections.clear();
     }
   }
@@ -642,7 +643,7 @@ public final class ProcessLife<P> {
       begin(Kind.FORGET);
     }
     if (hasEnded() && isManager() && canCommit()) {
-      commit = emit(Kind.DELETE, entry, process);
+      commit = emit(Kind.DELETE, null, process);
     }
     if (step == Step.DONE) {
       if (!isManager()) {
@@ -669,21 +670,20 @@ public final class ProcessLife<P> {
   /** Each write also names this server and its present session as the manager. */
   private void write(Consumer<ProcessEntry> edit) {
     if (canCommit()) {
-      Entry next = entry.deepCopy();
-      edit.accept(
-          next.getValue().getProcess().setManager(now.server).setManagerSession(now.session.get()));
+      ProcessEntry next = stored().deepCopy();
+      edit.accept(next.setManager(now.server).setManagerSession(now.session.get()));
       commit = emit(Kind.WRITE, next, process);
     }
   }
 
   private void begin(Kind kind) {
     if (work == null) {
-      work = emit(kind, entry, process);
+      work = emit(kind, null, process);
     }
   }
 
-  private Effect<P> emit(Kind kind, Entry about, P connection) {
-    Effect<P> effect = new Effect<>(kind, ref, about, connection, cause, reason);
+  private Effect<P> emit(Kind kind, ProcessEntry next, P connection) {
+    Effect<P> effect = new Effect<>(kind, ref, entry, next, connection, cause, reason);
     effects.accept(effect);
     return effect;
   }
@@ -713,7 +713,7 @@ public final class ProcessLife<P> {
   // State.
 
   private ProcessEntry stored() {
-    return entry.getValue().getProcess();
+    return entry.value();
   }
 
   private String machine() {
@@ -773,7 +773,7 @@ public final class ProcessLife<P> {
   }
 
   /** The last entry that has named this server, or else the last of all. Do not modify. */
-  public Entry entry() {
+  public Row<ProcessEntry> entry() {
     return ownEntry == null ? entry : ownEntry;
   }
 

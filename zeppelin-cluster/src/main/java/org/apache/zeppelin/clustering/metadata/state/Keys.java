@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.metadata.state;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.zeppelin.clustering.metadata.Table;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 
 /** Keys of the metadata. The prefix of a key determines the type of its value. */
@@ -73,8 +74,7 @@ public final class Keys {
   /** Followed by the id of a note whose permissions are gone, while the copy can have a file. */
   public static final String COPY_REMOVED_PREFIX = LOCK_PREFIX + "copy-removed/";
 
-  /** Long enough for ids of interpreter groups, which contain names of users and settings. */
-  public static final int MAX_KEY_BYTES = 1024;
+  public static final int MAX_KEY_BYTES = Table.MAX_KEY_BYTES;
 
   /** The type of the values, by prefix. Each prefix ends with its only slash. */
   private static final Map<String, EntryValue._Fields> KINDS =

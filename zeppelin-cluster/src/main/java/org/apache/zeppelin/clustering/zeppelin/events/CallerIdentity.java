@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.zeppelin.events.LocalSockets.End;
 import org.apache.zeppelin.clustering.zeppelin.events.LocalSockets.Holding;
@@ -57,7 +57,7 @@ final class CallerIdentity {
 
   private final LocalSockets sockets;
   private final Launches launches;
-  private final Supplier<? extends Collection<Entry>> processes;
+  private final Supplier<? extends Collection<Row<ProcessEntry>>> processes;
   private final Surroundings surroundings;
 
   /**
@@ -66,7 +66,7 @@ final class CallerIdentity {
   CallerIdentity(
       LocalSockets sockets,
       Launches launches,
-      Supplier<? extends Collection<Entry>> processes,
+      Supplier<? extends Collection<Row<ProcessEntry>>> processes,
       Surroundings surroundings) {
     this.sockets = sockets;
     this.launches = launches;
@@ -110,10 +110,10 @@ final class CallerIdentity {
           possible.add(group);
         }
       }
-      List<Entry> newestFirst = new ArrayList<>(processes.get());
-      newestFirst.sort(Comparator.comparingLong(Entry::getEpoch).reversed());
-      for (Entry entry : newestFirst) {
-        ProcessEntry process = entry.getValue().getProcess();
+      List<Row<ProcessEntry>> newestFirst = new ArrayList<>(processes.get());
+      newestFirst.sort(Comparator.comparingLong(Row<ProcessEntry>::epoch).reversed());
+      for (Row<ProcessEntry> entry : newestFirst) {
+        ProcessEntry process = entry.value();
         Evidence evidence = process.isSetHost() ? evidence(process) : Evidence.NONE;
         if (evidence == Evidence.PROOF) {
           return EventCaller.certainly(process.getInterpreterGroupId());

@@ -13,7 +13,8 @@ import org.apache.thrift.TApplicationException;
 import org.apache.thrift.TException;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.ProcessRuns;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.words.Repeats;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.FormerProcesses;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.Launches;
@@ -54,7 +55,7 @@ public final class EventGuard {
       EventConnections connections,
       Launches launches,
       InterpreterSettingManager settings,
-      Supplier<? extends Collection<Entry>> processes,
+      Supplier<? extends Collection<Row<ProcessEntry>>> processes,
       ProcessRuns runs,
       BiPredicate<String, String> mayRun,
       Function<String, Optional<String>> unknownRoles,

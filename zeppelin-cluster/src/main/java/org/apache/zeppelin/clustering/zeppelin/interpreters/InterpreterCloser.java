@@ -13,7 +13,7 @@ import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.threads.Action;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.interpreter.ManagedInterpreterGroup;
@@ -93,8 +93,8 @@ public final class InterpreterCloser {
   private boolean hasOthers(ManagedInterpreterGroup group, String sessionId) {
     return metadata
         .local()
-        .get(Keys.process(group.getId()))
-        .map(entry -> entry.getValue().getProcess().getSessions())
+        .row(Schema.PROCESSES, group.getId())
+        .map(entry -> entry.value().getSessions())
         .filter(sessions -> sessions.keySet().stream().anyMatch(id -> !id.equals(sessionId)))
         .isPresent();
   }
@@ -201,7 +201,7 @@ public final class InterpreterCloser {
 
   private boolean known(ManagedInterpreterGroup group) {
     return inPlace.get(group.getId()).isPresent()
-        || metadata.local().get(Keys.process(group.getId())).isPresent();
+        || metadata.local().has(Schema.PROCESSES, group.getId());
   }
 
   private static void ask(String what, Action<IOException> step) {

@@ -24,8 +24,10 @@ import org.apache.zeppelin.clustering.interpreters.BoundedMap;
 import org.apache.zeppelin.clustering.interpreters.RunRegistry;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.RowChange;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.zeppelin.browsers.BrowserMessage;
@@ -267,13 +269,14 @@ public final class LiveOutput implements MetadataListener {
 
   /** Detects a new manager, also for a paragraph that prints nothing more. */
   @Override
-  public void changed(long index, String key, Optional<Entry> before, Optional<Entry> after) {
-    if (!key.startsWith(Keys.PROCESS_PREFIX) || !isRunning(before) || !isRunning(after)) {
+  public void changed(RowChange change) {
+    Optional<Row<ProcessEntry>> before = change.before(Schema.PROCESSES);
+    Optional<Row<ProcessEntry>> after = change.after(Schema.PROCESSES);
+    if (!isRunning(before) || !isRunning(after)) {
       return;
     }
     RunningProcess now = RunningProcess.of(after.get());
-    if (before.get().getValue().getProcess().isSilent()
-        && !after.get().getValue().getProcess().isSilent()) {
+    if (before.get().value().isSilent() && !after.get().value().isSilent()) {
       streams.values().stream()
           .filter(stream -> stream.isRun() && stream.process.ref().equals(now.ref()))
           .forEach(Stream::requestWhole);
@@ -294,10 +297,8 @@ public final class LiveOutput implements MetadataListener {
     }
   }
 
-  private static boolean isRunning(Optional<Entry> entry) {
-    return entry
-        .filter(e -> e.getValue().getProcess().getState() == ProcessState.RUNNING)
-        .isPresent();
+  private static boolean isRunning(Optional<Row<ProcessEntry>> entry) {
+    return entry.filter(e -> e.value().getState() == ProcessState.RUNNING).isPresent();
   }
 
   /** Call this when a browser has received a note, which has no output of running paragraphs. */

@@ -9,7 +9,7 @@ import org.apache.zeppelin.clustering.interpreters.GroupRequest;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.metadata.Metadata;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.interpreter.InterpreterSetting;
 import org.apache.zeppelin.interpreter.InterpreterSettingManager;
@@ -43,7 +43,7 @@ public final class NextProcess {
    */
   public RunningProcess start(ProcessEntry former) throws IOException {
     String group = former.getInterpreterGroupId();
-    if (metadata.local().get(Keys.clientSession(group)).isPresent()) {
+    if (metadata.local().has(Schema.CLIENT_SESSIONS, group)) {
       throw new IOException("the process belonged to a client session, which has ended with it");
     }
     InterpreterSetting setting = settings.get(former.getSettingId());

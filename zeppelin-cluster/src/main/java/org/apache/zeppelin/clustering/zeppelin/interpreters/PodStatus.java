@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.zeppelin.clustering.interpreters.applications.Application;
-import org.apache.zeppelin.clustering.interpreters.applications.Application.State;
+import org.apache.zeppelin.clustering.metadata.records.Application;
+import org.apache.zeppelin.clustering.metadata.records.Application.State;
 
 /** Turns what Kubernetes reports about a pod into an {@link Application}. Pure functions. */
 final class PodStatus {

@@ -6,12 +6,13 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
-import org.apache.zeppelin.clustering.interpreters.ProcessCommands;
 import org.apache.zeppelin.clustering.interpreters.PropertyDiffs;
 import org.apache.zeppelin.clustering.interpreters.WarmProcesses;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.interpreter.ConfInterpreter;
 import org.apache.zeppelin.interpreter.Interpreter;
@@ -69,7 +70,7 @@ public final class Replacement {
       throws IOException, InterruptedException {
     long ended = 0;
     while (System.nanoTime() - endNanos < 0) {
-      Optional<Entry> process = Blocking.await(metadata.get(ProcessCommands.key(group)));
+      Optional<Row<ProcessEntry>> process = Blocking.await(metadata.row(Schema.PROCESSES, group));
       if (process.isEmpty()) {
         // No warm process starts while a group has properties, even if they are empty.
         if (!warming
@@ -78,9 +79,9 @@ public final class Replacement {
           break;
         }
       } else if (WarmProcesses.isUnused(metadata.local(), process.get())) {
-        ProcessRef ref = new ProcessRef(group, process.get().getEpoch());
+        ProcessRef ref = new ProcessRef(group, process.get().epoch());
         ended = cluster.warm().endIfUnused(ref, "a paragraph changes it") ? ref.getEpoch() : ended;
-      } else if (process.get().getEpoch() != ended) {
+      } else if (process.get().epoch() != ended) {
         break;
       }
       TimeUnit.MILLISECONDS.sleep(RECHECK_MILLIS);

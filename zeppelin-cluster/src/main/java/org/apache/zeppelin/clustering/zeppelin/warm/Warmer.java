@@ -14,7 +14,6 @@ import java.util.function.ToLongFunction;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
-import org.apache.zeppelin.clustering.interpreters.ProcessCommands;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.interpreters.WarmProcesses;
 import org.apache.zeppelin.clustering.interpreters.WarmUps;
@@ -23,8 +22,8 @@ import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.metadata.wire.ServerState;
@@ -93,7 +92,6 @@ final class Warmer {
   /** Fulfils the wishes for which there is room now. */
   void round() {
     try {
-      cluster.warmUps().offer();
       do {
         cluster.warmUps().end();
       } while (next());
@@ -140,13 +138,12 @@ final class Warmer {
   private boolean mustNotStart(Wish wish) {
     MetadataView view = metadata.local();
     long version = wish.request().settingVersion();
-    Optional<Entry> process = view.get(ProcessCommands.key(wish.group()));
-    boolean outdated =
-        view.read(Keys.setting(wish.request().settingId()), Entry::getVersion).orElse(0L) > version;
+    Optional<Row<ProcessEntry>> process = view.row(Schema.PROCESSES, wish.group());
+    boolean outdated = view.version(Schema.SETTINGS, wish.request().settingId()) > version;
     if (outdated
         || process
-            .filter(entry -> entry.getEpoch() > version)
-            .filter(entry -> entry.getValue().getProcess().getState() != ProcessState.STOPPING)
+            .filter(entry -> entry.epoch() > version)
+            .filter(entry -> entry.value().getState() != ProcessState.STOPPING)
             .isPresent()) {
       wishes.remove(wish);
       process.ifPresent(entry -> cluster.warm().expect(entry, wish.keepMillis()));
@@ -158,8 +155,8 @@ final class Warmer {
       ClusterView view, Map<String, String> hosts, List<ServerLoad> loads) {
     MachineReports reports = new MachineReports(loads);
     Map<String, Long> warmBytes = new HashMap<>();
-    for (Entry entry : WarmProcesses.unused(view.metadata())) {
-      ProcessEntry process = entry.getValue().getProcess();
+    for (Row<ProcessEntry> entry : WarmProcesses.unused(view.metadata())) {
+      ProcessEntry process = entry.value();
       // A measurement can be older than the warm-up.
       long bytes =
           Math.max(
@@ -180,8 +177,8 @@ final class Warmer {
   }
 
   private static long realStarts(MetadataView view) {
-    return view.list(Keys.PROCESS_PREFIX).stream()
-        .filter(entry -> entry.getValue().getProcess().getState() == ProcessState.STARTING)
+    return view.rows(Schema.PROCESSES).stream()
+        .filter(entry -> entry.value().getState() == ProcessState.STARTING)
         .filter(entry -> !WarmProcesses.isUnused(view, entry))
         .count();
   }
@@ -213,7 +210,7 @@ final class Warmer {
     AtomicBoolean stopped = new AtomicBoolean();
     try {
       // The start returns before this server has applied its last commit.
-      Blocking.await(metadata.get(ProcessCommands.key(wish.group())));
+      Blocking.await(metadata.row(Schema.PROCESSES, wish.group()));
       warmUp.run(
           wish,
           process,
@@ -243,15 +240,15 @@ final class Warmer {
   private boolean isStopping(RunningProcess process) {
     return metadata
         .local()
-        .get(ProcessCommands.key(process.interpreterGroupId()))
-        .filter(entry -> entry.getValue().getProcess().getState() == ProcessState.STOPPING)
+        .row(Schema.PROCESSES, process.interpreterGroupId())
+        .filter(entry -> entry.value().getState() == ProcessState.STOPPING)
         .isPresent();
   }
 
   private boolean isUnused(RunningProcess process) {
     MetadataView view = metadata.local();
-    return view.get(ProcessCommands.key(process.interpreterGroupId()))
-        .filter(entry -> entry.getEpoch() == process.epoch() && WarmProcesses.isUnused(view, entry))
+    return view.row(Schema.PROCESSES, process.interpreterGroupId())
+        .filter(entry -> entry.epoch() == process.epoch() && WarmProcesses.isUnused(view, entry))
         .isPresent();
   }
 

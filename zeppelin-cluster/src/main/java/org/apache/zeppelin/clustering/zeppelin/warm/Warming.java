@@ -26,10 +26,12 @@ import org.apache.zeppelin.clustering.interpreters.WarmProcesses;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.RowChange;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.Watch;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.LoginEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.UsedInterpreter;
 import org.apache.zeppelin.clustering.reconcile.Task;
@@ -203,22 +205,21 @@ public final class Warming implements MetadataListener, AutoCloseable {
   }
 
   @Override
-  public void changed(long index, String key, Optional<Entry> before, Optional<Entry> after) {
-    if (key.startsWith(Keys.LOGIN_PREFIX) && metadata.status().leading()) {
-      if (userOf(before).isEmpty()) {
-        userOf(after)
+  public void changed(RowChange change) {
+    if (change.isIn(Schema.LOGINS) && metadata.status().leading()) {
+      if (userOf(change.before(Schema.LOGINS)).isEmpty()) {
+        userOf(change.after(Schema.LOGINS))
             .ifPresent(name -> later(0, () -> lastUsed(name, any -> true, WISH_MILLIS, 0)));
       }
-    } else if (key.startsWith(Keys.SETTING_PREFIX)) {
-      later(0, () -> replace(key.substring(Keys.SETTING_PREFIX.length()), index));
     }
+    change.id(Schema.SETTINGS).ifPresent(id -> later(0, () -> replace(id, change.index())));
   }
 
   /** Zeppelin's name of the user; empty while the login has only begun. */
-  private Optional<String> userOf(Optional<Entry> login) {
+  private Optional<String> userOf(Optional<Row<LoginEntry>> login) {
     boolean lowerCase = services.settings().zeppelin().isUsernameForceLowerCase();
     return login
-        .flatMap(entry -> entry.getValue().getLogin().getPrincipals().stream().findFirst())
+        .flatMap(entry -> entry.value().getPrincipals().stream().findFirst())
         .filter(user -> !user.getName().equals(AuthenticationInfo.ANONYMOUS.getUser()))
         .map(user -> lowerCase ? user.getName().toLowerCase(Locale.getDefault()) : user.getName());
   }
@@ -303,7 +304,7 @@ public final class Warming implements MetadataListener, AutoCloseable {
     // The processes of a run that was skipped stay until they are idle. They must not pile up.
     Set<String> prepared =
         WarmProcesses.unused(metadata.local()).stream()
-            .map(entry -> entry.getValue().getProcess())
+            .map(Row::value)
             .filter(process -> process.getInterpreterGroupId().contains("-isolated-"))
             .map(ProcessEntry::getNoteId)
             .collect(Collectors.toSet());

@@ -7,8 +7,9 @@ import static org.junit.Assert.assertTrue;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.apache.zeppelin.clustering.interpreters.applications.Application.State;
 import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
+import org.apache.zeppelin.clustering.metadata.records.Application;
+import org.apache.zeppelin.clustering.metadata.records.Application.State;
 import org.junit.Test;
 
 /** Tests which applications belong to a claim, and which stand in its way. */

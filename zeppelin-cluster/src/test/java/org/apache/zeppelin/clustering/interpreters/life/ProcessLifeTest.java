@@ -22,6 +22,7 @@ import org.apache.zeppelin.clustering.metadata.AppliedLog;
 import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Format;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
@@ -102,9 +103,9 @@ public class ProcessLifeTest {
       Outcome outcome = outcomes.getOrDefault(effect.kind, Outcome.DONE);
       if (outcome == Outcome.DONE) {
         if (effect.kind == Kind.WRITE) {
-          log.commit(EntryCommands.set(KEY, effect.entry.getVersion(), effect.entry.getValue()));
+          log.commit(Schema.PROCESSES.set("group", effect.entry.version(), effect.next));
         } else if (effect.kind == Kind.DELETE) {
-          log.commit(EntryCommands.remove(KEY, effect.entry.getVersion()));
+          log.commit(EntryCommands.remove(KEY, effect.entry.version()));
           recorded = effect.reason;
         } else if (effect.kind == Kind.TAKE_OVER) {
           lives.tell(ref, now(), life -> life.connected(effect, "connection", pid));

@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.SampleRows;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.zeppelin.events.LocalSockets.End;
 import org.apache.zeppelin.clustering.zeppelin.events.LocalSockets.Holding;
@@ -40,7 +40,7 @@ public class CallerIdentityTest {
 
   private final LocalSockets sockets = mock(LocalSockets.class);
   private final Launches launches = new Launches();
-  private final List<Entry> processes = new ArrayList<>();
+  private final List<Row<ProcessEntry>> processes = new ArrayList<>();
   private final Map<String, Set<Long>> reporting = new HashMap<>();
   private final Set<Long> launchedHere = new HashSet<>();
   private final CallerIdentity identity =
@@ -82,10 +82,7 @@ public class CallerIdentityTest {
     process.setInterpreterGroupId(group);
     process.setHost(host);
     process.setPid(pid);
-    Entry entry = new Entry();
-    entry.setEpoch(processes.size());
-    entry.setValue(EntryValue.process(process));
-    processes.add(entry);
+    processes.add(SampleRows.process(process, processes.size()));
   }
 
   /** A group whose process starts on this host. */

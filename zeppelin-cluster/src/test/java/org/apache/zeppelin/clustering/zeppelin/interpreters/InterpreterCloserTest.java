@@ -27,8 +27,8 @@ import org.apache.zeppelin.clustering.interpreters.PendingConf;
 import org.apache.zeppelin.clustering.interpreters.ProcessUse;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.SampleRows;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.interpreter.ManagedInterpreterGroup;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreter;
@@ -57,10 +57,9 @@ public class InterpreterCloserTest {
   public void run() {
     when(cluster.conf()).thenReturn(mock(PendingConf.class));
     when(cluster.use()).thenReturn(use);
-    MetadataView view = mock(MetadataView.class);
+    MetadataView view = mock(MetadataView.class, CALLS_REAL_METHODS);
     when(metadata.local()).thenReturn(view);
-    when(view.get("process/" + GROUP))
-        .thenReturn(Optional.of(new Entry().setValue(EntryValue.process(process))));
+    when(view.row(Schema.PROCESSES, GROUP)).thenReturn(Optional.of(SampleRows.process(process, 0)));
     doReturn(GROUP).when(group).getId();
   }
 
@@ -109,7 +108,7 @@ public class InterpreterCloserTest {
   /** A run may start the next process meanwhile. */
   @Test
   public void aGroupWithoutAProcessIsClosedOnlyOnThisServer() throws Exception {
-    when(metadata.local().get("process/" + GROUP)).thenReturn(Optional.empty());
+    when(metadata.local().row(Schema.PROCESSES, GROUP)).thenReturn(Optional.empty());
     RemoteInterpreter interpreter = new RemoteInterpreter(new Properties(), "bob", "a.B", "bob");
     doReturn(List.of(List.of(interpreter))).when(group).values();
     close();

@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.Slow;
-import org.apache.zeppelin.clustering.interpreters.applications.Application;
+import org.apache.zeppelin.clustering.metadata.records.Application;
 import org.junit.After;
 import org.junit.Before;
 import org.junit.Test;

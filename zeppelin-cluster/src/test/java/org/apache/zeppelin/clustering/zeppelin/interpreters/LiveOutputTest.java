@@ -17,13 +17,11 @@ import static org.mockito.Mockito.when;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.Optional;
 import org.apache.zeppelin.clustering.fixtures.Sample;
 import org.apache.zeppelin.clustering.interpreters.RunRegistry;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.SampleRows;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.zeppelin.browsers.BrowserMessage;
@@ -134,7 +132,7 @@ public class LiveOutputTest {
     order.verify(server).onOutputAppend("note", "p", 0, "next");
   }
 
-  private static Optional<Entry> entry(ProcessState state, String managerSession) {
+  private static ProcessEntry entry(ProcessState state, String managerSession) {
     ProcessEntry process =
         new ProcessEntry()
             .setInterpreterGroupId("group")
@@ -142,21 +140,29 @@ public class LiveOutputTest {
             .setManager("any")
             .setManagerSession(managerSession)
             .setHost("localhost");
-    return Optional.of(new Entry().setEpoch(1).setValue(EntryValue.process(process)));
+    return process;
   }
 
   @Test
   public void onlyALaterManagerCausesARequest() throws Exception {
     LiveOutput live = running(true, true);
-    String key = Keys.process("group");
-    Optional<Entry> present = entry(ProcessState.RUNNING, "session");
+    ProcessEntry present = entry(ProcessState.RUNNING, "session");
     // The run has begun before this server applies the start of the process, and a takeover.
-    live.changed(1, key, entry(ProcessState.STARTING, "claim"), entry(ProcessState.RUNNING, "a"));
-    live.changed(2, key, entry(ProcessState.RUNNING, "a"), present);
+    live.changed(
+        SampleRows.change(
+            1,
+            Schema.PROCESSES,
+            "group",
+            entry(ProcessState.STARTING, "claim"),
+            entry(ProcessState.RUNNING, "a")));
+    live.changed(
+        SampleRows.change(2, Schema.PROCESSES, "group", entry(ProcessState.RUNNING, "a"), present));
     // A request would replace the process of the run, and then be sent with that one.
     printsThroughAnotherManager(live);
     verify(request).resend(process, "note", "p");
-    live.changed(3, key, present, entry(ProcessState.RUNNING, "next"));
+    live.changed(
+        SampleRows.change(
+            3, Schema.PROCESSES, "group", present, entry(ProcessState.RUNNING, "next")));
     verify(request, timeout(WAIT_MILLIS).times(2)).resend(any(), any(), any());
   }
 
@@ -180,7 +186,9 @@ public class LiveOutputTest {
             new OutputUpdateAllEvent("note", "p", List.of()))) {
       LiveOutput live = running(true, true);
       ProcessState state = ProcessState.RUNNING;
-      live.changed(1, Keys.process("group"), entry(state, "session"), entry(state, "next"));
+      live.changed(
+          SampleRows.change(
+              1, Schema.PROCESSES, "group", entry(state, "session"), entry(state, "next")));
       live.end();
       assertTrue("Zeppelin would change the result", live.handle(late, "one"));
       assertFalse(live.handle(new OutputUpdateAllEvent("note", "p", List.of()), "one"));

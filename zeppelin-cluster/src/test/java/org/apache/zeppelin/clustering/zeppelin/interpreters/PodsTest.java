@@ -19,8 +19,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.apache.zeppelin.clustering.interpreters.applications.Application;
-import org.apache.zeppelin.clustering.interpreters.applications.Application.State;
+import org.apache.zeppelin.clustering.metadata.records.Application;
+import org.apache.zeppelin.clustering.metadata.records.Application.State;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.KubernetesApi.Kind;
 import org.junit.Test;
 

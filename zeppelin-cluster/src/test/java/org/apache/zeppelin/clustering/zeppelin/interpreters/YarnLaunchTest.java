@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.apache.zeppelin.clustering.interpreters.applications.Application.State;
+import org.apache.zeppelin.clustering.metadata.records.Application.State;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.apache.zeppelin.clustering.interpreters.applications;
+package org.apache.zeppelin.clustering.metadata.records;
 
+import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.Set;
 
 /** What a resource manager has reported about one application. Immutable. */
@@ -40,7 +42,7 @@ public final class Application {
     return new Application(name, tags, state, namespace, diagnosis, command, true);
   }
 
-  private Application(
+  public Application(
       String id,
       Set<String> tags,
       State state,
@@ -50,7 +52,8 @@ public final class Application {
       boolean pod) {
     this.pod = pod;
     this.id = id;
-    this.tags = Set.copyOf(tags);
+    // The order is part of the stored bytes.
+    this.tags = Collections.unmodifiableSet(new LinkedHashSet<>(tags));
     this.state = state;
     this.queue = queue;
     this.diagnosis =

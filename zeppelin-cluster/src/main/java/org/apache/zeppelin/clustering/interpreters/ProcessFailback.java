@@ -11,8 +11,8 @@ import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.servers.ServerChangeException;
@@ -25,8 +25,8 @@ import org.slf4j.LoggerFactory;
  * It asks their managers to hand them over, so two servers never connect to a process at once. A
  * process that an administrator moves later stays where it is. Thread-safe.
  */
-final class Homecoming {
-  private static final Logger LOGGER = LoggerFactory.getLogger(Homecoming.class);
+final class ProcessFailback {
+  private static final Logger LOGGER = LoggerFactory.getLogger(ProcessFailback.class);
 
   /** For so many checks, the manager of a silent process may be connecting to it again. */
   private static final int FIRST_CHECKS = 3;
@@ -42,7 +42,8 @@ final class Homecoming {
   private long checks;
   private Optional<String> onlineSession = Optional.empty();
 
-  Homecoming(Metadata metadata, Servers servers, LocalInterpreters local, ProcessControl control) {
+  ProcessFailback(
+      Metadata metadata, Servers servers, LocalInterpreters local, ProcessControl control) {
     this.metadata = metadata;
     this.servers = servers;
     this.local = local;
@@ -68,8 +69,8 @@ final class Homecoming {
 
   /** A pod returns with another address, so the former one never refuses a connection. */
   private void endMissing() {
-    for (Entry entry : metadata.local().list(Keys.PROCESS_PREFIX)) {
-      ProcessEntry process = entry.getValue().getProcess();
+    for (Row<ProcessEntry> entry : metadata.local().rows(Schema.PROCESSES)) {
+      ProcessEntry process = entry.value();
       if (ProcessDirectory.isSilent(process)
           && servers.id().equals(process.getLauncher())
           && !local.runsHere(process)) {
@@ -86,8 +87,8 @@ final class Homecoming {
       checks = 0;
       if (session.isPresent()) {
         Set<LaunchedProcess> here = Set.copyOf(local.launched());
-        for (Entry entry : metadata.latest().list(Keys.PROCESS_PREFIX)) {
-          ProcessEntry process = entry.getValue().getProcess();
+        for (Row<ProcessEntry> entry : metadata.latest().rows(Schema.PROCESSES)) {
+          ProcessEntry process = entry.value();
           if (here.contains(
               new LaunchedProcess(process.getPid(), process.getInterpreterGroupId()))) {
             wanted.add(ProcessCommands.ref(entry));
@@ -96,12 +97,16 @@ final class Homecoming {
       }
       onlineSession = session;
     }
-    wanted.removeIf(this::isHome);
+    wanted.removeIf(this::requestHandover);
     checks++;
   }
 
-  /** Requests the process if a server on another machine manages it. */
-  private boolean isHome(ProcessRef ref) {
+  /**
+   * Requests the process if a server on another machine manages it.
+   *
+   * @return false if the next check must try again
+   */
+  private boolean requestHandover(ProcessRef ref) {
     MetadataView view = metadata.local();
     Optional<RunningProcess> process = ProcessCommands.entry(view, ref).map(RunningProcess::of);
     if (process.isEmpty()) {
@@ -112,7 +117,7 @@ final class Homecoming {
       return view.session(process.get().managerSession()).isPresent();
     }
     if (checks < FIRST_CHECKS
-        && ProcessCommands.entry(view, ref).orElseThrow().getValue().getProcess().isSilent()) {
+        && ProcessCommands.entry(view, ref).orElseThrow().value().isSilent()) {
       return false;
     }
     try {
