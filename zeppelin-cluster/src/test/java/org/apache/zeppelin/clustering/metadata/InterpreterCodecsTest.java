@@ -10,6 +10,7 @@ import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
 import org.junit.Test;
 
+/** Tests that the record of an application keeps its released bytes. */
 public class InterpreterCodecsTest {
 
   private static Optional<Application> roundTrip(String text) {
