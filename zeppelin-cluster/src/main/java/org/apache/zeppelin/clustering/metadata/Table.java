@@ -8,6 +8,7 @@ import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.CompareAndSetCommand;
 import org.apache.zeppelin.clustering.metadata.wire.DeleteCommand;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
 import org.apache.zeppelin.clustering.metadata.wire.RequireEntryCommand;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
@@ -204,6 +205,11 @@ public final class Table<V> {
 
   public boolean hasKey(String key) {
     return hasOneRow() ? key.equals(prefix) : key.startsWith(prefix);
+  }
+
+  /** The member of the union in which the log stores the values. */
+  public EntryValue._Fields field() {
+    return codec.field;
   }
 
   public String id(String key) {

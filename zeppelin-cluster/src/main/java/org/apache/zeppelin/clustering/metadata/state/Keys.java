@@ -4,6 +4,8 @@ package org.apache.zeppelin.clustering.metadata.state;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.Table;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 
@@ -76,39 +78,15 @@ public final class Keys {
 
   public static final int MAX_KEY_BYTES = Table.MAX_KEY_BYTES;
 
-  /** The type of the values, by prefix. Each prefix ends with its only slash. */
+  /**
+   * The type of the values, by the key up to its first slash. Released replicas check no more than
+   * that, and their logs have keys below {@code lock/} that no table declares.
+   */
   private static final Map<String, EntryValue._Fields> KINDS =
-      Map.ofEntries(
-          Map.entry(SERVER_PREFIX, EntryValue._Fields.SERVER),
-          Map.entry(PROCESS_PREFIX, EntryValue._Fields.PROCESS),
-          Map.entry(NOTE_PREFIX, EntryValue._Fields.NOTE),
-          Map.entry(LOCK_PREFIX, EntryValue._Fields.LOCK),
-          Map.entry(PERMISSION_PREFIX, EntryValue._Fields.PERMISSION),
-          Map.entry(LAST_PERMISSION_PREFIX, EntryValue._Fields.PERMISSION),
-          Map.entry(CREDENTIAL_PREFIX, EntryValue._Fields.CREDENTIAL),
-          Map.entry(LOGIN_PREFIX, EntryValue._Fields.LOGIN),
-          Map.entry(TICKET_PREFIX, EntryValue._Fields.TICKET),
-          Map.entry(TOKEN_PREFIX, EntryValue._Fields.TOKEN),
-          Map.entry(FIRING_PREFIX, EntryValue._Fields.FIRING),
-          Map.entry(SETTING_PREFIX, EntryValue._Fields.SETTING),
-          Map.entry(REPOSITORY_PREFIX, EntryValue._Fields.REPOSITORY),
-          Map.entry(CONF_PREFIX, EntryValue._Fields.CONF),
-          Map.entry(CLIENT_SESSION_PREFIX, EntryValue._Fields.CLIENT_SESSION),
-          Map.entry(HELIUM_PREFIX, EntryValue._Fields.SETTING),
-          Map.entry(CONTENT_PREFIX, EntryValue._Fields.CONTENT),
-          Map.entry(STORE_PREFIX, EntryValue._Fields.STORE),
-          Map.entry(PATH_PREFIX, EntryValue._Fields.PATH),
-          Map.entry(DRAFT_PREFIX, EntryValue._Fields.PATH),
-          Map.entry(FILE_PREFIX, EntryValue._Fields.FILE),
-          Map.entry(PARAGRAPH_USERS_PREFIX, EntryValue._Fields.PARAGRAPH_USERS),
-          Map.entry(HOME_PREFIX, EntryValue._Fields.HOME),
-          Map.entry(WARM_PREFIX, EntryValue._Fields.WARM),
-          Map.entry(WARM_UP_PREFIX, EntryValue._Fields.WARM_UP),
-          Map.entry(WARM_OFFER_PREFIX, EntryValue._Fields.WARM_OFFER),
-          Map.entry(LAST_USED_PREFIX, EntryValue._Fields.LAST_USED),
-          Map.entry(IDLE_NOTICE_PREFIX, EntryValue._Fields.IDLE_NOTICE),
-          Map.entry(PROCESS_END_PREFIX, EntryValue._Fields.PROCESS_END),
-          Map.entry(PROCESS_USERS_PREFIX, EntryValue._Fields.PROCESS_USERS));
+      Schema.tables().stream()
+          .map(table -> Map.entry(prefix(table.key("")), table.field()))
+          .distinct()
+          .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
 
   private Keys() {}
 
@@ -217,8 +195,10 @@ public final class Keys {
   }
 
   private static Optional<EntryValue._Fields> kindOf(String key) {
-    return key == null
-        ? Optional.empty()
-        : Optional.ofNullable(KINDS.get(key.substring(0, key.indexOf('/') + 1)));
+    return Optional.ofNullable(key).map(Keys::prefix).map(KINDS::get);
+  }
+
+  private static String prefix(String key) {
+    return key.substring(0, key.indexOf('/') + 1);
   }
 }
