@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.chaos;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.chaos.agent.ChaosAgent;
 import org.apache.zeppelin.clustering.chaos.clock.MachineClock;
+import org.apache.zeppelin.clustering.metadata.SchemaCheck;
 
 /**
  * Creates the jar of {@link ChaosAgent}, and beside it the jar of {@link MachineClock}, which the
@@ -40,11 +42,13 @@ final class AgentJar {
             "Boot-Class-Path",
             CLOCK,
             "Can-Retransform-Classes",
-            "true"));
+            "true"),
+        SchemaCheck.class);
   }
 
-  /** Writes all classes in the package of {@code one}. */
-  private static void write(Path jar, Class<?> one, Map<String, String> attributes)
+  /** Writes all classes in the package of {@code one}, and the others. */
+  private static void write(
+      Path jar, Class<?> one, Map<String, String> attributes, Class<?>... others)
       throws IOException {
     Manifest manifest = new Manifest();
     manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
@@ -57,6 +61,13 @@ final class AgentJar {
       for (Path each : all.sorted().collect(Collectors.toList())) {
         out.putNextEntry(new JarEntry(folder + "/" + each.getFileName()));
         Files.copy(each, out);
+      }
+      for (Class<?> other : others) {
+        String name = other.getName().replace('.', '/') + ".class";
+        out.putNextEntry(new JarEntry(name));
+        try (InputStream bytes = other.getResourceAsStream("/" + name)) {
+          bytes.transferTo(out);
+        }
       }
     }
   }

@@ -176,4 +176,15 @@ final class Health {
     }
     return new HashSet<>(seen).size() == 1 ? "" : "the metadata of the servers differs: " + seen;
   }
+
+  /**
+   * Names the entries that the schema does not declare or cannot decode; empty if there are none.
+   * Asks the first server, because the last one can run a release without a schema.
+   */
+  String schemaFaults() {
+    String[] answer = ask(1, "SCHEMA");
+    return answer == null
+        ? "server 1 does not answer"
+        : String.join(" ", List.of(answer).subList(1, answer.length));
+  }
 }

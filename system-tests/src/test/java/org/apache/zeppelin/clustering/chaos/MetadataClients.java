@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.chaos.agent.ChaosAgent;
 
 /**
  * Clients that put, get and compare-and-set a few keys at all servers at once, and record the
@@ -69,7 +70,7 @@ final class MetadataClients {
         return;
       }
       int number = begun.incrementAndGet() / (OPERATIONS_PER_KEY * KEYS);
-      String key = "lock/chaos-" + number + "-" + random.nextInt(KEYS);
+      String key = ChaosAgent.KEY_PREFIX + number + "-" + random.nextInt(KEYS);
       String value = name + "-" + ++count;
       long called = System.nanoTime();
       switch (random.nextInt(versions.containsKey(key) ? 4 : 2)) {

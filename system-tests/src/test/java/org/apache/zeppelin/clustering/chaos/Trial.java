@@ -218,6 +218,10 @@ final class Trial {
     if (!disagreement.isEmpty()) {
       findings.violation("at the end, all servers have the same metadata", disagreement);
     }
+    String undeclared = health.schemaFaults();
+    if (!undeclared.isEmpty()) {
+      findings.violation("each entry is a row of a declared table", undeclared);
+    }
   }
 
   private void served(RunClients runs, ChangeLog changes) {

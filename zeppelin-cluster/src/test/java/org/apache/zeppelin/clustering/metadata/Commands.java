@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.apache.zeppelin.clustering.metadata.state.ApplyResult;
 import org.apache.zeppelin.clustering.metadata.state.MetadataState;
+import org.apache.zeppelin.clustering.metadata.state.SharedValues;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.CompareAndSetCommand;
 import org.apache.zeppelin.clustering.metadata.wire.DeleteCommand;
@@ -21,6 +22,7 @@ import org.apache.zeppelin.clustering.metadata.wire.Request;
 import org.apache.zeppelin.clustering.metadata.wire.RequestId;
 import org.apache.zeppelin.clustering.metadata.wire.RequireEntryCommand;
 import org.apache.zeppelin.clustering.metadata.wire.RequireSessionCommand;
+import org.junit.Assert;
 
 /** Creates metadata commands for tests. */
 public final class Commands {
@@ -97,6 +99,9 @@ public final class Commands {
       MetadataState state, List<Command> commands, long millis, long term, String client) {
     long index = state.index() + 1;
     Request request = new Request(new RequestId(client, index, index), commands);
-    return state.apply(new LogRecord(request, millis), term, index);
+    SharedValues.fault(state).ifPresent(Assert::fail);
+    ApplyResult applied = state.apply(new LogRecord(request, millis), term, index);
+    SharedValues.fault(applied.state()).ifPresent(Assert::fail);
+    return applied;
   }
 }

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.metadata;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 
 /** Compares a replicated state with the {@link Schema}. Replicas accept any key below lock/. */
@@ -14,19 +14,26 @@ public final class SchemaCheck {
 
   /** Returns a sentence for each entry that has no table, or that its table cannot decode. */
   public static List<String> faults(MetadataView view) {
-    List<String> faults = new ArrayList<>();
-    for (Entry entry : view.list("")) {
-      Optional<Table<?>> table = Schema.tableOf(entry.getKey());
-      if (table.isEmpty()) {
-        faults.add("no table declares " + entry.getKey());
-        continue;
-      }
-      try {
-        Objects.requireNonNull(table.get().row(entry).value());
-      } catch (RuntimeException e) {
-        faults.add("cannot decode " + entry.getKey() + ": " + e);
-      }
+    return faults(null, view);
+  }
+
+  /** The same for the entries that were written since an earlier state. */
+  public static List<String> faults(MetadataView earlier, MetadataView view) {
+    return view.changedSince(earlier, "").stream()
+        .flatMap(key -> view.get(key).flatMap(SchemaCheck::fault).stream())
+        .collect(Collectors.toList());
+  }
+
+  private static Optional<String> fault(Entry entry) {
+    Optional<Table<?>> table = Schema.tableOf(entry.getKey());
+    if (table.isEmpty()) {
+      return Optional.of("no table declares " + entry.getKey());
     }
-    return faults;
+    try {
+      Objects.requireNonNull(table.get().row(entry).value());
+      return Optional.empty();
+    } catch (RuntimeException e) {
+      return Optional.of("cannot decode " + entry.getKey() + ": " + e);
+    }
   }
 }

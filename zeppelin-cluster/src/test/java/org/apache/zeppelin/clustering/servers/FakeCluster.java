@@ -20,6 +20,7 @@ import org.apache.zeppelin.clustering.metadata.MetadataUnavailableException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.ApplyResult;
 import org.apache.zeppelin.clustering.metadata.state.MetadataState;
+import org.apache.zeppelin.clustering.metadata.state.SharedValues;
 import org.apache.zeppelin.clustering.metadata.state.StateChange;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.LogRecord;
@@ -27,6 +28,7 @@ import org.apache.zeppelin.clustering.metadata.wire.Request;
 import org.apache.zeppelin.clustering.metadata.wire.RequestId;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
+import org.junit.Assert;
 
 /**
  * The metadata of several servers, in the memory of one process. It has the real state machine, an
@@ -45,6 +47,7 @@ final class FakeCluster implements AutoCloseable {
   private Optional<String> leader = Optional.empty();
   private long term;
   private long commits;
+  private Optional<String> changedValue = Optional.empty();
 
   FakeCluster(String... servers) {
     this.servers = List.of(servers);
@@ -149,12 +152,20 @@ final class FakeCluster implements AutoCloseable {
     long index = state.index() + 1;
     Request request = new Request(new RequestId("client", index, index), commands);
     ApplyResult applied = state.apply(new LogRecord(request, 0), term, index);
+    checkValues();
     state = applied.state();
+    checkValues();
     applied.changes().forEach(this::tell);
     listeners.forEach(listener -> telling.execute(() -> listener.completed(index)));
     Result result = applied.results().get(0);
     commits += result.getCode() == ResultCode.OK ? 1 : 0;
     return result;
+  }
+
+  /** Keeps the first fault for {@link #close}, which runs on the thread of the test. */
+  private synchronized Optional<String> checkValues() {
+    changedValue = changedValue.or(() -> SharedValues.fault(state));
+    return changedValue;
   }
 
   private void tell(StateChange change) {
@@ -165,5 +176,6 @@ final class FakeCluster implements AutoCloseable {
   public void close() {
     log.shutdownNow();
     telling.shutdownNow();
+    checkValues().ifPresent(Assert::fail);
   }
 }

@@ -15,8 +15,10 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.SchemaCheck;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.CompareAndSetCommand;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
@@ -34,7 +36,8 @@ import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
  * version 0 for an absent key. {@code PUT key value}: {@code OK}. {@code CAS key version value}:
  * {@code OK}, or {@code NO} if the key has another version. {@code STATE}: {@code OK index digest}
  * of all that this server has applied. {@code INDEX}: {@code OK index}, without the cost of a
- * digest. Any other answer begins with {@code ERR}, and leaves the outcome of a change unknown.
+ * digest. {@code SCHEMA}: {@code OK}, and the entries of the module that are undeclared or
+ * unreadable. Any other answer begins with {@code ERR}, and leaves the outcome of a change unknown.
  */
 final class AgentServer {
 
@@ -81,6 +84,8 @@ final class AgentServer {
           return "OK " + metadata.local().index();
         case "STATE":
           return state();
+        case "SCHEMA":
+          return "OK " + schemaFaults();
         default:
           return "ERR unknown " + words[0];
       }
@@ -110,6 +115,13 @@ final class AgentServer {
       return "OK";
     }
     return result.getCode() == ResultCode.CONFLICT ? "NO" : "ERR " + result.getCode();
+  }
+
+  private String schemaFaults() {
+    return SchemaCheck.faults(metadata.local()).stream()
+        .filter(fault -> !fault.contains(ChaosAgent.KEY_PREFIX))
+        .map(fault -> fault.replaceAll("\\s+", " "))
+        .collect(Collectors.joining("; "));
   }
 
   private String state() {

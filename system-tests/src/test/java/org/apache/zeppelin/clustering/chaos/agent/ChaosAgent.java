@@ -17,6 +17,9 @@ import java.util.concurrent.TimeUnit;
  */
 public final class ChaosAgent {
 
+  /** Begins the keys that the clients of the agent write. No table declares them. */
+  public static final String KEY_PREFIX = "lock/chaos-";
+
   private static final String MODULE = "org.apache.zeppelin.clustering.metadata.Metadata";
   private static final long POLL_MILLIS = 20;
 

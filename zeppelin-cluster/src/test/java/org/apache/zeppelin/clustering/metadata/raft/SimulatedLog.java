@@ -13,6 +13,7 @@ import org.apache.ratis.protocol.Message;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.SchemaCheck;
 import org.apache.zeppelin.clustering.metadata.state.Codec;
 import org.apache.zeppelin.clustering.metadata.state.MetadataState;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
@@ -157,7 +158,9 @@ public final class SimulatedLog {
                     .setLogData(UnsafeByteOperations.unsafeWrap(record)))
             .build());
     LogRecord decoded = Codec.decode(record, new LogRecord());
-    committed = committed.apply(decoded, term, index).state();
+    MetadataState before = committed;
+    committed = before.apply(decoded, term, index).state();
+    SchemaCheck.faults(before, committed).forEach(scheduler::broken);
     listener.accept(decoded.getRequest().getCommands(), committed);
     members.forEach(this::replicate);
     return index;
