@@ -24,10 +24,9 @@ import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.hooks.TokenUser;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.state.RecoveryMark;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.wire.LoginEntry;
 import org.apache.zeppelin.clustering.metadata.wire.LoginPrincipal;
 import org.apache.zeppelin.clustering.metadata.wire.TokenEntry;
 import org.apache.zeppelin.clustering.words.Words;
@@ -45,7 +44,8 @@ public final class ApiTokens {
   private static final BaseEncoding HEX = BaseEncoding.base16().lowerCase();
   private static final String LOGIN_ENDED = "your login has ended. Log in again";
 
-  private final LoginEntries entries;
+  private final LoginEntries<TokenEntry> entries;
+  private final LoginEntries<LoginEntry> logins;
   private final UserLogins users;
   private final Config settings;
   private final LongSupplier wallClockMillis;
@@ -73,12 +73,14 @@ public final class ApiTokens {
   }
 
   ApiTokens(
-      LoginEntries entries,
+      LoginEntries<TokenEntry> entries,
+      LoginEntries<LoginEntry> logins,
       UserLogins users,
       Config settings,
       LongSupplier wallClockMillis,
       BooleanSupplier sessionsAreShared) {
     this.entries = entries;
+    this.logins = logins;
     this.users = users;
     this.settings = settings;
     this.wallClockMillis = wallClockMillis;
@@ -117,7 +119,7 @@ public final class ApiTokens {
     check(name, lifetime);
     List<LoginPrincipal> principals = SessionForm.asText(who);
     String user = users.userOf(principals);
-    List<Entry> present = users.latestOf(user, Keys.TOKEN_PREFIX);
+    List<Row<TokenEntry>> present = users.tokensOf(user);
 
     requireRoom(present);
     entries.removeAll(
@@ -131,7 +133,7 @@ public final class ApiTokens {
     long expires = now + TimeUnit.DAYS.toMillis(lifetime);
     boolean text = who.getPrimaryPrincipal() instanceof String;
     TokenEntry token = new TokenEntry(name, principals, now, expires, recovery(), text);
-    if (!entries.compareAndSet(key, 0, EntryValue.token(token))) {
+    if (!entries.compareAndSet(key, 0, token)) {
       throw new RefusedException("it has the digest of an existing one. Try again");
     }
     try {
@@ -161,16 +163,16 @@ public final class ApiTokens {
    * the tokens. So either it finds this token, or this method does not find the login.
    */
   private void confirm(String key, String user, Optional<String> loginKey) throws RefusedException {
-    if (loginKey.isPresent() && entries.latest(loginKey.get()).isEmpty()) {
+    if (loginKey.isPresent() && logins.latest(loginKey.get()).isEmpty()) {
       throw new RefusedException(LOGIN_ENDED);
     }
     requireRoom(
-        users.latestOf(user, Keys.TOKEN_PREFIX).stream()
-            .filter(entry -> !entry.getKey().equals(key))
+        users.tokensOf(user).stream()
+            .filter(entry -> !entry.id().equals(key))
             .collect(Collectors.toList()));
   }
 
-  private void requireRoom(List<Entry> others) throws RefusedException {
+  private void requireRoom(List<Row<TokenEntry>> others) throws RefusedException {
     if (others.stream().filter(this::isValid).count()
         >= settings.get(Settings.TOKEN_MAX_PER_USER)) {
       throw new RefusedException(
@@ -184,11 +186,11 @@ public final class ApiTokens {
   public Optional<TokenUser> userOf(String secret) {
     // Removed accounts must count from the first request of this server on.
     users.configured();
-    return users.read(key(secret)).filter(this::isValid).map(this::user);
+    return users.readToken(key(secret)).filter(this::isValid).map(this::user);
   }
 
-  private TokenUser user(Entry entry) {
-    TokenEntry token = entry.getValue().getToken();
+  private TokenUser user(Row<TokenEntry> entry) {
+    TokenEntry token = entry.value();
     List<LoginPrincipal> names = token.getPrincipals();
     SimplePrincipalCollection principals = new SimplePrincipalCollection();
     for (LoginPrincipal each : names) {
@@ -199,13 +201,13 @@ public final class ApiTokens {
     }
     String user = users.userOf(names);
     Set<String> roles = names.get(0).getRealm().isEmpty() ? users.keptRoles(user) : Set.of();
-    return new TokenUser(id(entry.getKey()), user, principals, roles);
+    return new TokenUser(id(entry.id()), user, principals, roles);
   }
 
   /** Returns the tokens of the selected users, the oldest first. */
   public List<ApiToken> list(Predicate<String> ofUser) {
-    return entries.latestUnder(Keys.TOKEN_PREFIX).stream()
-        .sorted(Comparator.comparingLong(Entry::getEpoch))
+    return entries.allLatest().stream()
+        .sorted(Comparator.comparingLong(Row::epoch))
         .map(this::shown)
         .filter(token -> ofUser.test(token.user))
         .collect(Collectors.toList());
@@ -213,23 +215,22 @@ public final class ApiTokens {
 
   /** Returns false if none of the selected users has a token with this id. */
   public boolean revoke(String id, Predicate<String> ofUser) {
-    List<Entry> found =
-        entries.latestUnder(Keys.TOKEN_PREFIX).stream()
-            .filter(entry -> id(entry.getKey()).equals(id) && ofUser.test(shown(entry).user))
+    List<Row<TokenEntry>> found =
+        entries.allLatest().stream()
+            .filter(entry -> id(entry.id()).equals(id) && ofUser.test(shown(entry).user))
             .collect(Collectors.toList());
     users.revoke(found);
     return !found.isEmpty();
   }
 
-  private ApiToken shown(Entry entry) {
-    TokenEntry token = entry.getValue().getToken();
-    return new ApiToken(
-        id(entry.getKey()), users.userOf(token.getPrincipals()), token, isValid(entry));
+  private ApiToken shown(Row<TokenEntry> entry) {
+    TokenEntry token = entry.value();
+    return new ApiToken(id(entry.id()), users.userOf(token.getPrincipals()), token, isValid(entry));
   }
 
   /** A recovery ends all tokens, because the survivor may have missed a revocation. */
-  private boolean isValid(Entry entry) {
-    TokenEntry token = entry.getValue().getToken();
+  private boolean isValid(Row<TokenEntry> entry) {
+    TokenEntry token = entry.value();
     return wallClockMillis.getAsLong() < token.getExpiresMillis()
         && token.getRecovery().equals(recovery());
   }
@@ -239,10 +240,10 @@ public final class ApiTokens {
   }
 
   private static String key(String secret) {
-    return Keys.TOKEN_PREFIX + HEX.encode(KeyDigest.sha256(secret));
+    return HEX.encode(KeyDigest.sha256(secret));
   }
 
   static String id(String key) {
-    return key.substring(Keys.TOKEN_PREFIX.length(), Keys.TOKEN_PREFIX.length() + ID_CHARS);
+    return key.substring(0, ID_CHARS);
   }
 }

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.LoginEntry;
 import org.apache.zeppelin.clustering.metadata.wire.TicketEntry;
 
@@ -28,23 +28,22 @@ final class FormerLogins {
   private static final String CONNECTED = "zeppelin-cluster.connected";
   private static final String ROLE = "zeppelin-cluster.role.";
 
-  private final LoginEntries entries;
+  private final LoginEntries<LoginEntry> entries;
+  private final LoginEntries<TicketEntry> tickets;
   private final UserLogins logins;
 
-  FormerLogins(LoginEntries entries, UserLogins logins) {
+  FormerLogins(LoginEntries<LoginEntry> entries, UserLogins logins) {
     this.entries = entries;
+    this.tickets = new LoginEntries<>(Schema.TICKETS, entries);
     this.logins = logins;
   }
 
   /** Returns the entry with the fields of a login that format 1 has as attributes. */
-  static Entry restored(Entry entry) {
-    if (!entry.getValue().isSetLogin()
-        || entry.getValue().getLogin().getAttributes().keySet().stream()
-            .noneMatch(FormerLogins::isField)) {
+  static Row<LoginEntry> restored(Row<LoginEntry> entry) {
+    if (entry.value().getAttributes().keySet().stream().noneMatch(FormerLogins::isField)) {
       return entry;
     }
-    Entry copy = entry.deepCopy();
-    LoginEntry login = copy.getValue().getLogin();
+    LoginEntry login = entry.value().deepCopy();
     Map<String, String> attributes = new TreeMap<>(login.getAttributes());
     if (attributes.containsKey(TICKET_ONLY)) {
       login.setTicketOnly(true);
@@ -57,7 +56,7 @@ final class FormerLogins {
         .forEach(name -> login.addToRoles(name.substring(ROLE.length())));
     attributes.keySet().removeIf(FormerLogins::isField);
     login.setAttributes(attributes);
-    return copy;
+    return entry.withValue(login);
   }
 
   private static boolean isField(String attribute) {
@@ -67,32 +66,29 @@ final class FormerLogins {
   }
 
   private static String formerKey(String sessionId) {
-    return Keys.login(KeyDigest.of(sessionId));
+    return KeyDigest.of(sessionId);
   }
 
   private static String ticket(TicketEntry tickets, String sessionId) {
     return KeyDigest.asUuid("ticket " + tickets.getId() + " of session " + sessionId);
   }
 
-  private static TicketEntry tickets(Entry entry) {
-    return entry.getValue().getTicket();
-  }
-
-  private static boolean lists(Entry entry, String ticket) {
-    return tickets(entry).getDigests().contains(KeyDigest.of(ticket));
+  private static boolean lists(TicketEntry tickets, String ticket) {
+    return tickets.getDigests().contains(KeyDigest.of(ticket));
   }
 
   /** True if the session has an entry under its former key. */
   private boolean has(String sessionId) {
-    Optional<Entry> login = entries.known(formerKey(sessionId));
-    if (login.isEmpty() || login.get().getValue().getLogin().isTicketOnly()) {
+    Optional<Row<LoginEntry>> login = entries.known(formerKey(sessionId));
+    if (login.isEmpty() || login.get().value().isTicketOnly()) {
       return false;
     }
     // The present key of a login is the former key of its ticket, which must not work as a cookie.
-    String user = logins.userOf(login.get().getValue().getLogin());
-    return entries
-        .known(Keys.ticket(user))
-        .filter(entry -> lists(entry, ticket(tickets(entry), sessionId)))
+    String user = logins.userOf(login.get().value());
+    return tickets
+        .known(user)
+        .map(Row::value)
+        .filter(entry -> lists(entry, ticket(entry, sessionId)))
         .isPresent();
   }
 
@@ -101,11 +97,12 @@ final class FormerLogins {
    *
    * @param read returns an entry; empty only after this server has applied all committed changes
    */
-  Optional<Entry> read(String sessionId, Function<String, Optional<Entry>> read) {
+  Optional<Row<LoginEntry>> read(
+      String sessionId, Function<String, Optional<Row<LoginEntry>>> read) {
     String key = Tickets.keyOfSession(sessionId);
     while (true) {
       boolean former = has(sessionId);
-      Optional<Entry> entry = read.apply(former ? formerKey(sessionId) : key);
+      Optional<Row<LoginEntry>> entry = read.apply(former ? formerKey(sessionId) : key);
       if (entry.isPresent() && former) {
         entries.move(entry.get(), key);
       } else if (entry.isPresent() || has(sessionId) == former) {
@@ -116,20 +113,20 @@ final class FormerLogins {
 
   /** Deletes the lists of tickets that {@link #has} no longer needs. */
   void sweep() {
-    List<Entry> lists = entries.knownUnder(Keys.TICKET_PREFIX);
+    List<Row<TicketEntry>> lists = tickets.allKnown();
     if (lists.isEmpty()) {
       return;
     }
-    List<Entry> all = entries.knownUnder(Keys.LOGIN_PREFIX);
-    for (Entry list : lists) {
+    List<Row<LoginEntry>> all = entries.allKnown();
+    for (Row<TicketEntry> list : lists) {
       boolean needed =
-          !tickets(list).getDigests().isEmpty()
+          !list.value().getDigests().isEmpty()
               && all.stream()
-                  .filter(login -> login.getEpoch() <= list.getVersion())
-                  .map(login -> Keys.ticket(logins.userOf(login.getValue().getLogin())))
-                  .anyMatch(list.getKey()::equals);
+                  .filter(login -> login.epoch() <= list.version())
+                  .map(login -> logins.userOf(login.value()))
+                  .anyMatch(list.id()::equals);
       if (!needed) {
-        entries.removeUnchanged(list.getKey(), list.getVersion());
+        tickets.removeUnchanged(list.id(), list.version());
       }
     }
   }

@@ -2,16 +2,11 @@
 package org.apache.zeppelin.clustering.login;
 
 import java.util.List;
-import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.Blocking;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
-import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
-import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.records.Flag;
 
 /**
  * Remembers the users whose logins an administrator has ended, until they log in again. Most realms
@@ -20,21 +15,18 @@ import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
  */
 public final class LockedOutUsers {
 
-  private static final String PREFIX = Keys.LOCK_PREFIX + "locked-out/";
-
   private LockedOutUsers() {}
 
   /** Blocks until the user is recorded. */
   public static void add(Metadata metadata, String user) {
-    EntryValue mark = EntryValue.lock(new LockEntry("", ""));
-    Blocking.await(metadata.commit(List.of(Command.put(new PutCommand(PREFIX + user, mark)))));
+    Blocking.await(metadata.commit(List.of(Schema.LOCKED_OUT_USERS.put(user, Flag.SET))));
   }
 
   /** Call this when the user has logged in. Does not block. */
   @SuppressWarnings("FutureReturnValueIgnored") // The user's next page repeats a failed removal.
   public static void remove(Metadata metadata, String user) {
     if (has(metadata.local(), user)) {
-      metadata.commit(List.of(EntryCommands.remove(PREFIX + user)));
+      metadata.commit(List.of(Schema.LOCKED_OUT_USERS.remove(user)));
     }
   }
 
@@ -42,20 +34,17 @@ public final class LockedOutUsers {
   public static boolean lift(Metadata metadata, String user) {
     boolean present = has(metadata.latest(), user);
     if (present) {
-      Blocking.await(metadata.commit(List.of(EntryCommands.remove(PREFIX + user))));
+      Blocking.await(metadata.commit(List.of(Schema.LOCKED_OUT_USERS.remove(user))));
     }
     return present;
   }
 
   /** The names, sorted. */
   public static List<String> all(MetadataView view) {
-    return view.list(PREFIX).stream()
-        .map(entry -> entry.getKey().substring(PREFIX.length()))
-        .sorted()
-        .collect(Collectors.toList());
+    return List.copyOf(view.versions(Schema.LOCKED_OUT_USERS).keySet());
   }
 
   public static boolean has(MetadataView view, String user) {
-    return view.version(PREFIX + user) > 0;
+    return view.has(Schema.LOCKED_OUT_USERS, user);
   }
 }

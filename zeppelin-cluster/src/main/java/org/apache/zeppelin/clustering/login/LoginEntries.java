@@ -11,34 +11,34 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Fixed;
 import org.apache.zeppelin.clustering.config.Settings;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataUnavailableException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Table;
 import org.apache.zeppelin.clustering.metadata.retry.RetryingWriter;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
-import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 
 /**
- * Reads and writes the metadata entries of logins.
+ * Reads and writes one table of this package, such as the logins or the API tokens. A key is the id
+ * of a row.
  *
  * <p>A login that ended on another server is accepted for a limited time ({@link
  * Settings#LOGIN_STALE_MAX_MS}). A login is refused only after a read of the latest committed
  * state. Without a majority, nothing is accepted or refused.
  *
- * <p>Thread safe. Every method but {@link #known}, {@link #knownUnder} and {@link #touch} can
- * block, and fails with {@link MetadataException} if there is no majority.
+ * <p>Thread safe. Every method but {@link #known}, {@link #allKnown} and {@link #touch} can block,
+ * and fails with {@link MetadataException} if there is no majority.
  */
-final class LoginEntries {
+final class LoginEntries<V> {
 
   /** Key of no entry. It is read only to get a read point. */
   private static final String NOTHING = "nothing";
@@ -51,23 +51,47 @@ final class LoginEntries {
 
   private static final long IMPATIENT_MILLIS = 200;
 
+  private final Table<V> table;
+  private final UnaryOperator<Row<V>> upgrade;
   private final Metadata metadata;
   private final RetryingWriter retryingWriter;
   private final Config settings;
   private final Freshness freshness;
-  private final Semaphore patient = new Semaphore(PATIENT);
-  private final PendingWrites own = new PendingWrites();
+  private final Semaphore patient;
+  private final PendingWrites<V> own;
 
   /**
+   * @param upgrade converts a row that an earlier release has written
    * @param retryingWriter commits logouts, and retries until there is a majority
    * @param nanoTicker monotonic clock in nanoseconds
    */
   LoginEntries(
-      Metadata metadata, RetryingWriter retryingWriter, Config settings, LongSupplier nanoTicker) {
+      Table<V> table,
+      UnaryOperator<Row<V>> upgrade,
+      Metadata metadata,
+      RetryingWriter retryingWriter,
+      Config settings,
+      LongSupplier nanoTicker) {
+    this.table = table;
+    this.upgrade = upgrade;
+    this.own = new PendingWrites<>(table);
     this.metadata = metadata;
     this.retryingWriter = retryingWriter;
     this.settings = settings;
-    this.freshness = new Freshness(() -> metadata.get(NOTHING), nanoTicker);
+    this.freshness = new Freshness(() -> metadata.row(table, NOTHING), nanoTicker);
+    this.patient = new Semaphore(PATIENT);
+  }
+
+  /** For a further table. Both share their read points, and the limit of waiting requests. */
+  LoginEntries(Table<V> table, LoginEntries<?> other) {
+    this.table = table;
+    this.upgrade = UnaryOperator.identity();
+    this.own = new PendingWrites<>(table);
+    this.metadata = other.metadata;
+    this.retryingWriter = other.retryingWriter;
+    this.settings = other.settings;
+    this.freshness = other.freshness;
+    this.patient = other.patient;
   }
 
   /**
@@ -75,35 +99,33 @@ final class LoginEntries {
    *
    * @param waitMillis longest time to wait for a majority
    */
-  Optional<Entry> read(String key, long waitMillis) {
+  Optional<Row<V>> read(String key, long waitMillis) {
     awaitFresh(settings.get(Settings.LOGIN_STALE_MAX_MS), waitMillis);
     MetadataView view = metadata.local();
     if (own.isRemoved(key, view)) {
       return Optional.empty();
     }
-    Optional<Entry> known = own.over(key, view).map(FormerLogins::restored);
+    Optional<Row<V>> known = own.over(key, view).map(upgrade);
     return known.isPresent() ? known : latest(key);
   }
 
   /** Returns the latest committed entry, even if this server is about to delete it. */
-  Optional<Entry> latest(String key) {
+  Optional<Row<V>> latest(String key) {
     awaitFresh(0);
-    return metadata.local().get(key).map(FormerLogins::restored);
+    return metadata.local().row(table, key).map(upgrade);
   }
 
   /**
    * Returns the entry as far as this server has applied the log. Not for decisions about a user's
    * request.
    */
-  Optional<Entry> known(String key) {
-    return own.over(key, metadata.local()).map(FormerLogins::restored);
+  Optional<Row<V>> known(String key) {
+    return own.over(key, metadata.local()).map(upgrade);
   }
 
   /** Returns the entries as far as this server has applied the log. */
-  List<Entry> knownUnder(String prefix) {
-    return metadata.local().list(prefix).stream()
-        .map(FormerLogins::restored)
-        .collect(Collectors.toList());
+  List<Row<V>> allKnown() {
+    return metadata.local().rows(table).stream().map(upgrade).collect(Collectors.toList());
   }
 
   /** Returns the state as far as this server has applied the log. */
@@ -112,9 +134,9 @@ final class LoginEntries {
   }
 
   /** Returns the latest committed entries. */
-  List<Entry> latestUnder(String prefix) {
+  List<Row<V>> allLatest() {
     awaitFresh(0);
-    return knownUnder(prefix);
+    return allKnown();
   }
 
   /** Returns the log index up to which entries are committed. */
@@ -130,23 +152,22 @@ final class LoginEntries {
    * @param version 0 if there is no entry yet
    * @return false if the entry was changed
    */
-  boolean compareAndSet(String key, long version, EntryValue value) {
+  boolean compareAndSet(String key, long version, V value) {
     return await(commit(key, version, value)).getCode() == ResultCode.OK;
   }
 
   /** Like {@link #compareAndSet}, but does not wait for the result and ignores errors. */
-  void touch(String key, long version, EntryValue value) {
+  void touch(String key, long version, V value) {
     commit(key, version, value);
   }
 
-  private CompletableFuture<Result> commit(String key, long version, EntryValue value) {
+  private CompletableFuture<Result> commit(String key, long version, V value) {
     return metadata
-        .commit(List.of(EntryCommands.set(key, version, value)))
+        .commit(List.of(table.set(key, version, value)))
         .thenApply(
             result -> {
               if (result.getCode() == ResultCode.OK) {
-                long index = result.getIndex();
-                own.wrote(new Entry(key, value, index, index, 0), metadata.local());
+                own.wrote(table.committed(key, value, result.getIndex()), metadata.local());
               } else if (result.getCode() != ResultCode.CONFLICT) {
                 throw new MetadataException("The login was not saved: " + result.getMessage());
               }
@@ -157,9 +178,9 @@ final class LoginEntries {
   /**
    * Gives the entry another key, unless it was changed. Returns when this server has applied it.
    */
-  void move(Entry entry, String key) {
-    List<Command> commands = new ArrayList<>(deletion(entry.getKey(), entry.getVersion()));
-    commands.add(Command.put(new PutCommand(key, entry.getValue())));
+  void move(Row<V> entry, String key) {
+    List<Command> commands = new ArrayList<>(deletion(entry.id(), entry.version()));
+    commands.add(table.put(key, entry.value()));
     Result result = await(metadata.commit(commands));
     if (result.getCode() != ResultCode.OK && result.getCode() != ResultCode.CONFLICT) {
       throw new MetadataException("The login was not saved: " + result.getMessage());
@@ -178,42 +199,43 @@ final class LoginEntries {
    *
    * @param that selects the values to delete; the entry may have been replaced meanwhile
    */
-  void remove(String key, Predicate<EntryValue> that) {
-    Optional<Entry> entry = known(key).or(() -> latest(key));
-    if (entry.filter(e -> that.test(e.getValue())).isPresent()) {
+  void remove(String key, Predicate<V> that) {
+    Optional<Row<V>> entry = known(key).or(() -> latest(key));
+    if (entry.filter(e -> that.test(e.value())).isPresent()) {
       own.removing(key);
-      await(removal(key, entry.get().getVersion(), that));
+      await(removal(key, entry.get().version(), that));
     }
   }
 
   /** Deletes the entries like {@link #remove}, even if they are changed meanwhile. */
-  void removeAll(List<Entry> doomed) {
+  void removeAll(List<Row<V>> doomed) {
     List<CompletableFuture<Void>> removals = new ArrayList<>();
-    for (Entry entry : doomed) {
-      own.removing(entry.getKey());
-      removals.add(removal(entry.getKey(), entry.getVersion(), value -> true));
+    for (Row<V> entry : doomed) {
+      own.removing(entry.id());
+      removals.add(removal(entry.id(), entry.version(), value -> true));
     }
     await(CompletableFuture.allOf(removals.toArray(new CompletableFuture<?>[0])));
   }
 
   /** Continues after its caller has stopped waiting. */
-  private CompletableFuture<Void> removal(String key, long version, Predicate<EntryValue> that) {
+  private CompletableFuture<Void> removal(String key, long version, Predicate<V> that) {
     return retryingWriter
-        .commit(key, deletion(key, version))
+        .commit(table + " " + key, deletion(key, version))
         .thenCompose(
             result -> {
-              Entry current = result.getCode() == ResultCode.CONFLICT ? result.getCurrent() : null;
-              if (current != null && that.test(FormerLogins.restored(current).getValue())) {
+              Optional<Row<V>> current = table.conflict(result).map(upgrade);
+              if (result.getCode() == ResultCode.CONFLICT
+                  && current.map(Row::value).filter(that).isPresent()) {
                 // Another server changed the login. It is deleted anyway.
-                return removal(key, current.getVersion(), that);
+                return removal(key, current.get().version(), that);
               }
               own.removed(key, result.getIndex(), metadata.local());
               return CompletableFuture.completedFuture(null);
             });
   }
 
-  private static List<Command> deletion(String key, long version) {
-    return List.of(EntryCommands.remove(key, version));
+  private List<Command> deletion(String key, long version) {
+    return List.of(table.remove(key, version));
   }
 
   /** Waits until this server's copy has everything that was committed {@code millis} ago. */

@@ -14,8 +14,7 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.apache.shiro.session.mgt.SimpleSession;
 import org.apache.zeppelin.clustering.config.Config;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.wire.LoginEntry;
 
 /**
@@ -25,7 +24,7 @@ import org.apache.zeppelin.clustering.metadata.wire.LoginEntry;
  */
 final class OwnSessions {
 
-  private final LoginEntries entries;
+  private final LoginEntries<LoginEntry> entries;
   private final UserLogins logins;
   private final Config settings;
   private final LongSupplier wallClockMillis;
@@ -33,7 +32,10 @@ final class OwnSessions {
   private final Set<Serializable> withEntry = ConcurrentHashMap.newKeySet();
 
   OwnSessions(
-      LoginEntries entries, UserLogins logins, Config settings, LongSupplier wallClockMillis) {
+      LoginEntries<LoginEntry> entries,
+      UserLogins logins,
+      Config settings,
+      LongSupplier wallClockMillis) {
     this.entries = entries;
     this.logins = logins;
     this.settings = settings;
@@ -76,8 +78,8 @@ final class OwnSessions {
     return session;
   }
 
-  private boolean isInTime(Entry entry) {
-    return !IdleTime.isOver(wallClockMillis.getAsLong(), entry.getValue().getLogin(), settings);
+  private boolean isInTime(Row<LoginEntry> entry) {
+    return !IdleTime.isOver(wallClockMillis.getAsLong(), entry.value(), settings);
   }
 
   /** Called when a user has logged in, and for each use of the login. */
@@ -88,14 +90,13 @@ final class OwnSessions {
       logins.create(key, SessionForm.unnamed(session));
       return;
     }
-    Optional<Entry> entry = entries.known(key);
+    Optional<Row<LoginEntry>> entry = entries.known(key);
     if (entry.isPresent()) {
-      LoginEntry login = new LoginEntry(entry.get().getValue().getLogin());
+      LoginEntry login = new LoginEntry(entry.get().value());
       long now = session.getLastAccessTime().getTime();
       if (IdleTime.isToBeWritten(
           now, login.getLastAccessMillis(), login.getTimeoutMillis(), settings)) {
-        EntryValue value = EntryValue.login(login.setLastAccessMillis(now));
-        entries.touch(key, entry.get().getVersion(), value);
+        entries.touch(key, entry.get().version(), login.setLastAccessMillis(now));
       }
     }
   }
@@ -106,10 +107,10 @@ final class OwnSessions {
       return;
     }
     List<String> sorted = new ArrayList<>(new TreeSet<>(roles));
-    Optional<Entry> entry = entries.known(key(id));
-    while (entry.filter(found -> !found.getValue().getLogin().isSetRoles()).isPresent()) {
-      LoginEntry login = new LoginEntry(entry.get().getValue().getLogin()).setRoles(sorted);
-      if (entries.compareAndSet(key(id), entry.get().getVersion(), EntryValue.login(login))) {
+    Optional<Row<LoginEntry>> entry = entries.known(key(id));
+    while (entry.filter(found -> !found.value().isSetRoles()).isPresent()) {
+      LoginEntry login = new LoginEntry(entry.get().value()).setRoles(sorted);
+      if (entries.compareAndSet(key(id), entry.get().version(), login)) {
         return;
       }
       entry = entries.latest(key(id));

@@ -15,8 +15,11 @@ import org.apache.shiro.session.mgt.eis.SessionDAO;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.retry.RetryingWriter;
+import org.apache.zeppelin.clustering.metadata.wire.LoginEntry;
 import org.apache.zeppelin.clustering.metadata.wire.LoginPrincipal;
+import org.apache.zeppelin.clustering.metadata.wire.TokenEntry;
 
 /**
  * Manages logins that are valid on all servers: Shiro's sessions and websocket tickets. It needs
@@ -54,15 +57,25 @@ public final class SharedLogins {
       BooleanSupplier readsStatus,
       BooleanSupplier isCallback) {
     this.wallClockMillis = wallClockMillis;
-    LoginEntries entries = new LoginEntries(metadata, retryingWriter, settings, nanoTicker);
+    LoginEntries<LoginEntry> entries =
+        new LoginEntries<>(
+            Schema.LOGINS, FormerLogins::restored, metadata, retryingWriter, settings, nanoTicker);
+    LoginEntries<TokenEntry> tokenEntries = new LoginEntries<>(Schema.TOKENS, entries);
     this.users =
-        new UserLogins(entries, new TokenRefusals(metadata, entries), settings, naming, accounts);
+        new UserLogins(
+            entries,
+            tokenEntries,
+            new TokenRefusals(metadata, tokenEntries),
+            settings,
+            naming,
+            accounts);
     this.former = new FormerLogins(entries, users);
     this.sessions =
         new SharedSessions(
             entries, users, settings, wallClockMillis, nanoTicker, readsStatus, isCallback);
     this.tickets = new Tickets(entries, users, settings, wallClockMillis);
-    this.tokens = new ApiTokens(entries, users, settings, wallClockMillis, () -> shiroAsks);
+    this.tokens =
+        new ApiTokens(tokenEntries, entries, users, settings, wallClockMillis, () -> shiroAsks);
   }
 
   public ApiTokens tokens() {
@@ -91,7 +104,7 @@ public final class SharedLogins {
     return tickets.accept(user, shown, use);
   }
 
-  /** Metadata key of the login that the ticket belongs to. */
+  /** Id of the row of the login that the ticket belongs to. */
   public String keyOfTicket(String ticket) {
     return Tickets.key(ticket);
   }

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 import org.apache.shiro.session.mgt.SimpleSession;
 import org.apache.zeppelin.clustering.config.Config;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.wire.LoginEntry;
 
 /** A copy of a shared session, made for one access. Used by one thread. */
@@ -30,13 +30,13 @@ final class SharedSession extends SimpleSession {
       Config settings,
       LongSupplier wallClockMillis,
       String id,
-      Entry entry,
+      Row<LoginEntry> entry,
       Map<Object, Object> attributes) {
     this.settings = settings;
     this.wallClockMillis = wallClockMillis;
-    this.key = entry.getKey();
-    this.version = entry.getVersion();
-    this.login = entry.getValue().getLogin();
+    this.key = entry.id();
+    this.version = entry.version();
+    this.login = entry.value();
     this.read = attributes;
     SessionForm.fill(this, id, login, new HashMap<>(attributes));
   }

@@ -19,9 +19,7 @@ import org.apache.shiro.session.mgt.SimpleSession;
 import org.apache.shiro.session.mgt.eis.AbstractSessionDAO;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.wire.LoginEntry;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,7 +46,7 @@ final class SharedSessions extends AbstractSessionDAO {
   /** Shiro reads a session several times for a request. Only the first read waits. */
   private static final long OUTAGE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-  private final LoginEntries entries;
+  private final LoginEntries<LoginEntry> entries;
   private final UserLogins logins;
   private final FormerLogins former;
   private final Config settings;
@@ -80,7 +78,7 @@ final class SharedSessions extends AbstractSessionDAO {
    * @param isCallback true if the request of the calling thread is the callback of a provider
    */
   SharedSessions(
-      LoginEntries entries,
+      LoginEntries<LoginEntry> entries,
       UserLogins logins,
       Config settings,
       LongSupplier wallClockMillis,
@@ -126,17 +124,17 @@ final class SharedSessions extends AbstractSessionDAO {
     if (!(id instanceof String) || !ID.matcher((String) id).matches()) {
       return null;
     }
-    Optional<Entry> entry = LoginUnavailableException.rethrow(() -> read((String) id));
+    Optional<Row<LoginEntry>> entry = LoginUnavailableException.rethrow(() -> read((String) id));
     if (entry.isEmpty()) {
       forget(Tickets.keyOfSession((String) id));
     }
     return entry.flatMap(found -> session(found, (String) id)).orElse(null);
   }
 
-  private Optional<Entry> read(String id) {
+  private Optional<Row<LoginEntry>> read(String id) {
     return former
         .read(id, this::accepted)
-        .flatMap(entry -> needsLatest(entry) ? entries.latest(entry.getKey()) : Optional.of(entry));
+        .flatMap(entry -> needsLatest(entry) ? entries.latest(entry.id()) : Optional.of(entry));
   }
 
   /**
@@ -146,7 +144,7 @@ final class SharedSessions extends AbstractSessionDAO {
    *
    * @throws MetadataException if there is no majority, and the request is not accepted without one
    */
-  private Optional<Entry> accepted(String key) {
+  private Optional<Row<LoginEntry>> accepted(String key) {
     if (!readsStatus.getAsBoolean()) {
       return logins.read(key);
     }
@@ -174,14 +172,13 @@ final class SharedSessions extends AbstractSessionDAO {
    * A moment ago, another server may have continued or completed a begun login, or sent a user
    * whose token has expired to the provider again.
    */
-  private boolean needsLatest(Entry entry) {
+  private boolean needsLatest(Row<LoginEntry> entry) {
     return isBegun(entry)
-        || (SessionForm.sealed(entry.getValue().getLogin()).isPresent()
-            && isCallback.getAsBoolean());
+        || (SessionForm.sealed(entry.value()).isPresent() && isCallback.getAsBoolean());
   }
 
-  private static boolean isBegun(Entry entry) {
-    return SessionForm.isBegun(entry.getValue().getLogin());
+  private static boolean isBegun(Row<LoginEntry> entry) {
+    return SessionForm.isBegun(entry.value());
   }
 
   private void forget(String key) {
@@ -199,8 +196,8 @@ final class SharedSessions extends AbstractSessionDAO {
   }
 
   /** Empty if the entry is only that of a ticket. */
-  private Optional<SharedSession> session(Entry entry, String id) {
-    LoginEntry login = entry.getValue().getLogin();
+  private Optional<SharedSession> session(Row<LoginEntry> entry, String id) {
+    LoginEntry login = entry.value();
     Optional<Map<Object, Object>> shared =
         login.isTicketOnly()
             ? sealed.attributes(id, login)
@@ -208,9 +205,9 @@ final class SharedSessions extends AbstractSessionDAO {
     return shared.map(attributes -> session(entry, id, attributes));
   }
 
-  private SharedSession session(Entry entry, String id, Map<Object, Object> shared) {
-    LoginEntry login = entry.getValue().getLogin();
-    LocalParts.Part part = parts.get(entry.getKey());
+  private SharedSession session(Row<LoginEntry> entry, String id, Map<Object, Object> shared) {
+    LoginEntry login = entry.value();
+    LocalParts.Part part = parts.get(entry.id());
     Map<Object, Object> attributes = new HashMap<>(part.attributes());
     attributes.putAll(shared);
     SharedSession session = new SharedSession(settings, wallClockMillis, id, entry, attributes);
@@ -285,8 +282,8 @@ final class SharedSessions extends AbstractSessionDAO {
       return;
     }
     String key = session.key();
-    Entry current = entries.known(key).orElseThrow(() -> unknown(session.getId()));
-    LoginEntry before = current.getValue().getLogin();
+    Row<LoginEntry> current = entries.known(key).orElseThrow(() -> unknown(session.getId()));
+    LoginEntry before = current.value();
     if (session.isSealedAndUnchanged()) {
       parts.keep(key, session, parts.get(key).attributes());
       touch(session, current);
@@ -307,12 +304,12 @@ final class SharedSessions extends AbstractSessionDAO {
   }
 
   /** Writes the use of a login now and then. That of a begun one is not written. */
-  private void touch(SharedSession session, Entry current) {
+  private void touch(SharedSession session, Row<LoginEntry> current) {
     if (session.isToBeWritten() && !session.wasBegun() && !outage()) {
       LoginEntry used =
-          new LoginEntry(current.getValue().getLogin())
+          new LoginEntry(current.value())
               .setLastAccessMillis(session.getLastAccessTime().getTime());
-      entries.touch(session.key(), current.getVersion(), EntryValue.login(used));
+      entries.touch(session.key(), current.version(), used);
     }
   }
 
@@ -335,15 +332,15 @@ final class SharedSessions extends AbstractSessionDAO {
   private void write(SharedSession session, LoginEntry wanted) {
     String key = session.key();
     long version = session.version();
-    while (!entries.compareAndSet(key, version, EntryValue.login(wanted))) {
+    while (!entries.compareAndSet(key, version, wanted)) {
       // Another server changed the session: the last change wins. After a logout the session stays
       // ended.
-      Entry latest = entries.latest(key).orElseThrow(() -> unknown(session.getId()));
+      Row<LoginEntry> latest = entries.latest(key).orElseThrow(() -> unknown(session.getId()));
       if (SessionForm.isBegun(wanted) && !isBegun(latest)) {
         // Another request has completed the login.
         return;
       }
-      version = latest.getVersion();
+      version = latest.version();
     }
     if (session.wasBegun() && !SessionForm.isBegun(wanted)) {
       logins.made(key, logins.userOf(wanted));
@@ -397,9 +394,9 @@ final class SharedSessions extends AbstractSessionDAO {
   @Override
   public Collection<Session> getActiveSessions() {
     List<Session> active = new ArrayList<>(own.withoutEntry());
-    for (Entry entry : entries.knownUnder(Keys.LOGIN_PREFIX)) {
-      if (!entry.getValue().getLogin().isTicketOnly()) {
-        session(entry, entry.getKey()).ifPresent(active::add);
+    for (Row<LoginEntry> entry : entries.allKnown()) {
+      if (!entry.value().isTicketOnly()) {
+        session(entry, entry.id()).ifPresent(active::add);
       }
     }
     parts.retain(key -> entries.known(key).isPresent());

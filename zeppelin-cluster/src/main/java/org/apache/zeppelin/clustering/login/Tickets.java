@@ -7,9 +7,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import org.apache.zeppelin.clustering.config.Config;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.wire.LoginEntry;
 
 /**
@@ -23,13 +21,17 @@ import org.apache.zeppelin.clustering.metadata.wire.LoginEntry;
  */
 final class Tickets {
 
-  private final LoginEntries entries;
+  private final LoginEntries<LoginEntry> entries;
   private final UserLogins logins;
   private final Config settings;
   private final LongSupplier wallClockMillis;
   private final Map<String, String> withoutSession = new ConcurrentHashMap<>();
 
-  Tickets(LoginEntries entries, UserLogins logins, Config settings, LongSupplier wallClockMillis) {
+  Tickets(
+      LoginEntries<LoginEntry> entries,
+      UserLogins logins,
+      Config settings,
+      LongSupplier wallClockMillis) {
     this.entries = entries;
     this.logins = logins;
     this.settings = settings;
@@ -41,12 +43,12 @@ final class Tickets {
     return KeyDigest.asUuid("ticket of session " + sessionId);
   }
 
-  /** Metadata key of the login that the ticket belongs to. */
+  /** Id of the row of the login that the ticket belongs to. */
   static String key(String ticket) {
-    return Keys.login(KeyDigest.of(ticket));
+    return KeyDigest.of(ticket);
   }
 
-  /** Metadata key of the login that the session belongs to. */
+  /** Id of the row of the login that the session belongs to. */
   static String keyOfSession(String sessionId) {
     return key(of(sessionId));
   }
@@ -59,16 +61,16 @@ final class Tickets {
    */
   boolean accept(String user, String shown, boolean use) {
     String key = key(shown);
-    Optional<Entry> known = use ? Optional.empty() : logins.known(key);
-    Optional<Entry> entry =
+    Optional<Row<LoginEntry>> known = use ? Optional.empty() : logins.known(key);
+    Optional<Row<LoginEntry>> entry =
         known
             .or(() -> logins.read(key))
-            .filter(found -> !SessionForm.isBegun(found.getValue().getLogin()))
-            .filter(found -> user.equals(logins.userOf(found.getValue().getLogin())));
+            .filter(found -> !SessionForm.isBegun(found.value()))
+            .filter(found -> user.equals(logins.userOf(found.value())));
     if (entry.isEmpty()) {
       return false;
     }
-    LoginEntry login = entry.get().getValue().getLogin();
+    LoginEntry login = entry.get().value();
     long now = wallClockMillis.getAsLong();
     if (IdleTime.isOver(now, login, settings)) {
       return false;
@@ -78,7 +80,7 @@ final class Tickets {
     if (use && (!login.isConnected() || IdleTime.isToBeWritten(now, last, timeout, settings))) {
       LoginEntry used =
           new LoginEntry(login).setLastAccessMillis(Math.max(now, last)).setConnected(true);
-      entries.touch(entry.get().getKey(), entry.get().getVersion(), EntryValue.login(used));
+      entries.touch(entry.get().id(), entry.get().version(), used);
     }
     return true;
   }
@@ -97,7 +99,7 @@ final class Tickets {
                 () -> withoutSession.computeIfAbsent(user, u -> UUID.randomUUID().toString()));
     String key = key(ticket);
     while (entries.latest(key).isEmpty()) {
-      if (entries.compareAndSet(key, 0, EntryValue.login(login))) {
+      if (entries.compareAndSet(key, 0, login)) {
         logins.made(key, user);
         return ticket;
       }
@@ -109,7 +111,7 @@ final class Tickets {
   void remove(String user, Optional<String> sessionId) {
     Optional<String> ticket =
         sessionId.map(Tickets::of).or(() -> Optional.ofNullable(withoutSession.remove(user)));
-    ticket.ifPresent(text -> entries.remove(key(text), value -> value.getLogin().isTicketOnly()));
+    ticket.ifPresent(text -> entries.remove(key(text), LoginEntry::isTicketOnly));
   }
 
   /**
@@ -118,10 +120,10 @@ final class Tickets {
    */
   void sweep() {
     long now = wallClockMillis.getAsLong();
-    for (Entry entry : entries.knownUnder(Keys.LOGIN_PREFIX)) {
-      LoginEntry login = entry.getValue().getLogin();
+    for (Row<LoginEntry> entry : entries.allKnown()) {
+      LoginEntry login = entry.value();
       if (login.isTicketOnly() && IdleTime.isOver(now, login, settings)) {
-        entries.removeUnchanged(entry.getKey(), entry.getVersion());
+        entries.removeUnchanged(entry.id(), entry.version());
       }
     }
   }

@@ -9,15 +9,15 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.Blocking;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.records.TokenRefusal;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
-import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
+import org.apache.zeppelin.clustering.metadata.wire.TokenEntry;
 import org.apache.zeppelin.clustering.words.Words;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,49 +31,51 @@ import org.slf4j.LoggerFactory;
 public final class TokenRefusals {
   private static final Logger LOGGER = LoggerFactory.getLogger(TokenRefusals.class);
 
-  /** Followed by the digest of a token, a slash and a server. The entry has user and server. */
-  private static final String PREFIX = Keys.LOCK_PREFIX + "refused-token/";
-
   private final Metadata metadata;
-  private final LoginEntries entries;
+  private final LoginEntries<TokenEntry> entries;
+  private final LoginEntries<TokenRefusal> refusals;
 
-  TokenRefusals(Metadata metadata, LoginEntries entries) {
+  TokenRefusals(Metadata metadata, LoginEntries<TokenEntry> entries) {
     this.metadata = metadata;
     this.entries = entries;
+    this.refusals = new LoginEntries<>(Schema.TOKEN_REFUSALS, entries);
   }
 
   /** Returns the users whose tokens a server refuses, by the id of the server. */
   public static Map<String, Set<String>> usersByServer(MetadataView view) {
     Map<String, Set<String>> users = new TreeMap<>();
-    for (Entry entry : view.list(PREFIX)) {
-      LockEntry refusal = entry.getValue().getLock();
-      if (view.version(tokenKey(entry)) != 0) {
-        users
-            .computeIfAbsent(refusal.getOwnerSession(), any -> new TreeSet<>())
-            .add(refusal.getOwner());
+    for (Row<TokenRefusal> entry : view.rows(Schema.TOKEN_REFUSALS)) {
+      TokenRefusal refusal = entry.value();
+      if (view.has(Schema.TOKENS, tokenKey(entry))) {
+        users.computeIfAbsent(refusal.server(), any -> new TreeSet<>()).add(refusal.user());
       }
     }
     return users;
   }
 
-  private static String prefix(Entry token) {
-    return PREFIX + token.getKey().substring(Keys.TOKEN_PREFIX.length()) + "/";
+  private static String prefix(Row<TokenEntry> token) {
+    return token.id() + "/";
   }
 
-  private static String tokenKey(Entry refusal) {
-    String key = refusal.getKey();
-    return Keys.TOKEN_PREFIX + key.substring(PREFIX.length(), key.indexOf('/', PREFIX.length()));
+  private static String tokenKey(Row<TokenRefusal> refusal) {
+    return refusal.id().substring(0, refusal.id().indexOf('/'));
   }
 
-  boolean isRefusedSomewhere(Entry token) {
-    return !metadata.local().versions(prefix(token)).isEmpty();
+  boolean isRefusedSomewhere(Row<TokenEntry> token) {
+    return !refusingServers(token).isEmpty();
+  }
+
+  private Set<String> refusingServers(Row<TokenEntry> token) {
+    return metadata.local().rows(Schema.TOKEN_REFUSALS, prefix(token)).stream()
+        .map(row -> row.value().server())
+        .collect(Collectors.toCollection(HashSet::new));
   }
 
   /** Records that this server lacks the account. Commits only what has changed. */
-  void refuse(Entry token, String user) {
+  void refuse(Row<TokenEntry> token, String user) {
     String server = metadata.serverId();
-    String id = ApiTokens.id(token.getKey());
-    Set<String> refusing = new HashSet<>(metadata.local().versions(prefix(token)).keySet());
+    String id = ApiTokens.id(token.id());
+    Set<String> refusing = refusingServers(token);
     boolean first = refusing.add(server);
     List<String> members = metadata.status().servers();
     if (members.contains(server) && refusing.containsAll(members)) {
@@ -87,25 +89,23 @@ public final class TokenRefusals {
           "API token refused: this server has no account for the user token={} user={}",
           id,
           Words.printable(user));
-      commit(
-          EntryCommands.set(
-              prefix(token) + server, 0, EntryValue.lock(new LockEntry(user, server))));
+      commit(Schema.TOKEN_REFUSALS.set(prefix(token) + server, 0, new TokenRefusal(user, server)));
     }
   }
 
   /** Checks the tokens that any server refuses, and deletes the records that are out of date. */
-  void sweep(Predicate<Entry> lacksAccount) {
+  void sweep(Predicate<Row<TokenEntry>> lacksAccount) {
     MetadataView view = metadata.local();
-    for (Entry entry : view.list(PREFIX)) {
-      LockEntry refusal = entry.getValue().getLock();
-      String server = refusal.getOwnerSession();
-      Optional<Entry> token = entries.known(tokenKey(entry));
+    for (Row<TokenRefusal> entry : view.rows(Schema.TOKEN_REFUSALS)) {
+      TokenRefusal refusal = entry.value();
+      String server = refusal.server();
+      Optional<Row<TokenEntry>> token = entries.known(tokenKey(entry));
       if (token.filter(lacksAccount).isPresent()) {
-        refuse(token.get(), refusal.getOwner());
+        refuse(token.get(), refusal.user());
       } else if (token.isEmpty()
           || server.equals(metadata.serverId())
           || !metadata.status().servers().contains(server)) {
-        entries.removeUnchanged(entry.getKey(), entry.getVersion());
+        refusals.removeUnchanged(entry.id(), entry.version());
       }
     }
   }

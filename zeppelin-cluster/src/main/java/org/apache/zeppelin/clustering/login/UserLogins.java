@@ -21,11 +21,11 @@ import org.apache.zeppelin.clustering.config.Fixed;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.LoginEntry;
 import org.apache.zeppelin.clustering.metadata.wire.LoginPrincipal;
+import org.apache.zeppelin.clustering.metadata.wire.TokenEntry;
 import org.apache.zeppelin.clustering.words.Words;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,12 +42,13 @@ final class UserLogins {
   private static final Logger LOGGER = LoggerFactory.getLogger(UserLogins.class);
 
   /** Order in which logins end when there are too many. */
-  private static final Comparator<Entry> LEAST_USED =
-      Comparator.comparing((Entry entry) -> login(entry).isConnected())
-          .thenComparing(entry -> login(entry).getLastAccessMillis())
-          .thenComparing(Entry::getKey);
+  private static final Comparator<Row<LoginEntry>> LEAST_USED =
+      Comparator.comparing((Row<LoginEntry> entry) -> entry.value().isConnected())
+          .thenComparing(entry -> entry.value().getLastAccessMillis())
+          .thenComparing(Row::id);
 
-  private final LoginEntries entries;
+  private final LoginEntries<LoginEntry> entries;
+  private final LoginEntries<TokenEntry> tokens;
   private final TokenRefusals refusals;
   private final Config settings;
   private final UnaryOperator<String> naming;
@@ -75,20 +76,18 @@ final class UserLogins {
    * @param accounts checks an account in this server's Shiro configuration; may block
    */
   UserLogins(
-      LoginEntries entries,
+      LoginEntries<LoginEntry> entries,
+      LoginEntries<TokenEntry> tokens,
       TokenRefusals refusals,
       Config settings,
       UnaryOperator<String> naming,
       Function<LoginPrincipal, Account> accounts) {
     this.entries = entries;
+    this.tokens = tokens;
     this.refusals = refusals;
     this.settings = settings;
     this.naming = naming;
     this.accounts = accounts;
-  }
-
-  private static LoginEntry login(Entry entry) {
-    return entry.getValue().getLogin();
   }
 
   /** Zeppelin's name of the user. */
@@ -100,34 +99,32 @@ final class UserLogins {
     return naming.apply(principals.get(0).getName());
   }
 
-  /** For a login or a token. */
-  private static List<LoginPrincipal> principals(Entry entry) {
-    return entry.getValue().isSetToken()
-        ? entry.getValue().getToken().getPrincipals()
-        : login(entry).getPrincipals();
-  }
-
-  private Stream<Entry> knownLoginsAndTokens() {
-    return Stream.of(Keys.LOGIN_PREFIX, Keys.TOKEN_PREFIX)
-        .flatMap(prefix -> entries.knownUnder(prefix).stream());
+  /** The principals of each login and token. */
+  private Stream<List<LoginPrincipal>> knownPrincipals() {
+    return Stream.concat(
+        entries.allKnown().stream().map(login -> login.value().getPrincipals()),
+        tokens.allKnown().stream().map(token -> token.value().getPrincipals()));
   }
 
   /** The users who have a login or a token, as far as this server has applied the log. */
   Set<String> names() {
-    return knownLoginsAndTokens()
-        .map(entry -> userOf(principals(entry)))
-        .collect(Collectors.toSet());
+    return knownPrincipals().map(this::userOf).collect(Collectors.toSet());
   }
 
-  /** Returns the user's latest committed logins or tokens. */
-  List<Entry> latestOf(String user, String prefix) {
-    return entries.latestUnder(prefix).stream()
-        .filter(entry -> user.equals(userOf(principals(entry))))
+  /** Returns the user's latest committed tokens. */
+  List<Row<TokenEntry>> tokensOf(String user) {
+    return tokens.allLatest().stream()
+        .filter(token -> user.equals(userOf(token.value().getPrincipals())))
         .collect(Collectors.toList());
   }
 
-  /** Returns the login or token; empty if it has ended or its account was removed. */
-  Optional<Entry> read(String key) {
+  /** Returns the token; empty if it was revoked or its account was removed. */
+  Optional<Row<TokenEntry>> readToken(String key) {
+    return unlessRemoved(tokens.read(key, settings.get(Fixed.USER_WAIT_MS)), this::lacksAccount);
+  }
+
+  /** Returns the login; empty if it has ended or its account was removed. */
+  Optional<Row<LoginEntry>> read(String key) {
     return read(key, settings.get(Fixed.USER_WAIT_MS));
   }
 
@@ -136,9 +133,12 @@ final class UserLogins {
    *
    * @param waitMillis longest time to wait for a majority
    */
-  Optional<Entry> read(String key, long waitMillis) {
-    Optional<Entry> entry = entries.read(key, waitMillis);
-    if (entry.filter(this::isRemoved).isPresent()) {
+  Optional<Row<LoginEntry>> read(String key, long waitMillis) {
+    return unlessRemoved(entries.read(key, waitMillis), this::isRemoved);
+  }
+
+  private <V> Optional<Row<V>> unlessRemoved(Optional<Row<V>> entry, Predicate<Row<V>> isRemoved) {
+    if (entry.filter(isRemoved).isPresent()) {
       endRemoved();
       return Optional.empty();
     }
@@ -146,16 +146,22 @@ final class UserLogins {
   }
 
   /** Returns the login as far as this server has applied the log. */
-  Optional<Entry> known(String key) {
+  Optional<Row<LoginEntry>> known(String key) {
     return entries.known(key).filter(entry -> !isRemoved(entry));
   }
 
-  private boolean isRemoved(Entry entry) {
+  private boolean lacksAccount(Row<TokenEntry> token) {
     // The server that has issued a newer token may have lost the account since.
-    long since =
-        entry.getValue().isSetToken() && refusals.isRefusedSomewhere(entry) ? 0 : entry.getEpoch();
-    return principals(entry).stream()
-        .allMatch(principal -> isRemoved(accounts.apply(principal), since));
+    return isRemoved(
+        token.value().getPrincipals(), refusals.isRefusedSomewhere(token) ? 0 : token.epoch());
+  }
+
+  private boolean isRemoved(Row<LoginEntry> login) {
+    return isRemoved(login.value().getPrincipals(), login.epoch());
+  }
+
+  private boolean isRemoved(List<LoginPrincipal> principals, long since) {
+    return principals.stream().allMatch(principal -> isRemoved(accounts.apply(principal), since));
   }
 
   /**
@@ -168,7 +174,7 @@ final class UserLogins {
   }
 
   private long restoredAt() {
-    return entries.knownState().version(Keys.RESTORED);
+    return entries.knownState().version(Schema.RESTORE_PROGRESS);
   }
 
   /** Ends logins without an account. Called once this server has read its Shiro configuration. */
@@ -184,36 +190,34 @@ final class UserLogins {
 
   /** Compares the accounts of this server with those that other servers lack. */
   void sweepTokens() {
-    refusals.sweep(this::isRemoved);
+    refusals.sweep(this::lacksAccount);
   }
 
   private void endRemoved() {
     endRemovedLogins();
-    entries.knownUnder(Keys.TOKEN_PREFIX).stream()
-        .filter(this::isRemoved)
-        .forEach(token -> refusals.refuse(token, userOf(principals(token))));
+    tokens.allKnown().stream()
+        .filter(this::lacksAccount)
+        .forEach(token -> refusals.refuse(token, userOf(token.value().getPrincipals())));
   }
 
   /** Logs first: without a majority, the deletion fails here and is committed later. */
-  void revoke(List<Entry> tokens) {
-    for (Entry token : tokens) {
+  void revoke(List<Row<TokenEntry>> revoked) {
+    for (Row<TokenEntry> token : revoked) {
       LOGGER.info(
           "API token revoked token={} user={}",
-          ApiTokens.id(token.getKey()),
-          Words.printable(userOf(principals(token))));
+          ApiTokens.id(token.id()),
+          Words.printable(userOf(token.value().getPrincipals())));
     }
-    entries.removeAll(tokens);
+    tokens.removeAll(revoked);
   }
 
   private void endRemovedLogins() {
-    List<Entry> gone =
-        entries.knownUnder(Keys.LOGIN_PREFIX).stream()
-            .filter(this::isRemoved)
-            .collect(Collectors.toList());
+    List<Row<LoginEntry>> gone =
+        entries.allKnown().stream().filter(this::isRemoved).collect(Collectors.toList());
     if (!gone.isEmpty()) {
       Set<String> users =
           gone.stream()
-              .map(entry -> userOf(principals(entry)))
+              .map(entry -> userOf(entry.value()))
               .collect(Collectors.toCollection(TreeSet::new));
       LOGGER.warn(
           "Logins ended: the Shiro configuration of this server has no account for the user"
@@ -232,22 +236,28 @@ final class UserLogins {
       removeAllOf(user);
     }
     // After the logins, which could create further tokens until they have ended.
-    List<Entry> tokens = latestOf(user, Keys.TOKEN_PREFIX);
-    revoke(tokens);
+    List<Row<TokenEntry>> revoked = tokensOf(user);
+    revoke(revoked);
     LOGGER.info(
-        "Logins ended by an administrator user={} logins={} tokens={}", user, ended, tokens.size());
-    return ended + tokens.size();
+        "Logins ended by an administrator user={} logins={} tokens={}",
+        user,
+        ended,
+        revoked.size());
+    return ended + revoked.size();
   }
 
   private int removeAllOf(String user) {
-    List<Entry> his = latestOf(user, Keys.LOGIN_PREFIX);
+    List<Row<LoginEntry>> his =
+        entries.allLatest().stream()
+            .filter(login -> user.equals(userOf(login.value())))
+            .collect(Collectors.toList());
     entries.removeAll(his);
     return his.size();
   }
 
   /** Stores a new login. If the user has too many logins, the least used others end. */
   void create(String key, LoginEntry login) {
-    if (!entries.compareAndSet(key, 0, EntryValue.login(login))) {
+    if (!entries.compareAndSet(key, 0, login)) {
       throw new MetadataException("The new login has the id of an existing one. Log in again");
     }
     if (SessionForm.isBegun(login)) {
@@ -259,7 +269,7 @@ final class UserLogins {
 
   /** Called after a login. If the user has too many logins, the least used others end. */
   void made(String key, String user) {
-    List<Entry> surplus =
+    List<Row<LoginEntry>> surplus =
         surplus(
             key,
             login -> !SessionForm.isBegun(login) && user.equals(userOf(login)),
@@ -277,7 +287,7 @@ final class UserLogins {
 
   /** Begun logins have no user yet, so they have one limit together. */
   private void begun(String key, String user) {
-    List<Entry> surplus =
+    List<Row<LoginEntry>> surplus =
         surplus(key, SessionForm::isBegun, settings.get(Settings.LOGIN_BEGUN_MAX));
     if (!surplus.isEmpty() && !begunReported.getAndSet(true)) {
       LOGGER.warn(
@@ -289,16 +299,16 @@ final class UserLogins {
   }
 
   /** Returns the logins that must end so that at most {@code max} count, with the new one. */
-  private List<Entry> surplus(String newKey, Predicate<LoginEntry> counts, int max) {
-    List<Entry> others =
-        entries.knownUnder(Keys.LOGIN_PREFIX).stream()
-            .filter(entry -> !entry.getKey().equals(newKey) && counts.test(login(entry)))
+  private List<Row<LoginEntry>> surplus(String newKey, Predicate<LoginEntry> counts, int max) {
+    List<Row<LoginEntry>> others =
+        entries.allKnown().stream()
+            .filter(entry -> !entry.id().equals(newKey) && counts.test(entry.value()))
             .sorted(LEAST_USED)
             .collect(Collectors.toList());
     return others.subList(0, Math.max(0, others.size() + 1 - max));
   }
 
-  private void endSurplus(List<Entry> surplus, String user) {
+  private void endSurplus(List<Row<LoginEntry>> surplus, String user) {
     if (surplus.isEmpty()) {
       return;
     }
@@ -311,7 +321,7 @@ final class UserLogins {
 
   /**
    * Roles that are stored with the user's logins because no realm can look them up by name, as far
-   * as this server has applied the log. Fast enough for each message: the logins are copied only
+   * as this server has applied the log. Fast enough for each message: the logins are read only
    * after one of them has changed. A watch would tell this too late for a user who has just logged
    * in.
    */
@@ -319,7 +329,7 @@ final class UserLogins {
     MetadataView view = entries.knownState();
     KeptRoles known = keptRoles;
     if (known.index != view.index()) {
-      Map<String, Long> versions = view.versions(Keys.LOGIN_PREFIX);
+      Map<String, Long> versions = view.versions(Schema.LOGINS);
       Map<String, Set<String>> byUser =
           versions.equals(known.versions) ? known.byUser : rolesByUser(view);
       known = new KeptRoles(view.index(), versions, byUser);
@@ -330,8 +340,8 @@ final class UserLogins {
 
   private Map<String, Set<String>> rolesByUser(MetadataView view) {
     Map<String, Set<String>> byUser = new HashMap<>();
-    for (Entry entry : view.list(Keys.LOGIN_PREFIX)) {
-      LoginEntry login = login(FormerLogins.restored(entry));
+    for (Row<LoginEntry> entry : view.rows(Schema.LOGINS)) {
+      LoginEntry login = FormerLogins.restored(entry).value();
       if (login.isSetRoles()) {
         byUser.computeIfAbsent(userOf(login), name -> new HashSet<>()).addAll(login.getRoles());
       }
@@ -344,9 +354,9 @@ final class UserLogins {
    * login and no token.
    */
   String spelled(String user) {
-    return knownLoginsAndTokens()
-        .filter(entry -> user.equals(userOf(principals(entry))))
-        .map(entry -> principals(entry).get(0).getName())
+    return knownPrincipals()
+        .filter(principals -> user.equals(userOf(principals)))
+        .map(principals -> principals.get(0).getName())
         .findFirst()
         .orElse(user);
   }

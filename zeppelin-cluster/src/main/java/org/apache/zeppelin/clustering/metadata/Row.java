@@ -35,6 +35,11 @@ public final class Row<V> {
     return table.codec.decode(entry.getValue());
   }
 
+  /** Returns a row at the same place in the log, with another value. Commits nothing. */
+  public Row<V> withValue(V value) {
+    return new Row<>(table, entry.deepCopy().setValue(table.codec.encode(value)));
+  }
+
   /** Log index of the last change. */
   public long version() {
     return entry.getVersion();

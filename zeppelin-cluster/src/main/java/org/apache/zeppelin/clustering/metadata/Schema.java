@@ -16,12 +16,15 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.metadata.records.Application;
 import org.apache.zeppelin.clustering.metadata.records.BackupState;
+import org.apache.zeppelin.clustering.metadata.records.ClusterRecovery;
 import org.apache.zeppelin.clustering.metadata.records.Flag;
 import org.apache.zeppelin.clustering.metadata.records.ImportedFile;
+import org.apache.zeppelin.clustering.metadata.records.Rename;
 import org.apache.zeppelin.clustering.metadata.records.ReportLines;
 import org.apache.zeppelin.clustering.metadata.records.Run;
 import org.apache.zeppelin.clustering.metadata.records.RunPlan;
 import org.apache.zeppelin.clustering.metadata.records.RunState;
+import org.apache.zeppelin.clustering.metadata.records.TokenRefusal;
 import org.apache.zeppelin.clustering.metadata.wire.ClientSessionEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ConfEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
@@ -77,8 +80,8 @@ public final class Schema {
           .writtenBy("metadata.raft")
           .about("the identity of the cluster");
 
-  public static final Table<LockEntry> RECOVERY =
-      table("lock/recovered", struct(LockEntry.class))
+  public static final Table<ClusterRecovery> RECOVERY =
+      table("lock/recovered", ServerCodecs.RECOVERY)
           .since(1)
           .backup(DROPPED)
           .writtenBy("metadata.state")
@@ -98,8 +101,8 @@ public final class Schema {
           .writtenBy("servers")
           .about("the line of Zeppelin's releases that the servers run");
 
-  public static final Table<LockEntry> STORAGE_CHANGES =
-      table("lock/change/<server>", struct(LockEntry.class))
+  public static final Table<List<String>> STORAGE_CHANGES =
+      table("lock/change/<server>", ServerCodecs.OBSTACLES)
           .since(Format.JOBS)
           .endsWithSession()
           .backup(DROPPED)
@@ -163,7 +166,7 @@ public final class Schema {
       table("file/<note>", struct(FileEntry.class))
           .since(Format.TREE)
           .backup(DROPPED)
-          .writtenBy("notes.tree")
+          .writtenBy("notes.tree", "servers")
           .about("a file in a shared storage that must follow a move or a removal");
 
   public static final Table<String> STORAGE_LISTED =
@@ -334,8 +337,8 @@ public final class Schema {
           .writtenBy("login")
           .about("an API token");
 
-  public static final Table<LockEntry> TOKEN_REFUSALS =
-      table("lock/refused-token/<digest>/<server>", struct(LockEntry.class))
+  public static final Table<TokenRefusal> TOKEN_REFUSALS =
+      table("lock/refused-token/<digest>/<server>", UserCodecs.TOKEN_REFUSAL)
           .since(Format.JOBS)
           .backup(DROPPED)
           .writtenBy("login")
@@ -348,8 +351,8 @@ public final class Schema {
           .writtenBy("login")
           .about("a user who may not log in");
 
-  public static final Table<LockEntry> RENAMES =
-      table("lock/rename/<user>", struct(LockEntry.class))
+  public static final Table<Rename> RENAMES =
+      table("lock/rename/<user>", UserCodecs.RENAME)
           .since(Format.SITES)
           .backup(CARRIED)
           .writtenBy("web")

@@ -189,6 +189,14 @@ public final class Table<V> {
         .map(this::row);
   }
 
+  /**
+   * Returns a row for a writer that uses its commit before this server has applied it. The log
+   * index of the commit is its version and its epoch.
+   */
+  public Row<V> committed(String id, V value, long index) {
+    return row(new Entry(key(id), codec.encode(value), index, index, 0));
+  }
+
   private String checked(String session) {
     if (sessionTie == (session == null ? SessionTie.ALWAYS : SessionTie.NEVER)) {
       throw new IllegalArgumentException(

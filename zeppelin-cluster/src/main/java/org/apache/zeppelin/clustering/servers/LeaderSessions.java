@@ -22,8 +22,8 @@ import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.ExpireSessionCommand;
 import org.apache.zeppelin.clustering.metadata.wire.RaiseFormatCommand;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
@@ -232,7 +232,8 @@ public final class LeaderSessions implements LeaderDuties, AutoCloseable {
       return;
     }
     raising = true;
-    String release = server(view, metadata.serverId()).map(ServerEntry::getRelease).orElse("");
+    String release =
+        view.value(Schema.SERVERS, metadata.serverId()).map(ServerEntry::getRelease).orElse("");
     LOG.info("Raise the format of the metadata format={} release={}", highest, release);
     metadata
         .commit(List.of(Command.raiseFormat(new RaiseFormatCommand(highest, release))))
@@ -245,13 +246,6 @@ public final class LeaderSessions implements LeaderDuties, AutoCloseable {
                 raising = false;
               }
             });
-  }
-
-  private static Optional<ServerEntry> server(MetadataView view, String id) {
-    return view.get(Servers.KEY_PREFIX + id)
-        .map(entry -> entry.getValue())
-        .filter(EntryValue::isSetServer)
-        .map(EntryValue::getServer);
   }
 
   private void end(MetadataView view, String session, String reason) {
@@ -277,7 +271,7 @@ public final class LeaderSessions implements LeaderDuties, AutoCloseable {
 
   private void probe(MetadataView view, Session session) {
     String owner = session.getOwner();
-    Optional<ServerEntry> server = server(view, owner);
+    Optional<ServerEntry> server = view.value(Schema.SERVERS, owner);
     if (owner.equals(metadata.serverId()) || !server.isPresent() || !probing.add(session.getId())) {
       return;
     }

@@ -4,7 +4,9 @@ package org.apache.zeppelin.clustering.servers;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.RowChange;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
 import org.apache.zeppelin.clustering.rpc.RpcClients;
 
@@ -23,16 +25,18 @@ public final class LostServers implements MetadataListener {
   }
 
   @Override
-  public void changed(long index, String key, Optional<Entry> before, Optional<Entry> after) {
-    if (key.startsWith(Servers.KEY_PREFIX) && before.isPresent() && isAnother(before, after)) {
-      ServerEntry lost = before.get().getValue().getServer();
+  public void changed(RowChange change) {
+    Optional<Row<ServerEntry>> before = change.before(Schema.SERVERS);
+    if (before.isPresent() && isAnother(before, change.after(Schema.SERVERS))) {
+      ServerEntry lost = before.get().value();
       clients.cut(lost.getHost(), lost.getServicePort());
       others.accept(lost.getId());
     }
   }
 
   /** A server that returns opens a new session. This creates its entry again, with a new epoch. */
-  private static boolean isAnother(Optional<Entry> before, Optional<Entry> after) {
-    return after.isEmpty() || after.get().getEpoch() != before.get().getEpoch();
+  private static boolean isAnother(
+      Optional<Row<ServerEntry>> before, Optional<Row<ServerEntry>> after) {
+    return after.isEmpty() || after.get().epoch() != before.get().epoch();
   }
 }

@@ -6,14 +6,14 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.RowChange;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.OpenSessionCommand;
-import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
+import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,7 +26,6 @@ final class OwnDrain implements MetadataListener {
   private static final Logger LOG = LoggerFactory.getLogger(OwnDrain.class);
 
   private final ServerIdentity identity;
-  private final String ownKey;
   private final List<Consumer<Optional<Drain>>> listeners = new CopyOnWriteArrayList<>();
   private volatile Optional<Drain> present = Optional.empty();
 
@@ -35,7 +34,6 @@ final class OwnDrain implements MetadataListener {
 
   OwnDrain(ServerIdentity identity) {
     this.identity = identity;
-    this.ownKey = Servers.KEY_PREFIX + identity.id();
   }
 
   Optional<Drain> present() {
@@ -52,7 +50,7 @@ final class OwnDrain implements MetadataListener {
    */
   synchronized void startFrom(MetadataView start) {
     if (version.isEmpty()) {
-      version = OptionalLong.of(EntryCommands.version(start.get(ownKey)));
+      version = OptionalLong.of(start.version(Schema.SERVERS, identity.id()));
     }
   }
 
@@ -61,28 +59,29 @@ final class OwnDrain implements MetadataListener {
    * server has not read the last change of its entry yet, because that change may be a drain.
    */
   synchronized List<Command> open(OpenSessionCommand session) {
-    EntryValue server = EntryValue.server(Drain.put(identity.toEntry(), present));
+    ServerEntry server = Drain.put(identity.toEntry(), present);
     return List.of(
         // First, because the new session ends the former one, which deletes the entry.
-        EntryCommands.remove(ownKey, version.orElse(0)),
+        Schema.SERVERS.remove(identity.id(), version.orElse(0)),
         Command.openSession(session),
-        Command.put(new PutCommand(ownKey, server).setSession(session.getId())));
+        Schema.SERVERS.put(identity.id(), server, session.getId()));
   }
 
   @Override
-  public void changed(long index, String key, Optional<Entry> before, Optional<Entry> after) {
-    if (key.equals(ownKey) && read(after)) {
+  public void changed(RowChange change) {
+    if (change.id(Schema.SERVERS).equals(Optional.of(identity.id()))
+        && read(change.after(Schema.SERVERS))) {
       tell(present);
     }
   }
 
   /** Returns whether the drain has changed. */
-  private synchronized boolean read(Optional<Entry> entry) {
+  private synchronized boolean read(Optional<Row<ServerEntry>> entry) {
     Optional<Drain> before = present;
-    version = OptionalLong.of(EntryCommands.version(entry));
+    version = OptionalLong.of(Row.versionOf(entry));
     // Ignore entries from earlier starts of this server, which appear when the log is replayed.
     entry
-        .map(each -> each.getValue().getServer())
+        .map(Row::value)
         .filter(s -> s.getStartTimeMillis() == identity.toEntry().getStartTimeMillis())
         .ifPresent(server -> present = Drain.of(server));
     return !present.equals(before);

@@ -11,7 +11,8 @@ import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.Metadata;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ServerState;
 import org.apache.zeppelin.clustering.rpc.RpcCall;
@@ -123,10 +124,8 @@ public final class Peers {
   public ServerEntry entry(String serverId) throws UnavailableException {
     return metadata
         .local()
-        .get(Keys.server(serverId))
-        .orElseThrow(() -> new UnavailableException("server " + serverId + " is not online"))
-        .getValue()
-        .getServer();
+        .value(Schema.SERVERS, serverId)
+        .orElseThrow(() -> new UnavailableException("server " + serverId + " is not online"));
   }
 
   /**
@@ -134,13 +133,13 @@ public final class Peers {
    * be a new session: the server may have restarted.
    */
   public boolean isListed(String serverId) {
-    return metadata.local().get(Servers.KEY_PREFIX + serverId).isPresent();
+    return metadata.local().has(Schema.SERVERS, serverId);
   }
 
   /** Returns the ids of all servers that are online, except this one. */
   public List<String> others(String serverId) {
-    return metadata.local().list(Servers.KEY_PREFIX).stream()
-        .map(entry -> entry.getKey().substring(Servers.KEY_PREFIX.length()))
+    return metadata.local().rows(Schema.SERVERS).stream()
+        .map(Row::id)
         .filter(id -> !id.equals(serverId))
         .collect(Collectors.toList());
   }
@@ -150,8 +149,8 @@ public final class Peers {
     return metadata
         .local()
         .session(session)
-        .flatMap(open -> metadata.local().get(Servers.KEY_PREFIX + open.getOwner()))
-        .filter(entry -> entry.getValue().getServer().getState() == ServerState.ONLINE)
+        .flatMap(open -> metadata.local().row(Schema.SERVERS, open.getOwner()))
+        .filter(entry -> entry.value().getState() == ServerState.ONLINE)
         .isPresent();
   }
 

@@ -18,7 +18,8 @@ import org.apache.zeppelin.clustering.metadata.LeaderReply;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
 import org.apache.zeppelin.clustering.servers.wire.ClusterLoads;
 import org.apache.zeppelin.clustering.servers.wire.ServerLoad;
@@ -59,7 +60,7 @@ final class ServerDirectory {
     LeaderReply reply = await(metadata.askLeaderAndRead(LeaderMessages.LOAD_COUNTS, new byte[0]));
     List<ServerView> servers =
         merge(
-            reply.view().list(Servers.KEY_PREFIX),
+            reply.view().rows(Schema.SERVERS),
             LeaderMessages.read(reply.payload(), new ClusterLoads()),
             metadata.status().servers());
     return new ClusterView(servers, reply.view());
@@ -117,7 +118,7 @@ final class ServerDirectory {
   private ClusterStatus status(ClusterLoads loads, MetadataView view, boolean majority) {
     OptionalLong silence = silentNanos.get();
     return new ClusterStatus(
-        merge(view.list(Servers.KEY_PREFIX), LoadBoard.counted(loads), metadata.status().servers()),
+        merge(view.rows(Schema.SERVERS), LoadBoard.counted(loads), metadata.status().servers()),
         view,
         loads.getServers(),
         majority,
@@ -127,15 +128,15 @@ final class ServerDirectory {
   }
 
   private static List<ServerView> merge(
-      List<Entry> entries, ClusterLoads loads, List<String> configuredServers) {
+      List<Row<ServerEntry>> entries, ClusterLoads loads, List<String> configuredServers) {
     Map<String, ServerLoad> byServer = new HashMap<>();
     loads.getServers().forEach(load -> byServer.put(load.getServer(), load));
     Map<String, ServerView> views = new TreeMap<>();
     for (String id : configuredServers) {
       views.put(id, ServerView.offline(id, id.equals(loads.getLeader())));
     }
-    for (Entry entry : entries) {
-      ServerEntry server = entry.getValue().getServer();
+    for (Row<ServerEntry> entry : entries) {
+      ServerEntry server = entry.value();
       String id = server.getId();
       views.put(
           id,

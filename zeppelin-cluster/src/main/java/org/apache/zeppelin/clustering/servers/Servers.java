@@ -14,15 +14,14 @@ import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.DiskState;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataUnavailableException;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.Watch;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ServerState;
 import org.apache.zeppelin.clustering.reconcile.Reconciler;
 import org.apache.zeppelin.clustering.servers.wire.ClusterLoads;
@@ -35,9 +34,6 @@ import org.apache.zeppelin.clustering.servers.wire.Load;
  * <p>Start it once and close it once. Thread-safe. Methods that block say so.
  */
 public final class Servers implements AutoCloseable {
-
-  /** Prefix of the servers' keys in the metadata. The server id follows. */
-  public static final String KEY_PREFIX = Keys.SERVER_PREFIX;
 
   private static final int JOINS_TOGETHER = 16;
   private static final long STARTING_NANOS = TimeUnit.SECONDS.toNanos(25);
@@ -273,7 +269,7 @@ public final class Servers implements AutoCloseable {
             .filter(load -> load.isSetDetails() && load.getDetails().isSetFacts())
             .filter(load -> value.equals(load.getDetails().getFacts().get(fact)))
             .count();
-    return status.majority() && same > 0 && same == status.metadata().list(KEY_PREFIX).size();
+    return status.majority() && same > 0 && same == status.metadata().rows(Schema.SERVERS).size();
   }
 
   /** Takes the sources of what this server reports to the leader. */
@@ -299,12 +295,12 @@ public final class Servers implements AutoCloseable {
   public void onJoin(String name, Consumer<String> work) {
     Reconciler.Step step =
         server -> {
-          if (!server.equals(id()) && metadata.local().version(KEY_PREFIX + server) > 0) {
+          if (!server.equals(id()) && metadata.local().has(Schema.SERVERS, server)) {
             work.accept(server);
           }
           return true;
         };
-    reconciler.task(name, step).parallel(JOINS_TOGETHER).onNewEntries(KEY_PREFIX);
+    reconciler.task(name, step).parallel(JOINS_TOGETHER).onNewRows(Schema.SERVERS);
   }
 
   /** Sends data that only people read to the leader. */
@@ -354,7 +350,8 @@ public final class Servers implements AutoCloseable {
    */
   private void setDrain(String serverId, Optional<Drain> drain) {
     metadata.update(
-        Blocking.await(metadata.get(KEY_PREFIX + serverId)),
+        Schema.SERVERS,
+        Blocking.await(metadata.row(Schema.SERVERS, serverId)),
         entry -> {
           if (entry.isEmpty()) {
             throw new ServerChangeException(
@@ -369,16 +366,15 @@ public final class Servers implements AutoCloseable {
         });
   }
 
-  static List<Command> drainCommands(Entry entry, Optional<Drain> drain) {
-    EntryValue server = EntryValue.server(Drain.put(entry.getValue().getServer(), drain));
-    return List.of(
-        EntryCommands.set(entry.getKey(), entry.getVersion(), server, entry.getSession()));
+  static List<Command> drainCommands(Row<ServerEntry> entry, Optional<Drain> drain) {
+    ServerEntry server = Drain.put(entry.value(), drain);
+    return List.of(Schema.SERVERS.set(entry.id(), entry.version(), server, entry.session()));
   }
 
   private void requireAnother(String serverId) {
     boolean another =
-        Blocking.await(metadata.list(KEY_PREFIX)).stream()
-            .map(entry -> entry.getValue().getServer())
+        Blocking.await(metadata.rows(Schema.SERVERS)).stream()
+            .map(Row::value)
             .filter(server -> server.getState() == ServerState.ONLINE)
             .anyMatch(server -> !server.getId().equals(serverId));
     if (!another) {

@@ -7,17 +7,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
-import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
+import org.apache.zeppelin.clustering.metadata.wire.FileEntry;
 
 /**
  * The state of a change from a shared storage to own storage, in the metadata.
@@ -32,14 +30,11 @@ import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
  */
 public final class StorageChange {
 
-  /** Followed by the id of a server. The entry ends with its session, and locks nothing. */
-  private static final String PREFIX = Keys.LOCK_PREFIX + "change/";
-
   private StorageChange() {}
 
   /** True while the tree is that of a shared storage. */
   public static boolean isShared(MetadataView view) {
-    return Format.hasSharedTree(view.format().number()) && view.version(Keys.STORAGE_LISTED) > 0;
+    return Format.hasSharedTree(view.format().number()) && view.has(Schema.STORAGE_LISTED);
   }
 
   /** False if this format would give up a shared storage too early. */
@@ -51,14 +46,12 @@ public final class StorageChange {
 
   /** True if a running server has read the notes for a change. */
   public static boolean hasReports(MetadataView view) {
-    return !view.versions(PREFIX).isEmpty();
+    return !view.rows(Schema.STORAGE_CHANGES).isEmpty();
   }
 
   /** The sentences that a server has reported; empty until it has read the notes. */
   public static Optional<List<String>> obstacles(MetadataView view, String server) {
-    return view.read(
-        PREFIX + server,
-        entry -> entry.getValue().getLock().getOwnerSession().lines().collect(Collectors.toList()));
+    return view.value(Schema.STORAGE_CHANGES, server);
   }
 
   /**
@@ -72,11 +65,11 @@ public final class StorageChange {
     if (obstacles(view, metadata.serverId()).equals(Optional.of(sentences))) {
       return false;
     }
-    String key = PREFIX + metadata.serverId();
-    EntryValue value = EntryValue.lock(new LockEntry("", String.join("\n", sentences)));
+    long version = view.version(Schema.STORAGE_CHANGES, metadata.serverId());
     // After a conflict, the caller's next round repeats it.
     Blocking.await(
-        metadata.commit(List.of(EntryCommands.set(key, view.version(key), value, session))));
+        metadata.commit(
+            List.of(Schema.STORAGE_CHANGES.set(metadata.serverId(), version, sentences, session))));
     return true;
   }
 
@@ -90,10 +83,10 @@ public final class StorageChange {
       view.notes().forEachStored(paths::put);
       return paths;
     }
-    for (Entry entry : view.list(Keys.FILE_PREFIX)) {
-      String noteId = entry.getKey().substring(Keys.FILE_PREFIX.length());
+    for (Row<FileEntry> entry : view.rows(Schema.FILES)) {
+      String noteId = entry.id();
       // A removed note has no place.
-      List<String> places = entry.getValue().getFile().getPlaces();
+      List<String> places = entry.value().getPlaces();
       if (!places.isEmpty() && view.notes().path(noteId).isEmpty()) {
         paths.put(noteId, places.get(0));
       }
@@ -103,8 +96,8 @@ public final class StorageChange {
 
   /** True if a note may exist although a server with own storage cannot list it yet. */
   public static boolean hides(MetadataView view, String noteId) {
-    return view.version(Keys.NOTE_STORE) == 0
-        && (view.version(Keys.file(noteId)) > 0 || view.version(Keys.path(noteId)) > 0);
+    return !view.has(Schema.NOTE_STORE)
+        && (view.has(Schema.FILES, noteId) || view.has(Schema.PATHS, noteId));
   }
 
   /**
@@ -113,9 +106,9 @@ public final class StorageChange {
    */
   public static List<Command> givingUp(MetadataView view, String noteId) {
     List<Command> commands = new ArrayList<>();
-    long path = view.version(Keys.path(noteId));
-    commands.add(EntryCommands.requireVersion(Keys.path(noteId), path));
-    commands.add(EntryCommands.remove(Keys.file(noteId)));
+    long path = view.version(Schema.PATHS, noteId);
+    commands.add(Schema.PATHS.require(noteId, path));
+    commands.add(Schema.FILES.remove(noteId));
     commands.add(EntryCommands.found(noteId, path, null));
     return commands;
   }

@@ -5,12 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
-import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
 
 /**
  * Keeps servers with different release lines of Zeppelin from being online together. They would
@@ -18,9 +15,6 @@ import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
  * of the online servers, and only a server that is alone can change it. Immutable.
  */
 final class ZeppelinLine {
-
-  /** The entry locks nothing, but every format can store it. */
-  private static final String KEY = Keys.LOCK_PREFIX + "zeppelin-line";
 
   private final String server;
   private final String line;
@@ -31,15 +25,14 @@ final class ZeppelinLine {
   }
 
   private Optional<String> otherLine(MetadataView view) {
-    return view.read(KEY, entry -> entry.getValue().getLock().getOwner())
-        .filter(stored -> !stored.equals(line));
+    return view.value(Schema.ZEPPELIN_LINE).filter(stored -> !stored.equals(line));
   }
 
   /** Returns why this server must not open a session, with the steps; empty if it may. */
   Optional<String> obstacle(MetadataView view) {
     String online =
-        view.list(Keys.SERVER_PREFIX).stream()
-            .map(entry -> entry.getValue().getServer().getId())
+        view.rows(Schema.SERVERS).stream()
+            .map(entry -> entry.value().getId())
             .filter(id -> !id.equals(server))
             .collect(Collectors.joining(", "));
     return otherLine(view)
@@ -54,17 +47,17 @@ final class ZeppelinLine {
 
   /** Returns the commands to commit with a new session. They conflict if the view is outdated. */
   List<Command> conditions(MetadataView view, List<String> members) {
-    long version = view.version(KEY);
+    long version = view.version(Schema.ZEPPELIN_LINE);
     if (version > 0 && otherLine(view).isEmpty()) {
-      return List.of(EntryCommands.requireVersion(KEY, version));
+      return List.of(Schema.ZEPPELIN_LINE.require(version));
     }
     List<Command> commands = new ArrayList<>();
-    commands.add(EntryCommands.set(KEY, version, EntryValue.lock(new LockEntry(line, ""))));
+    commands.add(Schema.ZEPPELIN_LINE.set(version, line));
     // Without an entry, the online servers are of a release that writes none.
     if (version > 0) {
       members.stream()
           .filter(id -> !id.equals(server))
-          .forEach(id -> commands.add(EntryCommands.requireAbsent(Keys.SERVER_PREFIX + id)));
+          .forEach(id -> commands.add(Schema.SERVERS.requireAbsent(id)));
     }
     return commands;
   }

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.web;
 
-import static org.apache.zeppelin.clustering.web.SessionEntries.id;
-import static org.apache.zeppelin.clustering.web.SessionEntries.value;
-
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import java.io.IOException;
@@ -21,9 +18,10 @@ import org.apache.zeppelin.clustering.hooks.ClusterRest.Call;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.ClientSessionEntry;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
 import org.apache.zeppelin.clustering.reconcile.Reconciler;
 import org.apache.zeppelin.clustering.reconcile.Task;
 import org.slf4j.Logger;
@@ -99,7 +97,7 @@ public final class ClientSessions implements AutoCloseable {
 
   /** Returns the note of a session. Its permissions are those of the session. */
   public Optional<String> noteOf(String id) {
-    return entries.get(id).filter(entries::hasNote).map(entry -> value(entry).getNoteId());
+    return entries.get(id).filter(entries::hasNote).map(entry -> entry.value().getNoteId());
   }
 
   /** Answers a call in the format of Zeppelin's {@code SessionRestApi}. */
@@ -167,7 +165,7 @@ public final class ClientSessions implements AutoCloseable {
   }
 
   private Answer get(String id, Asker asker) throws IOException {
-    Optional<Entry> session = entries.get(id);
+    Optional<Row<ClientSessionEntry>> session = entries.get(id);
     if (session.isEmpty() || readable(List.of(session.get()), asker).isEmpty()) {
       return Outcome.missing(unknown(id)).answer();
     }
@@ -179,32 +177,33 @@ public final class ClientSessions implements AutoCloseable {
   }
 
   private Answer list(String interpreter, Asker asker) throws IOException {
-    List<Entry> sessions = entries.list(interpreter);
+    List<Row<ClientSessionEntry>> sessions = entries.list(interpreter);
     MetadataView now = entries.view();
     List<SessionJson> shown = new ArrayList<>();
-    for (Entry session : readable(sessions, asker)) {
+    for (Row<ClientSessionEntry> session : readable(sessions, asker)) {
       shown.add(entries.json(session, now));
     }
     return Outcome.done(null, shown).answer();
   }
 
-  private List<Entry> readable(List<Entry> sessions, Asker asker) throws IOException {
+  private List<Row<ClientSessionEntry>> readable(
+      List<Row<ClientSessionEntry>> sessions, Asker asker) throws IOException {
     List<String> notes =
-        sessions.stream().map(e -> value(e).getNoteId()).collect(Collectors.toList());
+        sessions.stream().map(e -> e.value().getNoteId()).collect(Collectors.toList());
     Collection<String> allowed = rights.allowed(Right.READ, notes, Rights.names(asker));
     return sessions.stream()
-        .filter(e -> allowed.contains(value(e).getNoteId()))
+        .filter(e -> allowed.contains(e.value().getNoteId()))
         .collect(Collectors.toList());
   }
 
   private Answer stop(String id, Asker asker) throws IOException {
-    Optional<Entry> session = entries.get(id);
+    Optional<Row<ClientSessionEntry>> session = entries.get(id);
     // Without its note, a session cannot be used, and anybody may stop it before the leader does.
     boolean owned = session.filter(entries::hasNote).isPresent();
     if (session.isEmpty() || (owned && readable(List.of(session.get()), asker).isEmpty())) {
       return Outcome.error(unknown(id)).answer();
     }
-    String noteId = value(session.get()).getNoteId();
+    String noteId = session.get().value().getNoteId();
     if (owned && rights.allowed(Right.OWN, List.of(noteId), Rights.names(asker)).isEmpty()) {
       String refusal =
           "Session " + id + " was not stopped: user " + asker.name() + " does not own it";
@@ -215,10 +214,10 @@ public final class ClientSessions implements AutoCloseable {
   }
 
   /** Removes a session with its process and its note. */
-  private void remove(Entry session, String user) throws IOException {
-    String id = id(session);
+  private void remove(Row<ClientSessionEntry> session, String user) throws IOException {
+    String id = session.id();
     zeppelin.stop(id);
-    Answer removed = zeppelin.ask(user, "DELETE", "notebook/" + value(session).getNoteId(), "");
+    Answer removed = zeppelin.ask(user, "DELETE", "notebook/" + session.value().getNoteId(), "");
     if (removed.status() != 200 && removed.status() != 404) {
       throw new IOException("The note of session " + id + " was not removed: " + removed.json());
     }
@@ -237,17 +236,17 @@ public final class ClientSessions implements AutoCloseable {
     }
   }
 
-  private void removeIfStopped(Entry session) {
+  private void removeIfStopped(Row<ClientSessionEntry> session) {
     try {
       MetadataView now = entries.view();
-      Optional<Entry> permission = now.get(Keys.permission(value(session).getNoteId()));
+      Optional<PermissionEntry> permission =
+          now.value(Schema.PERMISSIONS, session.value().getNoteId());
       if (!entries.hasNote(session) || entries.json(session, now).stopped()) {
-        List<String> owners =
-            permission.map(p -> p.getValue().getPermission().getOwners()).orElse(List.of());
+        List<String> owners = permission.map(PermissionEntry::getOwners).orElse(List.of());
         remove(session, owners.isEmpty() ? NOBODY : owners.get(0));
       }
     } catch (IOException | RuntimeException e) {
-      LOGGER.warn("Stopped client session not removed session={}", id(session), e);
+      LOGGER.warn("Stopped client session not removed session={}", session.id(), e);
     }
   }
 

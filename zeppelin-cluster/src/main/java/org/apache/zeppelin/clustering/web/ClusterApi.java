@@ -18,8 +18,9 @@ import org.apache.zeppelin.clustering.config.ServerIds;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.Metadata;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.wire.NoteEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ServerState;
 import org.apache.zeppelin.clustering.servers.RemainingWork;
@@ -54,14 +55,14 @@ public final class ClusterApi {
   /** A user who is no administrator gets the open notes that he may read, without their owners. */
   List<JsonObject> notes(Request request) throws IOException {
     Map<String, JsonObject> notes = new LinkedHashMap<>();
-    for (Entry entry : Blocking.await(metadata.list(Keys.NOTE_PREFIX))) {
-      String id = entry.getKey().substring(Keys.NOTE_PREFIX.length());
+    for (Row<NoteEntry> entry : Blocking.await(metadata.rows(Schema.NOTE_CLAIMS))) {
+      String id = entry.id();
       JsonObject note = new JsonObject();
       note.addProperty("id", id);
       if (request.admin) {
-        note.addProperty("owner", entry.getValue().getNote().getOwner());
+        note.addProperty("owner", entry.value().getOwner());
       }
-      note.addProperty("epoch", entry.getEpoch());
+      note.addProperty("epoch", entry.epoch());
       notes.put(id, note);
     }
     if (!request.admin) {
@@ -110,8 +111,8 @@ public final class ClusterApi {
 
   private List<ProcessJson> processes(Predicate<ProcessEntry> shown) {
     List<ServerLoad> loads = servers.loads().getServers();
-    return Blocking.await(metadata.list(Keys.PROCESS_PREFIX)).stream()
-        .filter(entry -> shown.test(entry.getValue().getProcess()))
+    return Blocking.await(metadata.rows(Schema.PROCESSES)).stream()
+        .filter(entry -> shown.test(entry.value()))
         .map(entry -> new ProcessJson(entry, metadata.local(), loads))
         .collect(Collectors.toList());
   }

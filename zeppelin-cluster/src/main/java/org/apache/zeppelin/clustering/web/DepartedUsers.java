@@ -16,10 +16,9 @@ import org.apache.zeppelin.clustering.access.SharedCredentials;
 import org.apache.zeppelin.clustering.hooks.ClusterRest;
 import org.apache.zeppelin.clustering.login.LockedOutUsers;
 import org.apache.zeppelin.clustering.metadata.Blocking;
-import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.web.Statement.Level;
 import org.apache.zeppelin.clustering.words.Words;
 
@@ -83,12 +82,7 @@ public final class DepartedUsers {
     Map<String, String> schedules = cluster.scheduleUsers();
     Set<String> notes = new TreeSet<>(Maps.filterValues(schedules, user::equals).keySet());
     String message = "User " + user + " had " + Words.count(ended, "login") + ".";
-    if (lasts && metadata.local().format().number() < Format.SITES) {
-      // Such a server also deletes the record.
-      message +=
-          " Servers of an earlier release still accept the cookies of this user. Repeat this"
-              + " request when all servers are upgraded.";
-    } else if (lasts) {
+    if (lasts) {
       message += " No cookie or ticket of this user is accepted until " + LIFT + user + ".";
     }
     if (!notes.isEmpty()) {
@@ -137,8 +131,8 @@ public final class DepartedUsers {
     }
     // Zeppelin accepts this only from an owner. The audit log has the administrator's request.
     String owner =
-        Blocking.await(metadata.get(Keys.permission(noteId)))
-            .flatMap(entry -> entry.getValue().getPermission().getOwners().stream().findFirst())
+        Blocking.await(metadata.row(Schema.PERMISSIONS, noteId))
+            .flatMap(entry -> entry.value().getOwners().stream().findFirst())
             .orElse(user);
     String path = "notebook/cron/" + URLEncoder.encode(noteId, StandardCharsets.UTF_8);
     ClusterRest.Answer answer =

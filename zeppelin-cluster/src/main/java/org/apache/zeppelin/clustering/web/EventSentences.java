@@ -8,8 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
@@ -42,21 +41,16 @@ final class EventSentences {
   static List<EventJson> of(
       LogStep step, UnaryOperator<String> names, Map<String, Long> silentSince) {
     EventSentences sentences = new EventSentences(step, names, silentSince);
-    for (LogStep.Change change : step.changes(Keys.SERVER_PREFIX)) {
-      sentences.server(
-          change.key.substring(Keys.SERVER_PREFIX.length()),
-          change.before.map(EntryValue::getServer),
-          change.after.map(EntryValue::getServer));
+    for (LogStep.Change<ServerEntry> change : step.changes(Schema.SERVERS)) {
+      sentences.server(change.id, change.before, change.after);
     }
-    for (LogStep.Change change : step.changes(Keys.PROCESS_PREFIX)) {
-      sentences.process(
-          change.before.map(EntryValue::getProcess), change.after.map(EntryValue::getProcess));
+    for (LogStep.Change<ProcessEntry> change : step.changes(Schema.PROCESSES)) {
+      sentences.process(change.before, change.after);
     }
-    for (LogStep.Change change : step.changes(Keys.NOTE_STORE)) {
-      sentences.storage(
-          change.before.map(EntryValue::getStore), change.after.map(EntryValue::getStore));
+    for (LogStep.Change<StoreEntry> change : step.changes(Schema.NOTE_STORE)) {
+      sentences.storage(change.before, change.after);
     }
-    for (LogStep.Change change : step.changes(LogStep.LEADER)) {
+    for (LogStep.Change<String> change : step.changes(Schema.LEADER)) {
       change.after.ifPresent(after -> sentences.leader(change.before, after));
     }
     return sentences.events;
@@ -94,10 +88,8 @@ final class EventSentences {
     }
   }
 
-  private void leader(Optional<EntryValue> before, EntryValue after) {
-    String id = after.getLock().getOwner();
-    String former =
-        before.map(it -> " instead of " + names.apply(it.getLock().getOwner())).orElse("");
+  private void leader(Optional<String> before, String id) {
+    String former = before.map(it -> " instead of " + names.apply(it)).orElse("");
     add(SERVER, id, names.apply(id) + " became the leader" + former + ".");
   }
 
@@ -119,14 +111,10 @@ final class EventSentences {
   private String notes(String server) {
     int open =
         (int)
-            step.changes(Keys.NOTE_PREFIX).stream()
+            step.changes(Schema.NOTE_CLAIMS).stream()
                 .filter(change -> change.after.isEmpty())
                 .filter(
-                    change ->
-                        change
-                            .before
-                            .filter(b -> b.getNote().getOwner().equals(server))
-                            .isPresent())
+                    change -> change.before.filter(b -> b.getOwner().equals(server)).isPresent())
                 .count();
     return open == 0 ? "" : " Other servers take over its " + Words.count(open, "open note") + ".";
   }

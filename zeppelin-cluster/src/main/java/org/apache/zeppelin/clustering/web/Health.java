@@ -12,8 +12,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.DiskState;
+import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.records.Run;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.runs.RunLimits;
 import org.apache.zeppelin.clustering.servers.StopDecision;
@@ -140,11 +141,11 @@ final class Health {
   }
 
   /** Until its timeout, a start that hangs looks like a healthy one that waits for YARN. */
-  static Optional<Statement> slowStarts(List<Entry> processes, long leaderMillis) {
+  static Optional<Statement> slowStarts(List<Row<ProcessEntry>> processes, long leaderMillis) {
     long slow =
         processes.stream()
-            .filter(it -> it.getValue().getProcess().getState() == ProcessState.STARTING)
-            .filter(it -> leaderMillis - it.getModifiedMillis() > SLOW_START.toMillis())
+            .filter(it -> it.value().getState() == ProcessState.STARTING)
+            .filter(it -> leaderMillis - it.modifiedMillis() > SLOW_START.toMillis())
             .count();
     if (slow == 0) {
       return Optional.empty();

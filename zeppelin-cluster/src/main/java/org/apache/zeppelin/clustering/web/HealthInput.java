@@ -12,8 +12,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.DiskState;
 import org.apache.zeppelin.clustering.metadata.Membership;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.ServerState;
 import org.apache.zeppelin.clustering.servers.ClusterStatus;
 import org.apache.zeppelin.clustering.servers.RemainingWork;
@@ -156,7 +156,7 @@ final class HealthInput {
       long waitMillis,
       long nowMillis) {
     long began =
-        status.metadata().read(Keys.server(server.id()), Entry::getModifiedMillis).orElse(0L);
+        status.metadata().row(Schema.SERVERS, server.id()).map(Row::modifiedMillis).orElse(0L);
     return new Drain(
         work.notes(server.id()),
         work.processes(server.id()),

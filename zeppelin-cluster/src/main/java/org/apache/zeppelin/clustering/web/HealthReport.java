@@ -18,8 +18,8 @@ import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.login.TokenRefusals;
 import org.apache.zeppelin.clustering.metadata.MetadataStatus;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.records.Run;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.outside.Place;
 import org.apache.zeppelin.clustering.servers.ClusterStatus;
 import org.apache.zeppelin.clustering.servers.Servers;
@@ -136,7 +136,7 @@ public final class HealthReport {
     if (waiting > 0) {
       further.add(Health.waitingStarts(waiting));
     } else {
-      Health.slowStarts(status.metadata().list(Keys.PROCESS_PREFIX), leaderMillis(status))
+      Health.slowStarts(status.metadata().rows(Schema.PROCESSES), leaderMillis(status))
           .ifPresent(further::add);
     }
     departed.health(status.metadata()).ifPresent(further::add);
@@ -145,7 +145,7 @@ public final class HealthReport {
     Map<String, List<FailingOperation>> failing = new HashMap<>();
     for (ServerLoad load : status.loads()) {
       String id = load.getServer();
-      if (members.containsKey(id) && status.metadata().get(Keys.server(id)).isPresent()) {
+      if (members.containsKey(id) && status.metadata().has(Schema.SERVERS, id)) {
         Optional.ofNullable(load.getDetails()).ifPresent(it -> reports.put(members.get(id), it));
         Optional.ofNullable(load.getLoad().getFailing()).ifPresent(it -> failing.put(id, it));
       }

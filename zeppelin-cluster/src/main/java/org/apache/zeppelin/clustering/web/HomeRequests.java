@@ -16,7 +16,7 @@ import org.apache.zeppelin.clustering.interpreters.HomeEntries;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.words.Words;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,7 +57,7 @@ public final class HomeRequests {
     MetadataView view = metadata.latest();
     Set<String> machines = machines();
     List<Map<String, String>> homes = new ArrayList<>();
-    for (String name : new TreeSet<>(view.versions(Keys.HOME_PREFIX).keySet())) {
+    for (String name : new TreeSet<>(view.versions(Schema.HOMES).keySet())) {
       HomeEntries.machines(view, name).stream()
           .filter(machines::contains)
           .findFirst()
@@ -100,7 +100,7 @@ public final class HomeRequests {
 
   /** Two users can differ only in case, so the name is not corrected. */
   private String namesake(String name) {
-    return metadata.local().versions(Keys.HOME_PREFIX).keySet().stream()
+    return metadata.local().versions(Schema.HOMES).keySet().stream()
         .filter(other -> other.equalsIgnoreCase(name) && !other.equals(name))
         .findFirst()
         .map(other -> ". '" + other + "' is another name, and keeps its home")

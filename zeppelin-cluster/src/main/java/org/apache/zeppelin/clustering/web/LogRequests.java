@@ -8,7 +8,8 @@ import java.util.Optional;
 import org.apache.zeppelin.clustering.interpreters.Machine;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.rpc.wire.ClusterService;
 import org.apache.zeppelin.clustering.rpc.wire.LogPart;
@@ -61,8 +62,8 @@ public final class LogRequests {
   /** Like {@link #ofServer}. */
   Outcome ofProcess(String name, Optional<String> from) {
     long offset = from.map(LogRequests::offset).orElse(-1L);
-    return Blocking.await(metadata.get(Keys.process(name)))
-        .map(entry -> read(candidates(entry.getValue().getProcess()), name, offset))
+    return Blocking.await(metadata.row(Schema.PROCESSES, name))
+        .map(entry -> read(candidates(entry.value()), name, offset))
         .orElseGet(() -> Outcome.missing("Interpreter group " + name + " has no process"));
   }
 
@@ -79,8 +80,8 @@ public final class LogRequests {
    */
   private List<String> candidates(ProcessEntry process) {
     List<String> servers = new ArrayList<>(List.of(process.getManager()));
-    metadata.local().list(Keys.SERVER_PREFIX).stream()
-        .map(entry -> entry.getValue().getServer())
+    metadata.local().rows(Schema.SERVERS).stream()
+        .map(Row::value)
         .filter(server -> !server.getId().equals(process.getManager()))
         .filter(server -> process.isSetHost() && Machine.same(server.getHost(), process.getHost()))
         .forEach(server -> servers.add(server.getId()));

@@ -1,23 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.web;
 
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.RowChange;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.Table;
+import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
 import org.apache.zeppelin.clustering.metadata.wire.Session;
 import org.apache.zeppelin.clustering.servers.Drain;
 
-/** The changes of one log entry that matter for events. Used by one thread. */
+/** The changes of one log entry, from which events follow. Used by one thread. */
 final class LogStep {
-
-  /** Has the id of the last leader. */
-  static final String LEADER = Keys.LOCK_PREFIX + "leader";
 
   /** The reason that a server gives when it ends its own session. */
   static final String STOPPED = "the server was stopped";
@@ -26,19 +26,19 @@ final class LogStep {
 
   final long index;
   final long timeMillis;
-  private final Map<String, Change> changes = new LinkedHashMap<>();
+  private final List<RowChange> changes = new ArrayList<>();
 
   /** Why a session has ended, by its server. */
   private final Map<String, String> ended = new HashMap<>();
 
   /** The change of an entry. Immutable. */
-  static final class Change {
-    final String key;
-    final Optional<EntryValue> before;
-    final Optional<EntryValue> after;
+  static final class Change<V> {
+    final String id;
+    final Optional<V> before;
+    final Optional<V> after;
 
-    private Change(String key, Optional<EntryValue> before, Optional<EntryValue> after) {
-      this.key = key;
+    private Change(String id, Optional<V> before, Optional<V> after) {
+      this.id = id;
       this.before = before;
       this.after = after;
     }
@@ -52,35 +52,26 @@ final class LogStep {
     this.timeMillis = timeMillis;
   }
 
-  /** Adds the change, or merges it with an earlier one of the same key. */
-  void changed(String key, Optional<Entry> before, Optional<Entry> after) {
-    if (matters(key)) {
-      Change earlier = changes.get(key);
-      changes.put(
-          key,
-          new Change(
-              key,
-              earlier == null ? before.map(Entry::getValue) : earlier.before,
-              after.map(Entry::getValue)));
-    }
-  }
-
-  private static boolean matters(String key) {
-    return key.startsWith(Keys.SERVER_PREFIX)
-        || key.startsWith(Keys.PROCESS_PREFIX)
-        || key.startsWith(Keys.NOTE_PREFIX)
-        || key.equals(Keys.NOTE_STORE)
-        || key.equals(LEADER);
+  void changed(RowChange change) {
+    changes.add(change);
   }
 
   void ended(Session session, String reason) {
     ended.putIfAbsent(session.getOwner(), reason);
   }
 
-  List<Change> changes(String prefix) {
-    return changes.values().stream()
-        .filter(change -> change.key.startsWith(prefix))
-        .collect(Collectors.toList());
+  /** Merges the changes of each row. */
+  <V> Collection<Change<V>> changes(Table<V> table) {
+    Map<String, Change<V>> merged = new LinkedHashMap<>();
+    for (RowChange change : changes) {
+      if (change.isIn(table)) {
+        String id = change.id(table).orElseThrow();
+        Optional<V> before =
+            merged.containsKey(id) ? merged.get(id).before : change.before(table).map(Row::value);
+        merged.put(id, new Change<>(id, before, change.after(table).map(Row::value)));
+      }
+    }
+    return merged.values();
   }
 
   /**
@@ -91,8 +82,8 @@ final class LogStep {
    *     return.
    */
   void sessions(Map<String, Long> silentSince, Map<String, Long> plannedStops) {
-    for (Change change : changes(Keys.SERVER_PREFIX)) {
-      String server = change.key.substring(Keys.SERVER_PREFIX.length());
+    for (Change<ServerEntry> change : changes(Schema.SERVERS)) {
+      String server = change.id;
       if (change.after.isPresent()) {
         silentSince.remove(server);
         plannedStops.remove(server, NOT_YET);
@@ -109,8 +100,8 @@ final class LogStep {
     }
   }
 
-  private static boolean isDrained(Optional<EntryValue> server) {
-    return server.flatMap(value -> Drain.of(value.getServer())).isPresent();
+  private static boolean isDrained(Optional<ServerEntry> server) {
+    return server.flatMap(Drain::of).isPresent();
   }
 
   /** Returns why the session of the server has ended; empty if it has not. */

@@ -8,9 +8,8 @@ import java.util.TreeSet;
 import org.apache.zeppelin.clustering.interpreters.ApplicationRecords;
 import org.apache.zeppelin.clustering.interpreters.ProcessDirectory;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.records.Application;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.servers.wire.ProcessLiveness;
@@ -53,10 +52,9 @@ final class ProcessJson {
   /** Null unless the process is an application on YARN. */
   final Map<String, String> application;
 
-  ProcessJson(Entry entry, MetadataView view, List<ServerLoad> loads) {
-    ProcessEntry process = entry.getValue().getProcess();
-    ProcessLiveness liveness =
-        new ProcessLiveness(process.getInterpreterGroupId(), entry.getEpoch());
+  ProcessJson(Row<ProcessEntry> entry, MetadataView view, List<ServerLoad> loads) {
+    ProcessEntry process = entry.value();
+    ProcessLiveness liveness = new ProcessLiveness(process.getInterpreterGroupId(), entry.epoch());
     long heard = 0;
     TreeSet<String> using = new TreeSet<>();
     for (ServerLoad load : loads) {
@@ -73,17 +71,14 @@ final class ProcessJson {
     this.host = process.getHost();
     this.port = process.getPort();
     this.pid = process.getPid();
-    this.epoch = entry.getEpoch();
+    this.epoch = entry.epoch();
     this.state = process.getState().name();
     this.silent = ProcessDirectory.isSilent(process);
     this.startTime = ClusterApi.time(process.getStartTimeMillis());
     this.heartbeat = ClusterApi.time(heard);
     this.attached = List.copyOf(using);
     this.webUrl = process.getWebUrl();
-    this.application =
-        ApplicationRecords.of(view, Schema.PROCESSES.row(entry))
-            .map(it -> json(it, process))
-            .orElse(null);
+    this.application = ApplicationRecords.of(view, entry).map(it -> json(it, process)).orElse(null);
   }
 
   private static Map<String, String> json(Application application, ProcessEntry process) {

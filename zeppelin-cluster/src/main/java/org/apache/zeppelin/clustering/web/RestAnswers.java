@@ -15,7 +15,7 @@ import java.util.Set;
 import org.apache.zeppelin.clustering.hooks.ClusterRest.Answer;
 import org.apache.zeppelin.clustering.hooks.ClusterRest.Asker;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Table;
 import org.apache.zeppelin.clustering.servers.ServerChangeException;
 import org.apache.zeppelin.clustering.words.Words;
 import org.slf4j.Logger;
@@ -30,7 +30,7 @@ public final class RestAnswers {
   private static final Logger LOGGER = LoggerFactory.getLogger(RestAnswers.class);
 
   /** A name in the path can become a key of the metadata. */
-  private static final int MAX_PATH_BYTES = Keys.MAX_KEY_BYTES;
+  private static final int MAX_PATH_BYTES = Table.MAX_KEY_BYTES;
 
   private final List<Route> routes = new ArrayList<>();
   private final ClusterActions actions;

@@ -5,14 +5,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.Blocking;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.ClientSessionEntry;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 
 /** Reads and writes the metadata entries of client sessions. Thread safe; methods block. */
@@ -26,25 +24,17 @@ public final class SessionEntries {
 
   /** Returns the id of the session whose statements run in the note. */
   public static Optional<String> ofNote(String noteId, MetadataView view) {
-    return view.list(Keys.CLIENT_SESSION_PREFIX).stream()
-        .filter(entry -> value(entry).getNoteId().equals(noteId))
-        .map(SessionEntries::id)
+    return view.rows(Schema.CLIENT_SESSIONS).stream()
+        .filter(entry -> entry.value().getNoteId().equals(noteId))
+        .map(Row::id)
         .findFirst();
   }
 
   /** Returns whether there is such a session, and its process has ended. */
   public static boolean hasStopped(String id, MetadataView view) {
-    return view.get(Keys.clientSession(id))
-        .filter(entry -> SessionJson.of(id, value(entry), view).stopped())
+    return view.row(Schema.CLIENT_SESSIONS, id)
+        .filter(entry -> SessionJson.of(id, entry.value(), view).stopped())
         .isPresent();
-  }
-
-  static String id(Entry entry) {
-    return entry.getKey().substring(Keys.CLIENT_SESSION_PREFIX.length());
-  }
-
-  static ClientSessionEntry value(Entry entry) {
-    return entry.getValue().getClientSession();
   }
 
   /** Returns the metadata that this server has applied, at least as new as its latest read. */
@@ -52,16 +42,17 @@ public final class SessionEntries {
     return metadata.local();
   }
 
-  Optional<Entry> get(String id) {
-    return Blocking.await(metadata.get(Keys.clientSession(id)));
+  Optional<Row<ClientSessionEntry>> get(String id) {
+    return Blocking.await(metadata.row(Schema.CLIENT_SESSIONS, id));
   }
 
   /**
    * @param interpreter empty for the sessions of all interpreters
    */
-  List<Entry> list(String interpreter) {
-    return Blocking.await(metadata.list(Keys.CLIENT_SESSION_PREFIX)).stream()
-        .filter(entry -> interpreter.isEmpty() || value(entry).getInterpreter().equals(interpreter))
+  List<Row<ClientSessionEntry>> list(String interpreter) {
+    return Blocking.await(metadata.rows(Schema.CLIENT_SESSIONS)).stream()
+        .filter(
+            entry -> interpreter.isEmpty() || entry.value().getInterpreter().equals(interpreter))
         .collect(Collectors.toList());
   }
 
@@ -74,10 +65,10 @@ public final class SessionEntries {
    * Returns the state of the session. Records that its process has run, unless the entry has
    * changed meanwhile.
    */
-  SessionJson json(Entry session, MetadataView now) {
-    SessionJson json = SessionJson.of(id(session), value(session), now);
-    if (json.runs() && !value(session).isRan()) {
-      write(id(session), session.getVersion(), value(session).deepCopy().setRan(true));
+  SessionJson json(Row<ClientSessionEntry> session, MetadataView now) {
+    SessionJson json = SessionJson.of(session.id(), session.value(), now);
+    if (json.runs() && !session.value().isRan()) {
+      write(session.id(), session.version(), session.value().deepCopy().setRan(true));
     }
     return json;
   }
@@ -86,20 +77,19 @@ public final class SessionEntries {
    * Returns false if the note of the session was removed. With a shared storage, its permissions
    * stay for a while.
    */
-  boolean hasNote(Entry session) {
+  boolean hasNote(Row<ClientSessionEntry> session) {
     MetadataView view = view();
-    String noteId = value(session).getNoteId();
-    return view.version(Keys.permission(noteId)) > 0
-        && (view.version(Keys.STORAGE_LISTED) == 0 || view.notes().path(noteId).isPresent());
+    String noteId = session.value().getNoteId();
+    return view.has(Schema.PERMISSIONS, noteId)
+        && (!view.has(Schema.STORAGE_LISTED) || view.notes().path(noteId).isPresent());
   }
 
-  void remove(Entry session) {
-    Blocking.await(metadata.commit(List.of(EntryCommands.remove(session.getKey()))));
+  void remove(Row<ClientSessionEntry> session) {
+    Blocking.await(metadata.commit(List.of(Schema.CLIENT_SESSIONS.remove(session.id()))));
   }
 
   private boolean write(String id, long version, ClientSessionEntry value) {
-    Command write =
-        EntryCommands.set(Keys.clientSession(id), version, EntryValue.clientSession(value));
+    Command write = Schema.CLIENT_SESSIONS.set(id, version, value);
     return Blocking.await(metadata.commit(List.of(write))).getCode() == ResultCode.OK;
   }
 }

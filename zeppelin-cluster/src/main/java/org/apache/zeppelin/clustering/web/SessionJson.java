@@ -6,7 +6,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.ClientSessionEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
@@ -48,12 +48,11 @@ final class SessionJson {
   /** Derives the session's state from its interpreter process. */
   static SessionJson of(String sessionId, ClientSessionEntry session, MetadataView view) {
     Optional<ProcessEntry> process =
-        view.get(Keys.process(sessionId))
-            .map(entry -> entry.getValue().getProcess())
+        view.value(Schema.PROCESSES, sessionId)
             .filter(entry -> entry.getState() == ProcessState.RUNNING);
     if (process.isEmpty()) {
       // While a process starts, the session is READY, even if an earlier process has run.
-      boolean starting = view.get(Keys.process(sessionId)).isPresent();
+      boolean starting = view.has(Schema.PROCESSES, sessionId);
       String state = session.isRan() && !starting ? STOPPED : READY;
       return new SessionJson(sessionId, session, state, null, null);
     }

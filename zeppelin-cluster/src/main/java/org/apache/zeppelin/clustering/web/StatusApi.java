@@ -22,7 +22,7 @@ import org.apache.zeppelin.clustering.hooks.ClusterRest.Asker;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataStatus;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
 import org.apache.zeppelin.clustering.servers.ClusterStatus;
 import org.apache.zeppelin.clustering.servers.Servers;
@@ -147,14 +147,11 @@ public final class StatusApi {
       return new Viewer(asker.name(), true, Set.of());
     }
     Set<String> noteIds = new HashSet<>();
+    status.metadata().rows(Schema.NOTE_CLAIMS).forEach(entry -> noteIds.add(entry.id()));
     status
         .metadata()
-        .list(Keys.NOTE_PREFIX)
-        .forEach(entry -> noteIds.add(entry.getKey().substring(Keys.NOTE_PREFIX.length())));
-    status
-        .metadata()
-        .list(Keys.PROCESS_PREFIX)
-        .forEach(entry -> noteIds.add(entry.getValue().getProcess().getNoteId()));
+        .rows(Schema.PROCESSES)
+        .forEach(entry -> noteIds.add(entry.value().getNoteId()));
     status.loads().stream()
         .filter(load -> load.isSetDetails() && load.getDetails().isSetProcesses())
         .flatMap(load -> load.getDetails().getProcesses().values().stream())
@@ -185,8 +182,7 @@ public final class StatusApi {
     return noteIds.stream()
         .filter(
             id ->
-                view.read(Keys.permission(id), e -> mayRead(e.getValue().getPermission(), names))
-                    .orElse(false))
+                view.value(Schema.PERMISSIONS, id).map(note -> mayRead(note, names)).orElse(false))
         .collect(Collectors.toList());
   }
 

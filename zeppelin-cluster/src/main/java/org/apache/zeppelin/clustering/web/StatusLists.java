@@ -16,9 +16,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.interpreters.WarmProcesses;
 import org.apache.zeppelin.clustering.metadata.Membership;
+import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.Schema;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.NoteEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.metadata.wire.ServerState;
@@ -116,8 +116,8 @@ final class StatusLists {
 
   JsonArray processes() {
     JsonArray all = new JsonArray();
-    for (Entry entry : status.metadata().list(Keys.PROCESS_PREFIX)) {
-      ProcessEntry process = entry.getValue().getProcess();
+    for (Row<ProcessEntry> entry : status.metadata().rows(Schema.PROCESSES)) {
+      ProcessEntry process = entry.value();
       if (viewer.sees(process.getUserName())) {
         all.add(json(entry, process));
       }
@@ -125,19 +125,17 @@ final class StatusLists {
     return all;
   }
 
-  private JsonObject json(Entry entry, ProcessEntry process) {
+  private JsonObject json(Row<ProcessEntry> entry, ProcessEntry process) {
     JsonObject json =
         GSON.toJsonTree(new ProcessJson(entry, status.metadata(), status.loads()))
             .getAsJsonObject();
-    reports
-        .machine(Schema.PROCESSES.row(entry))
-        .ifPresent(server -> json.addProperty("machine", server));
+    reports.machine(entry).ifPresent(server -> json.addProperty("machine", server));
     if (!viewer.admin()) {
       ADDRESSES.forEach(json::remove);
     }
     json.addProperty("user", process.getUserName());
     json.addProperty("runs", runs(process.getInterpreterGroupId()));
-    ProcessDetails details = reports.details(Schema.PROCESSES.row(entry));
+    ProcessDetails details = reports.details(entry);
     // The note that started the process is known before its manager reports.
     Set<String> notes = new LinkedHashSet<>();
     if (details.isSetNoteIds()) {
@@ -154,8 +152,7 @@ final class StatusLists {
     if (details.isSetMemoryUsed()) {
       json.addProperty("memoryUsed", details.getMemoryUsed());
     }
-    json.addProperty(
-        "warm", WarmProcesses.isUnused(status.metadata(), Schema.PROCESSES.row(entry)));
+    json.addProperty("warm", WarmProcesses.isUnused(status.metadata(), entry));
     if (isIdle(process, details)) {
       json.addProperty("idleSeconds", TimeUnit.MILLISECONDS.toSeconds(details.getIdleMillis()));
       json.addProperty("evictable", details.isEvictable());
@@ -177,10 +174,10 @@ final class StatusLists {
   JsonObject unused() {
     List<ProcessDetails> warm = new ArrayList<>();
     List<ProcessDetails> idle = new ArrayList<>();
-    for (Entry entry : status.metadata().list(Keys.PROCESS_PREFIX)) {
-      ProcessEntry process = entry.getValue().getProcess();
-      ProcessDetails details = reports.details(Schema.PROCESSES.row(entry));
-      if (WarmProcesses.isUnused(status.metadata(), Schema.PROCESSES.row(entry))) {
+    for (Row<ProcessEntry> entry : status.metadata().rows(Schema.PROCESSES)) {
+      ProcessEntry process = entry.value();
+      ProcessDetails details = reports.details(entry);
+      if (WarmProcesses.isUnused(status.metadata(), entry)) {
         warm.add(details);
       } else if (isIdle(process, details)) {
         idle.add(details);
@@ -250,10 +247,10 @@ final class StatusLists {
     Map<String, ServerLoad> loads = new HashMap<>();
     status.loads().forEach(load -> loads.put(load.getServer(), load));
     JsonArray notes = new JsonArray();
-    for (Entry entry : status.metadata().list(Keys.NOTE_PREFIX)) {
-      String id = entry.getKey().substring(Keys.NOTE_PREFIX.length());
+    for (Row<NoteEntry> entry : status.metadata().rows(Schema.NOTE_CLAIMS)) {
+      String id = entry.id();
       if (viewer.reads(id)) {
-        String owner = entry.getValue().getNote().getOwner();
+        String owner = entry.value().getOwner();
         JsonObject note = new JsonObject();
         note.addProperty("id", id);
         paths.apply(id).ifPresent(path -> note.addProperty("path", path));

@@ -11,12 +11,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
-import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.RowChange;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.Session;
 
 /**
@@ -50,10 +49,9 @@ public final class Timeline implements MetadataListener {
   }
 
   @Override
-  public synchronized void changed(
-      long index, String key, Optional<Entry> before, Optional<Entry> after) {
+  public synchronized void changed(RowChange change) {
     if (step != null) {
-      step.changed(key, before, after);
+      step.changed(change);
     } else {
       plannedStops.clear();
     }
@@ -110,11 +108,10 @@ public final class Timeline implements MetadataListener {
    */
   @SuppressWarnings("FutureReturnValueIgnored") // The next call repeats a commit that has failed.
   public static void recordLeader(Metadata metadata) {
-    Optional<Entry> last = metadata.local().get(LogStep.LEADER);
-    EntryValue self = EntryValue.lock(new LockEntry(metadata.serverId(), ""));
-    if (metadata.status().leading() && !last.map(Entry::getValue).equals(Optional.of(self))) {
-      metadata.commit(
-          List.of(EntryCommands.set(LogStep.LEADER, EntryCommands.version(last), self)));
+    Optional<Row<String>> last = metadata.local().row(Schema.LEADER);
+    String self = metadata.serverId();
+    if (metadata.status().leading() && !last.map(Row::value).equals(Optional.of(self))) {
+      metadata.commit(List.of(Schema.LEADER.set(Row.versionOf(last), self)));
     }
   }
 

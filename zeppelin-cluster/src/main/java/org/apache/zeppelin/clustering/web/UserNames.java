@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
 
 /** Where the cluster has the names of users, at one moment. Immutable. */
@@ -28,17 +28,15 @@ final class UserNames {
    */
   UserNames(MetadataView view, Map<String, String> schedules) {
     this.view = view;
-    for (String noteId : view.versions(Keys.PERMISSION_PREFIX).keySet()) {
+    for (String noteId : view.versions(Schema.PERMISSIONS).keySet()) {
       if (view.notes().path(noteId).isEmpty()) {
         continue;
       }
-      PermissionEntry all =
-          view.get(Keys.permission(noteId)).orElseThrow().getValue().getPermission();
+      PermissionEntry all = view.value(Schema.PERMISSIONS, noteId).orElseThrow();
       Stream.of(all.getOwners(), all.getWriters(), all.getRunners(), all.getReaders())
           .forEach(names -> add(permitted, names, noteId));
-      view.get(Keys.paragraphUsers(noteId))
-          .ifPresent(
-              entry -> add(ran, entry.getValue().getParagraphUsers().getUserNames(), noteId));
+      view.value(Schema.PARAGRAPH_USERS, noteId)
+          .ifPresent(entry -> add(ran, entry.getUserNames(), noteId));
     }
     schedules.forEach((noteId, user) -> add(scheduled, List.of(user), noteId));
   }
@@ -76,7 +74,8 @@ final class UserNames {
 
   /** What follows the name in the keys of its homes: nothing, or a dash and the id of a note. */
   Set<String> homes(String user) {
-    Set<String> endings = new TreeSet<>(view.versions(Keys.HOME_PREFIX + user).keySet());
+    Set<String> endings = new TreeSet<>();
+    view.rows(Schema.HOMES, user).forEach(row -> endings.add(row.id().substring(user.length())));
     endings.removeIf(
         end ->
             !end.isEmpty()

@@ -14,15 +14,12 @@ import org.apache.zeppelin.clustering.access.ReturnedNotes;
 import org.apache.zeppelin.clustering.access.SharedCredentials;
 import org.apache.zeppelin.clustering.hooks.ClusterRest;
 import org.apache.zeppelin.clustering.metadata.Blocking;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
-import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.Table;
+import org.apache.zeppelin.clustering.metadata.records.Rename;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
-import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.words.Words;
@@ -40,11 +37,8 @@ final class UserRename {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(UserRename.class);
 
-  /** Followed by the old name. Its two texts are the new name, and whether it is a hand-over. */
-  private static final String UNFINISHED = Keys.LOCK_PREFIX + "rename/";
-
   /** Leaves room in a key for its prefix and the id of a note. */
-  private static final int MAX_NAME_BYTES = Keys.MAX_KEY_BYTES / 2;
+  private static final int MAX_NAME_BYTES = Table.MAX_KEY_BYTES / 2;
 
   private static final int MAX_FAILURES = 10;
 
@@ -96,18 +90,13 @@ final class UserRename {
 
   Outcome run() throws IOException {
     MetadataView view = metadata.latest();
-    if (view.format().number() < Format.SITES) {
-      return Outcome.conflict("Users can be renamed when all servers are upgraded");
-    }
     UserNames names = new UserNames(view, cluster.scheduleUsers());
-    Optional<LockEntry> begun =
-        view.get(UNFINISHED + from).map(entry -> entry.getValue().getLock());
+    Optional<Rename> begun = view.value(Schema.RENAMES, from);
     Optional<Outcome> refusal = begun.isPresent() ? refusal(begun.get()) : refusal(names);
     if (refusal.isPresent()) {
       return refusal.get();
     }
-    handOver |=
-        begun.isPresent() ? Boolean.parseBoolean(begun.get().getOwnerSession()) : exists(to, names);
+    handOver |= begun.isPresent() ? begun.get().isHandOver() : exists(to, names);
     boolean credentials = hasCredentials(from);
     if (credentials && !handOver && !samePerson && !dryRun && begun.isEmpty()) {
       // A colleague who has only read notes has left no trace.
@@ -134,10 +123,10 @@ final class UserRename {
             "credentials", credentials && !handOver));
   }
 
-  private Optional<Outcome> refusal(LockEntry begun) {
+  private Optional<Outcome> refusal(Rename begun) {
     // A rename has moved the credentials first.
-    boolean otherKind = handOver && !Boolean.parseBoolean(begun.getOwnerSession());
-    return Optional.of(begun.getOwner())
+    boolean otherKind = handOver && !begun.isHandOver();
+    return Optional.of(begun.newName())
         .filter(other -> otherKind || !other.equals(to))
         .map(
             other ->
@@ -228,9 +217,10 @@ final class UserRename {
   }
 
   private void change(MetadataView view, UserNames names) throws IOException {
-    String mark = UNFINISHED + from;
-    EntryValue kind = EntryValue.lock(new LockEntry(to, Boolean.toString(handOver)));
-    commit(List.of(EntryCommands.set(mark, view.version(mark), kind)));
+    commit(
+        List.of(
+            Schema.RENAMES.set(
+                from, view.version(Schema.RENAMES, from), new Rename(to, handOver))));
     cluster.endLogins(from);
     if (!handOver) {
       SharedCredentials credentials = cluster.credentials();
@@ -238,9 +228,9 @@ final class UserRename {
       credentials.change(to, own -> joined(moved, own));
     }
     for (String ending : names.homes(from)) {
-      move(view, Keys.HOME_PREFIX + from + ending, Keys.HOME_PREFIX + to + ending);
+      move(view, Schema.HOMES, from + ending, to + ending);
     }
-    move(view, Keys.LAST_USED_PREFIX + from, Keys.LAST_USED_PREFIX + to);
+    move(view, Schema.LAST_USED, from, to);
     for (Command removedNote : ReturnedNotes.rename(view, from, to)) {
       commit(List.of(removedNote));
     }
@@ -249,7 +239,7 @@ final class UserRename {
       // Last, because schedules run with the old name until their notes are changed.
       cluster.credentials().change(from, any -> Map.of());
     }
-    commit(List.of(EntryCommands.remove(mark)));
+    commit(List.of(Schema.RENAMES.remove(from)));
     LOGGER.info(
         "User renamed by=\"{}\" from=\"{}\" to=\"{}\" handOver={}",
         administrator,
@@ -265,12 +255,13 @@ final class UserRename {
   }
 
   /** An entry of the new name stays as it is. */
-  private void move(MetadataView view, String oldKey, String newKey) throws IOException {
-    Optional<Entry> entry = view.get(oldKey);
+  private <V> void move(MetadataView view, Table<V> table, String oldKey, String newKey)
+      throws IOException {
+    Optional<V> entry = view.value(table, oldKey);
     if (entry.isPresent()) {
-      List<Command> commands = new ArrayList<>(List.of(EntryCommands.remove(oldKey)));
-      if (view.version(newKey) == 0) {
-        commands.add(EntryCommands.set(newKey, 0, entry.get().getValue()));
+      List<Command> commands = new ArrayList<>(List.of(table.remove(oldKey)));
+      if (!view.has(table, newKey)) {
+        commands.add(table.set(newKey, 0, entry.get()));
       }
       commit(commands);
     }

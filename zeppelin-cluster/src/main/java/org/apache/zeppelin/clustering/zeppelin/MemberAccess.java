@@ -24,7 +24,7 @@ import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.install.NotebookDirectory;
 import org.apache.zeppelin.clustering.interpreters.HomeEntries;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.outside.Proof;
 import org.apache.zeppelin.clustering.reconcile.Task;
@@ -182,7 +182,7 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
       // The notes in the tree can be those of other servers.
       commit(listed, paths, false);
     } else {
-      adopt(listed, paths, wasCopy && listed.version(Keys.STORAGE_LISTED) == 0);
+      adopt(listed, paths, wasCopy && !listed.has(Schema.STORAGE_LISTED));
     }
     adopted = true;
     unlocks.wake();

@@ -32,6 +32,7 @@ import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataStatus;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.state.RecoveryMark;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
@@ -44,7 +45,7 @@ import org.junit.Test;
 /** Two servers that apply the log only when they must. A user can have 2 tokens, for 40 days. */
 public class ApiTokensTest {
 
-  private static final String LOGIN = Keys.login("of-ann");
+  private static final String LOGIN = "of-ann";
 
   private static final MetadataStatus STATUS = Statuses.leaderless(List.of("a:1", "b:1"));
 
@@ -94,8 +95,7 @@ public class ApiTokensTest {
 
   private void logIn(String role) {
     LoginEntry login = new LoginEntry(0, 0, -1, List.of(new LoginPrincipal("", "ann")), Map.of());
-    log.apply(
-        List.of(EntryCommands.set(LOGIN, 0, EntryValue.login(login.setRoles(List.of(role))))));
+    log.apply(List.of(Schema.LOGINS.set(LOGIN, 0, login.setRoles(List.of(role)))));
   }
 
   private Created create(Object user, String loginKey, String name, OptionalInt days)
@@ -230,7 +230,7 @@ public class ApiTokensTest {
     logIn("admin");
     Principal ann = () -> "ann";
     String secret = create(ann).secret;
-    log.apply(List.of(EntryCommands.remove(LOGIN)));
+    log.apply(List.of(Schema.LOGINS.remove(LOGIN)));
     assertEquals(Set.of(), second.tokens().userOf(secret).orElseThrow().roles());
     logIn("guest");
     assertEquals(Set.of("guest"), second.tokens().userOf(secret).orElseThrow().roles());

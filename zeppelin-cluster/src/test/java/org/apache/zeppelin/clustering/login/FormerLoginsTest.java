@@ -18,7 +18,8 @@ import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.AppliedLog;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.LoginEntry;
 import org.apache.zeppelin.clustering.metadata.wire.LoginPrincipal;
@@ -137,14 +138,14 @@ public class FormerLoginsTest {
                 "zeppelin-cluster.role.staff",
                 ""));
 
-    Entry restored = FormerLogins.restored(new Entry("login/k", EntryValue.login(packed), 1, 1, 0));
+    Row<LoginEntry> restored = FormerLogins.restored(Schema.LOGINS.committed("k", packed, 1));
 
     assertEquals(
         new LoginEntry(1, 2, 3, List.of(), Map.of("theme", "dark"))
             .setTicketOnly(true)
             .setConnected(true)
             .setRoles(List.of("staff")),
-        restored.getValue().getLogin());
+        restored.value());
   }
 
   @Test

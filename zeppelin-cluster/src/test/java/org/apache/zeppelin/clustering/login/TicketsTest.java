@@ -18,6 +18,7 @@ import java.util.Set;
 import org.apache.shiro.session.Session;
 import org.apache.shiro.session.UnknownSessionException;
 import org.apache.shiro.session.mgt.SimpleSession;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.LoginEntry;
 import org.junit.Test;
@@ -74,7 +75,7 @@ public class TicketsTest extends LoginServers {
 
   private LoginEntry login(Serializable id) {
     String key = Tickets.keyOfSession(id.toString());
-    return log.state().get(key).get().getValue().getLogin();
+    return log.state().value(Schema.LOGINS, key).get();
   }
 
   @Test

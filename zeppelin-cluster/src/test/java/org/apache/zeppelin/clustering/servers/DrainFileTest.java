@@ -5,7 +5,6 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
-import static org.mockito.ArgumentMatchers.anyString;
 import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
@@ -59,7 +58,7 @@ public class DrainFileTest {
     when(metadata.status())
         .thenAnswer(
             call -> new MetadataStatus(Optional.empty(), 1, true, members, unreachable, List.of()));
-    when(metadata.list(anyString())).thenReturn(CompletableFuture.completedFuture(List.of()));
+    when(metadata.rows(any())).thenReturn(CompletableFuture.completedFuture(List.of()));
     when(servers.id()).thenAnswer(call -> self);
     when(servers.list())
         .thenAnswer(call -> ALL.stream().map(this::view).collect(Collectors.toList()));

@@ -45,7 +45,7 @@ public class MemberControlTest {
     when(all.contains("drained")).thenReturn(true);
     when(all.without(anyString(), any(), anyInt())).thenReturn(rest);
     when(members.present()).thenReturn(all);
-    when(metadata.list(anyString())).thenReturn(CompletableFuture.completedFuture(List.of()));
+    when(metadata.rows(any())).thenReturn(CompletableFuture.completedFuture(List.of()));
     ServerView other = server("other", ServerState.ONLINE, 0);
     ServerView busy = server("drained", ServerState.DRAINING, 1);
     when(servers.list()).thenReturn(List.of(other, busy));

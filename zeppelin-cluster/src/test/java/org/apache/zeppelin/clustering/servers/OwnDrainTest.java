@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.metadata.Commands;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.ApplyResult;
 import org.apache.zeppelin.clustering.metadata.state.MetadataState;
 import org.apache.zeppelin.clustering.metadata.state.StateChange;
@@ -58,7 +59,7 @@ public class OwnDrainTest {
 
   private void drain() {
     List<Command> drain =
-        Servers.drainCommands(state.get("server/" + ID).get(), Optional.of(Drain.RESTART));
+        Servers.drainCommands(state.row(Schema.SERVERS, ID).get(), Optional.of(Drain.RESTART));
     assertEquals(ResultCode.OK, commit(drain));
   }
 

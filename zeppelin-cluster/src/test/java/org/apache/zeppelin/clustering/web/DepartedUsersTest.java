@@ -4,14 +4,12 @@ package org.apache.zeppelin.clustering.web;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
-import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.junit.Test;
@@ -20,15 +18,13 @@ import org.junit.Test;
 public class DepartedUsersTest {
 
   @Test
-  public void aLockOutPromisesNothingWhileAnEarlierReleaseCanUndoIt() {
+  public void aLastingLockOutSaysHowItEnds() {
     DepartedUsers.Cluster cluster = mock(DepartedUsers.Cluster.class);
     when(cluster.keepsLockOuts()).thenReturn(true);
-    Metadata metadata = mock(Metadata.class, RETURNS_DEEP_STUBS);
+    Metadata metadata = mock(Metadata.class);
     when(metadata.commit(any())).thenReturn(CompletableFuture.completedFuture(new Result()));
     DepartedUsers users = new DepartedUsers(metadata, cluster);
-    when(metadata.local().format().number()).thenReturn(Format.SITES - 1);
-    assertTrue(users.lockOut("bob", "ann").message.endsWith("when all servers are upgraded."));
-    when(metadata.local().format().number()).thenReturn(Format.SITES);
+
     assertTrue(
         users.lockOut("bob", "ann").message.endsWith("until DELETE /api/cluster/lockouts/bob."));
   }

@@ -7,10 +7,8 @@ import static org.mockito.Mockito.when;
 
 import java.util.Optional;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.ClientSessionEntry;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.junit.Test;
@@ -21,11 +19,11 @@ public class SessionJsonTest {
 
   private static SessionJson json(boolean ran, ProcessState process) {
     MetadataView view = mock(MetadataView.class);
-    Optional<Entry> entry =
+    Optional<ProcessEntry> entry =
         Optional.ofNullable(process)
-            .map(state -> new ProcessEntry().setState(state).setWebUrl("http://host:4040"))
-            .map(value -> new Entry().setValue(EntryValue.process(value)));
-    when(view.get(Keys.process(ID))).thenReturn(entry);
+            .map(state -> new ProcessEntry().setState(state).setWebUrl("http://host:4040"));
+    when(view.value(Schema.PROCESSES, ID)).thenReturn(entry);
+    when(view.has(Schema.PROCESSES, ID)).thenReturn(entry.isPresent());
     return SessionJson.of(ID, new ClientSessionEntry("2ABC", "sample").setRan(ran), view);
   }
 

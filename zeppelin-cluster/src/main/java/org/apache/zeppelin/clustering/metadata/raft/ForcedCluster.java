@@ -21,10 +21,9 @@ import org.apache.ratis.util.MD5FileUtil;
 import org.apache.zeppelin.clustering.files.DurableFiles;
 import org.apache.zeppelin.clustering.files.PrivateFiles;
 import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Membership;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.ApplyResult;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.state.MetadataState;
 import org.apache.zeppelin.clustering.metadata.state.RecoveryMark;
 import org.apache.zeppelin.clustering.metadata.state.RequestGroup;
@@ -150,7 +149,7 @@ public final class ForcedCluster {
   private MetadataState detach(
       MetadataState former, ClusterIdentity identity, List<Command> changes) throws IOException {
     List<Command> commands = new ArrayList<>(changes);
-    former.list(Keys.PROCESS_PREFIX).forEach(e -> commands.add(EntryCommands.remove(e.getKey())));
+    former.rows(Schema.PROCESSES).forEach(row -> commands.add(Schema.PROCESSES.remove(row.id())));
     former
         .sessions()
         .forEach(

@@ -12,14 +12,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.apache.zeppelin.clustering.files.DurableFiles;
 import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
-import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,8 +28,6 @@ import org.slf4j.LoggerFactory;
 final class OwnIdentity {
 
   static final String FILE = "identity";
-
-  private static final String KEY = Keys.IDENTITY;
 
   private static final Logger LOG = LoggerFactory.getLogger(OwnIdentity.class);
 
@@ -115,9 +110,7 @@ final class OwnIdentity {
       return;
     }
     Optional<ClusterIdentity> committed =
-        metadata
-            .local()
-            .read(KEY, entry -> ClusterIdentity.parse(entry.getValue().getLock().getOwner()));
+        metadata.local().value(Schema.IDENTITY).map(ClusterIdentity::parse);
     if (committed.isPresent()) {
       store(committed.get());
     } else if (proposal.isDone() && hasLog.getAsBoolean()) {
@@ -127,11 +120,11 @@ final class OwnIdentity {
 
   /** Returns the command that gives these metadata another identity. */
   static Command replace(MetadataView view, ClusterIdentity identity) {
-    return put(EntryCommands.version(view.get(KEY)), identity);
+    return put(view.version(Schema.IDENTITY), identity);
   }
 
   private static Command put(long version, ClusterIdentity identity) {
-    return EntryCommands.set(KEY, version, EntryValue.lock(new LockEntry(identity.toString(), "")));
+    return Schema.IDENTITY.set(version, identity.toString());
   }
 
   private void store(ClusterIdentity identity) {

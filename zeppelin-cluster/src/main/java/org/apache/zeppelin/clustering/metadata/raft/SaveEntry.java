@@ -8,9 +8,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.RowChange;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.StateChange;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.NoteEntry;
 import org.apache.zeppelin.clustering.metadata.wire.Session;
 
 /**
@@ -18,8 +19,6 @@ import org.apache.zeppelin.clustering.metadata.wire.Session;
  * can move their runs to the next paragraph.
  */
 final class SaveEntry implements MetadataListener {
-
-  private static final String RUN_PREFIX = Keys.LOCK_PREFIX + "run/";
 
   private final Set<String> saved = new HashSet<>();
   private final Set<String> moved = new HashSet<>();
@@ -42,18 +41,18 @@ final class SaveEntry implements MetadataListener {
 
     return Optional.of(
         entry.moved.stream()
-            .flatMap(noteId -> state.get(Keys.note(noteId)).stream())
-            .map(claim -> claim.getValue().getNote().getOwner())
+            .flatMap(noteId -> state.value(Schema.NOTE_CLAIMS, noteId).stream())
+            .map(NoteEntry::getOwner)
             .collect(Collectors.toSet()));
   }
 
   @Override
-  public void changed(long index, String key, Optional<Entry> before, Optional<Entry> after) {
-    boolean replaced = before.isPresent() && after.isPresent();
-    if (replaced && key.startsWith(Keys.CONTENT_PREFIX)) {
-      saved.add(key.substring(Keys.CONTENT_PREFIX.length()));
-    } else if (replaced && key.startsWith(RUN_PREFIX)) {
-      moved.add(key.substring(RUN_PREFIX.length()));
+  public void changed(RowChange change) {
+    boolean replaced = !change.creates() && !change.deletes();
+    if (replaced && change.isIn(Schema.CONTENTS)) {
+      change.id(Schema.CONTENTS).ifPresent(saved::add);
+    } else if (replaced && change.isIn(Schema.RUNS)) {
+      change.id(Schema.RUNS).ifPresent(moved::add);
     } else {
       more = true;
     }

@@ -3,46 +3,43 @@ package org.apache.zeppelin.clustering.metadata.state;
 
 import java.util.List;
 import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.records.ClusterRecovery;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
-import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
 
 /**
  * The entry that shows that the metadata come from one survivor. They can then be older than files
- * that the former cluster has written elsewhere. The entry locks nothing.
+ * that the former cluster has written elsewhere.
  */
 public final class RecoveryMark {
-
-  private static final String KEY = Keys.LOCK_PREFIX + "recovered";
-  private static final String UNCHECKED = "unchecked";
 
   private RecoveryMark() {}
 
   /** Returns the command for a recovery. */
   public static Command set(MetadataView view, ClusterIdentity identity) {
-    return put(view, identity.toString(), UNCHECKED);
+    return put(view, new ClusterRecovery(identity.toString(), true));
   }
 
   /** Distinguishes backups from those of the former cluster. Empty without a recovery. */
   public static String suffix(MetadataView view) {
-    return view.read(KEY, entry -> "-" + entry.getValue().getLock().getOwner()).orElse("");
+    return view.value(Schema.RECOVERY).map(recovery -> "-" + recovery.identity()).orElse("");
   }
 
   /** True while a shared storage can have notes whose permissions were on the lost disks. */
   public static boolean isUnchecked(MetadataView view) {
-    return view.read(KEY, entry -> entry.getValue().getLock().getOwnerSession().equals(UNCHECKED))
-        .orElse(false);
+    return view.value(Schema.RECOVERY).filter(ClusterRecovery::isUnchecked).isPresent();
   }
 
   /** Returns the commands that end {@link #isUnchecked}. */
   public static List<Command> checked(MetadataView view) {
-    return isUnchecked(view) ? List.of(put(view, suffix(view).substring(1), "")) : List.of();
+    return view.value(Schema.RECOVERY)
+        .filter(ClusterRecovery::isUnchecked)
+        .map(recovery -> List.of(put(view, new ClusterRecovery(recovery.identity(), false))))
+        .orElse(List.of());
   }
 
-  private static Command put(MetadataView view, String identity, String state) {
-    return EntryCommands.set(
-        KEY, EntryCommands.version(view.get(KEY)), EntryValue.lock(new LockEntry(identity, state)));
+  private static Command put(MetadataView view, ClusterRecovery recovery) {
+    return Schema.RECOVERY.set(view.version(Schema.RECOVERY), recovery);
   }
 }

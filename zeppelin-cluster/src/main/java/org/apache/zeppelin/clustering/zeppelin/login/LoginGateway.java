@@ -36,7 +36,6 @@ import org.apache.zeppelin.clustering.login.SharedLogins;
 import org.apache.zeppelin.clustering.login.StatusRequest;
 import org.apache.zeppelin.clustering.login.UserRoles;
 import org.apache.zeppelin.clustering.login.WatchedRealm;
-import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.servers.ElapsedTime;
@@ -141,9 +140,7 @@ public final class LoginGateway implements ClusterLogins, AutoCloseable {
       if (RealmAccounts.isConfigured()) {
         logins.sweep();
       }
-      if (metadata.local().format().number() >= Format.SITES) {
-        PublishedLines.UNSHARED_LOGINS.publish(metadata, "", logins.obstacles());
-      }
+      PublishedLines.UNSHARED_LOGINS.publish(metadata, "", logins.obstacles());
     } catch (RuntimeException e) {
       LOGGER.info("Expired logins not removed, will retry: {}", e.toString());
     }

@@ -13,7 +13,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.RowChange;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.zeppelin.browsers.BrowserMessage;
 import org.apache.zeppelin.socket.ConnectionManager;
 import org.apache.zeppelin.socket.NotebookServer;
@@ -77,9 +78,10 @@ final class LoginSockets implements MetadataListener {
   }
 
   @Override
-  public void changed(long index, String key, Optional<Entry> before, Optional<Entry> after) {
-    if (after.isEmpty() && !executor.isShutdown()) {
-      for (NotebookSocket socket : of(key)) {
+  public void changed(RowChange change) {
+    Optional<String> key = change.id(Schema.LOGINS);
+    if (key.isPresent() && change.deletes() && !executor.isShutdown()) {
+      for (NotebookSocket socket : of(key.get())) {
         Login login = logins.get(socket);
         executor.execute(() -> detach(socket, login));
         executor.schedule(() -> tell(socket, login), TELL_MILLIS, TimeUnit.MILLISECONDS);

@@ -37,7 +37,6 @@ import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.raft.MetadataServer;
 import org.apache.zeppelin.clustering.metadata.raft.RaftMetadata;
 import org.apache.zeppelin.clustering.metadata.retry.RetryQueue;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metrics.OperationMetrics;
 import org.apache.zeppelin.clustering.notes.SharedDirectoryCheck;
 import org.apache.zeppelin.clustering.notes.StorageFence;
@@ -234,7 +233,7 @@ public final class ClusterServices {
 
   /** A new cluster lists its shared storage first. */
   private boolean isListed() {
-    return metadata.local().version(Keys.STORAGE_LISTED) > 0;
+    return metadata.local().has(Schema.STORAGE_LISTED);
   }
 
   private ProcessConnector connector(RpcSockets sockets) {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.state.StateChange;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
@@ -30,7 +31,8 @@ public class SaveEntryTest {
   }
 
   private Optional<Set<String>> owners(StateChange... changes) {
-    when(state.get(Keys.note("n"))).thenReturn(Optional.of(entry(Keys.note("n"))));
+    when(state.value(Schema.NOTE_CLAIMS, "n"))
+        .thenReturn(Optional.of(new NoteEntry().setOwner("owner")));
     return SaveEntry.owners(List.of(changes), state);
   }
 

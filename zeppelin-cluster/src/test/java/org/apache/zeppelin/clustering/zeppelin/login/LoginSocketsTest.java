@@ -40,8 +40,8 @@ public class LoginSocketsTest {
     when(server.getConnectionManager()).thenReturn(connections);
     when(socket.getUser()).thenReturn("ann");
     doAnswer(call -> now.add(call.getArgument(0))).when(executor).execute(any());
-    sockets.heard(server, socket, "login/a");
-    sockets.heard(server, other, "login/b");
+    sockets.heard(server, socket, "a");
+    sockets.heard(server, other, "b");
   }
 
   private void end(String key) {
@@ -68,7 +68,7 @@ public class LoginSocketsTest {
   @Test
   public void connectionWithANewLoginStaysAttached() throws Exception {
     end("login/a");
-    sockets.heard(server, socket, "login/d");
+    sockets.heard(server, socket, "d");
     now.forEach(Runnable::run);
     later.forEach(Runnable::run);
     verify(connections, never()).removeConnectionFromAllNote(socket);
