@@ -15,6 +15,8 @@ x-server: &server
   environment:
     ZEPPELIN_CLUSTER_ADDR: zeppelin1:6000,zeppelin2:6000,zeppelin3:6000
     ZEPPELIN_CLUSTER_SECRET_FILE: /run/secrets/zeppelin-cluster
+    # "restore" writes permissions, interpreter settings and credentials to this directory.
+    ZEPPELIN_CONFIG_FS_DIR: /opt/zeppelin/cluster/conf
     # For the audit log:
     # JAVA_OPTS: -Dzeppelin.audit.logger=DEBUG,audit
   secrets: [zeppelin-cluster]
@@ -25,22 +27,34 @@ services:
     <<: *server
     hostname: zeppelin1
     ports: ["127.0.0.1:8081:8080"]
-    volumes: ["cluster1:/opt/zeppelin/cluster", "logs1:/opt/zeppelin/logs"]
+    volumes:
+      - cluster1:/opt/zeppelin/cluster
+      - notebook1:/opt/zeppelin/notebook
+      - logs1:/opt/zeppelin/logs
   zeppelin2:
     <<: *server
     hostname: zeppelin2
     ports: ["127.0.0.1:8082:8080"]
-    volumes: ["cluster2:/opt/zeppelin/cluster", "logs2:/opt/zeppelin/logs"]
+    volumes:
+      - cluster2:/opt/zeppelin/cluster
+      - notebook2:/opt/zeppelin/notebook
+      - logs2:/opt/zeppelin/logs
   zeppelin3:
     <<: *server
     hostname: zeppelin3
     ports: ["127.0.0.1:8083:8080"]
-    volumes: ["cluster3:/opt/zeppelin/cluster", "logs3:/opt/zeppelin/logs"]
+    volumes:
+      - cluster3:/opt/zeppelin/cluster
+      - notebook3:/opt/zeppelin/notebook
+      - logs3:/opt/zeppelin/logs
 
 volumes:
   cluster1:
   cluster2:
   cluster3:
+  notebook1:
+  notebook2:
+  notebook3:
   logs1:
   logs2:
   logs3:

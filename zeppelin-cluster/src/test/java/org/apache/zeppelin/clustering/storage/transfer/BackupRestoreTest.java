@@ -26,6 +26,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.apache.commons.vfs2.NameScope;
 import org.apache.commons.vfs2.VFS;
 import org.apache.zeppelin.clustering.Slow;
@@ -144,8 +146,12 @@ public class BackupRestoreTest {
     return restore(true);
   }
 
-  /** The tests have the classes of Zeppelin 0.10. */
   private BackupRestore restore(boolean imports) {
+    return new BackupRestore(places(imports), Instant.EPOCH.plusSeconds(restores++), said::add);
+  }
+
+  /** The tests have the classes of Zeppelin 0.10. */
+  private BackupRestore.Places places(boolean imports) {
     BackupRestore.Places places = mock(BackupRestore.Places.class);
     when(places.home()).thenReturn(home);
     when(places.cluster()).thenReturn(home.resolve("cluster"));
@@ -155,7 +161,7 @@ public class BackupRestoreTest {
     when(places.heliumConf()).thenReturn(home.resolve("conf"));
     when(places.imports()).thenReturn(imports);
     when(places.fileNames()).thenReturn(FileNames.URI_AS_IS);
-    return new BackupRestore(places, Instant.EPOCH.plusSeconds(restores++), said::add);
+    return places;
   }
 
   private static List<NoteInfo> listed(Path notebook) throws IOException {
@@ -653,5 +659,36 @@ public class BackupRestoreTest {
     restore().restore(backup, CLEAR, true);
     assertTrue(Files.readString(restored).contains("/digest"));
     assertTrue(said.toString().contains("are valid again"));
+  }
+
+  /** The container of the command is removed, and only its volumes stay. */
+  @Test
+  public void aRestoreWithTheComposeFileWritesOnlyToVolumes() throws IOException {
+    disk.save("A", "/a", note("a"));
+    export();
+    String compose =
+        Files.readString(
+            Path.of(System.getProperty("basedir", "."), "../conf/docker/compose.yaml"));
+    BackupRestore.Places places = places(true);
+    inHome(compose, "ZEPPELIN_CONFIG_FS_DIR: ")
+        .forEach(conf -> when(places.conf()).thenReturn(conf));
+    new BackupRestore(places, Instant.EPOCH, said::add).restore(backup, CLEAR, false);
+    assertEquals(Map.of("/a", "a"), imported(places.notebook()));
+
+    for (int server = 1; server <= 3; server++) {
+      List<Path> volumes = inHome(compose, "[a-z]" + server + ":");
+      List<Path> lost = new ArrayList<>(NoteFiles.files(home).values());
+      lost.removeIf(file -> volumes.stream().anyMatch(file::startsWith));
+      assertEquals(List.of(), lost);
+    }
+  }
+
+  /** Returns the directories of the container that follow a pattern. */
+  private List<Path> inHome(String compose, String pattern) {
+    return Pattern.compile(pattern + "/opt/zeppelin/([\\w/]+)")
+        .matcher(compose)
+        .results()
+        .map(found -> home.resolve(found.group(1)))
+        .collect(Collectors.toList());
   }
 }
