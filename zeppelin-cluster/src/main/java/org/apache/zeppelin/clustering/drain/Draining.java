@@ -16,9 +16,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Moves notes and interpreter processes from this server to the others while it is drained.
- * Repeated checks first move what is not in use, and after a time limit also what is in use. If the
- * storage still does not answer a minute later, this server gives up its session. Other servers can
- * then open its notes, because the storage rejects the files of an ended session.
+ * Repeated checks first move what is not in use, and after a time limit also what is in use. A note
+ * that cannot be saved stays, so the drain does not end.
  *
  * <p>Life cycle: new, {@link #start started}, {@link #close closed}.
  */
@@ -27,14 +26,8 @@ public final class Draining implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(Draining.class);
   private static final long CHECK_MILLIS = 250;
 
-  /**
-   * If moving the notes takes longer, the storage hangs. After the time limit, notes in use get
-   * this time to move.
-   */
+  /** If moving the notes takes longer, the storage hangs, and the processes move without them. */
   static final long NOTES_NANOS = TimeUnit.SECONDS.toNanos(60);
-
-  private static final String STUCK =
-      "notes are still being written after the time limit of the drain";
 
   /** Notes or processes that can be moved to other servers. Called by one thread; may block. */
   public interface Load {
@@ -62,7 +55,6 @@ public final class Draining implements AutoCloseable {
 
   private long notesNanos;
 
-  private boolean gaveUp;
   private boolean empty;
 
   /**
@@ -100,7 +92,6 @@ public final class Draining implements AutoCloseable {
       sinceNanos = Optional.empty();
       // A result of this drain would let the processes of the next one move before its notes.
       notesLeft = null;
-      gaveUp = false;
       empty = false;
       return;
     }
@@ -116,8 +107,7 @@ public final class Draining implements AutoCloseable {
     long now = nanoTicker.getAsLong();
     long since = sinceNanos.orElse(now);
     sinceNanos = Optional.of(since);
-    long lateNanos = now - since - TimeUnit.MILLISECONDS.toNanos(waitMillis);
-    boolean all = lateNanos >= 0;
+    boolean all = now - since >= TimeUnit.MILLISECONDS.toNanos(waitMillis);
     if (notesLeft == null) {
       notesNanos = now;
       notesLeft = CompletableFuture.supplyAsync(() -> notes.giveAway(drain, all), notesThread);
@@ -130,12 +120,6 @@ public final class Draining implements AutoCloseable {
     }
     boolean notesMoved = notesMoved();
     boolean processesMoved = processes.giveAway(drain, all) == 0;
-    if (!notesMoved && !gaveUp && lateNanos >= NOTES_NANOS) {
-      // Without a session now, this server may still renew it.
-      Optional<String> session = servers.session();
-      gaveUp = session.isPresent();
-      session.ifPresent(own -> servers.giveUp(own, STUCK));
-    }
     boolean done = notesMoved && processesMoved;
     if (done && !empty) {
       LOGGER.info("Drain complete: no notes or processes are left on this server");

@@ -48,8 +48,8 @@ public final class NoteMoves {
   /**
    * Releases all notes that can be released. The next server that needs a note claims it. Blocks.
    *
-   * @param all also release notes that cannot be saved, and notes in which something runs; the next
-   *     owner continues the running paragraphs
+   * @param all also release notes in which something runs; the next owner continues the running
+   *     paragraphs
    * @return the notes that this server still owns
    */
   public List<String> giveAway(boolean all) {
@@ -181,7 +181,7 @@ public final class NoteMoves {
       if (!idle) {
         LOGGER.warn("Note released while something runs in it note={}", noteId);
       }
-      releaser.giveAway(noteId, all);
+      releaser.giveAway(noteId);
       return true;
     } catch (IOException | RuntimeException | Error e) {
       // No stack trace, because the drain tries again several times a second.

@@ -83,26 +83,16 @@ public final class NoteReleaser {
   /**
    * Saves and releases the note. Returns when the release is committed and applied on this server.
    *
-   * @param evenUnsaved also release a note that cannot be saved
+   * @throws IOException if the note cannot be saved; this server then keeps it, with its changes
    */
-  void giveAway(String noteId, boolean evenUnsaved) throws IOException {
-    try {
-      if (notes.listed(noteId)) {
-        notes.save(noteId);
-      }
-    } catch (IOException | RuntimeException | Error e) {
-      if (!evenUnsaved) {
-        throw e;
-      }
-      LOGGER.error(
-          "Note released although it cannot be saved, its last changes are lost note={}",
-          noteId,
-          e);
+  void giveAway(String noteId) throws IOException {
+    if (notes.listed(noteId)) {
+      notes.save(noteId);
     }
     giveAwaySaved(noteId);
   }
 
-  /** Like {@link #giveAway(String, boolean)}, for a note that the caller has saved. */
+  /** Like {@link #giveAway(String)}, for a note that the caller has saved. */
   void giveAwaySaved(String noteId) throws IOException {
     synchronized (claims.monitor(noteId)) {
       Optional<NoteClaims.Claim> claim = writer.end(noteId);

@@ -6,6 +6,8 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.servers.RemainingWork;
 import org.apache.zeppelin.clustering.servers.ServerView;
@@ -105,16 +107,31 @@ final class ServerJson {
 
   static List<String> awaited(String server, List<ServerLoad> loads) {
     return loads.stream()
-        .filter(
-            load ->
-                load.getServer().equals(server)
-                    && load.isSetDetails()
-                    && load.getDetails().isSetProcesses())
-        .flatMap(load -> load.getDetails().getProcesses().entrySet().stream())
-        .filter(process -> process.getValue().isSetAwaitedWork())
-        .map(process -> process.getKey() + " (" + process.getValue().getAwaitedWork() + ")")
+        .filter(load -> load.getServer().equals(server))
+        .flatMap(load -> Stream.concat(unsavedNotes(load.getLoad()), busyProcesses(load)))
         .sorted()
         .collect(Collectors.toList());
+  }
+
+  /** Only health has the cause, which can contain the path of a private note. */
+  private static Stream<String> unsavedNotes(Load load) {
+    return Stream.ofNullable(load.getFailing())
+        .flatMap(List::stream)
+        .filter(failing -> failing.getOperation().equals(Operations.Kind.SAVE.word()))
+        .map(
+            failing ->
+                "note "
+                    + failing.getSubject()
+                    + " (it cannot be saved, so a stop would lose its last changes)");
+  }
+
+  private static Stream<String> busyProcesses(ServerLoad load) {
+    if (!load.isSetDetails() || !load.getDetails().isSetProcesses()) {
+      return Stream.empty();
+    }
+    return load.getDetails().getProcesses().entrySet().stream()
+        .filter(process -> process.getValue().isSetAwaitedWork())
+        .map(process -> process.getKey() + " (" + process.getValue().getAwaitedWork() + ")");
   }
 
   /** See {@link StopDecision}. */
@@ -153,7 +170,7 @@ final class ServerJson {
     final int processes;
     final int runs;
 
-    /** The processes that delay the drain, with the reasons; null if there are none. */
+    /** The notes and processes that delay the drain, with the reasons; null if there are none. */
     final List<String> awaited;
 
     /**

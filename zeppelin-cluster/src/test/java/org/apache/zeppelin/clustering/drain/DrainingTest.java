@@ -3,11 +3,9 @@ package org.apache.zeppelin.clustering.drain;
 
 import static org.junit.Assert.assertEquals;
 import static org.mockito.ArgumentMatchers.any;
-import static org.mockito.ArgumentMatchers.eq;
 import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
-import static org.mockito.Mockito.timeout;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
@@ -31,7 +29,6 @@ import org.junit.Test;
 public class DrainingTest {
 
   private static final long WAIT_MILLIS = 600_000;
-  private static final long HUNG_MILLIS = 60_000;
 
   private final Reconciler reconciler = new Reconciler(null, new Operations(System::nanoTime));
   private final Servers servers =
@@ -128,32 +125,15 @@ public class DrainingTest {
     assertEquals(0, processChecks.get());
   }
 
-  /** A lease that has ended can be renewed, and the claims of the notes then last. */
+  /** The end of the session would drop the unsaved changes. */
   @Test
-  public void aServerThatHasNoSessionAtTheTimeLimitGivesItUpLater() throws Exception {
-    when(servers.session()).thenReturn(Optional.empty()).thenReturn(Optional.of("session"));
+  public void aServerWithUnsavedNotesKeepsItsSessionAndKeepsTrying() throws Exception {
     notesLeft.set(1);
     draining.start();
     Await.until("the notes are being moved", () -> attempts.get() > 0);
-    nanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(WAIT_MILLIS) + Draining.NOTES_NANOS);
-    verify(servers, timeout(HUNG_MILLIS)).giveUp(eq("session"), any());
-  }
-
-  /** While the session lasts, the storage would accept a late file of this server. */
-  @Test
-  public void aServerWhoseNotesAreStillWrittenAfterTheTimeLimitGivesUpItsSessionOnce()
-      throws Exception {
-    notesLeft.set(1);
-    draining.start();
-    Await.until("the notes are being moved", () -> attempts.get() > 0);
-    nanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(WAIT_MILLIS) + Draining.NOTES_NANOS - 1);
-    int before = processChecks.get();
-    Await.until("the drain goes on", () -> processChecks.get() > before + 1);
+    nanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(10 * WAIT_MILLIS));
+    int before = attempts.get();
+    Await.until("further attempts", () -> attempts.get() > before + 2);
     verify(servers, never()).giveUp(any(), any());
-    nanos.incrementAndGet();
-    verify(servers, timeout(HUNG_MILLIS)).giveUp(eq("session"), any());
-    int after = processChecks.get();
-    Await.until("the drain goes on", () -> processChecks.get() > after + 1);
-    verify(servers).giveUp(any(), any());
   }
 }

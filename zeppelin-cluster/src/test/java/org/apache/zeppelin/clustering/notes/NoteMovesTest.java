@@ -84,9 +84,9 @@ public class NoteMovesTest {
   public void aNoteThatCannotBeReleasedDoesNotKeepTheOthers() throws Exception {
     when(owners.owned()).thenReturn(List.of("damaged", "good"));
     when(notes.canLeave(any())).thenReturn(true);
-    doThrow(new IllegalStateException("on purpose")).when(releaser).giveAway("damaged", false);
+    doThrow(new IllegalStateException("on purpose")).when(releaser).giveAway("damaged");
     assertEquals(List.of("damaged"), moves.giveAway(false));
-    verify(releaser).giveAway("good", false);
+    verify(releaser).giveAway("good");
   }
 
   @Test

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.notes;
 
+import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertThrows;
 import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.mock;
@@ -34,12 +35,14 @@ public class NoteReleaserTest {
   }
 
   @Test
-  public void aNoteThatCannotBeSavedIsReleasedOnlyIfNothingElseHelps() throws Exception {
+  public void aDrainKeepsANoteUntilItIsSavedAlsoAfterItsTimeLimit() throws Exception {
     when(notes.listed("n")).thenReturn(true);
-    doThrow(new IOException("File name too long")).when(notes).save("n");
-    assertThrows(IOException.class, () -> releaser.giveAway("n", false));
+    doThrow(new IOException("File name too long")).doNothing().when(notes).save("n");
+    NoteOwners owners = when(mock(NoteOwners.class).owned()).thenReturn(List.of("n")).getMock();
+    NoteMoves moves = new NoteMoves(owners, releaser, new NoteUses(() -> 0), notes, 100, () -> 0);
+    assertEquals(List.of("n"), moves.giveAway(true));
     verify(writer, never()).end("n");
-    releaser.giveAway("n", true);
+    assertEquals(List.of(), moves.giveAway(true));
     verify(writer).end("n");
   }
 
@@ -48,6 +51,6 @@ public class NoteReleaserTest {
   public void aNoteThatIsBeingWrittenIsNotReleasedWhileTheLeaseHasLapsed() {
     claims.put("n", new NoteClaims.Claim("session", 1));
     when(writer.end("n")).thenReturn(Optional.empty());
-    assertThrows(IOException.class, () -> releaser.giveAway("n", false));
+    assertThrows(IOException.class, () -> releaser.giveAway("n"));
   }
 }

@@ -15,6 +15,7 @@ import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
 import org.apache.zeppelin.clustering.servers.ServerView;
 import org.apache.zeppelin.clustering.servers.Servers;
+import org.apache.zeppelin.clustering.servers.wire.FailingOperation;
 import org.apache.zeppelin.clustering.servers.wire.Load;
 import org.apache.zeppelin.clustering.servers.wire.NoteCopies;
 import org.apache.zeppelin.clustering.servers.wire.ServerLoad;
@@ -55,5 +56,20 @@ public class ClusterApiTest {
             .getAsJsonObject("notes")
             .get("notesToImport")
             .getAsInt());
+  }
+
+  @Test
+  public void aDrainNamesTheNotesThatCannotBeSavedWithoutTheirPaths() {
+    Load load =
+        new Load(1, 1, 1, 1)
+            .setFailing(
+                List.of(
+                    new FailingOperation("save", "2A", 9, 20_000, "Note /secret was not saved"),
+                    new FailingOperation("open", "2B", 9, 20_000, "damaged")));
+    List<ServerLoad> loads = List.of(new ServerLoad("a:1", 1, load, List.of()));
+    assertEquals(
+        List.of("note 2A (it cannot be saved, so a stop would lose its last changes)"),
+        ServerJson.awaited("a:1", loads));
+    assertEquals(List.of(), ServerJson.awaited("b:1", loads));
   }
 }

@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.drain.Draining;
@@ -146,27 +145,23 @@ public class DrainedNotesTest extends NoteServers {
         "the running note is released", () -> servers.get(0).notes.owners().owned().isEmpty());
   }
 
-  /** The storage rejects the file of the drained server when it answers again. */
   @Test
-  public void aNoteWhoseFileIsStillBeingWrittenMovesAfterTheTimeLimit() throws Exception {
+  public void aNoteWhoseFileIsStillBeingWrittenAfterTheTimeLimitMovesWhenItIsSaved()
+      throws Exception {
     openAll();
+    CountDownLatch writing = new CountDownLatch(1);
     CountDownLatch answers = new CountDownLatch(1);
     CompletableFuture<Boolean> saved = new CompletableFuture<>();
-    DaemonThreads.start("test-write", () -> saved.complete(saves(answers)));
-    // A drain whose time limit ended a minute ago.
-    drainings(-TimeUnit.MINUTES.toMillis(1));
-    nodes.get(0).servers.drain(nodes.get(0).id, Drain.STAY);
-    TestNodes.await(
-        "another server owns the note",
-        () -> owner().filter(o -> !o.equals(nodes.get(0).id)).isPresent());
-    browsers.get(1).say(NOTE, true, "a");
+    DaemonThreads.start("test-write", () -> saved.complete(saves(writing, answers)));
+    Await.open(writing);
+    assertEquals(1, servers.get(0).notes.giveAway(true));
     answers.countDown();
-    assertFalse(saved.get());
-    assertEquals(List.of("a"), storage.get(NOTE));
+    assertTrue(saved.get());
+    assertEquals(0, servers.get(0).notes.giveAway(true));
   }
 
   /** Saves the note on the first server as soon as the storage answers. */
-  private boolean saves(CountDownLatch answers) {
+  private boolean saves(CountDownLatch writing, CountDownLatch answers) {
     try {
       servers
           .get(0)
@@ -177,6 +172,7 @@ public class DrainedNotesTest extends NoteServers {
               storage.folder(),
               storage.file(NOTE),
               () -> {
+                writing.countDown();
                 Await.open(answers);
                 return StoredEdits.content(List.of("late"));
               });
