@@ -72,7 +72,7 @@ public class BackupCases {
     assertEquals("/Übersicht", paths.get(IDS.get("Übersicht")));
 
     backup = FOLDER.newFolder().toPath();
-    String written = backUp(cluster, backup);
+    String written = backUp(cluster, backup, 0);
     assertTrue(written, written.contains("is complete"));
     assertTrue(cluster.get(1, "/cluster/backup").getAsJsonObject().has("progress"));
     assertTrue(written, written.contains("lists /Top 5% users as /Top 5(percent) users~"));
@@ -353,7 +353,7 @@ public class BackupCases {
 
     cluster.script("start", "1");
     cluster.awaitOnline(1);
-    String report = backUp(cluster, FOLDER.newFolder().toPath());
+    String report = backUp(cluster, FOLDER.newFolder().toPath(), 1);
     assertTrue(report, report.contains("not complete") && report.contains(id));
     List<String> texts = texts(cluster.get(1, "/notebook/" + id));
     assertTrue(texts.toString(), texts.get(0).contains("newest whole state"));
@@ -411,8 +411,9 @@ public class BackupCases {
     return files;
   }
 
-  private static String backUp(RealCluster cluster, Path backup) throws Exception {
-    return run(FOLDER.getRoot().toPath(), 0, "backup", backup.toString(), "--url", cluster.url(1));
+  private static String backUp(RealCluster cluster, Path backup, int status) throws Exception {
+    return run(
+        FOLDER.getRoot().toPath(), status, "backup", backup.toString(), "--url", cluster.url(1));
   }
 
   private static void restore(Path dir, Path backup, String notebook, String... more)

@@ -21,6 +21,7 @@ import org.apache.zeppelin.clustering.servers.MemberControl;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.storage.transfer.BackupPart;
 import org.apache.zeppelin.clustering.storage.transfer.BackupRestore;
+import org.apache.zeppelin.clustering.storage.transfer.SharedBackup;
 
 /**
  * Executes {@code POST} and {@code DELETE} requests to {@code /api/cluster/...}. Thread safe;
@@ -231,11 +232,14 @@ public final class ClusterActions {
     Map<String, List<String>> body =
         new HashMap<>(Map.of("lacks", lacks, "substitutes", BackupRestore.substitutes(directory)));
     body.values().removeIf(List::isEmpty);
-    return Outcome.done(
-        lacks.isEmpty()
-            ? ""
-            : "The backup is written, but not complete. It lacks: " + String.join("; ", lacks),
-        body.isEmpty() ? null : body);
+    if (lacks.isEmpty()) {
+      return Outcome.done("", body.isEmpty() ? null : body);
+    }
+    String message =
+        "The backup is written, but not complete. It lacks: " + String.join("; ", lacks);
+    return lacks.equals(List.of(SharedBackup.NO_NOTES))
+        ? Outcome.done(message, body)
+        : Outcome.failed(message, body);
   }
 
   Outcome backupProgress() {

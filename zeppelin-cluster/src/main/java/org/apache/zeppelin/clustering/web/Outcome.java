@@ -56,7 +56,11 @@ final class Outcome {
   }
 
   static Outcome failed(String message) {
-    return new Outcome(503, "SERVICE_UNAVAILABLE", message, null);
+    return failed(message, null);
+  }
+
+  static Outcome failed(String message, Object body) {
+    return new Outcome(503, "SERVICE_UNAVAILABLE", message, body);
   }
 
   static Outcome error(String message) {

@@ -449,4 +449,11 @@ public class CommandsTest extends Terminal {
     server.on("GET backup", "{\"progress\":\"Writing note 1 of 2\"}");
     assertEquals("Writing note 1 of 2", BackupCommand.step(client.onlyFirst()));
   }
+
+  @Test
+  public void aBackupThatLacksANoteFails() {
+    server.on("POST backup", 500, "SERVICE_UNAVAILABLE", "It lacks: Note /plan", "null");
+    assertEquals(ExitStatus.PROBLEM, run("backup", "/b"));
+    assertTrue(err.toString(), err.toString().contains("It lacks: Note /plan"));
+  }
 }

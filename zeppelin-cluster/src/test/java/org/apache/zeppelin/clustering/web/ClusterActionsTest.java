@@ -17,6 +17,7 @@ import org.apache.zeppelin.clustering.imports.ImportRequest;
 import org.apache.zeppelin.clustering.servers.MemberControl;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.storage.transfer.BackupPart;
+import org.apache.zeppelin.clustering.storage.transfer.SharedBackup;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
@@ -24,6 +25,7 @@ import org.junit.rules.TemporaryFolder;
 public class ClusterActionsTest {
 
   private final List<Path> backups = new ArrayList<>();
+  private final List<String> lacks = new ArrayList<>();
   private final ClusterActions actions =
       new ClusterActions(
           mock(Servers.class),
@@ -32,7 +34,7 @@ public class ClusterActionsTest {
           mock(StoredCredentials.class),
           directory -> {
             backups.add(directory);
-            return List.of();
+            return lacks;
           },
           () -> "",
           Echo::new,
@@ -156,5 +158,17 @@ public class ClusterActionsTest {
     assertEquals(
         "The address must be host:port, not 'host4'",
         assertThrows(IllegalArgumentException.class, () -> body.server("address")).getMessage());
+  }
+
+  @Test
+  public void aBackupFailsIfItLacksMoreThanTheNotesOfASharedStorage() throws IOException {
+    JsonBody request = new JsonBody("{\"directory\":\"/backup\"}".getBytes(StandardCharsets.UTF_8));
+    lacks.add(SharedBackup.NO_NOTES);
+    assertEquals(200, actions.backUp(request).status);
+    lacks.add("Note /plan");
+    Outcome outcome = actions.backUp(request);
+    assertEquals(503, outcome.status);
+    assertTrue(outcome.message, outcome.message.endsWith("Note /plan"));
+    assertEquals(Map.of("lacks", lacks), outcome.body);
   }
 }

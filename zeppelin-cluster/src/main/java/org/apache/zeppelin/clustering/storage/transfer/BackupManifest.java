@@ -55,6 +55,11 @@ final class BackupManifest {
     }
   }
 
+  /** True if the backup is finished, and lacks nothing. */
+  boolean isGood() {
+    return finishedMillis != 0 && lacks.isEmpty();
+  }
+
   void write(Path backup) throws IOException {
     new DurableFiles().replace(backup.resolve(FILE), NoteFiles.json(this));
   }

@@ -33,7 +33,7 @@ public final class BackupReport {
   private final BackupState state;
 
   /**
-   * @param goodMillis end of the last backup that was finished and verified; 0 if there is none
+   * @param goodMillis end of the last backup that is verified and lacks nothing; 0 if there is none
    * @param failure see {@link #failure}
    */
   public BackupReport(

@@ -3,7 +3,11 @@ package org.apache.zeppelin.clustering.storage.transfer;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -15,7 +19,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Writes backups of this server at an interval. It uses several directories in turn, so a backup
- * that fails never replaces the last good one. Used by one thread.
+ * that fails or lacks data never replaces the last good one. Used by one thread.
  */
 public final class BackupSchedule {
 
@@ -29,7 +33,10 @@ public final class BackupSchedule {
   private final LongSupplier wallMillis;
   private long dueMillis;
 
-  /** 0 if there is none. */
+  /** The end of the last backup; 0 if there is none. */
+  private long finishedMillis;
+
+  /** The end of the last backup that lacks nothing; 0 if there is none. */
   private long goodMillis;
 
   private String failure = "";
@@ -63,14 +70,20 @@ public final class BackupSchedule {
       return;
     }
     try {
-      Path oldest = readBackups(backups.get());
-      if (goodMillis == 0 || !isWithin(goodMillis + intervalMillis - nowMillis)) {
-        List<String> lacks = writer.write(oldest);
-        goodMillis = BackupManifest.read(oldest).map(read -> read.finishedMillis).orElse(nowMillis);
+      Path next = readBackups(backups.get());
+      if (finishedMillis == 0 || !isWithin(finishedMillis + intervalMillis - nowMillis)) {
+        List<String> lacks = writer.write(next);
+        finishedMillis =
+            BackupManifest.read(next).map(read -> read.finishedMillis).orElse(nowMillis);
         failure = sentence(lacks);
-        LOG.info("Scheduled backup written directory={} lacks={}", oldest, lacks);
+        if (lacks.isEmpty()) {
+          goodMillis = finishedMillis;
+          LOG.info("Scheduled backup written directory={}", next);
+        } else {
+          LOG.warn("Scheduled backup not complete directory={} lacks={}", next, lacks);
+        }
       }
-      dueMillis = goodMillis + intervalMillis;
+      dueMillis = finishedMillis + intervalMillis;
     } catch (IOException | RuntimeException | OutOfMemoryError e) {
       failure = String.valueOf(e.getMessage());
       dueMillis = wallMillis.getAsLong() + Math.min(RETRY_MILLIS, intervalMillis);
@@ -91,31 +104,33 @@ public final class BackupSchedule {
     return leftMillis > 0 && leftMillis <= intervalMillis;
   }
 
-  /** Finds the time of the last good backup. Returns the directory for the next one. */
+  /**
+   * Finds the times of the last backups. Returns the directory for the next one: the oldest that is
+   * not good, or else the oldest.
+   */
   private Path readBackups(Path backups) throws IOException {
-    Path oldest = backups;
-    long oldestMillis = Long.MAX_VALUE;
-    long newestMillis = 0;
-    List<String> lacks = List.of();
+    List<BackupManifest> all = new ArrayList<>();
     for (int number = 1; number <= kept; number++) {
-      Path directory = backups.resolve(String.valueOf(number));
-      Optional<BackupManifest> manifest = BackupManifest.read(directory);
-      long millis = manifest.map(read -> read.finishedMillis).orElse(0L);
-      if (millis > newestMillis) {
-        newestMillis = millis;
-        lacks = manifest.get().lacks;
-      }
-      if (millis < oldestMillis) {
-        oldest = directory;
-        oldestMillis = millis;
-      }
+      all.add(
+          BackupManifest.read(backups.resolve(String.valueOf(number)))
+              .orElse(new BackupManifest(0, List.of(), Map.of())));
     }
-    if (goodMillis != newestMillis) {
+    Comparator<BackupManifest> byTime = Comparator.comparingLong(each -> each.finishedMillis);
+    BackupManifest newest = Collections.max(all, byTime);
+    if (finishedMillis != newest.finishedMillis) {
       // After a start, or after somebody has moved the backups.
-      goodMillis = newestMillis;
-      failure = sentence(lacks);
+      finishedMillis = newest.finishedMillis;
+      failure = sentence(newest.lacks);
     }
-    return oldest;
+    goodMillis =
+        all.stream()
+            .filter(BackupManifest::isGood)
+            .mapToLong(each -> each.finishedMillis)
+            .max()
+            .orElse(0);
+    BackupManifest next =
+        Collections.min(all, Comparator.comparing(BackupManifest::isGood).thenComparing(byTime));
+    return backups.resolve(String.valueOf(all.indexOf(next) + 1));
   }
 
   /** The state after the last {@link #run}, or during its backup. */

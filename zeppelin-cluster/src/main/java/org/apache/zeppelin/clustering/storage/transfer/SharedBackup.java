@@ -18,6 +18,10 @@ import org.apache.zeppelin.clustering.metadata.Schema;
  */
 public final class SharedBackup {
 
+  /** What each such backup lacks. That is no failure. */
+  public static final String NO_NOTES =
+      "The notes and their revisions: back up the shared storage with its own tools";
+
   /** Names the cluster, and explains the directory to people. */
   private static final String MARKER = "shared-storage.txt";
 
@@ -45,7 +49,7 @@ public final class SharedBackup {
           conf + " is not from a backup of this cluster. Move it away, or use another directory");
     }
     List<String> lacks = new ArrayList<>();
-    lacks.add("The notes and their revisions: back up the shared storage with its own tools");
+    lacks.add(NO_NOTES);
     Map<String, byte[]> files = BackupConf.settings(view, credentials, lacks);
     // Also of notes that are not in the tree: their files can come back.
     files.put(

@@ -106,5 +106,21 @@ public class BackupScheduleTest {
     restarted.run(this::write);
     assertEquals(List.of("1"), written);
     assertEquals("The last backup lacks data: Note /plan", restarted.report("a").failure());
+    assertEquals(Optional.empty(), restarted.report("a").age(now));
+  }
+
+  @Test
+  public void aBackupThatLacksANoteIsNoGoodOneAndKeepsTheLastGoodOne() {
+    BackupSchedule schedule = schedule();
+    runFor(schedule, 1);
+    lacks = List.of("Note /plan");
+    runFor(schedule, 3);
+    assertEquals(List.of("1", "2", "2", "2"), written);
+    assertEquals(Optional.of(Duration.ofHours(4)), schedule.report("a").age(now));
+
+    lacks = List.of();
+    schedule.run(this::write);
+    assertEquals(Optional.of(Duration.ZERO), schedule.report("a").age(now));
+    assertEquals("", schedule.report("a").failure());
   }
 }
