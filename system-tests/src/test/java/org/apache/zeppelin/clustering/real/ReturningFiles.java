@@ -33,6 +33,7 @@ final class ReturningFiles {
 
   private String newer;
   private String plan;
+  private String edited;
   private String trashedFile;
   private String trashedText;
 
@@ -76,8 +77,12 @@ final class ReturningFiles {
     RealCluster ann = cluster.as(1, "ann", "spring");
     ann.awaitHealth(1, "storage is up to date");
     String restored = ann.note(1, "restored", "%md for all");
+    edited = ann.note(1, "edited", "%md for all");
+    String unchanged = ann.note(1, "unchanged", "%md for all");
     ann.post(1, "/cluster/backup", Map.of("directory", backup.toString()));
-    assertEquals(Set.of(OPEN, restored), cluster.as(1, "bob", "autumn").notePaths(1).keySet());
+    assertEquals(
+        Set.of(OPEN, restored, edited, unchanged),
+        cluster.as(1, "bob", "autumn").notePaths(1).keySet());
 
     ann.permit(1, OPEN, List.of("ann"));
     ann.paragraph(1, OPEN, "%md secret");
@@ -102,6 +107,8 @@ final class ReturningFiles {
     RealCluster ann = cluster.as(1, "ann", "spring");
     newer = ann.note(1, "newer", "%md secret");
     ann.permit(1, newer, List.of("ann"));
+    ann.permit(1, edited, List.of("ann"));
+    ann.paragraph(1, edited, "%md secret");
     plan = ann.note(1, "plan", "%md old");
     trashedFile = "/~Trash/plan_" + plan + ".zpln";
     try (Browser page = Browser.connect(ann, 1)) {
@@ -142,7 +149,11 @@ final class ReturningFiles {
     CommandLine.configure(dir, "n1/notebook", settings);
     CommandLine.restore(dir, backup);
     // Another program has written this file, so it has no stamp.
-    TestFiles.write(download.resolve("Plain_2PLAIN001.zpln"), CopyServers.file("2PLAIN001", "x"));
+    String plain = "/Plain_2PLAIN001.zpln";
+    storage.write(plain, CopyServers.file("2PLAIN001", "x"));
+    TestFiles.write(Path.of(download + plain), storage.read(plain));
+    // The administrator overlooks this note.
+    Files.delete(download.resolve("edited_" + edited + ".zpln"));
     try (RealCluster restored = start("restored")) {
       RealCluster ann = restored.as(1, "ann", "spring");
       ann.awaitHealth(1, "'zeppelin-cluster take-over copy'");
@@ -170,9 +181,11 @@ final class ReturningFiles {
       restored.awaitOnline(1);
       RealCluster owner = restored.as(1, "ann", "spring");
       owner.await("the unlocked note", () -> owner.notePaths(1), all -> all.containsKey(newer));
-      // An imported note equals its file, so the take-over keeps no second text of it.
-      String health = owner.findings(1);
-      assertFalse(health, health.contains("/newer (changed") || health.contains("/plan (changed"));
+      // The take-over keeps a second text only of the note that differs from its file.
+      String kept = "/edited (changed in the storage)";
+      expect("health", owner.findings(1), "are kept as " + kept + ".");
+      expect("the notes of ann", owner.notePaths(1).toString(), kept);
+      assertFalse(restored.as(1, "bob", "autumn").notePaths(1).containsValue(kept));
       expect(restored, "bob", newer, 403);
       expect(restored, "bob", plan, 200);
       assertFalse(Files.exists(unlock));

@@ -144,16 +144,17 @@ public final class PermissionImport {
   /**
    * Gives all locked notes the permissions that an administrator has just supplied.
    *
-   * @param supplied by note id; empty if the note stays locked
+   * @param supplied returns the first entry for these note ids; empty if the note stays locked
    */
-  public void unlockAll(Function<String, Optional<Permission>> supplied) throws IOException {
+  public void unlockAll(Function<List<String>, Optional<Permission>> supplied) throws IOException {
     MetadataView view = metadata.latest();
     List<List<Command>> changes = new ArrayList<>();
     for (String noteId : view.versions(Keys.PERMISSION_PREFIX).keySet()) {
       if (FormerPermissions.isLocked(view, noteId)) {
         Optional<Entry> entry = view.get(Keys.permission(noteId));
+        Permission lock = Permission.of(entry.orElseThrow().getValue().getPermission());
         supplied
-            .apply(noteId)
+            .apply(ReturnedNotes.unlockedBy(noteId, lock))
             .map(p -> AccessCommands.permission(servers.requireSession(), noteId, entry, p))
             .ifPresent(changes::add);
       }

@@ -3,9 +3,14 @@ package org.apache.zeppelin.clustering.access;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.access.Permission.Kind;
+import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
+import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
@@ -32,16 +37,47 @@ public final class ReturnedNotes {
       FormerPermissions.LOCKED.with(
           Kind.OWNERS, Set.of(FormerPermissions.NOBODY, "nobody: the note has come back"));
 
+  /** The number of removed notes whose last permissions stay in the metadata. */
+  static final int REMEMBERED = 20_000;
+
+  private static final String TEXT_OF = "nobody: another text of the note ";
+  private static final int FORGOTTEN_TOGETHER = 200;
+
   private final MetadataView view;
   private final boolean hasLogins;
+  private final Predicate<String> stamped;
 
   /**
    * @param view was read with a majority, after the file was found
    * @param hasLogins false if everybody can open all notes anyway
    */
   public ReturnedNotes(MetadataView view, boolean hasLogins) {
+    this(view, hasLogins, noteId -> false);
+  }
+
+  /**
+   * For a shared storage, whose files were only listed.
+   *
+   * @param stamped reads the file of a note; true if it can be from the copy of a cluster
+   */
+  public ReturnedNotes(MetadataView view, boolean hasLogins, Predicate<String> stamped) {
+    this.stamped = stamped;
     this.view = view;
     this.hasLogins = hasLogins;
+  }
+
+  /** The lock of a second text of a note. An administrator's entry for that note ends it. */
+  public static Permission lockedLike(String original) {
+    return LOCKED.with(Kind.OWNERS, Set.of(FormerPermissions.NOBODY, TEXT_OF + original));
+  }
+
+  /** The notes whose entries unlock this one, the preferred one first. */
+  static List<String> unlockedBy(String noteId, Permission lock) {
+    List<String> ids = new ArrayList<>(List.of(noteId));
+    lock.names(Kind.OWNERS).stream()
+        .filter(name -> name.startsWith(TEXT_OF))
+        .forEach(name -> ids.add(name.substring(TEXT_OF.length())));
+    return ids;
   }
 
   /**
@@ -51,6 +87,10 @@ public final class ReturnedNotes {
    */
   public Permission atImport(String noteId, FormerPermissions file, Permission others) {
     boolean listedBefore = view.version(Keys.STORAGE_LISTED) != 0;
+    if (!file.names(noteId) && hasStamp(noteId)) {
+      // At the first start, another server can have the right file.
+      return of(noteId, listedBefore, FormerPermissions.LOCKED);
+    }
     return of(noteId, listedBefore && file.names(noteId), file.of(noteId, others));
   }
 
@@ -60,7 +100,10 @@ public final class ReturnedNotes {
    * @param hadPermissions true if the file or the storage shows that
    */
   public Permission atReload(String noteId, FormerPermissions file, boolean hadPermissions) {
-    return of(noteId, hadPermissions || file.names(noteId), file.of(noteId, Permission.PUBLIC));
+    return of(
+        noteId,
+        hadPermissions || file.names(noteId) || hasStamp(noteId),
+        file.of(noteId, Permission.PUBLIC));
   }
 
   /**
@@ -73,11 +116,34 @@ public final class ReturnedNotes {
     return of(noteId, fromCopy, ofNew);
   }
 
-  /** The permissions at the removal are newer than those in any backup. */
+  /**
+   * The permissions at the removal are newer than those in any backup. Once some are forgotten, a
+   * missing record proves nothing.
+   */
   public Permission fromBackup(String noteId, Permission saved) {
     return view.read(
             Keys.lastPermission(noteId), entry -> Permission.of(entry.getValue().getPermission()))
-        .orElse(saved);
+        .orElseGet(
+            () ->
+                of(noteId, view.versions(Keys.LAST_PERMISSION_PREFIX).size() >= REMEMBERED, saved));
+  }
+
+  /** Removes some of the oldest records. Returns false if more are to be removed. Blocks. */
+  public static boolean forgetOldest(Metadata metadata) {
+    Map<String, Long> versions = metadata.local().versions(Keys.LAST_PERMISSION_PREFIX);
+    int surplus = versions.size() - REMEMBERED;
+    if (surplus > 0) {
+      List<Command> removals =
+          versions.entrySet().stream()
+              .sorted(Map.Entry.<String, Long>comparingByValue().thenComparing(Map.Entry::getKey))
+              .limit(Math.min(surplus, FORGOTTEN_TOGETHER))
+              .map(
+                  last -> EntryCommands.remove(Keys.lastPermission(last.getKey()), last.getValue()))
+              .collect(Collectors.toList());
+      // After a conflict, another server has done the same.
+      Blocking.await(metadata.commit(removals));
+    }
+    return surplus <= FORGOTTEN_TOGETHER;
   }
 
   /** Returns the commands that replace a user in the last permissions of removed notes. */
@@ -97,6 +163,10 @@ public final class ReturnedNotes {
 
   private Permission of(String noteId, boolean hadPermissions, Permission ofNew) {
     return hasLogins && !isNew(noteId, hadPermissions) ? LOCKED : ofNew;
+  }
+
+  private boolean hasStamp(String noteId) {
+    return hasLogins && stamped.test(noteId);
   }
 
   private boolean isNew(String noteId, boolean hadPermissions) {

@@ -32,6 +32,7 @@ final class OwnerMark {
   /** An owner that runs changes {@link #renewal} within this time, see {@link #needsQuestion}. */
   final long leaseMillis;
 
+  /** Counts the marks of a place, also across its owners. */
   final long renewal;
 
   /** The state that the writer had applied. */
@@ -72,6 +73,11 @@ final class OwnerMark {
     } catch (RuntimeException e) {
       return UNKNOWN;
     }
+  }
+
+  /** Stands for this mark after it has vanished. */
+  OwnerMark vanished() {
+    return new OwnerMark("", "", FOREVER, renewal, Moment.BEGIN);
   }
 
   private static String shown(String text) {

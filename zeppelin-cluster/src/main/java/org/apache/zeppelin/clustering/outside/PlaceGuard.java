@@ -164,11 +164,12 @@ public final class PlaceGuard {
 
   /**
    * The same for the last server that stops, which may have no majority. The mark must confirm that
-   * this server has the newest state, and that this cluster has not lost the place.
+   * this server has the newest state, and that this cluster has not lost the place. A question in
+   * it can come from servers that have started again.
    */
   public synchronized boolean mayComplete() throws IOException {
     nextLookMillis = now();
-    return isConfirmed(read()) || mayWrite();
+    return (isConfirmed(read()) && !lastMark().asked) || mayWrite();
   }
 
   /**
@@ -243,7 +244,8 @@ public final class PlaceGuard {
     boolean outdated = changes.get() != markedChanges || !lastMark().moment.hasLife();
     if (lastMark().asked) {
       // A clone lacks this commit, although it can have all earlier ones.
-      commit(List.of(Standings.set(metadata.local(), place, Standing.OWNER)));
+      MetadataView view = metadata.local();
+      commit(List.of(Standings.set(view, place, Standings.of(view, place))));
       write(leaseMillis);
     } else if (lastMark().leaseMillis != leaseMillis || (outdated && now() >= nextRenewalMillis)) {
       write(leaseMillis);
@@ -256,7 +258,11 @@ public final class PlaceGuard {
     Optional<OwnerMark> found = read();
     long sameMillis = Math.max(0, begin - seenMillis);
     if (session.get().isPresent() && isConfirmed(found)) {
-      return Standing.OWNER;
+      MetadataView local = metadata.local();
+      Standing confirmed = Standings.of(local, place).owner(found.orElseThrow());
+      if (Standings.has(local, place, confirmed)) {
+        return confirmed;
+      }
     }
     String self = Standings.identity(metadata.local());
     Notes notes =
@@ -278,13 +284,13 @@ public final class PlaceGuard {
   private boolean isConfirmed(Optional<OwnerMark> found) {
     MetadataView view = metadata.local();
     return !Rehearsal.isOn(view)
-        && Standings.has(view, place, Standing.OWNER)
+        && Standings.of(view, place).kind == Standing.Kind.OWNER
         && found.filter(mark -> author(mark, view) == Standing.Author.THIS_CLUSTER).isPresent();
   }
 
   private Standing.Author author(OwnerMark mark, MetadataView view) {
     followSessions();
-    return Standing.Author.of(mark, view, joinedAt.get());
+    return Standing.Author.of(mark, view, Standings.of(view, place), joinedAt.get());
   }
 
   private boolean commit(MetadataView view, Standing before, Standing next) {
@@ -309,7 +315,7 @@ public final class PlaceGuard {
           ownMark ? "history of this cluster" : "cluster",
           place.word(),
           next.mark.name);
-    } else if (next.kind == Standing.Kind.OWNER) {
+    } else if (next.kind == Standing.Kind.OWNER && before.kind != next.kind) {
       LOG.info("This cluster is the owner place={} former=\"{}\"", place.word(), before.mark.name);
     }
     return true;
@@ -343,7 +349,8 @@ public final class PlaceGuard {
     long begin = now();
     followSessions();
     long counted = changes.get();
-    store.writeMark(mark(lease, lastMark().renewal + 1).text());
+    long last = Math.max(lastMark().renewal, Standings.renewal(metadata.local(), place));
+    store.writeMark(mark(lease, last + 1).text());
     markedChanges = counted;
     nextRenewalMillis = begin + leaseMillis / RENEWALS_PER_LEASE;
   }

@@ -41,13 +41,14 @@ final class Standing {
     OTHER_CLUSTER;
 
     /**
+     * @param standing that the view has for the place
      * @param joinedAt the log index of the first session since the start of this server
      */
-    static Author of(OwnerMark mark, MetadataView view, long joinedAt) {
+    static Author of(OwnerMark mark, MetadataView view, Standing standing, long joinedAt) {
       if (!mark.cluster.equals(Standings.identity(view))) {
         return OTHER_CLUSTER;
       }
-      if (!mark.moment.seenFrom(view).isOurs()) {
+      if (!mark.moment.seenFrom(view).isOurs() && !standing.hasRecognised(mark)) {
         return OTHER_HISTORY;
       }
       boolean leased = mark.leaseMillis > 0;
@@ -55,15 +56,11 @@ final class Standing {
     }
   }
 
-  /** The owner reads the mark three times in such a part of its lease. */
-  private static final int ANSWERS_PER_LEASE = 4;
-
   static final Standing NEW = new Standing(Kind.NEW, OwnerMark.UNKNOWN);
-  static final Standing OWNER = new Standing(Kind.OWNER, OwnerMark.UNKNOWN);
 
   final Kind kind;
 
-  /** Of the other cluster or history. */
+  /** The one that has led to this standing. An owner has the newest of its own. */
   final OwnerMark mark;
 
   Standing(Kind kind, OwnerMark mark) {
@@ -77,16 +74,19 @@ final class Standing {
    * @param sameMillis for how long the reader has found this text of the mark
    */
   Standing after(OwnerMark present, Author author, PlaceGuard.Notes notes, long sameMillis) {
-    if (author == Author.THIS_CLUSTER) {
-      return OWNER;
-    }
     boolean sameOwner = present.cluster.equals(mark.cluster);
-    if (sameOwner && (kind == Kind.CLAIMING || kind == Kind.BARRED)) {
+    if (sameOwner && kind == Kind.BARRED) {
+      // A snapshot with memory continues its life, and so reaches the moment of the mark.
+      return this;
+    }
+    if (author == Author.THIS_CLUSTER) {
+      return owner(present);
+    }
+    if (sameOwner && kind == Kind.CLAIMING) {
       return this;
     }
     if (author == Author.BEFORE_START) {
-      // Users wait for their copy after each crash, and a late answer loses no text.
-      return watching(present, sameMillis * (present.asked ? ANSWERS_PER_LEASE : 1));
+      return watching(present, sameMillis);
     }
     boolean heir =
         kind == Kind.NEW
@@ -95,6 +95,20 @@ final class Standing {
     return heir && author == Author.OTHER_CLUSTER && present.leaseMillis != OwnerMark.FOREVER
         ? watching(present, sameMillis)
         : new Standing(Kind.BARRED, present);
+  }
+
+  /** The standing after a mark of this history, which can be a late write. */
+  Standing owner(OwnerMark own) {
+    if (!own.moment.hasLife()) {
+      // Release 0.4.0 expects this value.
+      return new Standing(Kind.OWNER, OwnerMark.UNKNOWN);
+    }
+    return kind == Kind.OWNER && own.renewal < mark.renewal ? this : new Standing(Kind.OWNER, own);
+  }
+
+  /** The history forgets old lives, but the mark of an idle mirror stays. */
+  private boolean hasRecognised(OwnerMark own) {
+    return (kind == Kind.OWNER || kind == Kind.WATCHING) && own.text().equals(mark.text());
   }
 
   private static Standing watching(OwnerMark present, long sameMillis) {
@@ -112,7 +126,7 @@ final class Standing {
         notes == PlaceGuard.Notes.NONE
             || kind == Kind.OWNER
             || (kind == Kind.NEW && notes == PlaceGuard.Notes.OURS);
-    return free ? new Standing(Kind.CLAIMING, OwnerMark.UNKNOWN) : new Standing(Kind.BARRED, mark);
+    return free ? new Standing(Kind.CLAIMING, mark.vanished()) : new Standing(Kind.BARRED, mark);
   }
 
   boolean isKeptOut() {

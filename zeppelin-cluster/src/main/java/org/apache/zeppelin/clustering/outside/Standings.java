@@ -55,10 +55,20 @@ public final class Standings {
         : Optional.empty();
   }
 
-  /** True for some seconds after a crash of all servers: this cluster could be a clone. */
+  /** True for a lease after a crash of all servers: this cluster could be a clone. */
   public static boolean isAsking(MetadataView view, Place place) {
     Standing standing = of(view, place);
     return standing.kind == Standing.Kind.WATCHING && standing.mark.cluster.equals(identity(view));
+  }
+
+  /** The number of the newest known mark. Unlike a log index, it grows across clusters. */
+  public static long renewal(MetadataView view, Place place) {
+    return of(view, place).mark.renewal;
+  }
+
+  /** The log index of the newest state from which this history can have written to the place. */
+  public static long writtenUntil(MetadataView view, Place place) {
+    return otherOwner(view, place).isPresent() ? view.version(key(place)) : view.index();
   }
 
   /**

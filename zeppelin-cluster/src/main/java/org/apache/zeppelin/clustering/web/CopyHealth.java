@@ -45,8 +45,7 @@ final class CopyHealth {
               "The texts from zeppelin.notebook.storage are kept as "
                   + some(copy.kept, copy.kept.size()),
               "Let their users compare the texts. Then rename or remove these notes.",
-              "After a rollback of the disks, these notes can have the newer texts. Then only the"
-                  + " user in zeppelin.notebook.default.owner.username can open them."));
+              "After a rollback or a take-over, these notes can have the newer texts, and are locked. In unlock.json, the entry of a note also unlocks its other text."));
     }
     if (copy.outsideCount > 0) {
       all.add(

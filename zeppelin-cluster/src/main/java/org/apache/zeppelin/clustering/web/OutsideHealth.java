@@ -63,8 +63,8 @@ final class OutsideHealth {
       all.add(
           Statement.of(
               Level.INFO,
-              "This cluster waits some seconds before it writes " + place.phrase() + ".",
-              "The servers were not stopped in order, so they could be clones of running ones."));
+              "This cluster waits before it writes " + place.phrase() + ".",
+              "The servers were not stopped in order, so they could be clones of running ones. The wait ends after zeppelin.cluster.notes.owner.lease.ms, by default a minute."));
       return all;
     }
     return Standings.otherOwner(view, place)
@@ -87,7 +87,7 @@ final class OutsideHealth {
             + place.word()
             + (place == Place.MIRROR
                 ? "'. The other texts stay in the history of the branch."
-                : "'. The other texts are kept as locked notes."));
+                : "'. The other texts are kept as locked notes. To unlock them, first save the newest notebook-authorization.json."));
   }
 
   private static String changeSettings(Place place) {

@@ -39,6 +39,7 @@ import org.apache.zeppelin.clustering.zeppelin.browsers.NoteListSender;
 import org.apache.zeppelin.clustering.zeppelin.browsers.Subscriptions;
 import org.apache.zeppelin.clustering.zeppelin.config.StorageChoice;
 import org.apache.zeppelin.clustering.zeppelin.notes.NoteImport;
+import org.apache.zeppelin.clustering.zeppelin.notes.RepoFiles;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.apache.zeppelin.notebook.NoteManager;
@@ -70,6 +71,7 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
   private final NoteListSender noteList;
   private final Task subscriptionChecks;
   private final Task unlocks;
+  private final Task lastPermissions;
   private final boolean hasLogins;
 
   /** Only the task {@link #unlocks} uses it. */
@@ -135,6 +137,11 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
             .reconciler()
             .single("unlock", this::unlock)
             .backOff(UNLOCK_MILLIS, UNLOCK_MILLIS);
+    this.lastPermissions =
+        services
+            .servers()
+            .reconciler()
+            .single("last-permissions", () -> ReturnedNotes.forgetOldest(services.metadata()));
     this.noteList = new NoteListSender(show, services.servers().reconciler(), System::nanoTime);
   }
 
@@ -146,6 +153,7 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
   void start() {
     ownPermissions.shows(noteList::changed);
     permissionFollower.start();
+    lastPermissions.every(TimeUnit.HOURS.toMillis(1));
     subscriptionChecks.every(TimeUnit.SECONDS.toMillis(SUBSCRIPTION_CHECK_SECONDS));
     if (sharesCredentials) {
       credentialFollower.start();
@@ -167,25 +175,34 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
    *
    * @param listed the state from which the paths were taken
    * @param paths of all notes, by id
-   * @param wasCopy true if the shared storage has the mark of a cluster's copy
+   * @param shared the files of the notes; empty with own storage
    * @throws IOException if the permissions were not committed
    */
-  synchronized void adoptAll(MetadataView listed, Map<String, String> paths, boolean wasCopy)
+  synchronized void adoptAll(
+      MetadataView listed, Map<String, String> paths, Optional<RepoFiles> shared)
       throws IOException {
     if (adopted) {
-      ReturnedNotes returned = new ReturnedNotes(listed, hasLogins);
+      ReturnedNotes returned = returned(listed, paths, shared);
       permissionImport.run(listed, paths.keySet(), id -> returned.atReload(id, former(), false));
       return;
     }
     if (services.storage().isPresent()) {
       unlockFormerNotes();
       // The notes in the tree can be those of other servers.
-      commit(listed, paths, false);
+      commit(listed, paths, shared);
     } else {
-      adopt(listed, paths, wasCopy && !listed.has(Schema.STORAGE_LISTED));
+      adopt(listed, paths, shared);
     }
     adopted = true;
     unlocks.wake();
+  }
+
+  private ReturnedNotes returned(
+      MetadataView listed, Map<String, String> paths, Optional<RepoFiles> shared) {
+    return new ReturnedNotes(
+        listed,
+        hasLogins,
+        id -> shared.filter(files -> files.mayHaveStamp(id, paths.get(id))).isPresent());
   }
 
   /** Goes on during the first import, whose notes are all older than the administrator's files. */
@@ -251,13 +268,13 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
   @Override
   public void adopt(Map<String, String> paths) throws IOException {
     // No note can be removed during the import.
-    adopt(services.metadata().local(), paths, false);
+    adopt(services.metadata().local(), paths, Optional.empty());
   }
 
-  private void adopt(MetadataView listed, Map<String, String> paths, boolean wasCopy)
+  private void adopt(MetadataView listed, Map<String, String> paths, Optional<RepoFiles> shared)
       throws IOException {
     List<String> conflicts =
-        commit(listed, paths, wasCopy).stream()
+        commit(listed, paths, shared).stream()
             .map(noteId -> "The permissions of note " + noteId)
             .collect(Collectors.toList());
     if (services.storage().isEmpty() && !services.report().wasCompared(FormerPermissions.FILE)) {
@@ -271,9 +288,12 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
   }
 
   /** Returns the notes for which the cluster keeps other permissions. */
-  private List<String> commit(MetadataView listed, Map<String, String> paths, boolean wasCopy)
+  private List<String> commit(
+      MetadataView listed, Map<String, String> paths, Optional<RepoFiles> shared)
       throws IOException {
     FormerPermissions file = former();
+    boolean wasCopy =
+        shared.filter(RepoFiles::isMarked).isPresent() && !listed.has(Schema.STORAGE_LISTED);
     // The file of a cluster has all its notes, so one that lacks a note of its copy is outdated.
     Permission unnamed = wasCopy ? FormerPermissions.LOCKED : file.ofOthers(paths);
     // Without logins, everybody can open all notes anyway.
@@ -281,7 +301,7 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
     permissionImport.runFirst(
         listed,
         paths.keySet(),
-        new ReturnedNotes(listed, hasLogins),
+        returned(listed, paths, shared),
         file,
         others,
         hasLogins && services.storage().isEmpty());
@@ -319,6 +339,7 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
     credentialFollower.close();
     subscriptionChecks.close();
     unlocks.close();
+    lastPermissions.close();
     noteList.close();
   }
 }

@@ -103,7 +103,7 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
                         member
                             .get()
                             .access()
-                            .adoptAll(listed, paths, gateways.storages.files().isMarked())))
+                            .adoptAll(listed, paths, Optional.of(gateways.storages.files()))))
             : Optional.empty();
   }
 
@@ -185,7 +185,7 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
   private void compare() throws IOException {
     if (listing.isEmpty()) {
       MetadataView listed = metadata.latest();
-      member.get().access().adoptAll(listed, listed.notes().in("/"), false);
+      member.get().access().adoptAll(listed, listed.notes().in("/"), Optional.empty());
       return;
     }
     // Zeppelin has read the schedules of the notes that it listed at its start.

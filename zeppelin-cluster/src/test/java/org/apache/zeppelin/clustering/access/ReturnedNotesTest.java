@@ -2,6 +2,8 @@
 package org.apache.zeppelin.clustering.access;
 
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertTrue;
 
 import java.util.List;
 import java.util.Map;
@@ -126,5 +128,41 @@ public class ReturnedNotesTest {
   @Test
   public void nothingIsLockedWithoutLogins() {
     assertEquals(PUBLIC, new ReturnedNotes(metadata.local(), false).atReload("a", NO_FILE, true));
+  }
+
+  @Test
+  public void aStampedFileInASharedStorageIsLockedUnlessTheFirstStartFindsItsEntry() {
+    FormerPermissions file = new FormerPermissions(Map.of("a", OPEN), Map.of());
+    ReturnedNotes first = new ReturnedNotes(metadata.local(), true, id -> true);
+    assertEquals(OPEN, first.atImport("a", file, PUBLIC));
+    assertEquals(FormerPermissions.LOCKED, first.atImport("b", file, PUBLIC));
+    metadata.apply(Commands.put(Keys.STORAGE_LISTED, EntryValue.lock(new LockEntry("a", ""))));
+    ReturnedNotes later = new ReturnedNotes(metadata.local(), true, id -> true);
+    assertEquals(LOCKED, later.atImport("b", file, PUBLIC));
+    assertEquals(LOCKED, later.atReload("b", file, false));
+  }
+
+  @Test
+  public void theLockOfASecondTextNamesItsNote() {
+    Permission lock = ReturnedNotes.lockedLike("A");
+    assertTrue(FormerPermissions.isLock(lock));
+    assertEquals(List.of("KEPT", "A"), ReturnedNotes.unlockedBy("KEPT", lock));
+    assertEquals(List.of("B"), ReturnedNotes.unlockedBy("B", LOCKED));
+  }
+
+  @Test
+  public void theOldestRecordsAreForgottenAndNoBackupOpensTheirNotes() {
+    create("oldest", OPEN);
+    permit("oldest", PRIVATE);
+    assertEquals(OPEN, remove("oldest").fromBackup("unchanged", OPEN));
+    EntryValue last = EntryValue.permission(PRIVATE.entry());
+    for (int note = 0; note < ReturnedNotes.REMEMBERED + 300; note++) {
+      metadata.apply(Commands.put(Keys.lastPermission("n" + note), last));
+    }
+    assertFalse(ReturnedNotes.forgetOldest(metadata));
+    assertTrue(ReturnedNotes.forgetOldest(metadata));
+    assertEquals(LOCKED, returned().fromBackup("oldest", OPEN));
+    assertEquals(LOCKED, returned().fromBackup("n299", OPEN));
+    assertEquals(PRIVATE, returned().fromBackup("n300", OPEN));
   }
 }

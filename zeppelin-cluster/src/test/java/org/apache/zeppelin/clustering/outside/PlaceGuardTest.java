@@ -189,7 +189,7 @@ public class PlaceGuardTest {
     cluster.entries.metadata.commit(List.of(Commands.open("a", "a:1"))).join();
     cluster.restart();
     assertFalse(cluster.writes(Place.COPY) || cluster.writes(Place.MIRROR));
-    seconds += 15;
+    seconds += 60;
     assertTrue(cluster.writes(Place.COPY) && cluster.writes(Place.MIRROR));
   }
 
@@ -240,6 +240,16 @@ public class PlaceGuardTest {
       assertKeptOutForDays(new Cluster(Notes.OURS));
     }
     assertTrue(restored.takeOver(Place.MIRROR) && restored.writes(Place.MIRROR));
+  }
+
+  @Test
+  public void aMarkStaysOursWhenTheHistoryHasForgottenItsLife() throws IOException {
+    Cluster cluster = owner();
+    for (int election = 0; election < 1_010; election++) {
+      cluster.entries.startFrom(cluster.entries.metadata.local());
+      cluster.entries.metadata.commit(List.of(Commands.open("s" + election, "b:1"))).join();
+    }
+    assertTrue(cluster.writes(Place.MIRROR) && cluster.writes(Place.COPY));
   }
 
   @Test

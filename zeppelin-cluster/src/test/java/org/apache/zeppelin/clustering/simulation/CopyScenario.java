@@ -41,8 +41,8 @@ import org.apache.zeppelin.clustering.storage.remote.Stamp;
  * the storage must show what the cluster has. If nobody else writes, the cluster must then take
  * nothing from the storage. The argument is the number of steps with faults.
  *
- * <p>A seed can also roll the disks back, start a clone, or lose a server for good. No history may
- * destroy a text of another one.
+ * <p>A seed can also roll the disks back or start a clone, and lose a server for good. No history
+ * may destroy a text of another one.
  */
 public final class CopyScenario implements LongConsumer, Faults.Target<CopyServer> {
 
@@ -54,21 +54,20 @@ public final class CopyScenario implements LongConsumer, Faults.Target<CopyServe
   private enum Accident {
     ROLLBACK,
     CLONE,
-    LOST_SERVER,
     NONE
   }
 
   private final Scheduler scheduler = Scheduler.current();
   private final SimulatedBucket bucket = new SimulatedBucket();
   private final Map<String, CopyServer> servers = new TreeMap<>();
-  private final boolean forks = scheduler.random(2) == 0;
+
+  /** Only without other writers must the cluster recognise each file as its own. */
+  private final boolean alone = scheduler.random(2) == 0;
+
   private final Accident accident =
-      (forks
-              ? List.of(Accident.ROLLBACK, Accident.CLONE)
-              : List.of(Accident.LOST_SERVER, Accident.NONE))
-          .get(scheduler.random(2));
-  private final boolean outsiders = scheduler.random(2) == 0;
-  private final boolean alone = !outsiders && !forks;
+      alone ? Accident.NONE : Accident.values()[scheduler.random(Accident.values().length)];
+  private final boolean forks = accident != Accident.NONE;
+  private final boolean outsiders = !alone && (!forks || scheduler.random(2) == 0);
   private final List<CopyServer> clones = new ArrayList<>();
   private CopyHistory history = new CopyHistory(new SimulatedLog(scheduler));
   private MetadataView newest = MetadataState.empty();
@@ -97,7 +96,7 @@ public final class CopyScenario implements LongConsumer, Faults.Target<CopyServe
     // An administrator follows the advice of health, also on the clone.
     (clones.isEmpty() ? servers() : clones).stream().limit(1).forEach(this::takeOverSoon);
     faultsUntil(steps);
-    if (accident == Accident.LOST_SERVER) {
+    if (scheduler.random(2) == 0) {
       loseServer();
     }
     clones.forEach(clone -> clone.machine().crash());
@@ -105,6 +104,10 @@ public final class CopyScenario implements LongConsumer, Faults.Target<CopyServe
     Trace.say("no more faults");
     await("a call is still under way", () -> !bucket.hasLateCalls());
     awaitEqualCopy();
+    if (alone) {
+      bucket.deliverLateFiles();
+      awaitEqualCopy();
+    }
     // Users change most notes before a reload can take the edit of another program.
     for (int i = 0; outsiders && i < CALM_CHANGES; i++) {
       bucket.changeOutside();

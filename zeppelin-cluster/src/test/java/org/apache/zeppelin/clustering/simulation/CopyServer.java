@@ -42,7 +42,10 @@ final class CopyServer extends Member implements CopiedNotes {
 
   CopyServer(SimulatedLog log, SimulatedBucket bucket) {
     super(log, Format.UNDERSTOOD, () -> Scheduler.current().broken("The metadata has stopped"));
-    Config settings = Config.DEFAULTS.with(Settings.NOTES_FORMER_CHECK_MS, 10_000L);
+    Config settings =
+        Config.DEFAULTS
+            .with(Settings.NOTES_FORMER_CHECK_MS, 10_000L)
+            .with(Settings.NOTES_OWNER_LEASE_MS, 20_000L);
     permissions = new PermissionFollower(metadata, servers.reconciler(), privateNotes);
     copy =
         new RemoteCopy(
@@ -117,9 +120,15 @@ final class CopyServer extends Member implements CopiedNotes {
   }
 
   @Override
-  public void keep(String noteId, String path, String file, String original) {
+  public void keep(String noteId, String path, String file, String original, boolean locked) {
     Scheduler.current().count("conflict");
     add(noteId, path, asNote(noteId, path, file).orElseThrow(), true);
+  }
+
+  @Override
+  public boolean hasText(String noteId, String file) {
+    // Nothing is filled in.
+    return false;
   }
 
   @Override

@@ -47,6 +47,9 @@ final class SimulatedBucket implements RemoteFiles {
   /** The texts by note id and place. */
   private final TreeBasedTable<String, String, String> files = TreeBasedTable.create();
 
+  /** The last write for each note, which a proxy or a paused server can deliver again. */
+  private final Map<String, Runnable> lastWrites = new TreeMap<>();
+
   /** When a file was written, and when a thread has last read one. */
   private final Map<String, Long> written = new HashMap<>();
 
@@ -98,6 +101,18 @@ final class SimulatedBucket implements RemoteFiles {
     } else if (kind == 3) {
       putOutside(noteId, "/moved" + time, text);
     }
+  }
+
+  /** Lets the last write of each note that has no file any more arrive again. */
+  void deliverLateFiles() {
+    lastWrites.forEach(
+        (noteId, write) -> {
+          if (!files.containsRow(noteId) && !noteId.equals(CopyMark.NOTE_ID)) {
+            scheduler.count("late file");
+            late.add(noteId);
+            write.run();
+          }
+        });
   }
 
   private void putOutside(String noteId, String place, String text) {
@@ -161,6 +176,7 @@ final class SimulatedBucket implements RemoteFiles {
           text.ifPresentOrElse(
               it -> files.put(noteId, place, it), () -> files.remove(noteId, place));
         };
+    text.ifPresent(any -> lastWrites.put(noteId, effect));
     int fault = faulty ? scheduler.random(8) : -1;
     if (fault == 0) {
       scheduler.count("late write");

@@ -203,7 +203,7 @@ public class SimulationTest {
   @Test
   public void copyHoldsDuringFaults() throws Exception {
     List<Outcome> outcomes = assertHolds(CopyScenario.class, STEPS);
-    for (String each : List.of("late write", "failed move", "conflict", "reload")) {
+    for (String each : List.of("late write", "late file", "failed move", "conflict", "reload")) {
       long count = outcomes.stream().mapToLong(seed -> seed.counts.getOrDefault(each, 0L)).sum();
       System.out.println(each + ": " + count);
       assertTrue("Only " + count + " times " + each, count >= outcomes.size() / 4);
@@ -231,6 +231,12 @@ public class SimulationTest {
   @Test
   public void copyShowsAPrivateNoteThatComesBackOpen() throws Exception {
     assertFinds(CopyScenario.class, " private note is open in the cluster", "ReturnedNotes.isNew");
+  }
+
+  @Category(Slow.class)
+  @Test
+  public void copyShowsALateFileThatAPlainZeppelinWouldOpen() throws Exception {
+    assertFinds(CopyScenario.class, " a plain Zeppelin would open ", "PermissionFollower.isGone");
   }
 
   @Category(Slow.class)

@@ -24,9 +24,14 @@ public interface CopiedNotes {
   /**
    * Adds any text as a note without a schedule. Does nothing if it exists.
    *
-   * @param original the note whose permissions it gets; if that is empty or gone, it is locked
+   * @param original the note whose permissions it gets; if that is gone, it is locked
+   * @param locked true if the text can have had other permissions
    */
-  void keep(String noteId, String path, String file, String original) throws IOException;
+  void keep(String noteId, String path, String file, String original, boolean locked)
+      throws IOException;
+
+  /** Whether the note differs from the file only in what Zeppelin or an import has filled in. */
+  boolean hasText(String noteId, String file) throws IOException;
 
   /**
    * Replaces the text of a note, and keeps the former one as a revision.

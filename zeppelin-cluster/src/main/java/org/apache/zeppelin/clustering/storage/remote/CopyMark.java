@@ -43,16 +43,6 @@ public final class CopyMark implements PlaceGuard.Store {
     return storage.read(NOTE_ID, PLACE).map(CopyMark::markIn);
   }
 
-  /** The identity in the mark of a storage; empty if there is none, or it is damaged. */
-  static String ownerOf(RemoteFiles storage) throws IOException {
-    Optional<String> mark = storage.read(NOTE_ID, PLACE).map(CopyMark::markIn);
-    try {
-      return new Gson().fromJson(mark.orElse(""), JsonObject.class).get("cluster").getAsString();
-    } catch (RuntimeException e) {
-      return "";
-    }
-  }
-
   private static String markIn(String file) {
     try {
       return new Gson()

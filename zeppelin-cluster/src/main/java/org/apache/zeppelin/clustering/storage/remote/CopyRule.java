@@ -18,7 +18,7 @@ final class CopyRule {
     OURS,
     /** This cluster, from a state that this server has not applied yet. */
     NEWER,
-    /** This cluster before a rollback of its disks, or a clone of it. */
+    /** This cluster before a rollback of its disks, a clone of it, or another cluster. */
     OTHER_HISTORY,
     OUTSIDE,
     /** Anybody, but it has no text to lose. */

@@ -153,7 +153,7 @@ final class CopyWriter {
       return state.elsewhere.remove(self) != null;
     }
     boolean changed = !location.equals(state.elsewhere.put(self, location));
-    Set<String> voters = new Replicas(view.row(Schema.NOTE_STORE).orElseThrow()).servers();
+    Set<String> voters = voters(view);
     long same = voters.stream().map(state.elsewhere::get).filter(location::equals).count();
     if (same <= (state.location.isEmpty() ? voters.size() / 2 : voters.size() - 1)) {
       return changed;
@@ -208,10 +208,20 @@ final class CopyWriter {
     return Command.put(new PutCommand(KEY, value(state)));
   }
 
+  static Set<String> voters(MetadataView view) {
+    return new Replicas(view.row(Schema.NOTE_STORE).orElseThrow()).servers();
+  }
+
+  /** Returns a new set of the servers that have a session, and have not announced their stop. */
+  static Set<String> staying(MetadataView view) {
+    Set<String> staying = new TreeSet<>(view.versions(Keys.SERVER_PREFIX).keySet());
+    staying.removeAll(view.versions(LEAVING).keySet());
+    return staying;
+  }
+
   /** The other servers that can become the writer. */
   Set<String> others(MetadataView view) {
-    Set<String> others = new TreeSet<>(view.versions(Keys.SERVER_PREFIX).keySet());
-    others.removeAll(view.versions(LEAVING).keySet());
+    Set<String> others = staying(view);
     others.removeAll(state(view).elsewhere.keySet());
     others.remove(metadata.serverId());
     return others;

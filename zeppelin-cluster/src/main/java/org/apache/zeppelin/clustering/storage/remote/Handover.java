@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.storage.remote;
 
+import com.google.common.collect.Sets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutionException;
@@ -97,6 +99,19 @@ final class Handover {
     long index = left.get().version(CopyWriter.LEAVING + self);
     long patience = writer.others(left.get()).isEmpty() ? 0 : SUCCESSOR_MILLIS;
     return !await(view -> hasSuccessor(view, index), patience);
+  }
+
+  /**
+   * Whether a majority can be at work without this server: it has not confirmed this stop, and too
+   * few voters have stopped before.
+   */
+  boolean mayBeCutOff() {
+    MetadataView view = metadata.local();
+    Set<String> voters = CopyWriter.voters(view);
+    Set<String> staying = CopyWriter.staying(view);
+    boolean confirmed = view.version(CopyWriter.LEAVING + metadata.serverId()) != 0;
+    staying.remove(metadata.serverId());
+    return !confirmed && Sets.intersection(voters, staying).size() > voters.size() / 2;
   }
 
   private boolean hasSuccessor(MetadataView view, long leftIndex) {

@@ -27,6 +27,8 @@ import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.outside.Moment;
+import org.apache.zeppelin.clustering.outside.Place;
+import org.apache.zeppelin.clustering.outside.Standings;
 import org.apache.zeppelin.clustering.words.Words;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -69,6 +71,7 @@ final class NoteSync {
   private boolean written;
   private boolean touched;
   private boolean hasMajority = true;
+  private boolean isWriter;
 
   /** What all comparisons of a server use. */
   static final class Sides {
@@ -144,6 +147,7 @@ final class NoteSync {
   boolean write(Collection<String> places, Permit permit, Permit keeps, boolean commits)
       throws IOException {
     hasMajority = commits;
+    isWriter = commits;
     if (!read(places)) {
       return true;
     }
@@ -308,20 +312,40 @@ final class NoteSync {
         wanted.isPresent() && note.isEmpty());
   }
 
-  /** A stamp that the cluster has not reached after the read is that of another history. */
   private CopyRule.File stamped(String place, String read) {
     CopyRule.File file = Stamp.examine(cluster(), view, noteId, place, read);
-    if (file.origin == CopyRule.Origin.NEWER
-        && hasMajority
-        && !Stamp.moment(read).orElseThrow().seenFrom(sides.metadata.latest()).isOurs()) {
-      return new CopyRule.File(place, file.digest, CopyRule.Origin.OTHER_HISTORY);
-    }
-    return file.origin == CopyRule.Origin.OUTSIDE && isOfFormerCluster(read)
+    return isOfOtherHistory(file, read)
         ? new CopyRule.File(place, file.digest, CopyRule.Origin.OTHER_HISTORY)
         : file;
   }
 
-  /** A restore or a recovery is a rollback too, but changes the identity in the stamps. */
+  /** Finds what the stamp alone does not show. */
+  private boolean isOfOtherHistory(CopyRule.File file, String read) {
+    switch (file.origin) {
+      case NEWER:
+        // The cluster has not reached this moment even after the read.
+        return hasMajority
+            && !Stamp.moment(read).orElseThrow().seenFrom(sides.metadata.latest()).isOurs();
+      case OURS:
+        return isWriter && isUnexplained(file, read);
+      case OUTSIDE:
+        return isOfFormerCluster(read);
+      default:
+        return false;
+    }
+  }
+
+  /**
+   * Each write of this history is older than the record of its note, or is in doubt. A snapshot
+   * with memory continues its life, so only this tells it from the history that it has lost.
+   */
+  private boolean isUnexplained(CopyRule.File file, String read) {
+    return record.filter(last -> !last.text.equals(file.digest)).isPresent()
+        && wanted.filter(note -> note.digest.equals(file.digest)).isEmpty()
+        && Stamp.moment(read).orElseThrow().index() > Math.max(recordVersion, lateIndex);
+  }
+
+  /** After a restore or a recovery, this includes edited files, and those of release 0.4.0. */
   private boolean isOfFormerCluster(String read) {
     boolean restored = RemoteCopy.hasBegun(view) && !RemoteCopy.isImported(view);
     return (restored || !RecoveryMark.suffix(view).isEmpty())
@@ -380,7 +404,9 @@ final class NoteSync {
    * conditional write, so nothing slow may come between this read and the change.
    */
   private boolean replace(String place, boolean writes, Permit permit) throws IOException {
-    String stamped = writes ? Stamp.stamped(cluster(), Moment.of(view), noteId, place, text) : "";
+    long renewal = Standings.renewal(view, Place.COPY);
+    String stamped =
+        writes ? Stamp.stamped(cluster(), Moment.of(view), renewal, noteId, place, text) : "";
     if (!sides.storage.read(noteId, place).map(Stamp::hash).equals(examined.get(place))
         || !permit.isValid()) {
       return false;
@@ -415,6 +441,11 @@ final class NoteSync {
 
   /** The id follows from the text, so that a repetition adds no further note. */
   private void keep(CopyRule.File file) throws IOException {
+    if (wanted.isPresent()
+        && !file.damaged
+        && sides.notes.hasText(noteId, outside.get(file.place))) {
+      return;
+    }
     String id =
         Stamp.hash(noteId + file.digest).substring(0, KEPT_ID_CHARS).toUpperCase(Locale.ROOT);
     String original = path.orElse(file.place);
@@ -423,8 +454,8 @@ final class NoteSync {
     int chars = Math.min(KEPT_NAME_CHARS, original.codePointCount(name, original.length()));
     String kept = original.substring(0, original.offsetByCodePoints(name, chars)) + KEPT;
     // The other history can have made the note private.
-    String permissionsOf = file.origin == CopyRule.Origin.OTHER_HISTORY ? "" : noteId;
-    sides.notes.keep(id, kept, outside.get(file.place), permissionsOf);
+    boolean locked = file.origin == CopyRule.Origin.OTHER_HISTORY;
+    sides.notes.keep(id, kept, outside.get(file.place), noteId, locked);
     LOG.warn("Note changed here and in the storage, both texts kept note={} other={}", noteId, id);
   }
 

@@ -84,6 +84,7 @@ public final class RemoteCopy {
   private final Handover handover;
   private final Task follows;
   private final Task checks;
+  private final Task answers;
   private final Task copies;
   private final Task reloads;
 
@@ -137,6 +138,7 @@ public final class RemoteCopy {
     this.handover = new Handover(metadata, reconciler, session, writer, millis);
     this.follows = reconciler.action("copy-writer", this::follow);
     this.checks = reconciler.action("copy-check", this::check).uninterrupted();
+    this.answers = reconciler.action("copy-mark", this::answer).uninterrupted();
     this.copies = keyed("copy", this::copy).backOff(CHECK_MILLIS, LONGEST_RETRY_MILLIS);
     this.reloads = keyed("copy-reload", this::reloadInBackground);
   }
@@ -196,6 +198,7 @@ public final class RemoteCopy {
   public void start() {
     follows.every(FOLLOW_MILLIS).wake();
     checks.every(CHECK_MILLIS);
+    answers.every(CHECK_MILLIS);
   }
 
   /** Empty if the cluster has no copy, or not yet. Does not block. */
@@ -248,7 +251,8 @@ public final class RemoteCopy {
   private void beginTerm(MetadataView view, long now) {
     CopyTerm own = new CopyTerm(now);
     // The former writer can have begun to write any of these notes.
-    backlog.notes().forEach(noteId -> own.doubt(noteId, backlog.places(noteId), view.index(), now));
+    long until = Standings.writtenUntil(view, Place.COPY);
+    backlog.notes().forEach(noteId -> own.doubt(noteId, backlog.places(noteId), until, now));
     open = true;
     term = Optional.of(own);
     own.doubted().keySet().forEach(copies::wake);
@@ -354,6 +358,17 @@ public final class RemoteCopy {
       LOG.debug("No majority, copy not checked", e);
     } catch (IOException | RuntimeException | Error e) {
       failed(own, CopyTerm.ALL, "The storage", e);
+    }
+  }
+
+  /** A listing can block the checks for longer than a clone waits for its answer. */
+  private void answer() {
+    try {
+      if (term.isPresent() && open) {
+        guard.mayWrite();
+      }
+    } catch (IOException | RuntimeException e) {
+      LOG.debug("Mark of the copy not read, the next check reports that", e);
     }
   }
 
@@ -519,17 +534,21 @@ public final class RemoteCopy {
     boolean majority = handover.awaitRound();
     term.ifPresent(own -> doubted.putAll(own.doubted()));
     closeTasks();
-    if (!majority || handover.leave()) {
+    if (majority && !handover.leave()) {
+      LOG.info("Copy in the storage is left to another server behind={}", backlog.notes().size());
+    } else if (handover.mayBeCutOff()) {
+      LOG.warn(
+          "Copy in the storage not completed by this server, the others do not answer and may still run. Keep zeppelin.cluster.dir behind={}",
+          backlog.notes().size());
+    } else {
       copies.awaitEnd();
       backlog.follow(metadata.local(), millis.getAsLong());
       boolean cutOff = !writer.others(metadata.local()).isEmpty();
       new LastWrites(sides, backlog, guard, reconciler, doubted, cutOff).run();
-    } else {
-      LOG.info("Copy in the storage is left to another server behind={}", backlog.notes().size());
     }
   }
 
   private void closeTasks() {
-    List.of(follows, checks, copies, reloads).forEach(Task::close);
+    List.of(follows, checks, answers, copies, reloads).forEach(Task::close);
   }
 }

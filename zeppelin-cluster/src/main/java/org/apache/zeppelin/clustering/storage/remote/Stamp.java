@@ -3,8 +3,11 @@ package org.apache.zeppelin.clustering.storage.remote;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.base.Splitter;
+import com.google.common.collect.Iterables;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
+import com.google.common.primitives.Longs;
 import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.JsonToken;
 import java.io.ByteArrayInputStream;
@@ -14,8 +17,10 @@ import java.io.InputStreamReader;
 import java.io.Reader;
 import java.io.StringReader;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.outside.Moment;
 import org.apache.zeppelin.clustering.storage.transfer.FieldFilter;
@@ -24,7 +29,11 @@ import org.apache.zeppelin.clustering.storage.transfer.NoteFiles;
 /**
  * The first field of each file that the cluster writes: the {@link Moment} of the text, and a hash
  * of that moment, the cluster, the file's name and the text. Zeppelin drops the field when it saves
- * the note, and any other edit, move or copy of the file breaks the hash. Pure functions.
+ * the note, and any other edit, move or copy of the file breaks the hash.
+ *
+ * <p>From format 12 on, two words for other clusters follow: the renewal of the owner's mark, which
+ * orders the files of successive clusters, and a hash of the text without cluster and path. Pure
+ * functions.
  */
 public final class Stamp {
 
@@ -63,14 +72,19 @@ public final class Stamp {
   }
 
   /** Returns the content of the file for a stored text. It is ASCII, so any encoding fits. */
-  static String stamped(String cluster, Moment moment, String noteId, String place, byte[] text)
+  static String stamped(
+      String cluster, Moment moment, long renewal, String noteId, String place, byte[] text)
       throws IOException {
     ByteArrayOutputStream file = new ByteArrayOutputStream(text.length);
     FieldFilter.without(
             List.of(FieldFilter.JOBS, FieldFilter.RECEIPTS),
             out -> out.write(NoteFiles.ascii(text)))
         .writeTo(file);
-    String value = value(cluster, moment, noteId, place, digest(file.toByteArray()));
+    String digest = digest(file.toByteArray());
+    String value = value(cluster, moment, noteId, place, digest);
+    if (moment.hasLife()) {
+      value += " " + renewal + " " + textHash(noteId, digest);
+    }
     return file.toString(UTF_8).replaceFirst("\\{", "{\n  \"" + FIELD + "\": \"" + value + "\",");
   }
 
@@ -90,13 +104,18 @@ public final class Stamp {
         .isPresent();
   }
 
-  /** Whether this cluster has written just this file, in whichever history. */
-  static boolean isValid(String cluster, String noteId, String place, String text) {
-    Stamp stamp = of(text);
-    return stamp
-        .moment()
-        .flatMap(moment -> stamp.digest.map(it -> value(cluster, moment, noteId, place, it)))
-        .equals(Optional.of(stamp.value));
+  /** Whether a file of any size has a stamp. Inside a text, the quotes would be escaped. */
+  public static boolean isIn(Streamed file) throws IOException {
+    return file.contains(('"' + FIELD + '"').getBytes(UTF_8));
+  }
+
+  /** The renewal in a file, without a check of the hash; 0 if it has none. */
+  static long renewal(String text) {
+    return Objects.requireNonNullElse(Longs.tryParse(of(text).word(2)), 0L);
+  }
+
+  private String word(int position) {
+    return Iterables.get(Splitter.on(' ').split(value), position, "");
   }
 
   static boolean isJson(String text) {
@@ -109,7 +128,7 @@ public final class Stamp {
   }
 
   private Optional<Moment> moment() {
-    return Moment.parse(value.split(" ", 2)[0]);
+    return Moment.parse(word(0));
   }
 
   /** Says who has written a file, as seen from a state of the cluster. */
@@ -124,13 +143,23 @@ public final class Stamp {
     CopyRule.Origin origin =
         stamp
             .moment()
-            .filter(moment -> stamp.value.equals(value(cluster, moment, noteId, place, digest)))
-            .map(moment -> origin(moment.seenFrom(view)))
+            .map(
+                moment ->
+                    stamp.origin(
+                        value(cluster, moment, noteId, place, digest),
+                        noteId,
+                        moment.seenFrom(view)))
             .orElse(CopyRule.Origin.OUTSIDE);
     return new CopyRule.File(place, digest, origin);
   }
 
-  private static CopyRule.Origin origin(Moment.Relation relation) {
+  private CopyRule.Origin origin(String ownValue, String noteId, Moment.Relation relation) {
+    if (!value.startsWith(ownValue)) {
+      boolean unedited = word(3).equals(textHash(noteId, digest.orElseThrow()));
+      return unedited && !relation.isOurs()
+          ? CopyRule.Origin.OTHER_HISTORY
+          : CopyRule.Origin.OUTSIDE;
+    }
     if (relation.isOurs()) {
       return CopyRule.Origin.OURS;
     }
@@ -142,6 +171,10 @@ public final class Stamp {
   private static String value(
       String cluster, Moment moment, String noteId, String place, String digest) {
     return moment + " " + hash(String.join("\n", cluster, "" + moment, noteId, digest, place));
+  }
+
+  private static String textHash(String noteId, String digest) {
+    return hash(noteId + "\n" + digest);
   }
 
   static String hash(String text) {

@@ -11,8 +11,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.regex.Pattern;
 import org.apache.zeppelin.clustering.install.NotebookDirectory;
 import org.apache.zeppelin.clustering.outside.Moment;
 
@@ -22,10 +20,8 @@ import org.apache.zeppelin.clustering.outside.Moment;
  */
 public final class StoredFiles {
 
-  /** Zeppelin's format sorts as text. */
-  private static final Pattern DATE =
-      Pattern.compile(
-          "\"date(?:Created|Updated|Started|Finished)\"\\s*:\\s*\"(\\d{4}-\\d\\d-\\d\\d)[ T]([\\d:.]+)");
+  private static final Comparator<Age> BY_STAMP =
+      Comparator.comparingLong((Age age) -> age.renewal).thenComparingLong(age -> age.index);
 
   private final RemoteFiles storage;
   private final ImmutableSetMultimap<String, String> places;
@@ -36,33 +32,19 @@ public final class StoredFiles {
   private static final class Age {
     private final String place;
     private final boolean whole;
-    private final boolean ofOwner;
-    private final Optional<Moment> moment;
-    private final String date;
+    private final long renewal;
+    private final long index;
 
-    private Age(String owner, String noteId, String place, String text) {
-      this.ofOwner = Stamp.isValid(owner, noteId, place, text);
+    private Age(String place, String text) {
       this.place = place;
       this.whole = Stamp.isJson(text);
-      this.moment = Stamp.moment(text);
-      this.date =
-          DATE.matcher(text)
-              .results()
-              .map(found -> found.group(1) + " " + found.group(2))
-              .max(Comparator.naturalOrder())
-              .orElse("");
+      this.renewal = Stamp.renewal(text);
+      this.index = Stamp.moment(text).map(Moment::index).orElse(0L);
     }
 
-    private long index() {
-      return moment.map(Moment::index).orElse(0L);
-    }
-
-    /** Only the indexes of one cluster can be compared. */
+    /** Stamps with the same renewal are those of one history. */
     private boolean isBefore(Age other) {
-      if (ofOwner && other.ofOwner) {
-        return index() < other.index();
-      }
-      return moment.isPresent() && other.moment.filter(moment.get()::isEarlierInLife).isPresent();
+      return renewal > 0 && BY_STAMP.compare(this, other) < 0;
     }
   }
 
@@ -104,8 +86,9 @@ public final class StoredFiles {
 
   /**
    * Returns the place of the file with the newest text of a listed note. Reads the files if there
-   * are several. Stamps of one cluster are exact; otherwise the dates of the paragraphs decide. A
-   * file that cannot be read can be the newest, so it is returned.
+   * are several. Only stamps tell the age, because the dates in files come from different clocks.
+   * Where they do not, a file outside the trash is preferred, and then one with a stamp. A file
+   * that cannot be read can be the newest, so it is returned.
    */
   String newest(String noteId) {
     List<String> all = places.get(noteId).asList();
@@ -116,10 +99,8 @@ public final class StoredFiles {
     // Of equal files, Zeppelin shows the last one.
     for (String place : Lists.reverse(all)) {
       try {
-        String owner = marked ? CopyMark.ownerOf(storage) : "";
-        storage
-            .read(noteId, place)
-            .ifPresent(text -> ages.add(new Age(owner, noteId, place, text)));
+
+        storage.read(noteId, place).ifPresent(text -> ages.add(new Age(place, text)));
       } catch (IOException | RuntimeException | OutOfMemoryError e) {
         return place;
       }
@@ -128,9 +109,8 @@ public final class StoredFiles {
         .filter(age -> ages.stream().noneMatch(age::isBefore))
         .max(
             Comparator.comparing((Age age) -> age.whole)
-                .thenComparing(age -> age.date)
-                .thenComparingLong(Age::index)
-                .thenComparing(age -> !age.place.startsWith("/~Trash/")))
+                .thenComparing(age -> !age.place.startsWith("/~Trash/"))
+                .thenComparing(BY_STAMP))
         .map(age -> age.place)
         .orElse(all.get(0));
   }

@@ -78,10 +78,12 @@ public final class UnlockFiles {
     }
   }
 
-  /** Returns the permissions for a locked note; empty if it stays locked. */
-  public Optional<Permission> of(String noteId) {
-    return Optional.ofNullable(entries.get(noteId))
-        .filter(entry -> !FormerPermissions.isLock(entry))
+  /** Returns the first entry for these ids of a locked note; empty if it stays locked. */
+  public Optional<Permission> of(List<String> noteIds) {
+    return noteIds.stream()
+        .map(entries::get)
+        .filter(entry -> entry != null && !FormerPermissions.isLock(entry))
+        .findFirst()
         .or(() -> Optional.of(Permission.PUBLIC).filter(any -> makePublic));
   }
 }

@@ -290,6 +290,18 @@ public final class FileImport implements ClusterActions.Import {
     return inRequest.call(work);
   }
 
+  /** See {@link CopiedNotes#hasText}. */
+  boolean hasText(String noteId, String text) throws IOException {
+    try {
+      FileFacts facts =
+          new FileFacts(
+              metadata.latest(), configuration, storage, member, new NoteText(text), 0, "");
+      return facts.hasTextOfFile(noteId);
+    } catch (IllegalArgumentException refused) {
+      return false;
+    }
+  }
+
   /** See {@link CopiedNotes#replace}. */
   boolean reload(String noteId, String text, String digest) throws IOException {
     ByteBuffer body = ByteBuffer.wrap((digest + " " + text).getBytes(UTF_8));

@@ -320,6 +320,9 @@ public final class FormerNotes {
         && !directory.orElseThrow().isJson(files.get(noteId), encoding)) {
       throw new CorruptedNoteException(noteId, NotebookDirectory.DAMAGED, null);
     }
+    if (Stamp.isIn(file)) {
+      lock.unlessRecorded(noteId);
+    }
     Hasher sum = Hashing.sha256().newHasher();
     file.writeTo(Funnels.asOutputStream(sum));
     // A parsed note has no jobs either: they may have run since the file was written.

@@ -8,8 +8,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.apache.zeppelin.clustering.access.FormerPermissions;
 import org.apache.zeppelin.clustering.access.Permission;
+import org.apache.zeppelin.clustering.access.ReturnedNotes;
 import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.metadata.Metadata;
@@ -119,7 +119,8 @@ public final class OutsideNotes implements CopiedNotes {
   }
 
   @Override
-  public void keep(String noteId, String path, String file, String original) throws IOException {
+  public void keep(String noteId, String path, String file, String original, boolean locked)
+      throws IOException {
     Optional<Note> parsed = parse(noteId, path, file);
     Map<String, Object> damaged = Map.of("paragraphs", List.of(Map.of("text", file)));
     Note note =
@@ -133,8 +134,14 @@ public final class OutsideNotes implements CopiedNotes {
             .local()
             .value(Schema.PERMISSIONS, original)
             .map(Permission::of)
-            .orElse(FormerPermissions.LOCKED));
+            .filter(any -> !locked)
+            .orElse(ReturnedNotes.lockedLike(original)));
     add(note);
+  }
+
+  @Override
+  public boolean hasText(String noteId, String file) throws IOException {
+    return imports.hasText(noteId, file);
   }
 
   @Override

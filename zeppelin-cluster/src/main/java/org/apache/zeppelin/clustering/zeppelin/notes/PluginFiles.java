@@ -34,7 +34,7 @@ public final class PluginFiles implements RemoteFiles {
   /** Their errors tell a missing file from a failure. */
   private static final Set<String> EXACT = Set.of(HADOOP, "S3NotebookRepo");
 
-  /** Has a value while the thread is in {@link #read}. */
+  /** Has a value while the thread is in {@link #text}. */
   private static final ThreadLocal<List<String>> READ = new ThreadLocal<>();
 
   /** Has a value while the thread is in {@link #list}. A plugin returns one file for each id. */
@@ -109,17 +109,30 @@ public final class PluginFiles implements RemoteFiles {
 
   @Override
   public Optional<String> read(String noteId, String place) throws IOException {
+    NotebookRepo opened = opened();
+    try {
+      return text(opened, noteId, place);
+    } catch (IOException | RuntimeException e) {
+      if (!isMissing(noteId, place, e)) {
+        throw e;
+      }
+      return Optional.empty();
+    }
+  }
+
+  /** Returns a file as it is stored. Most plugins throw if it is missing. */
+  static Optional<String> text(NotebookRepo plugin, String noteId, String place)
+      throws IOException {
     List<String> texts = new ArrayList<>();
     READ.set(texts);
     try {
-      return Optional.ofNullable(opened().get(noteId, place, AuthenticationInfo.ANONYMOUS))
+      return Optional.ofNullable(plugin.get(noteId, place, AuthenticationInfo.ANONYMOUS))
           .map(Note::toJson);
     } catch (IOException | RuntimeException e) {
-      READ.remove();
-      if (texts.isEmpty() && !isMissing(noteId, place, e)) {
+      if (texts.isEmpty()) {
         throw e;
       }
-      return texts.stream().findFirst();
+      return Optional.of(texts.get(0));
     } finally {
       READ.remove();
     }

@@ -22,6 +22,8 @@ import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.StorageFence;
 import org.apache.zeppelin.clustering.notes.tree.FileStore;
 import org.apache.zeppelin.clustering.storage.remote.CopyMark;
+import org.apache.zeppelin.clustering.storage.remote.Stamp;
+import org.apache.zeppelin.clustering.words.Words;
 import org.apache.zeppelin.notebook.NoteInfo;
 import org.apache.zeppelin.notebook.repo.GitNotebookRepo;
 import org.apache.zeppelin.notebook.repo.NotebookRepo;
@@ -116,6 +118,23 @@ public final class RepoFiles implements FileStore {
       return Optional.empty();
     }
     return Optional.of(Streamed.of(file(storages.get(0), noteId, path)));
+  }
+
+  /** Whether a cluster has written this file to its copy. Also true if it cannot be read. */
+  public boolean mayHaveStamp(String noteId, String path) {
+    try {
+      if (!isRemote()) {
+        return Stamp.isIn(stream(noteId, path).orElseThrow());
+      }
+      String text = PluginFiles.text(storages.get(0), noteId, path).orElseThrow();
+      return Stamp.isIn(Streamed.of(text.getBytes(StandardCharsets.UTF_8)));
+    } catch (IOException | RuntimeException | OutOfMemoryError e) {
+      LOGGER.warn(
+          "New file not readable, its note is locked note={} reason={}",
+          Words.printable(noteId),
+          Words.printable(e.toString()));
+      return true;
+    }
   }
 
   /** True if the last list had the mark of a cluster's copy. */

@@ -60,6 +60,7 @@ import org.junit.Test;
 public class RemoteCopyTest {
 
   private static final String TEXT = "{\"id\":\"A\",\"text\":\"a\"}";
+  private static final long LEASE_MILLIS = Config.DEFAULTS.get(Settings.NOTES_OWNER_LEASE_MS);
   private static final long LISTINGS_MILLIS = 30_000;
 
   private final TreeBasedTable<String, String, String> files = TreeBasedTable.create();
@@ -72,6 +73,7 @@ public class RemoteCopyTest {
     final TreeBasedTable<String, String, String> files;
     volatile boolean expired;
     Runnable afterWrite = () -> {};
+    Runnable duringList = () -> {};
 
     Bucket(String name, TreeBasedTable<String, String, String> files) {
       this.name = name;
@@ -92,6 +94,7 @@ public class RemoteCopyTest {
     @Override
     public SetMultimap<String, String> list() throws IOException {
       authorize();
+      duringList.run();
       SetMultimap<String, String> places = TreeMultimap.create();
       files.cellSet().forEach(file -> places.put(file.getRowKey(), file.getColumnKey()));
       // As a directory does.
@@ -289,9 +292,14 @@ public class RemoteCopyTest {
     }
 
     @Override
-    public void keep(String noteId, String path, String file, String original) {
+    public void keep(String noteId, String path, String file, String original, boolean lock) {
       kept.add(file);
-      keptWithPermissionsOf.add(original);
+      keptWithPermissionsOf.add(lock ? "" : original);
+    }
+
+    @Override
+    public boolean hasText(String noteId, String file) {
+      return false;
     }
 
     @Override
@@ -367,9 +375,11 @@ public class RemoteCopyTest {
   @Test
   public void aReloadTakesTheNewerOfTwoFiles() {
     Server server = new Server(true).settle();
-    String newer = "{\"dateUpdated\":\"2027-01-02 10:00:00.000\"}";
     for (String place : List.of("/a", "/m", "/z")) {
-      files.put("A", place, place.equals("/m") ? newer : newer.replace("-02", "-01"));
+      files.put(
+          "A",
+          place,
+          "{\"clusterCopy\":\"0123456789ab-1 hash " + (place.equals("/m") ? 2 : 1) + "\"}");
     }
     server.reload();
     assertEquals(Map.of("A", "/m"), server.metadata.local().notes().in("/"));
@@ -384,7 +394,7 @@ public class RemoteCopyTest {
     server.settle();
     files.put("a", "/older", "{}");
     files.put("a", "_old/a", "{}");
-    files.put("b", "/newer", "{\"dateUpdated\":\"2027-01-02 10:00:00.000\"}");
+    files.put("b", "/newer", newerFile("b", "/newer"));
     Listing listing = new Listing(server.bucket, server.clock::millis);
     listing.fresh();
     assertEquals(
@@ -444,17 +454,62 @@ public class RemoteCopyTest {
   private static String newerFile(String noteId, String place) {
     try {
       Moment later = Moment.parse("0123456789ab-1000000").orElseThrow();
-      return Stamp.stamped("cluster", later, noteId, place, TEXT.getBytes(UTF_8));
+      return Stamp.stamped("cluster", later, 1_000, noteId, place, TEXT.getBytes(UTF_8));
     } catch (IOException e) {
       throw new AssertionError(e);
     }
   }
 
   @Test
+  public void aServerThatMayBeCutOffFromAMajorityChangesNothing() {
+    Cluster cluster = new Cluster(true, "a", "b", "c");
+    Server stale = new Server(cluster, "a");
+    List<Server> others = List.of(new Server(cluster, "b"), new Server(cluster, "c"));
+    stale.settle().session = Optional.empty();
+    // Whatever they do from now on does not reach this server, or the mark.
+    others.forEach(other -> other.session = Optional.empty());
+    stale.create("A", "/a");
+    String before = files.toString() + stale.saves;
+    stale.stop();
+    assertEquals(before, files.toString() + stale.saves);
+  }
+
+  @Test
+  public void serversThatStopInTurnCompleteTheCopyWithoutTheirMajority() {
+    for (List<String> ids : List.of(List.of("a", "b", "c"), List.of("a", "b", "c", "d", "e"))) {
+      files.clear();
+      Cluster cluster = new Cluster(true, ids.toArray(new String[0]));
+      List<Server> all =
+          ids.stream().map(id -> new Server(cluster, id)).collect(Collectors.toList());
+      all.get(0).create("A", "/a");
+      all.get(0).settle();
+      all.subList(0, ids.size() / 2 + 1).forEach(Server::stop);
+      List<Server> minority = all.subList(ids.size() / 2 + 1, ids.size());
+      minority.forEach(server -> server.session = Optional.empty());
+      minority.get(0).save("A", text("last"));
+      minority.forEach(Server::stop);
+      assertEquals(Stamp.digest(text("last")), Stamp.digest(files.get("A", "/a")));
+      assertTrue(isReleased());
+    }
+  }
+
+  @Test
+  public void aServerWithoutAMajorityChangesNothingWhenTheOthersHaveStartedAgain() {
+    Server stale = new Server(true).settle();
+    stale.session = Optional.empty();
+    startOn(stale.metadata.local()).clock.pass(3_000);
+    String before = files.toString() + stale.saves;
+    stale.stop();
+    assertEquals(before, files.toString() + stale.saves);
+  }
+
+  /** A server of release 0.4.0 does that. */
+  @Test
   public void theWriterSavesThePermissionsAgainAfterACutOffServerHasReleasedTheCopy() {
-    Cluster cluster = new Cluster(true, "a");
-    Server writer = new Server(cluster, "a").settle();
-    cutOff(cluster).stop();
+    Server writer = new Server(true).settle();
+    files
+        .row(CopyMark.NOTE_ID)
+        .replaceAll((place, mark) -> mark.replace(":-1,", ":0,").replace(":60000,", ":0,"));
     assertTrue(isReleased());
 
     int saves = writer.saves;
@@ -491,10 +546,10 @@ public class RemoteCopyTest {
   }
 
   @Test
-  public void aStopJustAfterACrashCompletesTheCopy() {
+  public void aStopAwaitsTheEndOfTheQuestionAfterACrash() {
     Server next = startOn(new Server(true).settle().metadata.local());
     next.create("A", "/a");
-    next.clock.pass(2_000);
+    next.clock.pass(LEASE_MILLIS - 10_000);
     next.stop();
     assertTrue(files.containsRow("A") && isReleased());
   }
@@ -560,9 +615,112 @@ public class RemoteCopyTest {
       for (int later : List.of(0, 300)) {
         Server server = rollBack(edits, false);
         IntStream.range(0, later).forEach(n -> server.save("B", text("other")));
-        assertBothTextsAreKept(server.settle().settle());
+        server.clock.pass(LEASE_MILLIS);
+        assertBothTextsAreKept(server.settle());
       }
     }
+  }
+
+  /** Like a snapshot with memory: the server finds what it has written in a future that is lost. */
+  private Server resume(int edits) {
+    files.clear();
+    Server future =
+        new Server(new Cluster(true, "a"), "a", new Bucket("ours", TreeBasedTable.create()));
+    Server resumed = new Server(true);
+    for (Server each : List.of(future, resumed)) {
+      each.create("A", "/a");
+      each.create("B", "/b");
+      each.settle();
+    }
+    assertEquals(Moment.of(future.metadata.local()), Moment.of(resumed.metadata.local()));
+    IntStream.range(0, edits).forEach(n -> future.save("A", text("newer")));
+    files.putAll(future.settle().bucket.files);
+    return resumed;
+  }
+
+  @Test
+  public void aResumedSnapshotKeepsTheNewerTextAlthoughItsIndexHasCaughtUp() {
+    Server server = resume(1);
+    IntStream.range(0, 300).forEach(n -> server.save("B", text("other")));
+    assertBothTextsAreKept(server.settle());
+  }
+
+  @Test
+  public void aResumedSnapshotThatHasFoundALaterMarkWaitsForTheCommand() {
+    Server server = resume(150);
+    assertTrue(isKeptOut(server.settle()));
+    String before = files.toString();
+    IntStream.range(0, 300).forEach(n -> server.save("A", TEXT));
+    Server next = startOn(server.settle().metadata.local()).settle();
+    assertEquals(before, files.toString());
+    assertTrue(isKeptOut(next) && Standings.takeOver(next.metadata, Place.COPY));
+    assertBothTextsAreKept(next.settle());
+  }
+
+  /** The other cluster has owned the copy for a while, and can have made the note private. */
+  @Test
+  public void noReloadGivesTheTextOfAnotherClusterThePermissionsOfThisOne() throws IOException {
+    Server server = new Server(true);
+    server.create("A", "/a");
+    server.settle();
+    Moment other = Moment.parse("0123456789ab-3").orElseThrow();
+    files.put(
+        "A", "/a", Stamp.stamped("other", other, 1, "A", "/a", text("newer").getBytes(UTF_8)));
+    assertFalse(server.copy.reload("A"));
+    assertBothTextsAreKept(server.settle());
+  }
+
+  @Test
+  public void aCloneLeavesTheCopyAloneDuringALongListingOfTheOriginal() {
+    Server production = new Server(true).settle();
+    Server clone = startOn(production.metadata.local());
+    production.bucket.duringList =
+        () -> {
+          production.bucket.duringList = () -> {};
+          for (int second = 0; second < 120; second++) {
+            clone.clock.pass(1_000);
+            production.clock.pass(1_000);
+          }
+        };
+    assertFalse(isKeptOut(production.settle()));
+    assertTrue(isKeptOut(clone));
+  }
+
+  @Test
+  public void aCloneWaitsForALeaseAndTheOriginalGetsAllTextsBack() {
+    Server production = new Server(true);
+    production.create("A", "/a");
+    production.create("B", "/b");
+    Server clone = startOn(production.settle().metadata.local());
+    clone.save("A", text("newer"));
+    clone.remove("B");
+    clone.clock.pass(LEASE_MILLIS - 1_000);
+    assertTrue(files.containsRow("B"));
+    clone.settle();
+    assertTrue(isKeptOut(production.settle()));
+    assertTrue(Standings.takeOver(production.metadata, Place.COPY));
+    assertBothTextsAreKept(production.settle());
+    assertTrue(files.containsRow("B") && isKeptOut(clone.settle()));
+  }
+
+  /** The log of each night begins again, and the clock of the first one was ahead. */
+  @Test
+  public void theFileOfALaterClusterIsTheNewerOne() throws IOException {
+    List<String> written = new ArrayList<>();
+    for (int night = 0; night < 2; night++) {
+      files.row("A").clear();
+      Server server = new Server(true);
+      server.metadata.apply(
+          Commands.put(Keys.IDENTITY, EntryValue.lock(new LockEntry("night" + night, ""))));
+      server.create("A", "/" + night);
+      for (int edit = 0; edit < 100 - 99 * night; edit++) {
+        server.save("A", "{\"dateUpdated\":\"2027-01-0" + (2 - night) + " 10:00:00.000\"}");
+      }
+      server.settle().stop();
+      written.add(files.get("A", "/" + night));
+    }
+    files.put("A", "/z", written.get(0));
+    assertEquals(Map.of("A", "/1"), StoredFiles.of(new Bucket("ours", files)).toImport());
   }
 
   @Test
@@ -581,7 +739,8 @@ public class RemoteCopyTest {
   public void aRestoredClusterLocksTheNewerTextOfTheFormerOne() throws IOException {
     Moment former = Moment.parse("0123456789ab-3").orElseThrow();
     Server restored = new Server(false).settle();
-    files.put("A", "/a", Stamp.stamped("former", former, "A", "/a", text("newer").getBytes(UTF_8)));
+    files.put(
+        "A", "/a", Stamp.stamped("former", former, 1, "A", "/a", text("newer").getBytes(UTF_8)));
     restored.create("A", "/a");
     assertBothTextsAreKept(restored.settle());
   }
@@ -599,7 +758,7 @@ public class RemoteCopyTest {
       }
       Server next = startOn(first.metadata.local());
       next.save("A", text("next"));
-      next.clock.pass(stopped ? 3_000 : LISTINGS_MILLIS);
+      next.clock.pass(stopped ? 3_000 : LEASE_MILLIS + LISTINGS_MILLIS);
       assertEquals(Stamp.digest(text("next")), Stamp.digest(files.get("A", "/a")));
       assertEquals(List.of(), next.kept);
     }

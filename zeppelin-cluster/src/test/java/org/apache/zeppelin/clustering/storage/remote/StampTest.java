@@ -31,7 +31,7 @@ public class StampTest {
   private final MetadataView view = metadata.local();
 
   private String file() throws IOException {
-    return Stamp.stamped("cluster", Moment.of(view), "ID", "/a", NOTE.getBytes(UTF_8));
+    return Stamp.stamped("cluster", Moment.of(view), 1, "ID", "/a", NOTE.getBytes(UTF_8));
   }
 
   private Origin origin(String file) {
@@ -51,7 +51,7 @@ public class StampTest {
   public void aLaterFileNeverBecomesOursAfterARollback() throws IOException {
     metadata.setOwners("ID");
     Moment later = Moment.of(metadata.local());
-    String file = Stamp.stamped("cluster", later, "ID", "/a", NOTE.getBytes(UTF_8));
+    String file = Stamp.stamped("cluster", later, 1, "ID", "/a", NOTE.getBytes(UTF_8));
     assertEquals(Origin.NEWER, origin(file));
     metadata.startFrom(view);
     assertEquals(
@@ -70,7 +70,7 @@ public class StampTest {
   @Test
   public void editedMovedAndCopiedFilesAreThoseOfOthers() throws IOException {
     assertEquals(Origin.OUTSIDE, origin(file().replace("text", "title")));
-    assertEquals(Origin.OUTSIDE, origin(file().replace("-1 ", "-0 ")));
+    assertEquals(Origin.OTHER_HISTORY, origin(file().replace("-1 ", "-0 ")));
     assertEquals(Origin.OUTSIDE, Stamp.examine("cluster", view, "ID", "/b", file()).origin);
     assertEquals(Origin.OUTSIDE, Stamp.examine("cluster", view, "OTHER", "/a", file()).origin);
     assertEquals(Origin.OUTSIDE, Stamp.examine("other", view, "ID", "/a", file()).origin);
@@ -87,5 +87,13 @@ public class StampTest {
       assertEquals(Origin.OUTSIDE, origin(text));
     }
     assertEquals(Origin.EMPTY, origin(" \n"));
+  }
+
+  @Test
+  public void theFileOfAnotherClusterIsThatOfAProgramOnlyAfterAnEdit() throws IOException {
+    Moment other = Moment.parse("0123456789ab-1000").orElseThrow();
+    String file = Stamp.stamped("other", other, 1, "ID", "/moved", NOTE.getBytes(UTF_8));
+    assertEquals(Origin.OTHER_HISTORY, origin(file));
+    assertEquals(Origin.OUTSIDE, origin(file.replace("text", "title")));
   }
 }

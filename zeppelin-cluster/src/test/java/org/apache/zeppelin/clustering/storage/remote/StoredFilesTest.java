@@ -29,12 +29,9 @@ public class StoredFilesTest {
     when(storage.read(noteId, place)).thenReturn(Optional.of(text.replace('\'', '"')));
   }
 
-  private static String file(String moment, String day) {
-    return "{'clusterCopy':'"
-        + moment
-        + " hash','paragraphs':[{'dateUpdated': '2027-01-"
-        + day
-        + " 10:00:00.000'}]}";
+  private static String file(String moment, long renewal) throws IOException {
+    byte[] text = "{\"paragraphs\":[]}".getBytes(UTF_8);
+    return Stamp.stamped("c", Moment.parse(moment).orElseThrow(), renewal, "A", "/a", text);
   }
 
   private void assertTakes(String newer, String older) throws IOException {
@@ -49,28 +46,25 @@ public class StoredFilesTest {
 
   @Test
   public void theNewerTextCountsInAnyOrderOfTheListing() throws IOException {
-    // The paragraph with the latest date was deleted.
-    assertTakes(file(LIFE + 20, "01"), file(LIFE + 9, "02"));
+    assertTakes(file(LIFE + 20, 1), file(LIFE + 9, 1));
+    assertTakes(file(OTHER_LIFE + 20, 1), file(LIFE + 9, 1));
     // The log of a new cluster begins again.
-    assertTakes(file(OTHER_LIFE + 9, "02"), file(LIFE + 20, "01"));
-    assertTakes(file(OTHER_LIFE + 20, "01"), file(LIFE + 9, "01"));
-    // A plain Zeppelin has saved the note.
-    assertTakes(file("", "02"), file(LIFE + 20, "01"));
-    assertTakes(file("", "01"), file("", "02").substring(0, 80));
+    assertTakes(file(OTHER_LIFE + 9, 2), file(LIFE + 20, 1));
+    // Release 0.4.0 has written the older one, or both.
+    assertTakes(file(LIFE + 9, 1), file("20", 0));
+    assertTakes(file("20", 0), file("9", 0));
+    assertTakes(file(LIFE + 9, 1), "{'dateUpdated':'2099-01-01 10:00:00.000'}");
+    assertTakes("{}", file(LIFE + 9, 1).substring(0, 80));
   }
 
   @Test
-  public void theStampsOfTheOwnerCountAcrossItsRestarts() throws IOException {
-    put(CopyMark.NOTE_ID, "/~Trash/zeppelin-cluster", "{'info':{'owner':'{cluster:c}'}}");
-    // The paragraph with the latest date was deleted.
-    put("A", "/a", stamped(OTHER_LIFE + 20, "/a", "01"));
-    put("A", "/z", stamped(LIFE + 9, "/z", "02"));
+  public void aFileInTheTrashCountsOnlyIfItIsKnownToBeNewer() throws IOException {
+    put("A", "/~Trash/a", file(LIFE + 20, 1));
+    put("A", "/a", file(LIFE + 9, 1));
+    assertEquals(Map.of("A", "/~Trash/a"), new StoredFiles(storage, listed).toImport());
+    // A plain Zeppelin has restored and saved the note.
+    put("A", "/a", "{}");
     assertEquals(Map.of("A", "/a"), new StoredFiles(storage, listed).toImport());
-  }
-
-  private static String stamped(String moment, String place, String day) throws IOException {
-    byte[] text = ("{\"dateUpdated\":\"2027-01-" + day + " 10:00:00.000\"}").getBytes(UTF_8);
-    return Stamp.stamped("c", Moment.parse(moment).orElseThrow(), "A", place, text);
   }
 
   @Test

@@ -7,6 +7,7 @@ import static org.junit.Assert.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.zeppelin.clustering.access.Permission;
@@ -34,15 +35,16 @@ public class UnlockFilesTest {
     Permission anns = Permission.PUBLIC.with(Permission.Kind.READERS, Set.of("ann"));
     write("unlock.json", "{'authInfo':{'A':{'readers':['ann']}}}");
     UnlockFiles entries = UnlockFiles.take(directory()).orElseThrow();
-    assertEquals(Optional.of(anns), entries.of("A"));
-    assertEquals(Optional.empty(), entries.of("B"));
+    assertEquals(Optional.of(anns), entries.of(List.of("A")));
+    assertEquals(Optional.empty(), entries.of(List.of("B")));
     assertEquals(Optional.empty(), UnlockFiles.take(directory()));
 
     write("unlock.json", "{'authInfo':{'A':{'readers':['ann']}}}");
     write("make-public", "");
     UnlockFiles both = UnlockFiles.take(directory()).orElseThrow();
-    assertEquals(Optional.of(anns), both.of("A"));
-    assertEquals(Optional.of(Permission.PUBLIC), both.of("B"));
+    assertEquals(Optional.of(anns), both.of(List.of("A")));
+    assertEquals(Optional.of(anns), both.of(List.of("KEPT", "A")));
+    assertEquals(Optional.of(Permission.PUBLIC), both.of(List.of("B")));
     assertEquals(Optional.empty(), UnlockFiles.take(directory()));
   }
 

@@ -297,4 +297,13 @@ public class RepoFilesTest {
     verify(remote, times(2)).remove("1", "/x", USER);
     assertEquals(Map.of(), directory.texts());
   }
+
+  @Test
+  public void aFileHasNoStampOnlyIfItsTextShowsThat() throws IOException {
+    directory.write("1", "/stamped", "{\"clusterCopy\": \"1 hash\"}");
+    directory.write("2", "/quoting", "{\"text\": \"\\\"clusterCopy\\\"\"}");
+    assertTrue(files.mayHaveStamp("1", "/stamped"));
+    assertFalse(files.mayHaveStamp("2", "/quoting"));
+    assertTrue(files.mayHaveStamp("3", "/moved meanwhile"));
+  }
 }
