@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.CredentialEntry;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
 
 /** Creates the commands that change permissions and credentials in the metadata. */
 final class AccessCommands {
@@ -23,10 +23,9 @@ final class AccessCommands {
    * @param before the entry that is replaced
    */
   static List<Command> permission(
-      String session, String noteId, Optional<Entry> before, Permission permission) {
+      String session, String noteId, Optional<Row<PermissionEntry>> before, Permission permission) {
     return List.of(
-        EntryCommands.requireSession(session),
-        set(noteId, EntryCommands.version(before), permission));
+        EntryCommands.requireSession(session), set(noteId, Row.versionOf(before), permission));
   }
 
   /**
@@ -41,8 +40,7 @@ final class AccessCommands {
   }
 
   private static Command set(String noteId, long version, Permission permission) {
-    return EntryCommands.set(
-        Keys.permission(noteId), version, EntryValue.permission(permission.entry()));
+    return Schema.PERMISSIONS.set(noteId, version, permission.entry());
   }
 
   /**
@@ -51,10 +49,13 @@ final class AccessCommands {
    * @param before the entry that is replaced
    */
   static List<Command> credential(
-      String session, String user, Optional<Entry> before, CredentialEntry credential) {
-    EntryValue value = EntryValue.credential(credential);
+      String session,
+      String user,
+      Optional<Row<CredentialEntry>> before,
+      CredentialEntry credential) {
+
     return List.of(
         EntryCommands.requireSession(session),
-        EntryCommands.set(Keys.credential(user), EntryCommands.version(before), value));
+        Schema.CREDENTIALS.set(user, Row.versionOf(before), credential));
   }
 }

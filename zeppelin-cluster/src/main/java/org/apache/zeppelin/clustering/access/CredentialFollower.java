@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.apache.zeppelin.clustering.install.InstallReport;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.reconcile.Task;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.servers.SessionListener;
@@ -51,7 +51,7 @@ public final class CredentialFollower implements AutoCloseable {
             adoption.wake();
           }
         });
-    copies.onEntries(Keys.CREDENTIAL_PREFIX);
+    copies.onRows(Schema.CREDENTIALS);
   }
 
   private void adopt() throws IOException {

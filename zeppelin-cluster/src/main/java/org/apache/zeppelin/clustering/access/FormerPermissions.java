@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.apache.zeppelin.clustering.access.Permission.Kind;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Schema;
 
 /**
  * Decides which permissions the notes get that are older than the cluster. Zeppelin makes a note
@@ -71,16 +71,15 @@ public final class FormerPermissions {
 
   /** Counts the notes that wait for their permissions. */
   public static long lockedNotes(MetadataView view) {
-    return view.versions(Keys.PERMISSION_PREFIX).keySet().stream()
+    return view.versions(Schema.PERMISSIONS).keySet().stream()
         .filter(noteId -> isLocked(view, noteId))
         .count();
   }
 
   /** Returns whether a note waits for its permissions. */
   public static boolean isLocked(MetadataView view, String noteId) {
-    return view.read(
-            Keys.permission(noteId),
-            entry -> entry.getValue().getPermission().getOwners().contains(NOBODY))
+    return view.row(Schema.PERMISSIONS, noteId)
+        .map(entry -> entry.value().getOwners().contains(NOBODY))
         .orElse(false);
   }
 

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.Table;
 import org.apache.zeppelin.clustering.reconcile.Reconciler;
 import org.apache.zeppelin.clustering.reconcile.Task;
 
@@ -66,7 +66,7 @@ public final class PermissionFollower implements AutoCloseable {
   }
 
   public void start() {
-    copies.onEntries(Keys.COPY_REMOVED_PREFIX).onEntries(Keys.PERMISSION_PREFIX);
+    copies.onRows(Schema.COPY_REMOVED).onRows(Schema.PERMISSIONS);
   }
 
   /**
@@ -76,8 +76,8 @@ public final class PermissionFollower implements AutoCloseable {
    */
   public synchronized void flush(boolean doubted) throws IOException {
     MetadataView view = metadata.local();
-    for (String prefix : List.of(Keys.PERMISSION_PREFIX, Keys.COPY_REMOVED_PREFIX)) {
-      for (String noteId : view.changedSince(flushed, prefix)) {
+    for (Table<?> table : List.of(Schema.PERMISSIONS, Schema.COPY_REMOVED)) {
+      for (String noteId : view.changedSince(flushed, table)) {
         copy(noteId);
       }
     }
@@ -90,14 +90,14 @@ public final class PermissionFollower implements AutoCloseable {
 
   private synchronized boolean copy(String noteId) throws IOException {
     MetadataView view = metadata.local();
-    if (view.version(Keys.permission(noteId)) == 0
-        && view.version(Keys.COPIED_PREFIX + noteId) != 0) {
+    if (!view.has(Schema.PERMISSIONS, noteId) && view.has(Schema.COPIED, noteId)) {
       // The remote storage still has the removed note. Without permissions, its file is public.
       return false;
     }
     local.follow(
         noteId,
-        view.read(Keys.permission(noteId), e -> Permission.of(e.getValue().getPermission()))
+        view.row(Schema.PERMISSIONS, noteId)
+            .map(e -> Permission.of(e.value()))
             .or(() -> Optional.of(ReturnedNotes.LOCKED).filter(any -> !isGone(view, noteId))));
     if (!isShownWithPath(noteId)) {
       lists.wakeAfter(SHOW_MILLIS);
@@ -109,15 +109,15 @@ public final class PermissionFollower implements AutoCloseable {
 
   /** False while a file of the removed note can be in the remote storage, or arrive there late. */
   private static boolean isGone(MetadataView view, String noteId) {
-    return view.version(Keys.COPY_REMOVED_PREFIX + noteId) == 0;
+    return !view.has(Schema.COPY_REMOVED, noteId);
   }
 
   /** A new note gets its path after its permissions, and each change of a path sends the lists. */
   private boolean isShownWithPath(String noteId) {
     MetadataView view = metadata.local();
-    long permitted = EntryCommands.version(view.get(Keys.permission(noteId)));
-    return view.get(Keys.draft(noteId)).isPresent()
-        || (permitted > 0 && EntryCommands.version(view.get(Keys.path(noteId))) > permitted);
+    long permitted = view.version(Schema.PERMISSIONS, noteId);
+    return view.row(Schema.DRAFTS, noteId).isPresent()
+        || (permitted > 0 && view.version(Schema.PATHS, noteId) > permitted);
   }
 
   private void saveOwnFile() throws IOException {
@@ -130,7 +130,7 @@ public final class PermissionFollower implements AutoCloseable {
     if (unsaved > 0) {
       local.save();
       unsaved = 0;
-      savedNotes = metadata.local().versions(Keys.PERMISSION_PREFIX).size();
+      savedNotes = metadata.local().versions(Schema.PERMISSIONS).size();
     }
   }
 

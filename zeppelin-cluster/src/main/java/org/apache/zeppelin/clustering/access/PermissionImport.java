@@ -14,10 +14,11 @@ import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.RecoveryMark;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.servers.Servers;
@@ -54,8 +55,8 @@ public final class PermissionImport {
       MetadataView view = metadata.local();
       Map<String, Permission> batch = new LinkedHashMap<>();
       for (String noteId : noteIds) {
-        String key = Keys.permission(noteId);
-        if (listed.version(key) == 0 && view.version(key) == 0) {
+
+        if (!listed.has(Schema.PERMISSIONS, noteId) && !view.has(Schema.PERMISSIONS, noteId)) {
           batch.put(noteId, before.apply(noteId));
         }
         if (batch.size() == BATCH) {
@@ -116,13 +117,13 @@ public final class PermissionImport {
       List<String> different = new ArrayList<>();
       List<Command> batch = new ArrayList<>();
       for (String noteId : noteIds) {
-        Optional<Entry> entry = view.get(Keys.permission(noteId));
-        Optional<Permission> present = entry.map(e -> Permission.of(e.getValue().getPermission()));
+        Optional<Row<PermissionEntry>> entry = view.row(Schema.PERMISSIONS, noteId);
+        Optional<Permission> present = entry.map(e -> Permission.of(e.value()));
         if (present.filter(FormerPermissions.LOCKED::equals).isPresent()) {
           former
               .recorded(noteId)
               // Release 0.4.0 has locked the notes that came back in this way.
-              .filter(any -> view.version(Keys.COPY_REMOVED_PREFIX + noteId) == 0)
+              .filter(any -> !view.has(Schema.COPY_REMOVED, noteId))
               .map(p -> AccessCommands.permission(servers.requireSession(), noteId, entry, p))
               .ifPresent(batch::addAll);
         } else if (present.isPresent()
@@ -149,10 +150,10 @@ public final class PermissionImport {
   public void unlockAll(Function<List<String>, Optional<Permission>> supplied) throws IOException {
     MetadataView view = metadata.latest();
     List<List<Command>> changes = new ArrayList<>();
-    for (String noteId : view.versions(Keys.PERMISSION_PREFIX).keySet()) {
+    for (String noteId : view.versions(Schema.PERMISSIONS).keySet()) {
       if (FormerPermissions.isLocked(view, noteId)) {
-        Optional<Entry> entry = view.get(Keys.permission(noteId));
-        Permission lock = Permission.of(entry.orElseThrow().getValue().getPermission());
+        Optional<Row<PermissionEntry>> entry = view.row(Schema.PERMISSIONS, noteId);
+        Permission lock = Permission.of(entry.orElseThrow().value());
         supplied
             .apply(ReturnedNotes.unlockedBy(noteId, lock))
             .map(p -> AccessCommands.permission(servers.requireSession(), noteId, entry, p))
@@ -168,11 +169,9 @@ public final class PermissionImport {
   /** Locks a public note that is not in the tree yet. */
   public void lock(String noteId) throws IOException {
     MetadataView view = metadata.latest();
-    Optional<Entry> entry = view.get(Keys.permission(noteId));
+    Optional<Row<PermissionEntry>> entry = view.row(Schema.PERMISSIONS, noteId);
     if (view.notes().path(noteId).isEmpty()
-        && entry
-            .filter(e -> Permission.of(e.getValue().getPermission()).equals(Permission.PUBLIC))
-            .isPresent()) {
+        && entry.filter(e -> Permission.of(e.value()).equals(Permission.PUBLIC)).isPresent()) {
       replace(
           AccessCommands.permission(
               servers.requireSession(), noteId, entry, FormerPermissions.LOCKED));

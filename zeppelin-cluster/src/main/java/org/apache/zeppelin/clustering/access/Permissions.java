@@ -18,9 +18,9 @@ import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataUnavailableException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.servers.Servers;
@@ -82,23 +82,26 @@ public final class Permissions {
         // A list filters what was collected earlier, also of notes that were removed since.
         return all.of(noteId).or(() -> Optional.of(Permission.denied(MISSING)));
       }
-      String key = Keys.permission(noteId);
+
       servers.requireSession(FIRST_SESSION_MILLIS);
       // In this order: once this server owns the note, it has applied all earlier changes.
       boolean mine = owners.owns(noteId);
-      return read(mine ? metadata.local().get(key) : Blocking.await(metadata.get(key)));
+      return read(
+          mine
+              ? metadata.local().row(Schema.PERMISSIONS, noteId)
+              : Blocking.await(metadata.row(Schema.PERMISSIONS, noteId)));
     } catch (MetadataException e) {
       return Optional.of(
           Permission.denied("the permissions of the note cannot be read: " + e.getMessage()));
     }
   }
 
-  private static Optional<Permission> read(Optional<Entry> entry) {
+  private static Optional<Permission> read(Optional<Row<PermissionEntry>> entry) {
     return entry.map(Permissions::read);
   }
 
-  private static Permission read(Entry entry) {
-    return Permission.of(entry.getValue().getPermission());
+  private static Permission read(Row<PermissionEntry> entry) {
+    return Permission.of(entry.value());
   }
 
   /**
@@ -159,11 +162,9 @@ public final class Permissions {
       view.notes()
           .forEachStored(
               (noteId, path) -> {
-                Function<Entry, Boolean> decide =
-                    entry ->
-                        decided.computeIfAbsent(
-                            entry.getValue().getPermission(), same -> allowed.test(noteId));
-                if (view.read(Keys.permission(noteId), decide).orElse(false)) {
+                Function<Row<PermissionEntry>, Boolean> decide =
+                    entry -> decided.computeIfAbsent(entry.value(), same -> allowed.test(noteId));
+                if (view.row(Schema.PERMISSIONS, noteId).map(decide).orElse(false)) {
                   note.accept(noteId, path);
                 }
               });
@@ -219,12 +220,13 @@ public final class Permissions {
 
   /** Returns false if the permissions were already as wanted. */
   private boolean writeOwned(String noteId, Change change) throws IOException {
-    String key = Keys.permission(noteId);
+
     String session = session();
     try {
       OptionalLong index =
           metadata.update(
-              metadata.local().get(key),
+              Schema.PERMISSIONS,
+              metadata.local().row(Schema.PERMISSIONS, noteId),
               entry -> {
                 Permission wanted = change.from(read(entry));
                 return read(entry).filter(wanted::equals).isPresent()
@@ -233,7 +235,7 @@ public final class Permissions {
               });
       if (index.isPresent()) {
         MetadataView view = Blocking.await(metadata.applied(index.getAsLong()));
-        read(view.get(key))
+        read(view.row(Schema.PERMISSIONS, noteId))
             .ifPresent(
                 now -> LOGGER.info("Permissions changed note={} permissions={}", noteId, now));
       }
@@ -279,7 +281,7 @@ public final class Permissions {
     private void look() {
       if (view == null) {
         servers.requireSession(FIRST_SESSION_MILLIS);
-        Blocking.await(metadata.get(Keys.server(servers.id())));
+        Blocking.await(metadata.row(Schema.SERVERS, servers.id()));
         view = metadata.local();
       }
     }
@@ -302,7 +304,8 @@ public final class Permissions {
     private Optional<Permission> of(String noteId) {
       look();
       follow();
-      return seen.computeIfAbsent(noteId, id -> view.read(Keys.permission(id), Permissions::read));
+      return seen.computeIfAbsent(
+          noteId, id -> view.row(Schema.PERMISSIONS, id).map(Permissions::read));
     }
   }
 }

@@ -9,12 +9,10 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.access.Permission.Kind;
 import org.apache.zeppelin.clustering.metadata.Blocking;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 
 /**
  * Decides the permissions of each note that comes from a file, whichever way the file takes into
@@ -86,7 +84,7 @@ public final class ReturnedNotes {
    * @param others for a note that the file lacks
    */
   public Permission atImport(String noteId, FormerPermissions file, Permission others) {
-    boolean listedBefore = view.version(Keys.STORAGE_LISTED) != 0;
+    boolean listedBefore = view.has(Schema.STORAGE_LISTED);
     if (!file.names(noteId) && hasStamp(noteId)) {
       // At the first start, another server can have the right file.
       return of(noteId, listedBefore, FormerPermissions.LOCKED);
@@ -121,24 +119,22 @@ public final class ReturnedNotes {
    * missing record proves nothing.
    */
   public Permission fromBackup(String noteId, Permission saved) {
-    return view.read(
-            Keys.lastPermission(noteId), entry -> Permission.of(entry.getValue().getPermission()))
+    return view.row(Schema.LAST_PERMISSIONS, noteId)
+        .map(entry -> Permission.of(entry.value()))
         .orElseGet(
-            () ->
-                of(noteId, view.versions(Keys.LAST_PERMISSION_PREFIX).size() >= REMEMBERED, saved));
+            () -> of(noteId, view.versions(Schema.LAST_PERMISSIONS).size() >= REMEMBERED, saved));
   }
 
   /** Removes some of the oldest records. Returns false if more are to be removed. Blocks. */
   public static boolean forgetOldest(Metadata metadata) {
-    Map<String, Long> versions = metadata.local().versions(Keys.LAST_PERMISSION_PREFIX);
+    Map<String, Long> versions = metadata.local().versions(Schema.LAST_PERMISSIONS);
     int surplus = versions.size() - REMEMBERED;
     if (surplus > 0) {
       List<Command> removals =
           versions.entrySet().stream()
               .sorted(Map.Entry.<String, Long>comparingByValue().thenComparing(Map.Entry::getKey))
               .limit(Math.min(surplus, FORGOTTEN_TOGETHER))
-              .map(
-                  last -> EntryCommands.remove(Keys.lastPermission(last.getKey()), last.getValue()))
+              .map(last -> Schema.LAST_PERMISSIONS.remove(last.getKey(), last.getValue()))
               .collect(Collectors.toList());
       // After a conflict, another server has done the same.
       Blocking.await(metadata.commit(removals));
@@ -149,13 +145,15 @@ public final class ReturnedNotes {
   /** Returns the commands that replace a user in the last permissions of removed notes. */
   public static List<Command> rename(MetadataView view, String from, String to) {
     List<Command> commands = new ArrayList<>();
-    for (String noteId : view.versions(Keys.LAST_PERMISSION_PREFIX).keySet()) {
-      String key = Keys.lastPermission(noteId);
-      Permission last = Permission.of(view.get(key).orElseThrow().getValue().getPermission());
+    for (String noteId : view.versions(Schema.LAST_PERMISSIONS).keySet()) {
+
+      Permission last =
+          Permission.of(view.row(Schema.LAST_PERMISSIONS, noteId).orElseThrow().value());
       Permission renamed = last.renamed(from, to);
       if (!renamed.equals(last)) {
         commands.add(
-            EntryCommands.set(key, view.version(key), EntryValue.permission(renamed.entry())));
+            Schema.LAST_PERMISSIONS.set(
+                noteId, view.version(Schema.LAST_PERMISSIONS, noteId), renamed.entry()));
       }
     }
     return commands;
@@ -170,6 +168,6 @@ public final class ReturnedNotes {
   }
 
   private boolean isNew(String noteId, boolean hadPermissions) {
-    return !hadPermissions && view.version(Keys.lastPermission(noteId)) == 0;
+    return !hadPermissions && !view.has(Schema.LAST_PERMISSIONS, noteId);
   }
 }

@@ -14,9 +14,10 @@ import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.CredentialEntry;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,16 +56,17 @@ public final class SharedCredentials {
    * @throws IOException if this server cannot read them; the message is for the user
    */
   public Map<String, String> of(String user) throws IOException {
-    return read(user, metadata.get(Keys.credential(user)));
+    return read(user, metadata.row(Schema.CREDENTIALS, user));
   }
 
   /** Like {@link #of}, for a caller that has just committed something at this log index. */
   public Map<String, String> at(String user, long index) throws IOException {
-    return read(user, metadata.applied(index).thenApply(view -> view.get(Keys.credential(user))));
+    return read(
+        user, metadata.applied(index).thenApply(view -> view.row(Schema.CREDENTIALS, user)));
   }
 
-  private Map<String, String> read(String user, CompletableFuture<Optional<Entry>> entry)
-      throws IOException {
+  private Map<String, String> read(
+      String user, CompletableFuture<Optional<Row<CredentialEntry>>> entry) throws IOException {
     try {
       return open(user, Blocking.await(entry));
     } catch (MetadataException e) {
@@ -74,12 +76,13 @@ public final class SharedCredentials {
 
   /** Returns the credentials as far as this server has applied the log. */
   public Map<String, String> local(String user) throws IOException {
-    return open(user, metadata.local().get(Keys.credential(user)));
+    return open(user, metadata.local().row(Schema.CREDENTIALS, user));
   }
 
-  private Map<String, String> open(String user, Optional<Entry> entry) throws IOException {
+  private Map<String, String> open(String user, Optional<Row<CredentialEntry>> entry)
+      throws IOException {
     try {
-      return entry.isEmpty() ? Map.of() : seal.open(user, entry.get().getValue().getCredential());
+      return entry.isEmpty() ? Map.of() : seal.open(user, entry.get().value());
     } catch (IOException e) {
       if (sameKey.getAsBoolean()) {
         return Map.of();
@@ -88,9 +91,9 @@ public final class SharedCredentials {
     }
   }
 
-  private boolean isUnreadable(Entry entry) {
+  private boolean isUnreadable(Row<CredentialEntry> entry) {
     try {
-      seal.open("", entry.getValue().getCredential());
+      seal.open("", entry.value());
       return false;
     } catch (IOException e) {
       return true;
@@ -99,9 +102,9 @@ public final class SharedCredentials {
 
   /** The users whose credentials have another key than this server. Does not block. */
   public List<String> unreadable() {
-    return metadata.local().list(Keys.CREDENTIAL_PREFIX).stream()
+    return metadata.local().rows(Schema.CREDENTIALS).stream()
         .filter(this::isUnreadable)
-        .map(entry -> entry.getKey().substring(Keys.CREDENTIAL_PREFIX.length()))
+        .map(Row::id)
         .collect(Collectors.toList());
   }
 
@@ -132,7 +135,8 @@ public final class SharedCredentials {
     try {
       OptionalLong changed =
           metadata.update(
-              Blocking.await(metadata.get(Keys.credential(user))),
+              Schema.CREDENTIALS,
+              Blocking.await(metadata.row(Schema.CREDENTIALS, user)),
               entry -> {
                 before.set(open(user, entry));
                 Map<String, String> after = change.apply(before.get());
@@ -164,7 +168,8 @@ public final class SharedCredentials {
     try {
       OptionalLong adopted =
           metadata.update(
-              metadata.local().get(Keys.credential(user)),
+              Schema.CREDENTIALS,
+              metadata.local().row(Schema.CREDENTIALS, user),
               entry -> entry.isPresent() ? List.of() : write(user, entry, stored));
       if (adopted.isPresent()) {
         LOGGER.info("Credentials imported from this server's Zeppelin user={}", user);
@@ -177,7 +182,7 @@ public final class SharedCredentials {
   }
 
   private boolean has(String user, Map<String, String> stored) {
-    Optional<Entry> entry = Blocking.await(metadata.get(Keys.credential(user)));
+    Optional<Row<CredentialEntry>> entry = Blocking.await(metadata.row(Schema.CREDENTIALS, user));
     try {
       return open(user, entry).entrySet().containsAll(stored.entrySet());
     } catch (IOException e) {
@@ -186,7 +191,8 @@ public final class SharedCredentials {
     }
   }
 
-  private List<Command> write(String user, Optional<Entry> entry, Map<String, String> stored)
+  private List<Command> write(
+      String user, Optional<Row<CredentialEntry>> entry, Map<String, String> stored)
       throws IOException {
     return AccessCommands.credential(servers.requireSession(), user, entry, seal.close(stored));
   }

@@ -17,8 +17,14 @@ import java.util.Optional;
 import org.apache.zeppelin.clustering.metadata.records.Application;
 import org.apache.zeppelin.clustering.metadata.records.BackupState;
 import org.apache.zeppelin.clustering.metadata.records.ClusterRecovery;
+import org.apache.zeppelin.clustering.metadata.records.CopyRecord;
+import org.apache.zeppelin.clustering.metadata.records.CopySource;
+import org.apache.zeppelin.clustering.metadata.records.CopyWriterState;
 import org.apache.zeppelin.clustering.metadata.records.Flag;
 import org.apache.zeppelin.clustering.metadata.records.ImportedFile;
+import org.apache.zeppelin.clustering.metadata.records.LeavingServer;
+import org.apache.zeppelin.clustering.metadata.records.MirrorState;
+import org.apache.zeppelin.clustering.metadata.records.PlaceRecord;
 import org.apache.zeppelin.clustering.metadata.records.Rename;
 import org.apache.zeppelin.clustering.metadata.records.ReportLines;
 import org.apache.zeppelin.clustering.metadata.records.Run;
@@ -34,7 +40,6 @@ import org.apache.zeppelin.clustering.metadata.wire.FiringEntry;
 import org.apache.zeppelin.clustering.metadata.wire.HomeEntry;
 import org.apache.zeppelin.clustering.metadata.wire.IdleNoticeEntry;
 import org.apache.zeppelin.clustering.metadata.wire.LastUsedEntry;
-import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
 import org.apache.zeppelin.clustering.metadata.wire.LoginEntry;
 import org.apache.zeppelin.clustering.metadata.wire.NoteEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ParagraphUsersEntry;
@@ -166,7 +171,7 @@ public final class Schema {
       table("file/<note>", struct(FileEntry.class))
           .since(Format.TREE)
           .backup(DROPPED)
-          .writtenBy("notes.tree", "servers")
+          .writtenBy("notes.tree", "servers", "storage.remote")
           .about("a file in a shared storage that must follow a move or a removal");
 
   public static final Table<String> STORAGE_LISTED =
@@ -229,8 +234,8 @@ public final class Schema {
 
   // The Git mirror, and the copy in a remote storage.
 
-  public static final Table<LockEntry> MIRROR =
-      table("lock/mirror", struct(LockEntry.class))
+  public static final Table<MirrorState> MIRROR =
+      table("lock/mirror", CopyCodecs.MIRROR)
           .since(Format.TREE)
           .backup(DROPPED)
           .writtenBy("storage.transfer")
@@ -243,30 +248,30 @@ public final class Schema {
           .writtenBy("storage.transfer")
           .about("the author of a revision that is not pushed yet");
 
-  public static final Table<LockEntry> COPY =
-      table("lock/copy", struct(LockEntry.class))
+  public static final Table<CopySource> COPY =
+      table("lock/copy", CopyCodecs.SOURCE)
           .since(Format.SITES)
           .backup(DROPPED)
           .writtenBy("storage.remote")
           .about("the cluster has a copy; where its first notes came from");
 
-  public static final Table<LockEntry> COPY_WRITER =
-      table("lock/copy-writer", struct(LockEntry.class))
+  public static final Table<CopyWriterState> COPY_WRITER =
+      table("lock/copy-writer", CopyCodecs.WRITER)
           .since(Format.SITES)
           .backup(DROPPED)
           .writtenBy("storage.remote")
           .about("the server that writes the copy, and its progress");
 
-  public static final Table<LockEntry> COPY_LEAVING =
-      table("lock/copy-leaving/<server>", struct(LockEntry.class))
+  public static final Table<LeavingServer> COPY_LEAVING =
+      table("lock/copy-leaving/<server>", CopyCodecs.LEAVING)
           .since(Format.SITES)
           .endsWithSession()
           .backup(DROPPED)
           .writtenBy("storage.remote")
           .about("a stopping server, which must not become the writer");
 
-  public static final Table<LockEntry> COPIED =
-      table("lock/copied/<note>", struct(LockEntry.class))
+  public static final Table<CopyRecord> COPIED =
+      table("lock/copied/<note>", CopyCodecs.COPIED)
           .since(Format.SITES)
           .backup(DROPPED)
           .writtenBy("storage.remote")
@@ -279,8 +284,8 @@ public final class Schema {
           .writtenBy("storage.remote")
           .about("a removed note of which the copy can have a file");
 
-  public static final Table<LockEntry> PLACES =
-      table("lock/place/<place>", struct(LockEntry.class))
+  public static final Table<PlaceRecord> PLACES =
+      table("lock/place/<place>", CopyCodecs.PLACE)
           .since(Format.SITES)
           .backup(DROPPED)
           .writtenBy("outside")

@@ -15,10 +15,10 @@ import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.Blocking;
-import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
@@ -150,7 +150,7 @@ public final class PlaceGuard {
     if (Rehearsal.isOn(view) || (place == Place.MIRROR && mayBeAClone(view))) {
       return false;
     }
-    if (view.format().number() < Format.SITES) {
+    if (!view.supports(Schema.PLACES)) {
       // Servers of earlier releases would neither keep nor respect a mark.
       return store.readMark().isEmpty();
     }

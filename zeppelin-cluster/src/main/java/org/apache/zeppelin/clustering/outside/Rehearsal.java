@@ -2,10 +2,9 @@
 package org.apache.zeppelin.clustering.outside;
 
 import java.util.List;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Schema;
 
 /**
  * The state of a cluster after {@code restore --rehearsal}: no schedule fires, the webhook reports
@@ -13,24 +12,23 @@ import org.apache.zeppelin.clustering.metadata.state.Keys;
  */
 public final class Rehearsal {
 
-  private static final String KEY = Keys.LOCK_PREFIX + "rehearsal";
-
   private Rehearsal() {}
 
   /** Whether acting outside is paused. Does not block. */
   public static boolean isOn(MetadataView view) {
-    return view.version(KEY) != 0;
+    return view.has(Schema.REHEARSAL);
   }
 
   /** Returns false if there was no rehearsal. Blocks. */
   public static boolean end(Metadata metadata) {
     return metadata
         .update(
-            metadata.latest().get(KEY),
+            Schema.REHEARSAL,
+            metadata.latest().row(Schema.REHEARSAL),
             entry ->
                 entry.isEmpty()
                     ? List.of()
-                    : List.of(EntryCommands.remove(KEY, entry.get().getVersion())))
+                    : List.of(Schema.REHEARSAL.remove(entry.get().version())))
         .isPresent();
   }
 }

@@ -3,20 +3,15 @@ package org.apache.zeppelin.clustering.outside;
 
 import java.util.List;
 import java.util.Optional;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.records.PlaceRecord;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
-import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
 
 /** Keeps the {@link Standing} for each place in the metadata, where all servers can report it. */
 public final class Standings {
-
-  /** Followed by a place. The texts are this cluster's identity, and the kind with the mark. */
-  private static final String PREFIX = Keys.LOCK_PREFIX + "place/";
 
   private Standings() {}
 
@@ -68,7 +63,9 @@ public final class Standings {
 
   /** The log index of the newest state from which this history can have written to the place. */
   public static long writtenUntil(MetadataView view, Place place) {
-    return otherOwner(view, place).isPresent() ? view.version(key(place)) : view.index();
+    return otherOwner(view, place).isPresent()
+        ? view.version(Schema.PLACES, place.word())
+        : view.index();
   }
 
   /**
@@ -82,64 +79,59 @@ public final class Standings {
       return false;
     }
     metadata.update(
-        view.get(key(place)),
+        Schema.PLACES,
+        view.row(Schema.PLACES, place.word()),
         entry -> {
           Standing present = of(view, entry);
           Standing next = new Standing(Standing.Kind.CLAIMING, present.mark);
           return present.isKeptOut()
-              ? List.of(set(view, place, EntryCommands.version(entry), next))
+              ? List.of(set(view, place, Row.versionOf(entry), next))
               : List.of();
         });
     return true;
   }
 
   private static boolean hasLooked(MetadataView view, Place place) {
-    return view.read(key(place), entry -> entry.getValue().getLock().getOwner())
+    return view.value(Schema.PLACES, place.word())
+        .map(record -> record.cluster)
         .equals(Optional.of(identity(view)));
   }
 
   static String identity(MetadataView view) {
-    return view.read(Keys.IDENTITY, entry -> entry.getValue().getLock().getOwner()).orElse("");
+    return view.value(Schema.IDENTITY).orElse("");
   }
 
   static Standing of(MetadataView view, Place place) {
-    return of(view, view.get(key(place)));
+    return of(view, view.row(Schema.PLACES, place.word()));
   }
 
-  private static Standing of(MetadataView view, Optional<Entry> entry) {
+  private static Standing of(MetadataView view, Optional<Row<PlaceRecord>> entry) {
     if (entry.isEmpty()) {
       return Standing.NEW;
     }
-    LockEntry texts = entry.get().getValue().getLock();
-    if (!texts.getOwner().equals(identity(view))) {
+    PlaceRecord record = entry.get().value();
+    if (!record.cluster.equals(identity(view))) {
       // After "recover", the former cluster can still run, and can have written newer notes.
       return new Standing(Standing.Kind.BARRED, OwnerMark.UNKNOWN);
     }
-    String[] lines = texts.getOwnerSession().split("\n", 2);
-    return new Standing(Standing.Kind.valueOf(lines[0]), OwnerMark.parse(lines[1]));
+    return new Standing(Standing.Kind.valueOf(record.standing), OwnerMark.parse(record.mark));
   }
 
   /** Whether the view has this standing as an entry of this cluster. */
   static boolean has(MetadataView view, Place place, Standing standing) {
-    return view.read(key(place), entry -> entry.getValue().equals(value(view, standing)))
-        .orElse(false);
+    Standing stored = of(view, place);
+    return hasLooked(view, place)
+        && stored.kind == standing.kind
+        && stored.mark.text().equals(standing.mark.text());
   }
 
   /** Returns the command that replaces the standing in this view. */
   static Command set(MetadataView view, Place place, Standing next) {
-    return set(view, place, view.version(key(place)), next);
+    return set(view, place, view.version(Schema.PLACES, place.word()), next);
   }
 
   private static Command set(MetadataView view, Place place, long version, Standing next) {
-    return EntryCommands.set(key(place), version, value(view, next));
-  }
-
-  private static EntryValue value(MetadataView view, Standing standing) {
-    return EntryValue.lock(
-        new LockEntry(identity(view), standing.kind + "\n" + standing.mark.text()));
-  }
-
-  private static String key(Place place) {
-    return PREFIX + place.word();
+    return Schema.PLACES.set(
+        place.word(), version, new PlaceRecord(identity(view), next.kind.name(), next.mark.text()));
   }
 }

@@ -19,6 +19,7 @@ import org.apache.zeppelin.clustering.login.TokenRefusals;
 import org.apache.zeppelin.clustering.metadata.MetadataStatus;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.records.MirrorState;
 import org.apache.zeppelin.clustering.metadata.records.Run;
 import org.apache.zeppelin.clustering.outside.Place;
 import org.apache.zeppelin.clustering.servers.ClusterStatus;
@@ -29,7 +30,6 @@ import org.apache.zeppelin.clustering.servers.wire.ServerDetails;
 import org.apache.zeppelin.clustering.servers.wire.ServerLoad;
 import org.apache.zeppelin.clustering.storage.OwnStorage;
 import org.apache.zeppelin.clustering.storage.remote.RemoteCopy;
-import org.apache.zeppelin.clustering.storage.transfer.GitMirror;
 import org.apache.zeppelin.clustering.web.Statement.Level;
 
 /**
@@ -196,9 +196,9 @@ public final class HealthReport {
         .flatMap(OwnStorage::mirror)
         .ifPresent(
             mirror -> {
-              GitMirror.State last = mirror.state();
-              String server = names.getOrDefault(last.server(), last.server());
-              Statement usual = BackupHealth.mirror(mirror.delay(), server, last.failure());
+              MirrorState last = mirror.state();
+              String server = names.getOrDefault(last.server, last.server);
+              Statement usual = BackupHealth.mirror(mirror.delay(), server, last.failure);
               all.addAll(OutsideHealth.of(view, Place.MIRROR, List.of(usual)));
             });
     storage

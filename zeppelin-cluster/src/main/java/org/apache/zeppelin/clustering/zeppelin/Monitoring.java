@@ -67,7 +67,7 @@ final class Monitoring {
     services
         .storage()
         .flatMap(OwnStorage::mirror)
-        .ifPresent(mirror -> metrics.mirror(mirror::delay, () -> mirror.state().failures()));
+        .ifPresent(mirror -> metrics.mirror(mirror::delay, () -> mirror.state().failures));
     member.remoteCopy().ifPresent(copy -> metrics.copy(copy::status));
     services.storage().ifPresent(own -> metrics.storage(own::state, own::freeBytes));
     services.storage().ifPresent(own -> metrics.backups(own::backups, System::currentTimeMillis));

@@ -33,7 +33,7 @@ public class PermissionChangeTest {
         .when(owners)
         .whileOwned(any(), any());
     Metadata metadata = new AppliedLog().metadata();
-    when(metadata.update(any(), any())).thenReturn(OptionalLong.of(7));
+    when(metadata.update(any(), any(), any())).thenReturn(OptionalLong.of(7));
     Permissions permissions =
         new Permissions(metadata, mock(Servers.class), owners, note -> events.add("checked"));
     permissions.change("n", before -> before);

@@ -10,7 +10,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.records.CopyRecord;
+import org.apache.zeppelin.clustering.metadata.records.CopyWriterState;
 
 /**
  * Finds the notes that differ from their records. Every server does this, so each knows the lag,
@@ -27,7 +29,7 @@ final class Backlog {
   /** Null before the first view. */
   private MetadataView seen;
 
-  /** See {@link CopyWriter.State#movedIndex}. */
+  /** See {@link CopyWriterState#movedIndex}. */
   private long movedIndex;
 
   private static final class Behind {
@@ -48,17 +50,17 @@ final class Backlog {
 
   /** Returns the notes that have changed since the last call, and differ from their records. */
   synchronized Set<String> follow(MetadataView view, long nowMillis) {
-    Set<String> changed = new TreeSet<>(view.changedSince(seen, Keys.PATH_PREFIX));
+    Set<String> changed = new TreeSet<>(view.changedSince(seen, Schema.PATHS));
     for (String noteId : changed) {
       Optional<String> path = NoteSync.path(view, noteId).filter(Backlog::isKept);
       kept.compute(noteId, (id, former) -> path.orElse(null));
     }
-    changed.addAll(view.changedSince(seen, Keys.CONTENT_PREFIX));
-    changed.addAll(view.changedSince(seen, Keys.COPIED_PREFIX));
+    changed.addAll(view.changedSince(seen, Schema.CONTENTS));
+    changed.addAll(view.changedSince(seen, Schema.COPIED));
     long moved = CopyWriter.state(view).movedIndex;
     if (moved != movedIndex) {
       movedIndex = moved;
-      changed.addAll(view.versions(Keys.COPIED_PREFIX).keySet());
+      changed.addAll(view.versions(Schema.COPIED).keySet());
     }
     seen = view;
     // Release 0.4.0 could import the mark as a note.
@@ -69,9 +71,13 @@ final class Backlog {
 
   private boolean follow(MetadataView view, String noteId, long nowMillis) {
     Optional<String> wanted = NoteSync.path(view, noteId).map(place);
-    Optional<CopyRecord> record = CopyRecord.of(view, noteId);
+    Optional<CopyRecord> record = CopyRecords.of(view, noteId);
     if (wanted.equals(record.map(last -> last.place))
-        && record.flatMap(last -> view.read(Keys.content(noteId), last::isOf)).orElse(true)) {
+        && record
+            .flatMap(
+                last ->
+                    view.row(Schema.CONTENTS, noteId).map(saved -> CopyRecords.isOf(last, saved)))
+            .orElse(true)) {
       notes.remove(noteId);
       return false;
     }

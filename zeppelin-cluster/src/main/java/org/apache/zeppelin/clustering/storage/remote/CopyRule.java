@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.storage.remote;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.apache.zeppelin.clustering.metadata.records.CopyRecord;
 
 /**
  * Decides the next step for one note. The caller takes it, reads the files again, and asks again.

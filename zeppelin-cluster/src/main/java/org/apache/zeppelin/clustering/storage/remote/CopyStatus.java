@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.storage.remote;
 
 import java.time.Duration;
 import java.util.List;
+import org.apache.zeppelin.clustering.metadata.records.CopyWriterState;
 
 /** What a server reports about the copy in the remote storage. Immutable. */
 public final class CopyStatus {
@@ -33,7 +34,7 @@ public final class CopyStatus {
   /** Ids of the servers that do not write, because their settings name another location. */
   public final List<String> elsewhere;
 
-  CopyStatus(Duration lag, int waiting, CopyWriter.State writer, List<String> kept) {
+  CopyStatus(Duration lag, int waiting, CopyWriterState writer, List<String> kept) {
     this.lag = lag;
     this.waiting = waiting;
     this.server = writer.server;

@@ -16,7 +16,7 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Schema;
 
 /**
  * What a server remembers while it is the writer: when to compare which note, and what fails. It
@@ -188,7 +188,7 @@ final class CopyTerm {
   /** Returns the next notes of the endless round over all, which begins with the newest files. */
   synchronized List<String> sweep(MetadataView view) {
     if (unswept.isEmpty()) {
-      Map<String, Long> versions = view.versions(Keys.COPIED_PREFIX);
+      Map<String, Long> versions = view.versions(Schema.COPIED);
       versions.keySet().stream()
           .sorted(Comparator.comparing((String id) -> -versions.get(id)).thenComparing(id -> id))
           .forEach(unswept::add);

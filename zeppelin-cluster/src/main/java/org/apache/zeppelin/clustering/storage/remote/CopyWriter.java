@@ -1,25 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.storage.remote;
 
-import com.google.gson.Gson;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.content.Replicas;
 import org.apache.zeppelin.clustering.metadata.Blocking;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.Schema;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.records.CopyWriterState;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
-import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
-import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.slf4j.Logger;
@@ -33,12 +26,6 @@ import org.slf4j.LoggerFactory;
 final class CopyWriter {
 
   private static final Logger LOG = LoggerFactory.getLogger(CopyWriter.class);
-  private static final String KEY = Keys.LOCK_PREFIX + "copy-writer";
-
-  /** Followed by a server that stops, and tied to its session. */
-  static final String LEAVING = Keys.LOCK_PREFIX + "copy-leaving/";
-
-  private static final Gson GSON = new Gson();
 
   /** A server that has resigned leaves the task to the others for this time. */
   private static final long PATIENCE_MILLIS = 2_000;
@@ -56,49 +43,14 @@ final class CopyWriter {
   private long electedMillis;
   private volatile boolean joined;
 
-  /** The value of the entry, as JSON. */
-  static final class State {
-    /** Of the writer; empty after it has resigned. */
-    String session = "";
-
-    String server = "";
-
-    /** True when the writer has done all that it found at its election. */
-    boolean proven;
-
-    long elections;
-
-    /** Where the copy is; empty until a majority of the voters has named the same location. */
-    String location = "";
-
-    /** The log index of its last move, or 0. Records up to it say nothing about this location. */
-    long movedIndex;
-
-    /** The other locations that servers have in their settings, by server. */
-    Map<String, String> elsewhere = new TreeMap<>();
-
-    /** The servers that have resigned since the copy last worked. */
-    Set<String> failed = new TreeSet<>();
-
-    /** What cannot be written, with the cause. */
-    List<String> problems = List.of();
-
-    /** The first of the files that other programs have changed, and their number. */
-    List<String> outside = List.of();
-
-    int outsideCount;
-  }
-
   CopyWriter(Metadata metadata, Supplier<Optional<String>> session, String location) {
     this.metadata = metadata;
     this.location = location;
     this.session = session;
   }
 
-  static State state(MetadataView view) {
-    return view.read(
-            KEY, entry -> GSON.fromJson(entry.getValue().getLock().getOwnerSession(), State.class))
-        .orElseGet(State::new);
+  static CopyWriterState state(MetadataView view) {
+    return view.value(Schema.COPY_WRITER).orElseGet(CopyWriterState::new);
   }
 
   static boolean exists(MetadataView view) {
@@ -124,7 +76,7 @@ final class CopyWriter {
   void elect(MetadataView view, long nowMillis) {
     Optional<String> own = session.get();
     joined |= own.isPresent();
-    State state = state(view);
+    CopyWriterState state = state(view);
     if (own.isPresent() && register(view, state)) {
       commit(view, state);
     } else if (exists(view)) {
@@ -147,7 +99,7 @@ final class CopyWriter {
    * Enters the location of this server. The copy moves there when all voters have it, also those
    * that are offline. Returns false if the state is unchanged.
    */
-  private boolean register(MetadataView view, State state) {
+  private boolean register(MetadataView view, CopyWriterState state) {
     String self = metadata.serverId();
     if (state.location.equals(location)) {
       return state.elsewhere.remove(self) != null;
@@ -176,8 +128,8 @@ final class CopyWriter {
       boolean proven,
       List<String> outside,
       long nowMillis) {
-    State state = state(view);
-    String before = GSON.toJson(state);
+    CopyWriterState state = state(view);
+    Command before = set(view, state);
     state.outside = outside.subList(0, Math.min(outside.size(), CopyStatus.NAMED));
     state.outsideCount = outside.size();
     state.proven |= proven;
@@ -195,17 +147,17 @@ final class CopyWriter {
       state.failed.add(metadata.serverId());
       state.session = "";
     }
-    if (!GSON.toJson(state).equals(before)) {
+    if (!set(view, state).equals(before)) {
       commit(view, state);
     }
   }
 
   /** Ends the term of the present writer, whichever server that is. */
   static Command dismiss(MetadataView view) {
-    State state = state(view);
+    CopyWriterState state = state(view);
     state.session = "";
     state.failed.clear();
-    return Command.put(new PutCommand(KEY, value(state)));
+    return Schema.COPY_WRITER.put(state);
   }
 
   static Set<String> voters(MetadataView view) {
@@ -214,8 +166,8 @@ final class CopyWriter {
 
   /** Returns a new set of the servers that have a session, and have not announced their stop. */
   static Set<String> staying(MetadataView view) {
-    Set<String> staying = new TreeSet<>(view.versions(Keys.SERVER_PREFIX).keySet());
-    staying.removeAll(view.versions(LEAVING).keySet());
+    Set<String> staying = new TreeSet<>(view.versions(Schema.SERVERS).keySet());
+    staying.removeAll(view.versions(Schema.COPY_LEAVING).keySet());
     return staying;
   }
 
@@ -227,17 +179,13 @@ final class CopyWriter {
     return others;
   }
 
-  private boolean commit(MetadataView view, State state) {
+  private boolean commit(MetadataView view, CopyWriterState state) {
     Result result = Blocking.await(metadata.commit(List.of(set(view, state))));
     Blocking.await(metadata.applied(result.getIndex()));
     return result.getCode() == ResultCode.OK;
   }
 
-  private static Command set(MetadataView view, State state) {
-    return EntryCommands.set(KEY, view.version(KEY), value(state));
-  }
-
-  private static EntryValue value(State state) {
-    return EntryValue.lock(new LockEntry(state.server, GSON.toJson(state)));
+  private static Command set(MetadataView view, CopyWriterState state) {
+    return Schema.COPY_WRITER.set(view.version(Schema.COPY_WRITER), state);
   }
 }

@@ -16,10 +16,9 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.records.LeavingServer;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
-import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
-import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
 import org.apache.zeppelin.clustering.reconcile.Reconciler;
 import org.apache.zeppelin.clustering.reconcile.Task;
 
@@ -85,10 +84,9 @@ final class Handover {
       return true;
     }
     String self = metadata.serverId();
-    EntryValue mark = EntryValue.lock(new LockEntry(self, own.get()));
+
     List<Command> commands = new ArrayList<>();
-    commands.add(
-        Command.put(new PutCommand(CopyWriter.LEAVING + self, mark).setSession(own.get())));
+    commands.add(Schema.COPY_LEAVING.put(self, new LeavingServer(self, own.get()), own.get()));
     if (writer.isSelf(metadata.local())) {
       commands.add(CopyWriter.dismiss(metadata.local()));
     }
@@ -96,7 +94,7 @@ final class Handover {
     if (left.isEmpty()) {
       return true;
     }
-    long index = left.get().version(CopyWriter.LEAVING + self);
+    long index = left.get().version(Schema.COPY_LEAVING, self);
     long patience = writer.others(left.get()).isEmpty() ? 0 : SUCCESSOR_MILLIS;
     return !await(view -> hasSuccessor(view, index), patience);
   }
@@ -109,13 +107,13 @@ final class Handover {
     MetadataView view = metadata.local();
     Set<String> voters = CopyWriter.voters(view);
     Set<String> staying = CopyWriter.staying(view);
-    boolean confirmed = view.version(CopyWriter.LEAVING + metadata.serverId()) != 0;
+    boolean confirmed = view.has(Schema.COPY_LEAVING, metadata.serverId());
     staying.remove(metadata.serverId());
     return !confirmed && Sets.intersection(voters, staying).size() > voters.size() / 2;
   }
 
   private boolean hasSuccessor(MetadataView view, long leftIndex) {
-    return view.versions(CopyWriter.LEAVING).values().stream().anyMatch(index -> index > leftIndex)
+    return view.versions(Schema.COPY_LEAVING).values().stream().anyMatch(index -> index > leftIndex)
         || view.session(CopyWriter.state(view).session)
             .filter(next -> writer.others(view).contains(next.getOwner()))
             .isPresent();

@@ -15,7 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import org.apache.zeppelin.clustering.install.NotebookDirectory;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.segments.SegmentStore;
 import org.apache.zeppelin.clustering.words.Words;
 import org.slf4j.Logger;
@@ -109,11 +109,11 @@ final class Listing {
   /** Lists the storage, and returns the ids whose files are not just where their records say. */
   Set<String> differences(MetadataView view) throws IOException {
     Set<String> ids = new TreeSet<>(fresh().keySet());
-    ids.addAll(view.versions(Keys.COPIED_PREFIX).keySet());
+    ids.addAll(view.versions(Schema.COPIED).keySet());
     ImmutableSetMultimap<String, String> places = files.places();
     ids.removeIf(
         id ->
-            CopyRecord.of(view, id)
+            CopyRecords.of(view, id)
                 .filter(it -> places.get(id).equals(Set.of(it.place)))
                 .isPresent());
     return ids;
@@ -123,7 +123,7 @@ final class Listing {
   List<String> obstacles(MetadataView view) {
     StoredFiles listed = files;
     List<String> obstacles = new ArrayList<>();
-    for (String noteId : view.versions(Keys.CONTENT_PREFIX).keySet()) {
+    for (String noteId : view.versions(Schema.CONTENTS).keySet()) {
       Optional<String> own = NoteSync.path(view, noteId).map(storage::place);
       if (own.isEmpty() || noteId.equals(CopyMark.NOTE_ID)) {
         continue;

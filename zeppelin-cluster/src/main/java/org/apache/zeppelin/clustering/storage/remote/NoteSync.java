@@ -19,11 +19,14 @@ import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.records.CopyRecord;
+import org.apache.zeppelin.clustering.metadata.records.Flag;
 import org.apache.zeppelin.clustering.metadata.state.RecoveryMark;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
+import org.apache.zeppelin.clustering.metadata.wire.PathEntry;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.outside.Moment;
@@ -52,7 +55,7 @@ final class NoteSync {
   private final String noteId;
   private final long lateIndex;
   private final Optional<String> path;
-  private final Optional<Entry> content;
+  private final Optional<Row<ContentEntry>> content;
 
   /** Where files of the note can be, with those that were read and exist. */
   private final Map<String, Optional<CopyRule.File>> files = new LinkedHashMap<>();
@@ -104,13 +107,13 @@ final class NoteSync {
     this.view = view;
     this.noteId = noteId;
     this.path = path(view, noteId);
-    this.content = view.get(Keys.content(noteId));
-    this.record = CopyRecord.of(view, noteId);
-    this.recordVersion = view.version(CopyRecord.key(noteId));
+    this.content = view.row(Schema.CONTENTS, noteId);
+    this.record = CopyRecords.of(view, noteId);
+    this.recordVersion = view.version(Schema.COPIED, noteId);
   }
 
   static Optional<String> path(MetadataView view, String noteId) {
-    return view.read(Keys.path(noteId), entry -> entry.getValue().getPath().getPath());
+    return view.value(Schema.PATHS, noteId).map(PathEntry::getPath);
   }
 
   /** True if this comparison has asked the storage for a change, with whatever result. */
@@ -184,9 +187,9 @@ final class NoteSync {
     boolean removed =
         wanted.isEmpty()
             && (record.isPresent()
-                || (view.version(Keys.COPY_REMOVED_PREFIX + noteId) == 0
+                || (!view.has(Schema.COPY_REMOVED, noteId)
                     && outside.values().stream().anyMatch(it -> Stamp.isFromACluster(noteId, it))));
-    return removed ? List.of(RemovedNotes.remember(noteId)) : List.of();
+    return removed ? List.of(Schema.COPY_REMOVED.put(noteId, Flag.SET)) : List.of();
   }
 
   /**
@@ -212,16 +215,16 @@ final class NoteSync {
       return false;
     }
     boolean moved = wanted.filter(note -> !note.place.equals(file.place)).isPresent();
-    Command found = EntryCommands.found(noteId, view.version(Keys.path(noteId)), file.place);
+    Command found = EntryCommands.found(noteId, view.version(Schema.PATHS, noteId), file.place);
     CopyRecord next = new CopyRecord(file.place, file.digest, digest, CopyRecord.DOUBTED);
     LOG.info("Change in the storage taken note={}", noteId);
     while (!commit(Optional.of(next), moved ? List.of(found) : List.of())) {
       // The revision of the former text is a new version, which the writer can have recorded.
-      Optional<Entry> present = Blocking.await(sides.metadata.get(CopyRecord.key(noteId)));
-      if (!present.map(CopyRecord::of).map(NoteSync::ofFile).equals(record.map(NoteSync::ofFile))) {
+      Optional<Row<CopyRecord>> present = Blocking.await(sides.metadata.row(Schema.COPIED, noteId));
+      if (!present.map(Row::value).map(NoteSync::ofFile).equals(record.map(NoteSync::ofFile))) {
         return !moved;
       }
-      recordVersion = EntryCommands.version(present);
+      recordVersion = Row.versionOf(present);
     }
     return true;
   }
@@ -252,13 +255,13 @@ final class NoteSync {
       return false;
     }
     if (path.isPresent() && content.isPresent()) {
-      Streamed stored = sides.notes.text(noteId, content.get().getValue().getContent());
+      Streamed stored = sides.notes.text(noteId, content.get().value());
       text = HeapRoom.OWN.load(stored.length(), stored::whole);
       wanted =
           Optional.of(new CopyRule.Wanted(sides.storage.place(path.get()), Stamp.digest(text)));
     } else if (view.notes().path(noteId).isPresent()) {
       return false;
-    } else if (view.version(Keys.permission(noteId)) != 0) {
+    } else if (view.has(Schema.PERMISSIONS, noteId)) {
       // The import has left the note behind. A removal would have deleted its permissions.
       record = Optional.empty();
     }
@@ -357,7 +360,7 @@ final class NoteSync {
   }
 
   private String cluster() {
-    return view.read(Keys.IDENTITY, entry -> entry.getValue().getLock().getOwner()).orElse("");
+    return view.value(Schema.IDENTITY).orElse("");
   }
 
   private List<CopyRule.File> existing() {
@@ -463,12 +466,12 @@ final class NoteSync {
     if (wanted.isEmpty()) {
       return Optional.empty();
     }
-    Entry saved = content.orElseThrow();
+    Row<ContentEntry> saved = content.orElseThrow();
     long version =
         record
-            .filter(last -> last.isOf(saved))
+            .filter(last -> CopyRecords.isOf(last, saved))
             .map(last -> last.version)
-            .orElse(saved.getVersion());
+            .orElse(saved.version());
     return move.action == CopyRule.Action.LEAVE
         ? record.map(last -> last.at(version))
         : Optional.of(
@@ -477,19 +480,16 @@ final class NoteSync {
 
   /** Returns false if another server has changed the record. */
   private boolean commit(Optional<CopyRecord> next, List<Command> with) {
-    String key = CopyRecord.key(noteId);
-    Optional<EntryValue> value = next.map(CopyRecord::value);
     if (with.isEmpty()
-        && recordVersion == view.version(key)
-        && value.equals(view.get(key).map(Entry::getValue))
-        && !CopyRecord.isVoid(view, noteId)) {
+        && recordVersion == view.version(Schema.COPIED, noteId)
+        && next.equals(view.value(Schema.COPIED, noteId))
+        && !CopyRecords.isVoid(view, noteId)) {
       return true;
     }
     List<Command> commands = new ArrayList<>(with);
     commands.add(
-        value
-            .map(present -> EntryCommands.set(key, recordVersion, present))
-            .orElseGet(() -> EntryCommands.remove(key, recordVersion)));
+        next.map(present -> Schema.COPIED.set(noteId, recordVersion, present))
+            .orElseGet(() -> Schema.COPIED.remove(noteId, recordVersion)));
     Result result = Blocking.await(sides.metadata.commit(commands));
     recordVersion = result.getIndex();
     return result.getCode() == ResultCode.OK;

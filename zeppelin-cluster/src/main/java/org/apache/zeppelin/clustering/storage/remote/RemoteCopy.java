@@ -27,15 +27,14 @@ import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.content.ImportOrder;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
-import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.Schema;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
-import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
+import org.apache.zeppelin.clustering.metadata.records.CopyRecord;
+import org.apache.zeppelin.clustering.metadata.records.CopySource;
+import org.apache.zeppelin.clustering.metadata.records.CopyWriterState;
 import org.apache.zeppelin.clustering.outside.Place;
 import org.apache.zeppelin.clustering.outside.PlaceGuard;
 import org.apache.zeppelin.clustering.outside.Proof;
@@ -58,9 +57,6 @@ public final class RemoteCopy {
 
   private static final Logger LOG = LoggerFactory.getLogger(RemoteCopy.class);
 
-  private static final String KEY = Keys.COPY;
-
-  private static final String FROM_STORAGE = "storage";
   private static final String ELSEWHERE =
       "the settings of this server name another bucket or folder than that of the copy";
   private static final long FOLLOW_MILLIS = 500;
@@ -154,24 +150,24 @@ public final class RemoteCopy {
    * @param fromStorage false if this server has a backup, which then counts for the cluster
    */
   public static void begin(Metadata metadata, boolean fromStorage) {
-    EntryValue value = EntryValue.lock(new LockEntry(fromStorage ? FROM_STORAGE : "backup", ""));
+    CopySource source = fromStorage ? CopySource.STORAGE : CopySource.BACKUP;
     metadata.update(
-        metadata.local().get(KEY),
-        entry ->
-            entry.filter(present -> fromStorage || present.getValue().equals(value)).isPresent()
+        Schema.COPY,
+        metadata.local().row(Schema.COPY),
+        row ->
+            row.filter(present -> fromStorage || present.value() == source).isPresent()
                 ? List.of()
-                : List.of(EntryCommands.set(KEY, EntryCommands.version(entry), value)));
+                : List.of(Schema.COPY.set(Row.versionOf(row), source)));
   }
 
   /** Whether the cluster takes its first notes from the storage, not from a backup. */
   public static boolean isImported(MetadataView view) {
-    return view.read(KEY, entry -> entry.getValue().getLock().getOwner())
-        .equals(Optional.of(FROM_STORAGE));
+    return view.value(Schema.COPY).equals(Optional.of(CopySource.STORAGE));
   }
 
   /** Whether {@link #begin} was called. */
   public static boolean hasBegun(MetadataView view) {
-    return view.version(KEY) != 0;
+    return view.has(Schema.COPY);
   }
 
   /** False only if it is certain that the cluster has no copy, although its storage allows one. */
@@ -180,8 +176,7 @@ public final class RemoteCopy {
   }
 
   private static boolean isWanted(MetadataView view, Config settings) {
-    return view.format().number() >= Format.SITES
-        && (hasBegun(view) || settings.get(Settings.NOTES_REMOTE_COPY).equals("true"));
+    return hasBegun(view) || settings.get(Settings.NOTES_REMOTE_COPY).equals("true");
   }
 
   private static boolean hasAllNotes(MetadataView view) {
@@ -224,7 +219,7 @@ public final class RemoteCopy {
     }
     long now = millis.getAsLong();
     Set<String> changed = backlog.follow(view, now);
-    if (!changed.isEmpty() || !view.changedSince(followed, Keys.PERMISSION_PREFIX).isEmpty()) {
+    if (!changed.isEmpty() || !view.changedSince(followed, Schema.PERMISSIONS).isEmpty()) {
       guard.changed();
     }
     followed = view;
@@ -317,17 +312,15 @@ public final class RemoteCopy {
 
   /** The write of this server can have arrived after that of its successor. */
   private void tellNextWriter(String noteId) {
-    String key = CopyRecord.key(noteId);
     metadata.update(
-        metadata.latest().get(key),
-        entry ->
-            entry.stream()
+        Schema.COPIED,
+        metadata.latest().row(Schema.COPIED, noteId),
+        row ->
+            row.stream()
                 .map(
                     last ->
-                        EntryCommands.set(
-                            key,
-                            last.getVersion(),
-                            CopyRecord.of(last).at(CopyRecord.DOUBTED).value()))
+                        Schema.COPIED.set(
+                            noteId, last.version(), last.value().at(CopyRecord.DOUBTED)))
                 .collect(Collectors.toList()));
   }
 
@@ -388,7 +381,7 @@ public final class RemoteCopy {
     if (first) {
       // The whole cluster has started. A plain Zeppelin would now show what the storage has.
       // Before the first report of the first writer, the import has just read all files.
-      CopyWriter.State state = CopyWriter.state(view);
+      CopyWriterState state = CopyWriter.state(view);
       if (state.elections > 1 || !state.server.isEmpty()) {
         beginReload();
       }
@@ -426,7 +419,7 @@ public final class RemoteCopy {
   private String name(String noteId) {
     MetadataView view = metadata.local();
     return NoteSync.path(view, noteId)
-        .or(() -> CopyRecord.of(view, noteId).map(last -> last.place))
+        .or(() -> CopyRecords.of(view, noteId).map(last -> last.place))
         .orElse(noteId);
   }
 

@@ -10,15 +10,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.apache.zeppelin.clustering.metadata.Blocking;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.RecoveryMark;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
-import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
-import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
 
 /**
  * Remembers removed notes while the storage has a file with their ids, and for the time in which a
@@ -34,26 +30,19 @@ final class RemovedNotes {
   /** Since when each listing of this server has lacked the file, by note id. */
   private final Map<String, Long> missingMillis = new HashMap<>();
 
-  static Command remember(String noteId) {
-    return Command.put(
-        new PutCommand(
-            Keys.COPY_REMOVED_PREFIX + noteId, EntryValue.lock(new LockEntry("copy", ""))));
-  }
-
   /** Whether a file without a note can be that of a private note, whatever it contains. */
   static boolean mayHaveBeenPrivate(MetadataView view, String noteId) {
     boolean restored = RemoteCopy.hasBegun(view) && !RemoteCopy.isImported(view);
     return restored
         || !RecoveryMark.suffix(view).isEmpty()
-        || view.version(Keys.COPY_REMOVED_PREFIX + noteId) != 0;
+        || view.has(Schema.COPY_REMOVED, noteId);
   }
 
   /** Whether a user has removed the note from a shared storage, whose file had not followed. */
   static boolean isLeftByShared(MetadataView view, String noteId) {
     return view.notes().path(noteId).isEmpty()
-        && view.version(Keys.permission(noteId)) == 0
-        && view.read(Keys.file(noteId), entry -> entry.getValue().getFile().getPlaces().isEmpty())
-            .orElse(false);
+        && !view.has(Schema.PERMISSIONS, noteId)
+        && view.value(Schema.FILES, noteId).map(file -> file.getPlaces().isEmpty()).orElse(false);
   }
 
   /**
@@ -63,20 +52,20 @@ final class RemovedNotes {
    */
   void forget(Metadata metadata, MetadataView view, Set<String> listed, long nowMillis) {
     List<Command> commands = new ArrayList<>();
-    Map<String, Long> missing = new TreeMap<>(view.versions(Keys.COPY_REMOVED_PREFIX));
+    Map<String, Long> missing = new TreeMap<>(view.versions(Schema.COPY_REMOVED));
     missing.keySet().removeIf(id -> listed.contains(id) || view.notes().path(id).isPresent());
     missingMillis.keySet().retainAll(missing.keySet());
     missing.forEach(
         (noteId, version) -> {
           if (nowMillis - missingMillis.computeIfAbsent(noteId, id -> nowMillis) >= KEPT_MILLIS) {
-            commands.add(EntryCommands.remove(Keys.COPY_REMOVED_PREFIX + noteId, version));
+            commands.add(Schema.COPY_REMOVED.remove(noteId, version));
           }
         });
-    view.versions(Keys.FILE_PREFIX)
+    view.versions(Schema.FILES)
         .forEach(
             (noteId, version) -> {
               if (!listed.contains(noteId) && isLeftByShared(view, noteId)) {
-                commands.add(EntryCommands.remove(Keys.file(noteId), version));
+                commands.add(Schema.FILES.remove(noteId, version));
               }
             });
     // After a conflict, the next listing tries again.

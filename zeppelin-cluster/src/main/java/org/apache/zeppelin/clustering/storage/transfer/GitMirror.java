@@ -23,14 +23,12 @@ import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.Schema;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.records.MirrorState;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
-import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
-import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
+import org.apache.zeppelin.clustering.metadata.wire.PathEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.metadata.wire.SegmentPointer;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
@@ -45,25 +43,17 @@ import org.slf4j.LoggerFactory;
 /**
  * Pushes the notes to a Git remote, with the files of a backup and a commit for each revision.
  *
- * <p>The entry {@code lock/mirror} names the one server that pushes, and has its last result.
- * Another server takes over when that session has ended, or after a failure. A server that has
- * failed tries again when all others have, or when none has for an interval. The remote's history
- * says which revisions it has. After its first round, a server reads only the notes whose pointers
- * have changed. It pushes nothing unless the {@link PlaceGuard} allows it.
+ * <p>{@link Schema#MIRROR} names the one server that pushes, and has its last result. Another
+ * server takes over when that session has ended, or after a failure. A server that has failed tries
+ * again when all others have, or when none has for an interval. The remote's history says which
+ * revisions it has. After its first round, a server reads only the notes whose pointers have
+ * changed. It pushes nothing unless the {@link PlaceGuard} allows it.
  *
  * <p>One thread calls {@link #run}; any thread may read.
  */
 public final class GitMirror {
 
   private static final Logger LOG = LoggerFactory.getLogger(GitMirror.class);
-
-  /**
-   * Its texts are the server of the last round, and lines with the other fields of {@link State}.
-   */
-  private static final String KEY = Keys.LOCK_PREFIX + "mirror";
-
-  /** A stored revision has no author. These entries have them until the push, by revision id. */
-  private static final String AUTHORS = Keys.LOCK_PREFIX + "author/";
 
   private static final int AUTHORS_REMOVED_TOGETHER = 1_000;
   private static final int FAILURE_CHARS = 500;
@@ -98,54 +88,6 @@ public final class GitMirror {
   /** The version of the entry one interval ago. */
   private long seenVersion;
 
-  /** The result of the last round. Immutable. */
-  public static final class State {
-    /** Of the server that pushes; empty after a failure, until the next one begins. */
-    private final String session;
-
-    private final String server;
-
-    /** The begin of the last round that succeeded; 0 if there is none. */
-    private final long goodMillis;
-
-    private final long failures;
-    private final String failure;
-
-    private State(String session, String server, long goodMillis, long failures, String failure) {
-      this.session = session;
-      this.server = server;
-      this.goodMillis = goodMillis;
-      this.failures = failures;
-      this.failure = failure;
-    }
-
-    private static State of(Optional<Entry> entry) {
-      String[] lines =
-          entry
-              .map(present -> present.getValue().getLock().getOwnerSession())
-              .orElse("\n0\n0\n")
-              .split("\n", -1);
-      String server = entry.map(present -> present.getValue().getLock().getOwner()).orElse("");
-      return new State(
-          lines[0], server, Long.parseLong(lines[1]), Long.parseLong(lines[2]), lines[3]);
-    }
-
-    /** Id of the server that ran the last round; empty before the first. */
-    public String server() {
-      return server;
-    }
-
-    /** Number of rounds that have failed since the last good one. */
-    public long failures() {
-      return failures;
-    }
-
-    /** Why the last round has failed, without a period; empty if it has not. */
-    public String failure() {
-      return failure;
-    }
-  }
-
   /** A revision that the remote lacks. */
   private static final class Revision {
     private final String noteId;
@@ -178,18 +120,17 @@ public final class GitMirror {
 
   /** Returns the command for a recovery: the new cluster has pushed nothing. */
   public static Command forget() {
-    return EntryCommands.remove(KEY);
+    return Schema.MIRROR.remove();
   }
 
   /** Returns the command that records the author. Commit it together with the revision. */
   public static Command author(String revisionId, String user) {
-    return Command.put(
-        new PutCommand(AUTHORS + revisionId, EntryValue.lock(new LockEntry(user, ""))));
+    return Schema.REVISION_AUTHORS.put(revisionId, user);
   }
 
   /** The same on all servers. */
-  public State state() {
-    return State.of(metadata.local().get(KEY));
+  public MirrorState state() {
+    return metadata.local().value(Schema.MIRROR).orElse(MirrorState.NONE);
   }
 
   /** The remote has everything that was saved longer ago. Empty before the first good round. */
@@ -218,17 +159,18 @@ public final class GitMirror {
         || Rehearsal.isOn(view)) {
       return;
     }
-    Optional<Entry> entry = view.get(KEY);
-    State last = State.of(entry);
-    boolean unchanged = EntryCommands.version(entry) == seenVersion;
-    seenVersion = EntryCommands.version(entry);
+    Optional<Row<MirrorState>> entry = view.row(Schema.MIRROR);
+    MirrorState last = entry.map(Row::value).orElse(MirrorState.NONE);
+    boolean unchanged = Row.versionOf(entry) == seenVersion;
+    seenVersion = Row.versionOf(entry);
     if (last.failures == 0) {
       failedAt = 0;
       ownFailure = "";
     }
     try {
       if (!last.session.equals(session)) {
-        State claim = new State(session, last.server, last.goodMillis, last.failures, last.failure);
+        MirrorState claim =
+            new MirrorState(session, last.server, last.goodMillis, last.failures, last.failure);
         if (view.session(last.session).isPresent()
             || !(unchanged || othersHaveTried(view, last))
             || !commit(session, entry, claim, List.of())) {
@@ -245,14 +187,14 @@ public final class GitMirror {
         LOG.warn("Git mirror {}", failure.isEmpty() ? "works again" : "failed reason=" + failure);
       }
       String self = metadata.serverId();
-      State next =
+      MirrorState next =
           failure.isEmpty()
-              ? new State(session, self, round.keptOut ? last.goodMillis : beginMillis, 0, "")
-              : new State("", self, last.goodMillis, last.failures + 1, failure);
+              ? new MirrorState(session, self, round.keptOut ? last.goodMillis : beginMillis, 0, "")
+              : new MirrorState("", self, last.goodMillis, last.failures + 1, failure);
       ownFailure = failure;
       failedAt = next.failures;
-      entry = Blocking.await(metadata.get(KEY));
-      if (State.of(entry).session.equals(session)) {
+      entry = Blocking.await(metadata.row(Schema.MIRROR));
+      if (entry.map(Row::value).orElse(MirrorState.NONE).session.equals(session)) {
         commit(session, entry, next, round.pushedAuthors);
       }
     } catch (MetadataException e) {
@@ -261,17 +203,15 @@ public final class GitMirror {
   }
 
   /** Otherwise, two servers that fail could keep the task from a third. */
-  private boolean othersHaveTried(MetadataView view, State last) {
-    return failedAt == 0 || last.failures - failedAt >= view.list(Keys.SERVER_PREFIX).size() - 1;
+  private boolean othersHaveTried(MetadataView view, MirrorState last) {
+    return failedAt == 0 || last.failures - failedAt >= view.rows(Schema.SERVERS).size() - 1;
   }
 
-  private boolean commit(String session, Optional<Entry> present, State state, List<Command> with) {
-    String lines =
-        state.session + "\n" + state.goodMillis + "\n" + state.failures + "\n" + state.failure;
-    EntryValue value = EntryValue.lock(new LockEntry(state.server, lines));
+  private boolean commit(
+      String session, Optional<Row<MirrorState>> present, MirrorState state, List<Command> with) {
     List<Command> commands = new ArrayList<>();
     commands.add(EntryCommands.requireSession(session));
-    commands.add(EntryCommands.set(KEY, EntryCommands.version(present), value));
+    commands.add(Schema.MIRROR.set(Row.versionOf(present), state));
     commands.addAll(with);
     return Blocking.await(metadata.commit(commands)).getCode() == ResultCode.OK;
   }
@@ -341,12 +281,13 @@ public final class GitMirror {
       }
       branch.markCommits(guard::presentMark);
       MetadataView view = source.latest();
-      Set<String> moved = view.changedSince(before, Keys.PATH_PREFIX);
+      Set<String> moved = view.changedSince(before, Schema.PATHS);
       if (before == null || !moved.isEmpty()) {
         newest.put(NoteFiles.PATHS, followPaths(view));
       }
-      for (String noteId : Sets.union(moved, view.changedSince(before, Keys.CONTENT_PREFIX))) {
-        view.read(Keys.path(noteId), entry -> entry.getValue().getPath().getPath())
+      for (String noteId : Sets.union(moved, view.changedSince(before, Schema.CONTENTS))) {
+        view.value(Schema.PATHS, noteId)
+            .map(PathEntry::getPath)
             .ifPresent(path -> files.put(noteId, FileNames.PORTABLE.of(noteId, path, false)));
       }
 
@@ -371,21 +312,21 @@ public final class GitMirror {
       lists.putAll(readLists);
       if (failure.isEmpty()) {
         pushed = view;
-        view.versions(AUTHORS).keySet().stream()
+        view.versions(Schema.REVISION_AUTHORS).keySet().stream()
             .limit(AUTHORS_REMOVED_TOGETHER)
-            .forEach(revisionId -> pushedAuthors.add(EntryCommands.remove(AUTHORS + revisionId)));
+            .forEach(revisionId -> pushedAuthors.add(Schema.REVISION_AUTHORS.remove(revisionId)));
       }
       return failure;
     }
 
     private void commitRevisions(List<Revision> part) throws IOException {
       for (Revision each : part) {
-        Optional<Entry> author = metadata.local().get(AUTHORS + each.name.getId());
+
         branch.commit(
             Map.of(files.get(each.noteId), each.text),
             each.noteId,
             each.name,
-            author.map(entry -> entry.getValue().getLock().getOwner()));
+            metadata.local().value(Schema.REVISION_AUTHORS, each.name.getId()));
       }
     }
 
@@ -476,12 +417,12 @@ public final class GitMirror {
     /** Collects the new revisions of a note, and returns its text; empty if it was removed. */
     private Optional<ObjectId> read(String noteId) throws IOException {
       // The newest pointer, because the segments of older ones are deleted.
-      Optional<Entry> entry = metadata.local().get(Keys.content(noteId));
+      Optional<Row<ContentEntry>> entry = metadata.local().row(Schema.CONTENTS, noteId);
       if (entry.isEmpty()) {
         return Optional.empty();
       }
-      ContentEntry pointer = entry.get().getValue().getContent();
-      long version = entry.get().getVersion();
+      ContentEntry pointer = entry.get().value();
+      long version = entry.get().version();
       Map.Entry<Long, ObjectId> text = texts.get(noteId);
       if (text == null || text.getKey() != version || !branch.isStored(text.getValue())) {
         text = Map.entry(version, store(noteId, pointer));

@@ -26,7 +26,7 @@ import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.segments.SegmentStore;
 import org.apache.zeppelin.clustering.segments.StoredText;
 import org.apache.zeppelin.clustering.storage.remote.CopyMark;
-import org.apache.zeppelin.clustering.storage.remote.CopyRecord;
+import org.apache.zeppelin.clustering.storage.remote.CopyRecords;
 import org.apache.zeppelin.clustering.storage.remote.RemoteFiles;
 import org.apache.zeppelin.clustering.storage.remote.Stamp;
 import org.apache.zeppelin.clustering.storage.remote.StoredFiles;
@@ -292,7 +292,7 @@ public final class FormerNotes {
     Content content = new Content(noteId, note, null, json.length(), Stamp.digest(json));
     if (file.getId().equals(noteId)) {
       byte[] text = NoteBytes.of(note, StandardCharsets.UTF_8);
-      content.records.add(CopyRecord.imported(noteId, file.getPath(), json, text));
+      content.records.add(CopyRecords.imported(noteId, file.getPath(), json, text));
     }
     return content;
   }

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import org.apache.zeppelin.clustering.metadata.records.CopyRecord;
 import org.apache.zeppelin.clustering.storage.remote.CopyRule.Action;
 import org.apache.zeppelin.clustering.storage.remote.CopyRule.File;
 import org.apache.zeppelin.clustering.storage.remote.CopyRule.Origin;

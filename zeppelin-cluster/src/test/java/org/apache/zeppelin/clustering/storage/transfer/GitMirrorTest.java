@@ -172,7 +172,7 @@ public class GitMirrorTest {
 
   private void assertFails(String part) {
     mirror.run("a");
-    assertTrue(mirror.state().failure(), mirror.state().failure().contains(part));
+    assertTrue(mirror.state().failure, mirror.state().failure.contains(part));
   }
 
   private GitMirror mirror(String url, Optional<Path> password) throws IOException {
@@ -235,7 +235,7 @@ public class GitMirrorTest {
 
   private void push() {
     mirror.run("a");
-    assertEquals("", mirror.state().failure());
+    assertEquals("", mirror.state().failure);
   }
 
   @Test
@@ -375,7 +375,7 @@ public class GitMirrorTest {
       // Is earlier than the third server, but has just had its turn.
       first.run("a");
       mirror.run("c");
-      assertEquals(failures, mirror.state().failures());
+      assertEquals(failures, mirror.state().failures);
     }
     Files.move(away, remote);
     for (String text : List.of("two", "three")) {
@@ -386,7 +386,7 @@ public class GitMirrorTest {
       assertEquals(text, git("show", "HEAD:a_A.zpln"));
     }
     first.run("a");
-    assertEquals(0, mirror.state().failures());
+    assertEquals(0, mirror.state().failures);
   }
 
   @Test
@@ -396,7 +396,7 @@ public class GitMirrorTest {
     mirror.run("a");
     Files.move(away, remote);
     mirror.run("a");
-    assertEquals(1, mirror.state().failures());
+    assertEquals(1, mirror.state().failures);
     push();
   }
 
@@ -409,7 +409,7 @@ public class GitMirrorTest {
     afterFetch =
         () -> git("update-ref", "HEAD", git("commit-tree", "HEAD:", "-p", "HEAD", "-m", "mine"));
     mirror.run("a");
-    assertTrue(mirror.state().failure(), mirror.state().failure().contains("refused"));
+    assertTrue(mirror.state().failure, mirror.state().failure.contains("refused"));
     afterFetch = () -> null;
     push();
     assertEquals("Zeppelin: Update notes; Eve: mine; bob: second", history());
@@ -423,11 +423,11 @@ public class GitMirrorTest {
     nowMillis += 60_000;
     mirror.run("a");
     mirror.run("a");
-    assertEquals(2, mirror.state().failures());
+    assertEquals(2, mirror.state().failures);
     assertEquals(Optional.of(Duration.ofMinutes(1)), mirror.delay());
     Files.move(away, remote);
     push();
-    assertEquals(0, mirror.state().failures());
+    assertEquals(0, mirror.state().failures);
     assertEquals(Optional.of(Duration.ZERO), mirror.delay());
   }
 
@@ -449,7 +449,7 @@ public class GitMirrorTest {
     segments.clear();
     save("B", "/b", "new");
     mirror.run("a");
-    assertEquals("Note A cannot be read: no copy", mirror.state().failure());
+    assertEquals("Note A cannot be read: no copy", mirror.state().failure);
     assertEquals("one", git("show", "HEAD:a_A.zpln"));
     assertEquals("new", git("show", "HEAD:b_B.zpln"));
   }
@@ -718,7 +718,7 @@ public class GitMirrorTest {
             });
     Path password = Files.writeString(folder.newFile().toPath(), "s3cret\n");
     mirror(url, Optional.of(password)).run("a");
-    String failure = mirror.state().failure();
+    String failure = mirror.state().failure;
     assertTrue(failure, failure.contains("*** expired"));
     assertFalse(failure, failure.contains("s3cret"));
   }
@@ -730,6 +730,6 @@ public class GitMirrorTest {
     try (ServerSocket silent = new ServerSocket(0, 8, InetAddress.getLoopbackAddress())) {
       mirror("http://127.0.0.1:" + silent.getLocalPort() + "/notes", Optional.empty()).run("a");
     }
-    assertEquals(1, mirror.state().failures());
+    assertEquals(1, mirror.state().failures);
   }
 }
