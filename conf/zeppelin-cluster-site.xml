@@ -456,7 +456,7 @@
   <property>
     <name>zeppelin.cluster.notes.owner.lease.ms</name>
     <value>1min</value>
-    <description>If this cluster ends without a stop, a new cluster that starts on its copy in
+    <description>If this cluster ends without a stop, it or a new cluster on its copy in
       zeppelin.notebook.storage waits for this time before it writes there.</description>
   </property>
   <property>

@@ -520,7 +520,7 @@ public final class Settings {
       NOTES
           .same("zeppelin.cluster.notes.owner.lease.ms", Types.millis(1_000), "1min")
           .text(
-              "If this cluster ends without a stop, a new cluster that starts on its copy in"
+              "If this cluster ends without a stop, it or a new cluster on its copy in"
                   + " zeppelin.notebook.storage waits for this time before it writes there.");
 
   public static final Setting<Long> NOTES_FREE_MIN_BYTES =

@@ -4,8 +4,8 @@ package org.apache.zeppelin.clustering.access;
 import static org.junit.Assert.assertEquals;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.doAnswer;
+import static org.mockito.Mockito.doReturn;
 import static org.mockito.Mockito.mock;
-import static org.mockito.Mockito.when;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +33,7 @@ public class PermissionChangeTest {
         .when(owners)
         .whileOwned(any(), any());
     Metadata metadata = new AppliedLog().metadata();
-    when(metadata.update(any(), any(), any())).thenReturn(OptionalLong.of(7));
+    doReturn(OptionalLong.of(7)).when(metadata).update(any(), any(), any());
     Permissions permissions =
         new Permissions(metadata, mock(Servers.class), owners, note -> events.add("checked"));
     permissions.change("n", before -> before);

@@ -288,7 +288,8 @@ public final class RemoteCopy {
       done =
           sync.write(
               places,
-              () -> writer.isSelf(metadata.local()),
+              // After a lapse of the session, the next term would not doubt this write.
+              () -> term.equals(Optional.of(own)) && writer.isSelf(metadata.local()),
               () -> own.confirmsConflict(noteId, millis.getAsLong()),
               true);
     } finally {

@@ -46,7 +46,10 @@ public final class Trace {
       Scheduler scheduler = Scheduler.current();
       System.out.printf(
           "%12.3f ms %8d %-4s %s%n",
-          scheduler.nowNanos() / 1e6 - 1e6, scheduler.steps(), Scheduler.here(), text);
+          scheduler.nowNanos() / 1e6 - 1e6,
+          scheduler.steps(),
+          Worker.current().task == null ? "time" : Scheduler.here(),
+          text);
     }
   }
 }
