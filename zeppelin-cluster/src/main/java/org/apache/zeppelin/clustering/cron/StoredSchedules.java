@@ -207,7 +207,7 @@ public final class StoredSchedules implements AutoCloseable {
     List<Command> last =
         new ArrayList<>(List.of(Schema.SCHEDULES_LISTED.set(version, view.index())));
     listed.stream()
-        .filter(id -> newer.contains(id) ? !found.contains(id) : !view.has(Schema.CONTENTS, id))
+        .filter(id -> newer.contains(id) && !found.contains(id))
         .limit(COMMANDS_PER_REQUEST)
         .forEach(id -> last.add(Schema.SCHEDULED_NOTES.remove(id)));
     List<Command> additions =

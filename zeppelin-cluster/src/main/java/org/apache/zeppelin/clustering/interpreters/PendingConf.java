@@ -129,18 +129,20 @@ public final class PendingConf {
 
   /**
    * Lets the leader delete the properties that no process can get after this change: those of a
-   * changed setting, a removed note or an ended client session. Does not block.
+   * changed setting or an ended client session. Does not block.
    */
   void changed(RowChange change) {
     change
         .id(Schema.SETTINGS)
         .ifPresent(id -> discard(change.index(), conf -> conf.value().getSettingId().equals(id)));
     if (change.deletes()) {
-      change
-          .id(Schema.PERMISSIONS)
-          .or(() -> change.id(Schema.CLIENT_SESSIONS))
-          .ifPresent(id -> discardWithPart(change.index(), id));
+      change.id(Schema.CLIENT_SESSIONS).ifPresent(id -> discardWithPart(change.index(), id));
     }
+  }
+
+  /** The same for a removed note. */
+  void noteRemoved(long index, String noteId) {
+    discardWithPart(index, noteId);
   }
 
   private void discardWithPart(long beforeIndex, String id) {

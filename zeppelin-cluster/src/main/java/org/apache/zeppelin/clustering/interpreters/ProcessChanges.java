@@ -41,6 +41,11 @@ final class ProcessChanges implements MetadataListener {
   }
 
   @Override
+  public void noteRemoved(long index, String noteId) {
+    conf.noteRemoved(index, noteId);
+  }
+
+  @Override
   public void changed(RowChange change) {
     if (!change.isIn(Schema.PROCESSES)) {
       conf.changed(change);

@@ -223,17 +223,13 @@ public final class ProcessEnds {
   private static boolean hasNextProcess(MetadataView view, ProcessEntry process) {
     String group = process.getInterpreterGroupId();
     return !isForOneUse(process)
-        && (!group.endsWith("-" + process.getNoteId()) || exists(view, process.getNoteId()));
+        && (!group.endsWith("-" + process.getNoteId()) || view.hasNote(process.getNoteId()));
   }
 
   private static boolean isForOneUse(ProcessEntry process) {
     return process
         .getInterpreterGroupId()
         .matches(Pattern.quote(process.getSettingName()) + "(-isolated-.*|_[0-9]+(_[0-9a-f]{8})?)");
-  }
-
-  private static boolean exists(MetadataView view, String noteId) {
-    return view.has(Schema.PERMISSIONS, noteId);
   }
 
   /**
@@ -256,7 +252,7 @@ public final class ProcessEnds {
             }
             // Any note can need the variables of another one, unless that was removed.
             if (!end.getNoteIds().remove(noteId)
-                && (end.isTold() || end.getNoteIds().stream().noneMatch(id -> exists(view, id)))) {
+                && (end.isTold() || end.getNoteIds().stream().noneMatch(id -> view.hasNote(id)))) {
               return List.of();
             }
             end.setTold(true);

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Ends the processes and sessions that only a removed note has used. Each server does this for the
- * processes that it manages. A note counts as removed when its permissions are deleted.
+ * processes that it manages.
  */
 final class RemovedNotes implements MetadataListener {
 
@@ -51,21 +51,25 @@ final class RemovedNotes implements MetadataListener {
   }
 
   @Override
-  public void changed(RowChange change) {
-    if (change.isIn(Schema.PERMISSIONS)) {
-      String noteId = change.id(Schema.PERMISSIONS).orElseThrow();
-      if (!change.deletes()) {
-        // The note is new, or restored from a backup.
-        removed.remove(noteId);
-      } else {
-        removed.add(noteId);
-        runs.forgetNote(noteId);
-        metadata.local().rows(Schema.PROCESSES).forEach(this::look);
-        if (metadata.status().leading()) {
-          new HomeEntries(metadata).forget(noteId);
-        }
+  public void noteRemoved(long index, String noteId) {
+    removed.add(noteId);
+    if (isRemoved(noteId)) {
+      runs.forgetNote(noteId);
+      metadata.local().rows(Schema.PROCESSES).forEach(this::look);
+      if (metadata.status().leading()) {
+        new HomeEntries(metadata).forget(noteId);
       }
-    } else if (!removed.isEmpty()) {
+    }
+  }
+
+  /** False for a note that has come back. */
+  private boolean isRemoved(String noteId) {
+    return removed.contains(noteId) && !metadata.local().hasNote(noteId);
+  }
+
+  @Override
+  public void changed(RowChange change) {
+    if (!removed.isEmpty()) {
       change.after(Schema.PROCESSES).ifPresent(this::look);
     }
   }
@@ -101,14 +105,14 @@ final class RemovedNotes implements MetadataListener {
   }
 
   private boolean isOfRemoved(ProcessEntry process) {
-    return removed.contains(process.getNoteId())
+    return isRemoved(process.getNoteId())
         && isOf(process.getNoteId(), process.getInterpreterGroupId());
   }
 
   private List<String> removedSessions(ProcessEntry process) {
     return process.isSetSessions()
         ? process.getSessions().keySet().stream()
-            .filter(session -> removed.contains(noteOf(session)))
+            .filter(session -> isRemoved(noteOf(session)))
             .collect(Collectors.toList())
         : List.of();
   }

@@ -30,6 +30,12 @@ public interface MetadataListener {
     changed(new RowChange(index, key, before, after));
   }
 
+  /**
+   * {@link MetadataView#hasNote} has become false, by a request or a snapshot. The changes of rows
+   * were reported before. The note can come back with its id, even before this call.
+   */
+  default void noteRemoved(long index, String noteId) {}
+
   default void sessionOpened(long index, Session session) {}
 
   default void sessionExpired(long index, Session session, String reason) {}

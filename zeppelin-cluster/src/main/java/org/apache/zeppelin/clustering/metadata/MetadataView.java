@@ -119,6 +119,12 @@ public interface MetadataView {
   NoteTree notes();
 
   /**
+   * False if the note was removed, or has never existed. True also for a note that the tree lacks
+   * because its file is missing, or because it waits for its import.
+   */
+  boolean hasNote(String noteId);
+
+  /**
    * Returns the rests of the keys with the prefix whose entries were created, changed or deleted
    * since an earlier view. The work depends on the number of changes, not on the number of entries,
    * unless a snapshot was installed in between. A periodic task needs no {@link Watch} for this.

@@ -148,6 +148,7 @@ public final class Schema {
       table("note/<note>", struct(NoteEntry.class))
           .since(1)
           .endsWithSession()
+          .endsWithNoteInOwnStorage()
           .backup(DROPPED)
           .writtenBy("notes")
           .about("the owner of an open note");
@@ -155,6 +156,7 @@ public final class Schema {
   public static final Table<PathEntry> PATHS =
       table("path/<note>", struct(PathEntry.class))
           .since(Format.OWN_NOTES)
+          .endsWithNote(1)
           .backup(REBUILT)
           .writtenBy("metadata.state")
           .about("the path of a note");
@@ -163,6 +165,7 @@ public final class Schema {
       table("draft/<note>", struct(PathEntry.class))
           .since(Format.TREE)
           .endsWithSession()
+          .endsWithNote(1)
           .backup(DROPPED)
           .writtenBy("metadata.state")
           .about("the path of a new note before its first save");
@@ -174,6 +177,13 @@ public final class Schema {
           .writtenBy("notes.tree", "servers", "storage.remote")
           .about("a file in a shared storage that must follow a move or a removal");
 
+  public static final Table<FileEntry> REMOVALS =
+      table("removal/<note>", struct(FileEntry.class))
+          .since(Format.HISTORIES)
+          .backup(DROPPED)
+          .writtenBy("metadata.state", "notes.tree")
+          .about("the last path of a removed note that keeps its permissions for a shared storage");
+
   public static final Table<String> STORAGE_LISTED =
       table("lock/storage-listed", text())
           .since(Format.TREE)
@@ -184,6 +194,7 @@ public final class Schema {
   public static final Table<ParagraphUsersEntry> PARAGRAPH_USERS =
       table("paragraph-users/<note>", struct(ParagraphUsersEntry.class))
           .since(Format.RECORDS)
+          .endsWithNote(1)
           .backup(CARRIED)
           .writtenBy("zeppelin.notes")
           .about("the last users of the paragraphs");
@@ -191,8 +202,9 @@ public final class Schema {
   public static final Table<Flag> OPENED_NOTES =
       table("lock/opened/<note>", flag(""))
           .since(Format.TREE)
+          .endsWithNote(Format.HISTORIES)
           .backup(REBUILT)
-          .writtenBy("notes", "storage", "search")
+          .writtenBy("notes", "storage")
           .about("a note that has had an owner; the version is the log index of its last claim");
 
   public static final Table<ImportedFile> IMPORTED_NOTES =
@@ -214,6 +226,7 @@ public final class Schema {
   public static final Table<ContentEntry> CONTENTS =
       table("content/<note>", struct(ContentEntry.class))
           .since(Format.OWN_NOTES)
+          .endsWithNoteInOwnStorage()
           .backup(REBUILT)
           .writtenBy("content")
           .about("the segments with the text and the revisions of a note");
@@ -303,6 +316,7 @@ public final class Schema {
   public static final Table<PermissionEntry> PERMISSIONS =
       table("permission/<note>", struct(PermissionEntry.class))
           .since(1)
+          .endsWithNoteInOwnStorage()
           .backup(REBUILT)
           .writtenBy("access")
           .about("who may do what with a note");
@@ -481,6 +495,7 @@ public final class Schema {
   public static final Table<RunState> RUNS =
       table("lock/run/<note>", RunCodecs.STATE)
           .since(Format.TREE)
+          .endsWithNote(Format.HISTORIES)
           .backup(DROPPED)
           .writtenBy("runs")
           .about("the present run of a note");
@@ -488,6 +503,7 @@ public final class Schema {
   public static final Table<RunPlan> RUN_PLANS =
       table("lock/run-plan/<note>", RunCodecs.PLAN)
           .since(Format.TREE)
+          .endsWithNote(Format.HISTORIES)
           .backup(DROPPED)
           .writtenBy("runs")
           .about("the paragraphs and parameters of the present run");
@@ -495,6 +511,7 @@ public final class Schema {
   public static final Table<Run> ENDED_RUNS =
       table("lock/ran/<note>/<run>", RunCodecs.RUN)
           .since(Format.TREE)
+          .endsWithNote(Format.HISTORIES)
           .backup(CARRIED_IN_ORDER)
           .writtenBy("runs")
           .about("the outcome of a run");
@@ -502,6 +519,7 @@ public final class Schema {
   public static final Table<FiringEntry> FIRINGS =
       table("firing/<note>", struct(FiringEntry.class))
           .since(1)
+          .endsWithNote(1)
           .backup(DROPPED)
           .writtenBy("cron")
           .about("the decided firings of a schedule");
@@ -509,6 +527,7 @@ public final class Schema {
   public static final Table<Long> SCHEDULED_NOTES =
       table("lock/scheduled/<note>", number())
           .since(Format.TREE)
+          .endsWithNote(Format.HISTORIES)
           .backup(REBUILT)
           .writtenBy("cron")
           .about("a note that has a schedule, or could not be read");

@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.metadata;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.CompareAndSetCommand;
 import org.apache.zeppelin.clustering.metadata.wire.DeleteCommand;
@@ -56,6 +57,9 @@ public final class Table<V> {
 
   SessionTie sessionTie = SessionTie.NEVER;
 
+  /** Selects the formats in which the removal of a note deletes its rows; null for none. */
+  IntPredicate noteTie;
+
   Backup backup;
 
   List<String> writers;
@@ -85,6 +89,29 @@ public final class Table<V> {
   Table<V> mayEndWithSession() {
     sessionTie = SessionTie.SOMETIMES;
     return this;
+  }
+
+  /**
+   * The removal of a note deletes its rows in the same commit. Their ids begin with {@code <note>}.
+   *
+   * @param format from which the state machine does so. Replicas of all releases must agree, so
+   *     name an unreleased format, and never change it
+   */
+  Table<V> endsWithNote(int format) {
+    return endsWithNote(present -> present >= format);
+  }
+
+  private Table<V> endsWithNote(IntPredicate formats) {
+    if (!(pattern + "/").startsWith(prefix + "<note>/")) {
+      throw new IllegalArgumentException("The ids of " + pattern + " must begin with <note>");
+    }
+    noteTie = formats;
+    return this;
+  }
+
+  /** With a shared storage, the row stays while the owner of the note deletes its file. */
+  Table<V> endsWithNoteInOwnStorage() {
+    return endsWithNote(Format::hasOwnNotes);
   }
 
   Table<V> backup(Backup treatment) {

@@ -20,7 +20,6 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.apache.zeppelin.clustering.content.ImportOrder;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
@@ -45,7 +44,6 @@ import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.servers.Drain;
 import org.apache.zeppelin.clustering.servers.RendezvousHash;
 import org.apache.zeppelin.clustering.servers.Servers;
-import org.apache.zeppelin.clustering.servers.StorageChange;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.threads.Pause;
 import org.slf4j.Logger;
@@ -69,7 +67,6 @@ public final class RunCoordinator implements Runs, MetadataListener, AutoCloseab
   private static final int CHECKS_UNTIL_FAILED = 30;
 
   private static final int TAKEOVERS_TOGETHER = 32;
-  private static final long SWEEP_MILLIS = 60_000;
   private static final long END_CHECK_MILLIS = 100;
 
   /** While no server can open the note, no user can change it either. */
@@ -107,14 +104,12 @@ public final class RunCoordinator implements Runs, MetadataListener, AutoCloseab
   private final ExecutorService background =
       DaemonThreads.pool("cluster-runs-background", BACKGROUND_THREADS);
   private final Task checking;
-  private final Task sweeping;
   private final Task takeovers;
 
   /** How many checks have found each {@link #situation}. */
   private volatile Map<String, Integer> unchanged = Map.of();
 
-  // Each is accessed by only one task.
-  private Set<String> unlisted = Set.of();
+  // Accessed by only one task.
   private final Set<String> reported = new HashSet<>();
 
   private Watch watch;
@@ -141,7 +136,6 @@ public final class RunCoordinator implements Runs, MetadataListener, AutoCloseab
     this.ages = new RunWatch(metadata, entries, limits, nanoTicker);
     Reconciler reconciler = servers.reconciler();
     this.checking = reconciler.action("run-checks", this::checkAll);
-    this.sweeping = reconciler.action("run-sweep", this::sweep);
     this.takeovers =
         reconciler
             .task("run-takeover", this::takeOver)
@@ -153,7 +147,6 @@ public final class RunCoordinator implements Runs, MetadataListener, AutoCloseab
   public void start() {
     watch = metadata.watch(this);
     checking.every(CHECK_MILLIS);
-    sweeping.every(SWEEP_MILLIS);
   }
 
   @Override
@@ -390,7 +383,22 @@ public final class RunCoordinator implements Runs, MetadataListener, AutoCloseab
         && local.owns(noteId)
         && (checks >= CHECKS_UNTIL_RESUMED || entry.get().value().driver.isEmpty())) {
       resume(noteId);
+    } else if (entry.isPresent()
+        && checks >= CHECKS_UNTIL_FAILED
+        && isMissing(noteId)
+        && isChosen(noteId)) {
+      fail(entry.get(), "The run was not continued: the storage no longer has the note");
     }
+  }
+
+  /**
+   * No server can own such a note. A row in {@code FILES} can mean that it waits for its import.
+   */
+  private boolean isMissing(String noteId) {
+    MetadataView view = metadata.local();
+    return view.hasNote(noteId)
+        && view.notes().path(noteId).isEmpty()
+        && !view.has(Schema.FILES, noteId);
   }
 
   private boolean mustEnd(Row<RunState> entry) {
@@ -624,38 +632,6 @@ public final class RunCoordinator implements Runs, MetadataListener, AutoCloseab
         retryingWriter.commit("ran/" + run.id(), entries.addToHistory(run)), () -> ended(run));
   }
 
-  /** Removes the runs of a removed note. Does not block. */
-  @SuppressWarnings("FutureReturnValueIgnored") // The sweep repeats a removal that has failed.
-  public void removed(String noteId) {
-    List<Command> commands = entries.removeAll(noteId);
-    if (!commands.isEmpty()) {
-      LOGGER.debug("Removing the runs of a removed note note={}", noteId);
-      retryingWriter.commit("runs " + noteId, commands);
-    }
-  }
-
-  /** Finds the runs of notes that an earlier release, or a server that was lost, has removed. */
-  void sweep() {
-    Set<String> noteIds = new TreeSet<>();
-    // A restore commits the runs before it imports their notes.
-    boolean imported =
-        metadata
-            .local()
-            .row(Schema.NOTE_STORE)
-            .map(ImportOrder::new)
-            .map(ImportOrder::isComplete)
-            .orElse(true);
-    if (imported && servers.session().isPresent()) {
-      noteIds.addAll(notesWithHistory());
-      noteIds.addAll(metadata.local().versions(Schema.RUNS).keySet());
-      noteIds.removeIf(noteId -> local.listed(noteId) || !isChosen(noteId));
-      noteIds.removeIf(noteId -> StorageChange.hides(metadata.local(), noteId));
-    }
-    // Only at the second sweep, because the list of notes follows the log with a delay.
-    noteIds.stream().filter(unlisted::contains).forEach(this::removed);
-    unlisted = noteIds;
-  }
-
   @Override
   public List<Run> running() {
     return metadata.local().rows(Schema.RUNS).stream()
@@ -802,7 +778,6 @@ public final class RunCoordinator implements Runs, MetadataListener, AutoCloseab
       watch.close();
     }
     checking.close();
-    sweeping.close();
     takeovers.close();
     executor.shutdownNow();
     background.shutdownNow();

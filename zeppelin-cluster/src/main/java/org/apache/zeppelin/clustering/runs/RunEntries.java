@@ -182,17 +182,6 @@ final class RunEntries {
     return commands;
   }
 
-  /** Removes all entries of a note. Returns no commands if it has none. */
-  List<Command> removeAll(String noteId) {
-    List<Command> commands = new ArrayList<>();
-    if (present(noteId).isPresent()) {
-      commands.add(Schema.RUNS.remove(noteId));
-      commands.add(Schema.RUN_PLANS.remove(noteId));
-    }
-    ended(noteId).forEach(old -> commands.add(Schema.ENDED_RUNS.remove(old.id())));
-    return commands;
-  }
-
   private static Command put(Run run) {
     return Schema.ENDED_RUNS.set(id(run), 0, run);
   }

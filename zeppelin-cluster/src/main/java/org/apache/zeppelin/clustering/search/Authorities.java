@@ -101,14 +101,14 @@ public final class Authorities implements AutoCloseable {
 
   private final class Follower implements MetadataListener {
     @Override
+    public void noteRemoved(long index, String noteId) {
+      last.remove(noteId);
+      claimed.remove(noteId);
+      removed.accept(noteId);
+    }
+
+    @Override
     public void changed(RowChange change) {
-      if (change.isIn(Schema.PERMISSIONS) && change.deletes()) {
-        // Only removed notes have no permissions.
-        String noteId = change.id(Schema.PERMISSIONS).orElseThrow();
-        last.remove(noteId);
-        claimed.remove(noteId);
-        removed.accept(noteId);
-      }
       Optional<Row<NoteEntry>> after = change.after(Schema.NOTE_CLAIMS);
       if (after.isEmpty()) {
         return;

@@ -19,7 +19,6 @@ import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.Table;
-import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -86,14 +85,10 @@ public final class IndexFollower {
     }
     MetadataView view = metadata.local();
     collect(view);
-    List<Command> removals = new ArrayList<>();
     boolean indexed = false;
     for (String noteId : due.stream().limit(NOTES_PER_RUN).collect(Collectors.toList())) {
       due.remove(noteId);
-      long opened = view.version(Schema.OPENED_NOTES, noteId);
-      if (opened > 0 && view.version(Schema.PERMISSIONS, noteId) == 0) {
-        removals.add(Schema.OPENED_NOTES.remove(noteId));
-      } else if (opened > 0 && file.isPresent()) {
+      if (view.has(Schema.OPENED_NOTES, noteId) && view.hasNote(noteId) && file.isPresent()) {
         indexed |= refresh(view, noteId);
       }
       if (Thread.currentThread().isInterrupted()) {
@@ -110,9 +105,6 @@ public final class IndexFollower {
       new DurableFiles()
           .replace(file.get(), String.join("\n", lines).getBytes(StandardCharsets.UTF_8));
     }
-    if (!removals.isEmpty()) {
-      Blocking.await(metadata.commit(removals));
-    }
     return due.isEmpty()
         && waiting.stream().allMatch(id -> view.version(Schema.NOTE_CLAIMS, id) > 0);
   }
@@ -125,13 +117,12 @@ public final class IndexFollower {
   private void collect(MetadataView view) {
     // Own storage also shows whether an owner has changed the note.
     Table<?> changes = view.has(Schema.NOTE_STORE) ? Schema.CONTENTS : Schema.OPENED_NOTES;
-    Set<String> mayBeRemoved;
     if (seen == null) {
       long reached = readFile(view);
-      mayBeRemoved = view.versions(Schema.OPENED_NOTES).keySet();
-      mayBeRemoved.stream().filter(id -> view.version(changes, id) > reached).forEach(due::add);
+      view.versions(Schema.OPENED_NOTES).keySet().stream()
+          .filter(id -> view.version(changes, id) > reached)
+          .forEach(due::add);
     } else {
-      mayBeRemoved = view.changedSince(seen, Schema.PERMISSIONS);
       view.changedSince(seen, changes).stream()
           .filter(id -> view.version(Schema.OPENED_NOTES, id) > 0)
           .forEach(due::add);
@@ -139,7 +130,6 @@ public final class IndexFollower {
           .filter(waiting::remove)
           .forEach(due::add);
     }
-    mayBeRemoved.stream().filter(id -> view.version(Schema.PERMISSIONS, id) == 0).forEach(due::add);
     if (++runs % RUNS_UNTIL_RETRY == 0) {
       due.addAll(waiting);
       waiting.clear();

@@ -94,12 +94,6 @@ public final class StorageChange {
     return paths;
   }
 
-  /** True if a note may exist although a server with own storage cannot list it yet. */
-  public static boolean hides(MetadataView view, String noteId) {
-    return !view.has(Schema.NOTE_STORE)
-        && (view.has(Schema.FILES, noteId) || view.has(Schema.PATHS, noteId));
-  }
-
   /**
    * The request after which an {@link #awaited} note is no longer awaited. It keeps its
    * permissions, because its file can come back.

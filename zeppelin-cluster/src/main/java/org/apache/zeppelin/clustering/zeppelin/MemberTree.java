@@ -24,6 +24,7 @@ import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
 import org.apache.zeppelin.clustering.notes.saves.NoteSaver;
 import org.apache.zeppelin.clustering.notes.tree.ClusterTree;
 import org.apache.zeppelin.clustering.notes.tree.FileStore;
+import org.apache.zeppelin.clustering.notes.tree.LeftoverRows;
 import org.apache.zeppelin.clustering.notes.tree.MissingFiles;
 import org.apache.zeppelin.clustering.notes.tree.SharedFiles;
 import org.apache.zeppelin.clustering.notes.tree.StorageListing;
@@ -64,6 +65,7 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
   private final ExecutorService mover = DaemonThreads.pool("cluster-note-files", 1);
   private final Task checks;
   private final Task schedules;
+  private final LeftoverRows leftovers;
   private final List<Watch> watches = new ArrayList<>();
   private Optional<SharedFiles> files;
   private Optional<MissingFiles> missing = Optional.empty();
@@ -87,6 +89,7 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
     Reconciler reconciler = services.servers().reconciler();
     this.checks = reconciler.single("note-tree", this::check).backOff(CHECK_MILLIS, CHECK_MILLIS);
     this.schedules = reconciler.task("new-file-schedule", this::schedule);
+    this.leftovers = new LeftoverRows(metadata, reconciler);
     this.local = new ZeppelinTree(known, zeppelin, this::listChanged);
     boolean shared = services.storage().isEmpty();
     this.follower = new TreeFollower(metadata, local, shared);
@@ -135,6 +138,8 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
   void start() {
     watches.add(metadata.watch(follower));
     watches.add(metadata.watch(this));
+    watches.add(metadata.watch(leftovers));
+    leftovers.start();
 
     files.ifPresent(each -> watches.add(metadata.watch(each)));
     follower.follow();
@@ -265,11 +270,6 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
     }
   }
 
-  @Override
-  public void removed(String noteId) {
-    member.get().noteRuns().coordinator().removed(noteId);
-  }
-
   /** The list of notes in this server's Zeppelin. */
   ZeppelinTree local() {
     return local;
@@ -294,6 +294,7 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
     checks.close();
     missing.ifPresent(MissingFiles::close);
     schedules.close();
+    leftovers.close();
     mover.shutdownNow();
   }
 }

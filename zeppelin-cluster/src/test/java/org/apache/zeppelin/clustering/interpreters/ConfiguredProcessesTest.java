@@ -96,10 +96,7 @@ public class ConfiguredProcessesTest extends ProcessServers {
           .changed(
               SampleRows.change(
                   Long.MAX_VALUE, Schema.PERMISSIONS, "NOTE2", null, new PermissionEntry()));
-      conf(node)
-          .changed(
-              SampleRows.change(
-                  Long.MAX_VALUE, Schema.PERMISSIONS, "NOTE", new PermissionEntry(), null));
+      conf(node).noteRemoved(Long.MAX_VALUE, "NOTE");
       conf(node)
           .changed(
               SampleRows.change(

@@ -28,7 +28,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.zeppelin.clustering.config.Settings;
-import org.apache.zeppelin.clustering.content.ImportOrder;
 import org.apache.zeppelin.clustering.interpreters.FakeWorld;
 import org.apache.zeppelin.clustering.interpreters.PropertyDiffs;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
@@ -37,9 +36,8 @@ import org.apache.zeppelin.clustering.interpreters.TestNodes;
 import org.apache.zeppelin.clustering.interpreters.Variables;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
-import org.apache.zeppelin.clustering.metadata.Format;
-import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
 import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.NoteRemoval;
 import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.records.Run;
@@ -51,8 +49,7 @@ import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.FileEntry;
 import org.apache.zeppelin.clustering.metadata.wire.FiringEntry;
 import org.apache.zeppelin.clustering.metadata.wire.NoteEntry;
-import org.apache.zeppelin.clustering.metadata.wire.PathEntry;
-import org.apache.zeppelin.clustering.metadata.wire.StoreEntry;
+import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
 import org.apache.zeppelin.clustering.runs.report.RunJson;
 import org.junit.After;
 import org.junit.AfterClass;
@@ -377,7 +374,7 @@ public class RunCoordinatorTest {
       commit(entries.addToHistory(scheduled(noteId, 3, Run.Outcome.SUCCEEDED)));
       assertEquals(
           order.toString(), Optional.empty(), Run.failures(entries.history(noteId)).findFirst());
-      commit(entries.removeAll(noteId));
+      commit(NoteRemoval.deleteLeftovers(NODES.get(0).metadata.latest(), noteId, 1_000));
     }
   }
 
@@ -493,7 +490,7 @@ public class RunCoordinatorTest {
   }
 
   @Test
-  public void theHistoryKeepsTheLastRunsAndEndsWithItsNote() throws Exception {
+  public void theHistoryKeepsTheLastRuns() throws Exception {
     List<String> ids = new ArrayList<>();
     for (int i = 0; i <= KEPT; i++) {
       ids.add(0, run(new Paragraphs(0)).get().id());
@@ -502,66 +499,34 @@ public class RunCoordinatorTest {
         ids.subList(0, KEPT),
         servers.get(0).history(note).stream().map(Run::id).collect(Collectors.toList()));
 
-    removed.add(note);
-
-    TestNodes.await(
-        "the end of the history",
-        () -> {
-          servers.forEach(RunCoordinator::sweep);
-          return !servers.get(0).notesWithHistory().contains(note);
-        });
+    assertTrue(servers.get(0).notesWithHistory().contains(note));
   }
 
   @Test
-  public void restoredRunsWaitForTheImportOfTheirNote() throws Exception {
-    InMemoryMetadata metadata = new InMemoryMetadata(Format.UNDERSTOOD);
-    NODES
-        .get(0)
-        .metadata
-        .latest()
-        .list(Keys.SERVER_PREFIX)
-        .forEach(
-            server -> metadata.apply(EntryCommands.set(server.getKey(), 0, server.getValue())));
-    StoreEntry store = new StoreEntry("id", List.of("a:1")).setToImport(Map.of("a:1", 1));
+  public void theRunOfANoteWhoseFileIsMissingFailsUnlessTheNoteWaitsForItsImport()
+      throws Exception {
+    abandon();
+    removed.add(note);
+    Metadata metadata = NODES.get(0).metadata;
+    PermissionEntry everybody = new PermissionEntry(List.of(), List.of(), List.of(), List.of());
     metadata
-        .commit(new RunEntries(metadata, KEPT).addToHistory(run(new Paragraphs(0)).get()))
-        .join();
-    Runnable sweeps =
-        () ->
-            NODES.forEach(
-                node -> {
-                  try (RunCoordinator runs =
-                      new RunCoordinator(
-                          metadata,
-                          node.servers,
-                          mock(LocalRuns.class),
-                          List::of,
-                          (key, commands) -> metadata.commit(commands),
-                          KEPT,
-                          LIMITS,
-                          () -> 0)) {
-                    runs.sweep();
-                    runs.sweep();
-                  }
-                });
-    // During a change from a shared storage, no server lists the note.
-    for (Command known :
-        List.of(
-            EntryCommands.set(Keys.path(note), 0, EntryValue.path(new PathEntry("/x"))),
-            EntryCommands.set(Keys.file(note), 0, EntryValue.file(new FileEntry(List.of("/x")))))) {
-      metadata.apply(known);
-      sweeps.run();
-      assertEquals(1, metadata.local().list("lock/ran/").size());
-      metadata.apply(EntryCommands.remove(Keys.path(note)));
+        .commit(
+            List.of(
+                Schema.PERMISSIONS.put(note, everybody),
+                Schema.FILES.put(note, new FileEntry(List.of("/x")))))
+        .get();
+    NODES.forEach(node -> node.metadata.latest());
+    for (int i = 0; i < 40; i++) {
+      servers.forEach(RunCoordinator::checkAll);
     }
-    metadata.apply(EntryCommands.set(Keys.NOTE_STORE, 0, EntryValue.store(store)));
-    sweeps.run();
-    assertEquals(1, metadata.local().list("lock/ran/").size());
-    metadata
-        .commit(new ImportOrder(metadata.local().row(Schema.NOTE_STORE).get()).imported("a:1"))
-        .join();
-    sweeps.run();
-    assertEquals(List.of(), metadata.local().list("lock/ran/"));
+    metadata.commit(List.of(Schema.FILES.remove(note))).get();
+    assertTrue(metadata.latest().has(Schema.RUNS, note));
+
+    NODES.forEach(node -> node.metadata.latest());
+    servers.forEach(RunCoordinator::checkAll);
+    TestNodes.await("the end of the run", () -> !ended.isEmpty());
+    assertEquals(
+        "The run was not continued: the storage no longer has the note", ended.get(0).error());
   }
 
   private List<Run.Outcome> historyAfter(Run.Trigger trigger, Run.Outcome outcome)

@@ -124,7 +124,7 @@ public class AuthoritiesTest {
     owner("there");
     owner(null);
     assertEquals(List.of(), removed);
-    log.changed(++index, "permission/n", Optional.empty(), Optional.empty());
+    log.noteRemoved(++index, "n");
     assertEquals(Optional.empty(), authorities.of("n"));
     assertEquals(List.of("n"), removed);
   }

@@ -133,13 +133,14 @@ public class IndexFollowerTest {
   }
 
   @Test
-  public void anUnreadableNoteIsIndexedLaterAndARemovedOneLeavesNoEntry() throws IOException {
+  public void anUnreadableNoteIsIndexedLaterAndARemovedOneNever() throws IOException {
     unreadable.add("n1");
     edit("n1");
     release("n1");
+    edit("n2");
+    release("n2");
     log.remove(Keys.permission("n2"));
     assertEquals(List.of(), run(1));
-    assertEquals(Optional.empty(), log.metadata().local().row(Schema.OPENED_NOTES, "n2"));
     unreadable.clear();
     assertEquals(List.of("n1"), run(60));
   }

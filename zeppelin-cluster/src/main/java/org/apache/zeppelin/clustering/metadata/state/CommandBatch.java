@@ -3,7 +3,11 @@ package org.apache.zeppelin.clustering.metadata.state;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import org.apache.zeppelin.clustering.metadata.Format;
+import org.apache.zeppelin.clustering.metadata.NoteRemoval;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.CompareAndSetCommand;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
@@ -29,6 +33,7 @@ final class CommandBatch {
   private final long index;
   private final long timeMillis;
   private final List<StateChange> changes = new ArrayList<>();
+  private final Set<String> possiblyRemoved = new TreeSet<>();
   private final Result success;
   private Format format;
   private EntryTable entries;
@@ -56,12 +61,13 @@ final class CommandBatch {
         return failure.setFailedCommand(i);
       }
     }
+    changes.addAll(StateDiff.removals(index, entriesBefore, entries, possiblyRemoved));
     return success;
   }
 
   /** Names the session that owns a note in the result. */
   void reportOwner(String noteId) {
-    Entry claim = entries.get(Keys.note(noteId));
+    Entry claim = entries.get(Schema.NOTE_CLAIMS.key(noteId));
     String owner = claim == null ? null : claim.getSession();
     if (owner != null && !(success.isSetOwners() && success.getOwners().contains(owner))) {
       success.addToOwners(owner);
@@ -146,6 +152,7 @@ final class CommandBatch {
     }
     entries = entries.put(after);
     changes.add(StateChange.entry(index, before, after));
+    NoteRemoval.noteOf(key).ifPresent(possiblyRemoved::add);
     return null;
   }
 
@@ -163,6 +170,7 @@ final class CommandBatch {
     if (before != null) {
       entries = entries.remove(key);
       changes.add(StateChange.entry(index, before, null));
+      NoteRemoval.noteOf(key).ifPresent(possiblyRemoved::add);
     }
   }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.metadata.state;
 
+import org.apache.zeppelin.clustering.metadata.NoteRemoval;
 import org.apache.zeppelin.clustering.metadata.NoteTree;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 
@@ -40,6 +41,10 @@ final class EntryTable {
 
   private EntryTable changed(SortedTree<String, Entry> next, Entry before, Entry after) {
     return new EntryTable(next, processes.changed(before, after), notes.changed(before, after));
+  }
+
+  boolean hasNote(String noteId) {
+    return NoteRemoval.exists(noteId, key -> get(key) != null);
   }
 
   NoteTree notes() {

@@ -224,6 +224,11 @@ public final class MetadataState implements MetadataView {
   }
 
   @Override
+  public boolean hasNote(String noteId) {
+    return entries.hasNote(noteId);
+  }
+
+  @Override
   public Set<String> changedSince(MetadataView earlier, String prefix) {
     if (earlier == null) {
       return versions(prefix).keySet();

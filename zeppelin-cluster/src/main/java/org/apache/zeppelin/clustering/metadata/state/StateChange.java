@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.metadata.state;
 import java.util.List;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.Session;
 
@@ -21,13 +22,17 @@ public interface StateChange {
   static StateChange entry(long index, Entry before, Entry after) {
     String key = before == null ? after.getKey() : before.getKey();
     StateChange change = listener -> listener.changed(index, key, copy(before), copy(after));
-    boolean save = before != null && after != null && key.startsWith(Keys.CONTENT_PREFIX);
+    boolean save = before != null && after != null && Schema.CONTENTS.hasKey(key);
     return save ? (OfSave) change::tell : change;
   }
 
   /** True for the changes of a log entry that only saves existing notes, as most entries do. */
   static boolean onlySaves(List<StateChange> changes) {
     return !changes.isEmpty() && changes.stream().allMatch(OfSave.class::isInstance);
+  }
+
+  static StateChange noteRemoved(long index, String noteId) {
+    return listener -> listener.noteRemoved(index, noteId);
   }
 
   static StateChange sessionOpened(long index, Session session) {

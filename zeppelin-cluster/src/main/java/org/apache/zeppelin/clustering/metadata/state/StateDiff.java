@@ -3,6 +3,8 @@ package org.apache.zeppelin.clustering.metadata.state;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.Session;
 
@@ -15,8 +17,9 @@ public final class StateDiff {
 
   /**
    * Returns the changes in this order: deleted entries, ended sessions, new sessions, new and
-   * changed entries, and a notice that published events were skipped. If an entry was deleted and
-   * created again, both changes are reported, because the new entry is another claim.
+   * changed entries, removed notes, and a notice that published events were skipped. If an entry
+   * was deleted and created again, both changes are reported, because the new entry is another
+   * claim.
    */
   public static List<StateChange> between(MetadataState before, MetadataState after) {
     long index = after.index();
@@ -45,7 +48,21 @@ public final class StateDiff {
         changes.add(StateChange.entry(index, sameLife ? old : null, now));
       }
     }
+    Set<String> noteIds = before.versions(Schema.PERMISSIONS).keySet();
+    changes.addAll(removals(index, before.entries(), after.entries(), noteIds));
     changes.add(StateChange.skippedTo(index));
     return changes;
+  }
+
+  /** Returns an event for each of these notes that only the earlier state has. */
+  static List<StateChange> removals(
+      long index, EntryTable before, EntryTable after, Set<String> noteIds) {
+    List<StateChange> removals = new ArrayList<>();
+    for (String noteId : noteIds) {
+      if (before.hasNote(noteId) && !after.hasNote(noteId)) {
+        removals.add(StateChange.noteRemoved(index, noteId));
+      }
+    }
+    return removals;
   }
 }

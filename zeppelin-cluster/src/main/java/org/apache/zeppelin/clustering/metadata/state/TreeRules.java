@@ -11,9 +11,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.metadata.Format;
+import org.apache.zeppelin.clustering.metadata.NoteRemoval;
 import org.apache.zeppelin.clustering.metadata.NoteTree;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.Table;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.FileEntry;
@@ -55,7 +59,7 @@ final class TreeRules {
       return Optional.of("the path or the session of " + step + " is missing");
     }
     if (!isAboutFolder(command)) {
-      return Keys.faultOf(Keys.permission(command.getSubject()));
+      return Keys.faultOf(Schema.PERMISSIONS.key(command.getSubject()));
     }
     return NoteTree.folder(command.getSubject()).equals("/")
         ? Optional.of("the top folder cannot be moved or removed")
@@ -64,13 +68,15 @@ final class TreeRules {
 
   /**
    * Returns the keys that a command may change. Empty if they depend on the state, or include
-   * others than those of its note's path.
+   * others than those of its note's path. The list can omit {@code removal/}, whose version nobody
+   * reads.
    */
   static Optional<List<String>> keys(TreeCommand command) {
     String noteId = command.getSubject();
     return isAboutFolder(command) || command.getStep() == TreeStep.REMOVE_NOTE
         ? Optional.empty()
-        : Optional.of(List.of(Keys.path(noteId), Keys.draft(noteId), Keys.file(noteId)));
+        : Optional.of(
+            List.of(Schema.PATHS.key(noteId), Schema.DRAFTS.key(noteId), Schema.FILES.key(noteId)));
   }
 
   private static boolean isAboutFolder(TreeCommand command) {
@@ -107,14 +113,15 @@ final class TreeRules {
     if (tree().noteAt(path).isPresent() || tree().path(noteId).isPresent() || isBehind(noteId)) {
       return refusal(TreeRefusal.PATH_TAKEN, path);
     }
-    return batch.put(Keys.draft(noteId), value(path), session);
+    batch.delete(Schema.REMOVALS.key(noteId));
+    return batch.put(Schema.DRAFTS.key(noteId), value(path), session);
   }
 
   private void stored(String noteId) {
-    Entry draft = batch.entries().get(Keys.draft(noteId));
+    Entry draft = batch.entries().get(Schema.DRAFTS.key(noteId));
     if (draft != null) {
       batch.delete(draft.getKey());
-      batch.put(Keys.path(noteId), draft.getValue(), null);
+      batch.put(Schema.PATHS.key(noteId), draft.getValue(), null);
     }
   }
 
@@ -124,23 +131,24 @@ final class TreeRules {
    * @param place null if the storage lacks the note
    */
   private void found(String noteId, String place, long version) {
-    Entry present = batch.entries().get(Keys.path(noteId));
+    Entry present = batch.entries().get(Schema.PATHS.key(noteId));
     if ((present == null ? 0 : present.getVersion()) != version
         || tree().draftSession(noteId).isPresent()
         || isBehind(noteId)) {
       return;
     }
     if (place == null) {
-      batch.delete(Keys.path(noteId));
+      batch.delete(Schema.PATHS.key(noteId));
       return;
     }
+    batch.delete(Schema.REMOVALS.key(noteId));
     String path = freePath(noteId, place);
-    batch.put(Keys.path(noteId), value(path), null);
+    batch.put(Schema.PATHS.key(noteId), value(path), null);
     if (!path.equals(place)) {
       leaveFile(noteId, place);
     }
     if (awaitsNotes()) {
-      batch.delete(Keys.file(noteId));
+      batch.delete(Schema.FILES.key(noteId));
     }
   }
 
@@ -209,7 +217,10 @@ final class TreeRules {
   private void move(String noteId, String path) {
     leaveFile(noteId, tree().path(noteId).orElseThrow());
     String session = tree().draftSession(noteId).orElse(null);
-    batch.put(session == null ? Keys.path(noteId) : Keys.draft(noteId), value(path), session);
+    batch.put(
+        session == null ? Schema.PATHS.key(noteId) : Schema.DRAFTS.key(noteId),
+        value(path),
+        session);
   }
 
   private Result remove(Set<String> notes, Set<String> actor) {
@@ -221,15 +232,12 @@ final class TreeRules {
     for (String noteId : new TreeSet<>(notes)) {
       batch.reportOwner(noteId);
       keepLastPermission(noteId);
-      leaveFile(noteId, tree().path(noteId).orElseThrow());
-      batch.delete(Keys.path(noteId));
-      batch.delete(Keys.paragraphUsers(noteId));
-      batch.delete(Keys.draft(noteId));
-      batch.delete(Keys.firing(noteId));
-      if (!isShared()) {
-        batch.delete(Keys.content(noteId));
-        batch.delete(Keys.note(noteId));
-        batch.delete(Keys.permission(noteId));
+      String path = tree().path(noteId).orElseThrow();
+      leaveFile(noteId, path);
+      int format = batch.format().number();
+      NoteRemoval.keys(noteId, format, this::ids).forEach(batch::delete);
+      if (format >= Format.HISTORIES && batch.entries().hasNote(noteId)) {
+        batch.put(Schema.REMOVALS.key(noteId), EntryValue.file(new FileEntry(List.of(path))), null);
       }
     }
     return null;
@@ -241,19 +249,20 @@ final class TreeRules {
    * its first permissions, leaves a record only if it is private and a reload can find a file.
    */
   private void keepLastPermission(String noteId) {
-    Entry permission = batch.entries().get(Keys.permission(noteId));
-    String key = Keys.lastPermission(noteId);
+    Entry permission = batch.entries().get(Schema.PERMISSIONS.key(noteId));
+    String key = Schema.LAST_PERMISSIONS.key(noteId);
     if (permission == null
         || batch.format().number() < Format.HISTORIES
         || Keys.faultOf(key).isPresent()) {
       return;
     }
     // Each import ends with a change of this entry.
-    Entry imports = batch.entries().get(isShared() ? Keys.STORAGE_LISTED : Keys.NOTE_STORE);
+    Entry imports =
+        batch.entries().get(isShared() ? Schema.STORAGE_LISTED.key("") : Schema.NOTE_STORE.key(""));
     boolean imported = imports != null && permission.getEpoch() < imports.getVersion();
     boolean changed = permission.getVersion() != permission.getEpoch();
     boolean hidden = !permission.getValue().getPermission().getReaders().isEmpty();
-    boolean reloads = isShared() || batch.entries().get(Keys.COPY) != null;
+    boolean reloads = isShared() || batch.entries().get(Schema.COPY.key("")) != null;
     if (imported || changed || (hidden && reloads) || batch.entries().get(key) != null) {
       batch.put(key, permission.getValue(), null);
     }
@@ -266,7 +275,7 @@ final class TreeRules {
   }
 
   private boolean owns(Set<String> actor, String noteId) {
-    Entry permission = batch.entries().get(Keys.permission(noteId));
+    Entry permission = batch.entries().get(Schema.PERMISSIONS.key(noteId));
     if (permission == null) {
       return false;
     }
@@ -277,11 +286,12 @@ final class TreeRules {
   /** Changes the entry also if it has the place, so that the owner detects each move. */
   private void leaveFile(String noteId, String place) {
     if (isShared()) {
-      Entry former = batch.entries().get(Keys.file(noteId));
+      Entry former = batch.entries().get(Schema.FILES.key(noteId));
       Set<String> places =
           new LinkedHashSet<>(former == null ? List.of() : former.getValue().getFile().getPlaces());
       places.add(place);
-      batch.put(Keys.file(noteId), EntryValue.file(new FileEntry(List.copyOf(places))), null);
+      batch.put(
+          Schema.FILES.key(noteId), EntryValue.file(new FileEntry(List.copyOf(places))), null);
     }
   }
 
@@ -293,32 +303,42 @@ final class TreeRules {
     if (Format.hasSharedTree(former)) {
       // The import into own storage gives each note its path again, together with its content.
       // If its file has not followed, the entry has the path for the import; none after a removal.
-      for (Entry entry : entries(Keys.FILE_PREFIX)) {
-        Optional<String> path = tree().path(entry.getKey().substring(Keys.FILE_PREFIX.length()));
+      for (Entry entry : entries(Schema.FILES)) {
+        Optional<String> path = tree().path(Schema.FILES.id(entry.getKey()));
         FileEntry wanted = new FileEntry(path.map(List::of).orElse(List.of()));
         batch.put(entry.getKey(), EntryValue.file(wanted), null);
       }
       if (awaitsNotes()) {
-        for (Entry entry : entries(Keys.PATH_PREFIX)) {
-          String noteId = entry.getKey().substring(Keys.PATH_PREFIX.length());
+        for (Entry entry : entries(Schema.PATHS)) {
+          String noteId = Schema.PATHS.id(entry.getKey());
           FileEntry wanted = new FileEntry(List.of(entry.getValue().getPath().getPath()));
-          batch.put(Keys.file(noteId), EntryValue.file(wanted), null);
+          batch.put(Schema.FILES.key(noteId), EntryValue.file(wanted), null);
         }
       } else {
-        batch.delete(Keys.STORAGE_LISTED);
+        batch.delete(Schema.STORAGE_LISTED.key(""));
       }
-      Stream.of(Keys.PATH_PREFIX, Keys.DRAFT_PREFIX)
-          .flatMap(prefix -> entries(prefix).stream())
+      Stream.of(Schema.PATHS, Schema.DRAFTS)
+          .flatMap(table -> entries(table).stream())
           .forEach(entry -> batch.delete(entry.getKey()));
     } else if (former == Format.OWN_NOTES) {
-      for (Entry entry : entries(Keys.PATH_PREFIX)) {
+      for (Entry entry : entries(Schema.PATHS)) {
         String present = entry.getValue().getPath().getPath();
-        String path = freePath(entry.getKey().substring(Keys.PATH_PREFIX.length()), present);
+        String path = freePath(Schema.PATHS.id(entry.getKey()), present);
         if (!path.equals(present)) {
           batch.put(entry.getKey(), value(path), null);
         }
       }
     }
+  }
+
+  private List<String> ids(Table<?> table, String idPrefix) {
+    return entries(table.key(idPrefix)).stream()
+        .map(entry -> table.id(entry.getKey()))
+        .collect(Collectors.toList());
+  }
+
+  private List<Entry> entries(Table<?> table) {
+    return entries(table.key(""));
   }
 
   private List<Entry> entries(String prefix) {
@@ -341,7 +361,7 @@ final class TreeRules {
   }
 
   private boolean isBehind(String noteId) {
-    return isShared() && batch.entries().get(Keys.file(noteId)) != null;
+    return isShared() && batch.entries().get(Schema.FILES.key(noteId)) != null;
   }
 
   private static EntryValue value(String path) {

@@ -302,7 +302,13 @@ public final class SharedFiles implements MetadataListener {
     Set<String> listed = store.ids();
     List<List<Command>> requests = new ArrayList<>();
     for (String noteId : Sets.difference(noteIds, listed)) {
-      requests.add(List.of(Schema.PATHS.requireAbsent(noteId), Schema.PERMISSIONS.remove(noteId)));
+      List<Command> commands = new ArrayList<>();
+      commands.add(Schema.PATHS.requireAbsent(noteId));
+      commands.add(Schema.PERMISSIONS.remove(noteId));
+      if (metadata.local().supports(Schema.REMOVALS)) {
+        commands.add(Schema.REMOVALS.remove(noteId));
+      }
+      requests.add(commands);
     }
     for (List<List<Command>> part : Lists.partition(requests, MOVED_TOGETHER)) {
       commitEach(part);

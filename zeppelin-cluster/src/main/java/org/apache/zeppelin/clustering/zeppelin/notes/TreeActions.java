@@ -68,9 +68,6 @@ public final class TreeActions {
 
     /** Fails while no note can be removed. */
     void requireRemovable() throws IOException;
-
-    /** Deletes what the cluster has recorded about a note that this server has removed. */
-    void removed(String noteId);
   }
 
   /**
@@ -203,7 +200,6 @@ public final class TreeActions {
       }
       throw e;
     }
-    member.removed(noteId);
     moveFile(noteId);
   }
 
@@ -290,7 +286,6 @@ public final class TreeActions {
       refuseFolder(folder, e);
     }
     notes.removeIf(node -> local.has(node.getNoteId()));
-    notes.forEach(node -> member.removed(node.getNoteId()));
     files.ifPresent(SharedFiles::folderChanged);
     return notes;
   }

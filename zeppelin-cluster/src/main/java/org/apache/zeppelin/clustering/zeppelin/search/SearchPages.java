@@ -18,7 +18,6 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
-import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.notes.UnownedNotes;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
@@ -248,7 +247,7 @@ public final class SearchPages implements SearchCalls, AutoCloseable {
     String noteId = SearchMerge.noteId(hit);
     if (!notes.getNotesInfo().containsKey(noteId)) {
       if (services.servers().session().isPresent()
-          && !services.metadata().local().has(Schema.PERMISSIONS, noteId)) {
+          && !services.metadata().local().hasNote(noteId)) {
         // Removed while this server was down.
         removed(noteId);
       }

@@ -16,7 +16,6 @@ import static org.mockito.Mockito.doReturn;
 import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.mockingDetails;
-import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.spy;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
@@ -37,6 +36,7 @@ import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.retry.RetryingWriter;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.TreeCommand;
@@ -298,7 +298,6 @@ public class TreeActionsTest {
     assertTree(Map.of());
     files.check();
     assertEquals(Set.of(), ids(Keys.PERMISSION_PREFIX));
-    verify(member).removed("1");
   }
 
   @Test
@@ -331,6 +330,7 @@ public class TreeActionsTest {
   /** A server with too many unanswered requests refuses those of its users. */
   @Test
   public void thePermissionsOfManyRemovedNotesAreDeletedInParts() throws IOException {
+    metadata.apply(Commands.raise(Format.UNDERSTOOD_SHARED, "test"));
     for (int i = 0; i < 300; i++) {
       stored("n" + i, "/a/" + i);
     }
@@ -345,6 +345,7 @@ public class TreeActionsTest {
             .filter("commit"::equals)
             .count();
     assertTrue("requests: " + sentBeforeAnAnswer, sentBeforeAnAnswer < 300);
+    assertEquals(List.of(), metadata.local().rows(Schema.REMOVALS));
   }
 
   @Test
@@ -407,7 +408,6 @@ public class TreeActionsTest {
     assertRefused("not yet", () -> actions.removeFolder("/a", USER));
     actions.save(note, USER);
     assertTree(Map.of("1", "/a/x"));
-    verify(member, never()).removed(any());
   }
 
   @Test
@@ -464,8 +464,6 @@ public class TreeActionsTest {
     metadata.setOwners("2", "ann");
     assertEquals(2, actions.removeFolder("/a", USER).size());
     assertTree(Map.of());
-    verify(member).removed("1");
-    verify(member).removed("2");
   }
 
   @Test
@@ -494,7 +492,6 @@ public class TreeActionsTest {
     metadata.setOwners("4", "bob");
     assertEquals(1, actions.removeFolder("/~Trash", USER).size());
     assertTree(Map.of("1", "/~Trash/scratch/a", "2", "/team/b", "3", "/team/c"));
-    verify(member, never()).removed("1");
   }
 
   @Test

@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.metadata;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.metadata.wire.Command;
+
+/**
+ * Defines when a note counts as removed, and finds the rows that end with it. {@link Schema}
+ * declares their tables. Pure functions.
+ */
+public final class NoteRemoval {
+
+  private NoteRemoval() {}
+
+  /**
+   * A note exists while it has permissions. With a shared storage, these outlive a removal, which
+   * therefore leaves a row in {@link Schema#REMOVALS}.
+   *
+   * @param stored whether the state has a raw key
+   */
+  public static boolean exists(String noteId, Predicate<String> stored) {
+    return stored.test(Schema.PERMISSIONS.key(noteId)) && !stored.test(Schema.REMOVALS.key(noteId));
+  }
+
+  /** Returns the note whose {@link #exists existence} depends on a raw key, if there is one. */
+  public static Optional<String> noteOf(String key) {
+    Table<?> table = Schema.REMOVALS.hasKey(key) ? Schema.REMOVALS : Schema.PERMISSIONS;
+    return table.hasKey(key) ? Optional.of(table.id(key)) : Optional.empty();
+  }
+
+  /**
+   * Returns the raw keys that the state machine deletes with a note. Some may have no entry.
+   *
+   * @param ids returns the ids of a table that begin with a text
+   */
+  public static List<String> keys(
+      String noteId, int format, BiFunction<Table<?>, String, List<String>> ids) {
+    List<String> keys = new ArrayList<>();
+    for (Table<?> table : tables(format)) {
+      List<String> ofNote =
+          hasOneRowPerNote(table) ? List.of(noteId) : ids.apply(table, noteId + "/");
+      ofNote.forEach(id -> keys.add(table.key(id)));
+    }
+    return keys;
+  }
+
+  /** Returns the notes that do not exist, but have rows that end with them. */
+  public static Set<String> notesWithLeftovers(MetadataView view) {
+    Set<String> noteIds = new HashSet<>();
+    for (Table<?> table : tables(Format.UNDERSTOOD_SHARED)) {
+      view.rows(table).forEach(row -> noteIds.add(noteId(table, row)));
+    }
+    noteIds.removeIf(noteId -> !isGone(view, noteId));
+    return noteIds;
+  }
+
+  /**
+   * Returns a request that deletes such rows; empty if there are none. It fails if the note has
+   * come back since the view.
+   *
+   * @param most the maximum number of rows
+   */
+  public static List<Command> deleteLeftovers(MetadataView view, String noteId, int most) {
+    List<Command> commands = new ArrayList<>();
+    for (Table<?> table : tables(Format.UNDERSTOOD_SHARED)) {
+      view.rows(table, noteId).stream()
+          .filter(row -> noteId(table, row).equals(noteId))
+          .limit(most - commands.size())
+          .forEach(row -> commands.add(table.remove(row.id(), row.version())));
+    }
+    if (commands.isEmpty() || !isGone(view, noteId)) {
+      return List.of();
+    }
+    for (Table<?> table : List.of(Schema.PERMISSIONS, Schema.PATHS, Schema.DRAFTS)) {
+      commands.add(table.require(noteId, view.version(table, noteId)));
+    }
+    return commands;
+  }
+
+  private static boolean isGone(MetadataView view, String noteId) {
+    return !view.hasNote(noteId) && view.notes().path(noteId).isEmpty();
+  }
+
+  /** The tables for a shared storage also end with their note in own storage. */
+  private static List<Table<?>> tables(int format) {
+    return Schema.tables().stream()
+        .filter(table -> table.noteTie != null && table.noteTie.test(format))
+        .collect(Collectors.toList());
+  }
+
+  private static boolean hasOneRowPerNote(Table<?> table) {
+    return table.pattern.endsWith("<note>");
+  }
+
+  private static String noteId(Table<?> table, Row<?> row) {
+    return hasOneRowPerNote(table) ? row.id() : row.id().split("/", 2)[0];
+  }
+}
