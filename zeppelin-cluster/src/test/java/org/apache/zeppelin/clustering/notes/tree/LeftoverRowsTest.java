@@ -17,6 +17,7 @@ import org.apache.zeppelin.clustering.metadata.wire.TreeStep;
 import org.apache.zeppelin.clustering.reconcile.ManualReconciler;
 import org.junit.Test;
 
+/** Tests which rows are deleted after a removal, and which must stay. */
 public class LeftoverRowsTest {
   private static final int RUNS = 70;
 
