@@ -262,7 +262,8 @@ public final class CopyScenario implements LongConsumer, Faults.Target<CopyServe
     List<String> ids = new ArrayList<>(server.metadata.local().notes().in("/").keySet());
     String name = "n" + ++changes;
     if (ids.size() < 3) {
-      server.create(name);
+      // Nothing shows which history had a file before another program has changed it.
+      server.create(name, outsiders || scheduler.random(2) == 0);
       return;
     }
     String noteId = ids.get(scheduler.random(ids.size()));
@@ -276,7 +277,7 @@ public final class CopyScenario implements LongConsumer, Faults.Target<CopyServe
     } else if (kind == 3) {
       server.copy.reload();
     } else {
-      server.edit(noteId, name + ";");
+      server.edit(noteId, name + ";" + (kind < 7 && !outsiders ? PrivateNotes.SECRET : ""));
     }
   }
 

@@ -18,6 +18,7 @@ import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.raft.SimulatedLog;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
@@ -86,10 +87,10 @@ final class CopyServer extends Member implements CopiedNotes {
     return Blocking.await(metadata.commit(List.of(commands))).getCode() == ResultCode.OK;
   }
 
-  void create(String noteId) {
-    String text = SimulatedBucket.note(PrivateNotes.SECRET + noteId + ";");
+  void create(String noteId, boolean hidden) {
+    String text = SimulatedBucket.note((hidden ? PrivateNotes.SECRET : "") + noteId + ";");
     commit(
-        PrivateNotes.ofUser(noteId),
+        PrivateNotes.ofUser(noteId, hidden),
         save(metadata.latest(), noteId, text),
         EntryCommands.found(noteId, 0, "/" + noteId));
   }
@@ -97,7 +98,12 @@ final class CopyServer extends Member implements CopiedNotes {
   void edit(String noteId, String word) {
     MetadataView view = metadata.latest();
     if (view.get(Keys.content(noteId)).isPresent()) {
-      commit(save(view, noteId, text(view, noteId).replace("\"}", word + "\"}")));
+      Command save = save(view, noteId, text(view, noteId).replace("\"}", word + "\"}"));
+      if (word.contains(PrivateNotes.SECRET)) {
+        commit(PrivateNotes.ofUser(noteId, true), save);
+      } else {
+        commit(save);
+      }
     }
   }
 
@@ -122,7 +128,13 @@ final class CopyServer extends Member implements CopiedNotes {
   @Override
   public void keep(String noteId, String path, String file, String original, boolean locked) {
     Scheduler.current().count("conflict");
-    add(noteId, path, asNote(noteId, path, file).orElseThrow(), true);
+    boolean open =
+        metadata
+            .latest()
+            .value(Schema.PERMISSIONS, original)
+            .filter(it -> it.getReaders().isEmpty())
+            .isPresent();
+    add(noteId, path, asNote(noteId, path, file).orElseThrow(), locked || !open);
   }
 
   @Override

@@ -13,18 +13,17 @@ import org.apache.zeppelin.clustering.access.LocalPermissions;
 import org.apache.zeppelin.clustering.access.Permission;
 import org.apache.zeppelin.clustering.access.Permission.Kind;
 import org.apache.zeppelin.clustering.access.ReturnedNotes;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
 import org.apache.zeppelin.clustering.simulation.schedule.Scheduler;
 
 /**
  * The promise that no private note opens, neither in the cluster nor in a plain Zeppelin on its
- * copy. Each note that a user creates is private, and has a word that shows it. An object stands
- * for Zeppelin's file of permissions on one server.
+ * copy. A private text has a word that shows it. An object stands for Zeppelin's file of
+ * permissions on one server.
  */
 final class PrivateNotes implements LocalPermissions {
 
@@ -36,25 +35,24 @@ final class PrivateNotes implements LocalPermissions {
   private final Map<String, Permission> followed = new TreeMap<>();
   private Map<String, Permission> saved = Map.of();
 
-  /** The command for the first permissions of a note that a user creates. */
-  static Command ofUser(String noteId) {
-    return first(noteId, PRIVATE);
+  /** The command with which a user makes a note private or public. */
+  static Command ofUser(String noteId, boolean hidden) {
+    return Schema.PERMISSIONS.put(noteId, entry(hidden ? PRIVATE : Permission.PUBLIC));
   }
 
-  /** The same for a note that comes from a file. */
+  /** The command for the first permissions of a note that comes from a file. */
   static Command ofFile(MetadataView view, String noteId, boolean hadPermissions) {
-    return first(noteId, new ReturnedNotes(view, true).atReload(noteId, NO_FILE, hadPermissions));
+    Permission first = new ReturnedNotes(view, true).atReload(noteId, NO_FILE, hadPermissions);
+    return Schema.PERMISSIONS.set(noteId, 0, entry(first));
   }
 
-  private static Command first(String noteId, Permission permission) {
+  private static PermissionEntry entry(Permission permission) {
     Function<Kind, List<String>> names = kind -> List.copyOf(new TreeSet<>(permission.names(kind)));
-    PermissionEntry entry =
-        new PermissionEntry()
-            .setOwners(names.apply(Kind.OWNERS))
-            .setReaders(names.apply(Kind.READERS))
-            .setWriters(names.apply(Kind.WRITERS))
-            .setRunners(names.apply(Kind.RUNNERS));
-    return EntryCommands.set(Keys.permission(noteId), 0, EntryValue.permission(entry));
+    return new PermissionEntry()
+        .setOwners(names.apply(Kind.OWNERS))
+        .setReaders(names.apply(Kind.READERS))
+        .setWriters(names.apply(Kind.WRITERS))
+        .setRunners(names.apply(Kind.RUNNERS));
   }
 
   /** Call this for each state of the cluster. */

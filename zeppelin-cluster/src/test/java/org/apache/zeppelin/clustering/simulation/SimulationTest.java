@@ -202,7 +202,7 @@ public class SimulationTest {
   @Category(Slow.class)
   @Test
   public void copyHoldsDuringFaults() throws Exception {
-    List<Outcome> outcomes = assertHolds(CopyScenario.class, STEPS);
+    List<Outcome> outcomes = assertHolds(CopyScenario.class, 2 * STEPS);
     for (String each : List.of("late write", "late file", "failed move", "conflict", "reload")) {
       long count = outcomes.stream().mapToLong(seed -> seed.counts.getOrDefault(each, 0L)).sum();
       System.out.println(each + ": " + count);
