@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.NoteEntry;
@@ -40,7 +40,7 @@ final class Fill {
     process.setHost(session.getOwner().split(":")[0]).setPort(30_000).setPid(number);
     process.setSessions(
         Map.of("shared_session", Set.of("org.apache.zeppelin.spark.SparkInterpreter")));
-    String key = Keys.process(group(number));
+    String key = Schema.PROCESSES.key(group(number));
     return List.of(Command.put(new PutCommand(key, EntryValue.process(process))));
   }
 
@@ -48,7 +48,9 @@ final class Fill {
   static List<Command> owned(int number, Session session) {
     EntryValue value = EntryValue.note(new NoteEntry(session.getOwner(), session.getId()));
     return List.of(
-        Command.put(new PutCommand(Keys.note(note(number)), value).setSession(session.getId())));
+        Command.put(
+            new PutCommand(Schema.NOTE_CLAIMS.key(note(number)), value)
+                .setSession(session.getId())));
   }
 
   private static String note(int number) {

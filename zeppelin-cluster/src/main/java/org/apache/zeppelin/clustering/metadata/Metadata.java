@@ -12,7 +12,8 @@ import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 
 /**
- * Replicated metadata of the cluster, as one server accesses them: a map of keys to entries.
+ * Replicated metadata of the cluster, as one server accesses them: the tables of the {@link
+ * Schema}.
  *
  * <p>All methods are thread-safe. Futures fail only with {@link MetadataException}. They complete
  * within zeppelin.cluster.request.timeout.ms, so callers need no timeout of their own. A shorter
@@ -26,17 +27,6 @@ public interface Metadata {
    * committed.
    */
   int UPDATE_ATTEMPTS = 100;
-
-  /** Computes a change of an entry. */
-  @FunctionalInterface
-  interface Change<E extends Exception> {
-
-    /**
-     * Returns the commands that change this version of the entry, see {@link EntryCommands}.
-     * Returns no commands to leave the entry as it is.
-     */
-    List<Command> of(Optional<Entry> present) throws E;
-  }
 
   /** Computes a change of a row. */
   @FunctionalInterface
@@ -69,13 +59,10 @@ public interface Metadata {
                     .collect(Collectors.toList()));
   }
 
-  /** Returns the last committed entry of the key. The read is linearizable. */
+  /** Like {@link #row}, with a raw key. Only the packages of the metadata use it. */
   CompletableFuture<Optional<Entry>> get(String key);
 
-  /**
-   * Returns the last committed entries whose keys start with the prefix, sorted by key. The read is
-   * linearizable.
-   */
+  /** Like {@link #rows}, with a raw prefix. Only the packages of the metadata use it. */
   CompletableFuture<List<Entry>> list(String prefix);
 
   /** Returns a state with everything that was committed before this call. Blocks. */
@@ -97,7 +84,7 @@ public interface Metadata {
    * Changes an entry by compare-and-set. If another change is committed first, computes the change
    * again from the new entry. Blocks.
    *
-   * @param present the entry to start from. Read it with {@link #get} if an outdated entry could
+   * @param present the entry to start from. Read it with {@link #row} if an outdated entry could
    *     make the change fail or leave the entry as it is. Otherwise {@link #local} is sufficient.
    * @return the log index of the change; empty if the entry was left as it is
    * @throws MetadataUnavailableException if the outcome is unknown; the change is not repeated,
@@ -121,29 +108,6 @@ public interface Metadata {
         throw new MetadataException(result.getMessage());
       }
       entry = table.conflict(result);
-    }
-    throw new MetadataException(
-        "other requests changed the same entry first, in "
-            + UPDATE_ATTEMPTS
-            + " attempts. Try again");
-  }
-
-  default <E extends Exception> OptionalLong update(Optional<Entry> present, Change<E> change)
-      throws E {
-    Optional<Entry> entry = present;
-    for (int attempt = 0; attempt < UPDATE_ATTEMPTS; attempt++) {
-      List<Command> commands = change.of(entry);
-      if (commands.isEmpty()) {
-        return OptionalLong.empty();
-      }
-      Result result = Blocking.await(commit(commands));
-      if (result.getCode() == ResultCode.OK) {
-        return OptionalLong.of(result.getIndex());
-      }
-      if (result.getCode() != ResultCode.CONFLICT) {
-        throw new MetadataException(result.getMessage());
-      }
-      entry = Optional.ofNullable(result.getCurrent());
     }
     throw new MetadataException(
         "other requests changed the same entry first, in "

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.Session;
 
@@ -24,7 +23,7 @@ public interface MetadataView {
 
   /** Returns the row. No read of a table copies a value: see {@link Row#value}. */
   default <V> Optional<Row<V>> row(Table<V> table, String id) {
-    return read(table.key(id), table::row);
+    return get(table.key(id)).map(table::row);
   }
 
   default <V> Optional<Row<V>> row(Table<V> table) {
@@ -91,30 +90,6 @@ public interface MetadataView {
     return format().number() >= table.firstFormat;
   }
 
-  /** Returns a copy of the entry. */
-  Optional<Entry> get(String key);
-
-  /**
-   * Computes a value from the entry without a copy, for callers that read many.
-   *
-   * @param reader must neither change nor keep the entry, and never returns null
-   */
-  <T> Optional<T> read(String key, Function<Entry, T> reader);
-
-  /** Returns the version of the entry; 0 if there is none. */
-  default long version(String key) {
-    return read(key, Entry::getVersion).orElse(0L);
-  }
-
-  /** Returns the entries whose keys start with the prefix, sorted by key. */
-  List<Entry> list(String prefix);
-
-  /**
-   * Returns the versions of the entries whose keys start with the prefix, by the rest of the key.
-   * Unlike {@link #list}, this copies no entry.
-   */
-  Map<String, Long> versions(String prefix);
-
   /** The tree of notes, which follows from the entries. */
   NoteTree notes();
 
@@ -123,15 +98,6 @@ public interface MetadataView {
    * because its file is missing, or because it waits for its import.
    */
   boolean hasNote(String noteId);
-
-  /**
-   * Returns the rests of the keys with the prefix whose entries were created, changed or deleted
-   * since an earlier view. The work depends on the number of changes, not on the number of entries,
-   * unless a snapshot was installed in between. A periodic task needs no {@link Watch} for this.
-   *
-   * @param earlier null for all keys with the prefix
-   */
-  Set<String> changedSince(MetadataView earlier, String prefix);
 
   /** Number of interpreter processes that the server manages. */
   int processes(String manager);
@@ -142,4 +108,19 @@ public interface MetadataView {
   Optional<Session> session(String id);
 
   List<Session> sessions();
+
+  // Raw keys and entries, also without a copy. Only the packages of the metadata use them.
+
+  Optional<Entry> get(String key);
+
+  /** Returns the version of the entry; 0 if there is none. */
+  default long version(String key) {
+    return get(key).map(Entry::getVersion).orElse(0L);
+  }
+
+  /** Returns the entries whose keys start with the prefix, sorted by key. */
+  List<Entry> list(String prefix);
+
+  /** Like {@link #changedSince(MetadataView, Table)}. Returns the keys without the prefix. */
+  Set<String> changedSince(MetadataView earlier, String prefix);
 }

@@ -21,7 +21,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.wire.Session;
@@ -156,7 +155,7 @@ public final class StorageFence {
       ended.removeAll(open());
       if (!ended.isEmpty()) {
         // This server may not have applied the start of a session yet.
-        Blocking.await(metadata.get(DIRECTORY));
+        metadata.latest();
         ended.removeAll(open());
       }
       for (String session : ended) {

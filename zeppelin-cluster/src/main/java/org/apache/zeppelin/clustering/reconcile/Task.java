@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
@@ -18,7 +17,6 @@ import org.apache.zeppelin.clustering.metadata.MetadataListener;
 import org.apache.zeppelin.clustering.metadata.RowChange;
 import org.apache.zeppelin.clustering.metadata.Table;
 import org.apache.zeppelin.clustering.metadata.Watch;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.words.Words;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -104,18 +102,6 @@ public final class Task implements AutoCloseable {
     return this;
   }
 
-  /** Trigger: wakes the rest of each metadata key with this prefix, now and after each change. */
-  public Task onEntries(String prefix) {
-    watch(prefix, false).start().versions(prefix).keySet().forEach(this::wake);
-    return this;
-  }
-
-  /** Trigger: like {@link #onEntries}, only when an entry is created. */
-  public Task onNewEntries(String prefix) {
-    watch(prefix, true);
-    return this;
-  }
-
   /** Trigger: the id of each present row, and of each row that changes. */
   public Task onRows(Table<?> table) {
     watch(table, false).start().rows(table).forEach(row -> wake(row.id()));
@@ -136,22 +122,6 @@ public final class Task implements AutoCloseable {
               public void changed(RowChange change) {
                 if (!onlyNew || change.creates()) {
                   change.id(table).ifPresent(Task.this::wake);
-                }
-              }
-            });
-    watches.add(watch);
-    return watch;
-  }
-
-  private Watch watch(String prefix, boolean onlyNew) {
-    Watch watch =
-        reconciler.metadata.watch(
-            new MetadataListener() {
-              @Override
-              public void changed(
-                  long index, String key, Optional<Entry> before, Optional<Entry> after) {
-                if (key.startsWith(prefix) && (!onlyNew || before.isEmpty())) {
-                  wake(key.substring(prefix.length()));
                 }
               }
             });

@@ -14,7 +14,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.interpreters.TestNodes;
 import org.apache.zeppelin.clustering.metadata.Commands;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
@@ -71,7 +70,7 @@ public class PermissionCopiesTest extends PermissionServers {
   public void aNoteThatWasRemovedAfterTheListGetsNoPermissions() throws Exception {
     make(0, "removed", ANNS);
     MetadataView listed = nodes.get(1).metadata.latest();
-    nodes.get(0).metadata.commit(List.of(EntryCommands.remove("permission/removed"))).get();
+    nodes.get(0).metadata.commit(List.of(Commands.delete("permission/removed"))).get();
     nodes.get(1).metadata.latest();
     importTo(1).run(listed, List.of("removed", "old"), id -> Permission.PUBLIC);
     assertEquals(Optional.empty(), permissions.get(2).of("removed"));

@@ -95,7 +95,7 @@ public class PermissionFollowerTest {
     log.commit(Commands.put(removed, EntryValue.lock(new LockEntry("copy", ""))));
     follower.flush(false);
     verify(local).follow("note", Optional.of(ReturnedNotes.LOCKED));
-    log.commit(EntryCommands.remove(removed));
+    log.commit(Commands.delete(removed));
     follower.flush(false);
     verify(local).follow("note", Optional.empty());
   }

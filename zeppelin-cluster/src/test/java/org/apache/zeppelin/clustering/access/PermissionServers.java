@@ -13,7 +13,7 @@ import org.apache.zeppelin.clustering.config.TestConfig;
 import org.apache.zeppelin.clustering.interpreters.FakeWorld;
 import org.apache.zeppelin.clustering.interpreters.TestNode;
 import org.apache.zeppelin.clustering.interpreters.TestNodes;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
+import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.notes.AnyNotes;
@@ -84,7 +84,7 @@ public abstract class PermissionServers {
 
   /** Deletes the permissions, as the removal of a note does. */
   void remove(String noteId) {
-    nodes.get(0).commit(List.of(EntryCommands.remove(Keys.permission(noteId))));
+    nodes.get(0).commit(List.of(Commands.delete(Keys.permission(noteId))));
   }
 
   static Permission readers(Permission permission, String... names) {

@@ -14,7 +14,7 @@ import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.access.Permission.Kind;
 import org.apache.zeppelin.clustering.fixtures.TestThreads;
 import org.apache.zeppelin.clustering.interpreters.TestNodes;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
+import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.junit.Rule;
 import org.junit.Test;
@@ -83,7 +83,7 @@ public class PermissionsTest extends PermissionServers {
   @Test
   public void aListingDeniesARemovedNoteToEverybody() throws Exception {
     make(0, "n", ANNS);
-    nodes.get(0).metadata.commit(List.of(EntryCommands.remove(Keys.permission("n")))).get();
+    nodes.get(0).metadata.commit(List.of(Commands.delete(Keys.permission("n")))).get();
     Permissions lister = permissions.get(1);
     lister.beginListing();
     try {

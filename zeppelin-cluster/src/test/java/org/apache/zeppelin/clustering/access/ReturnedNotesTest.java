@@ -13,6 +13,7 @@ import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
@@ -91,7 +92,7 @@ public class ReturnedNotesTest {
     endImport();
     create("a", PRIVATE);
     assertEquals(LOCKED, remove("a").atReload("a", NO_FILE, true));
-    assertEquals(Map.of(), metadata.local().versions(Keys.LAST_PERMISSION_PREFIX));
+    assertEquals(Map.of(), metadata.local().versions(Schema.LAST_PERMISSIONS));
 
     RemoteCopy.begin(metadata, true);
     create("c", PRIVATE);
@@ -110,7 +111,7 @@ public class ReturnedNotesTest {
     create("a", OPEN);
     permit("a", PRIVATE);
     remove("a");
-    assertEquals(Map.of(), metadata.local().versions(Keys.LAST_PERMISSION_PREFIX));
+    assertEquals(Map.of(), metadata.local().versions(Schema.LAST_PERMISSIONS));
   }
 
   @Test

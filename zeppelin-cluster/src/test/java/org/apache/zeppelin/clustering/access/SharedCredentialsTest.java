@@ -17,7 +17,7 @@ import org.apache.zeppelin.clustering.install.OriginalFiles;
 import org.apache.zeppelin.clustering.interpreters.FakeWorld;
 import org.apache.zeppelin.clustering.interpreters.TestNode;
 import org.apache.zeppelin.clustering.interpreters.TestNodes;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
+import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.CredentialEntry;
@@ -125,7 +125,7 @@ public class SharedCredentialsTest {
     for (int round = 0; round < 30; round++) {
       put(round % 3, "ann", "db", "v" + round);
       int reader = (round + 1) % 3;
-      List<Command> any = List.of(EntryCommands.remove(Keys.note("n")));
+      List<Command> any = List.of(Commands.delete(Keys.note("n")));
       long index = nodes.get(reader).commit(any).getIndex();
       assertEquals(Map.of("db", "v" + round), shared.get(reader).at("ann", index));
     }

@@ -28,7 +28,6 @@ import org.apache.zeppelin.clustering.interpreters.TestNode;
 import org.apache.zeppelin.clustering.interpreters.TestNodes;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Commands;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
@@ -136,7 +135,7 @@ public class CronCoordinatorTest {
       if (entry.isEmpty()) {
         String session = node.servers.requireSession();
         EntryValue value = EntryValue.note(new NoteEntry(node.id, session));
-        Command claim = EntryCommands.set(Keys.note(noteId), 0, value, session);
+        Command claim = Commands.cas(Keys.note(noteId), 0, value, session);
         node.commit(List.of(Commands.require(session), claim));
         return otherOwner(noteId, true);
       }
@@ -391,7 +390,7 @@ public class CronCoordinatorTest {
   public void aNoteThatIsRemovedWhileItRunsIsNoLongerInUse() throws Exception {
     local(0).hold(NOTE, 1);
     // The state machine deletes the firing together with the note.
-    nodes.get(0).commit(List.of(EntryCommands.remove(Keys.firing(NOTE))));
+    nodes.get(0).commit(List.of(Commands.delete(Keys.firing(NOTE))));
     local(0).ended(NOTE);
     assertEquals(0, local(0).uses.size());
   }

@@ -21,7 +21,6 @@ import org.apache.zeppelin.clustering.interpreters.life.ProcessLife;
 import org.apache.zeppelin.clustering.interpreters.life.Situation;
 import org.apache.zeppelin.clustering.interpreters.life.StopCause;
 import org.apache.zeppelin.clustering.metadata.Commands;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.Schema;
@@ -178,7 +177,7 @@ final class ClaimingServer {
   private void claim() {
     List<Command> commands = new ArrayList<>(ProcessCommands.claim(REQUEST, id, session));
     if (world.defect == Defect.CLAIM_WITHOUT_COMPARE) {
-      commands.add(1, EntryCommands.remove(KEY));
+      commands.add(1, Commands.delete(KEY));
     }
     ClaimingServer target = world.anyServer();
     if (world.commit(commands).getCode() == ResultCode.OK && target.answers()) {
@@ -326,8 +325,8 @@ final class ClaimingServer {
         "killed while its entry lets servers use it",
         world
                 .state()
-                .read(
-                    KEY,
+                .get(KEY)
+                .map(
                     entry ->
                         entry.getEpoch() == process.epoch
                             && entry.getValue().getProcess().getState() == ProcessState.RUNNING)

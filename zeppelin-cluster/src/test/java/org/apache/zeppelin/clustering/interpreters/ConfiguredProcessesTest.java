@@ -14,7 +14,6 @@ import java.util.Set;
 import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.metadata.SampleRows;
 import org.apache.zeppelin.clustering.metadata.Schema;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.ClientSessionEntry;
 import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
 import org.apache.zeppelin.clustering.metadata.wire.PropertyDiff;
@@ -117,7 +116,7 @@ public class ConfiguredProcessesTest extends ProcessServers {
                 .get(0)
                 .metadata
                 .local()
-                .versions(Keys.CONF_PREFIX)
+                .versions(Schema.CONFS)
                 .keySet()
                 .equals(Set.of(GROUP, "sample-NOTE2")));
   }

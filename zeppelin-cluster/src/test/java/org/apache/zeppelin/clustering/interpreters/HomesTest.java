@@ -25,10 +25,10 @@ import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.interpreters.placement.Placement;
 import org.apache.zeppelin.clustering.interpreters.placement.TestPlacement;
 import org.apache.zeppelin.clustering.metadata.Commands;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
 import org.apache.zeppelin.clustering.metadata.Membership;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
@@ -137,7 +137,7 @@ public class HomesTest {
 
   private void putProcess(GroupRequest request, String server, ProcessState state) {
     String group = request.interpreterGroupId();
-    metadata.apply(EntryCommands.remove(Keys.process(group)));
+    metadata.apply(Commands.delete(Keys.process(group)));
     put(
         Keys.process(group),
         EntryValue.process(
@@ -347,7 +347,7 @@ public class HomesTest {
     entries.forget("N");
     assertEquals(
         Set.of("shared_process", "ann", "note/MN"),
-        metadata.local().versions(Keys.HOME_PREFIX).keySet());
+        metadata.local().versions(Schema.HOMES).keySet());
   }
 
   @Test
@@ -399,7 +399,7 @@ public class HomesTest {
     GroupRequest request = byHand("ann", "N", SHARED);
     assertEquals("no warm start", List.of(), choice.withRoom(request));
     assertEquals("c", start(request));
-    metadata.apply(EntryCommands.remove(Keys.process("note-note/N0")));
+    metadata.apply(Commands.delete(Keys.process("note-note/N0")));
     assertEquals("a", start(request));
   }
 
@@ -421,7 +421,7 @@ public class HomesTest {
     assertEquals("c", start(byHand("ann", "N", PER_USER)));
     assertEquals("b", start(byHand("bob", "N", PER_USER)));
     assertEquals("a", start(byHand("ann", "N", SHARED)));
-    metadata.apply(EntryCommands.remove(Keys.process("old-shared_process")));
+    metadata.apply(Commands.delete(Keys.process("old-shared_process")));
     assertEquals("a", start(byHand("ann", "N", SHARED)));
   }
 
@@ -448,7 +448,7 @@ public class HomesTest {
     choice.failed(failing, "c:1", before);
     assertEquals(List.of("c"), homes.machines(other.scopes()));
     start(other);
-    metadata.apply(EntryCommands.remove(Keys.process(failing.interpreterGroupId())));
+    metadata.apply(Commands.delete(Keys.process(failing.interpreterGroupId())));
     choice.reviewFailures();
     choice.failed(failing, "c:1", before);
     assertEquals(List.of("c"), homes.machines(other.scopes()));

@@ -12,12 +12,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TimeZone;
 import java.util.stream.IntStream;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
+import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
 import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.SampleRows;
 import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.Table;
 import org.apache.zeppelin.clustering.metadata.state.Codec;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
@@ -72,7 +73,7 @@ public class ProcessEndsTest {
             .setPort(1)
             .setManager(InMemoryMetadata.SERVER)
             .setManagerSession(InMemoryMetadata.SESSION);
-    metadata.apply(EntryCommands.set(Keys.process(group), 0, EntryValue.process(process)));
+    metadata.apply(Commands.cas(Keys.process(group), 0, EntryValue.process(process)));
     long epoch = metadata.local().row(Schema.PROCESSES, group).orElseThrow().epoch();
     ends.sessionEnds(new ProcessRef(group, epoch), "session");
     return ends.endOfPart(ProcessEnds.part(group, "session", ""), 0).isPresent();
@@ -166,7 +167,8 @@ public class ProcessEndsTest {
   @Test
   public void recordsAreBoundedInSizeAndNumber() {
     assertFalse(
-        isRecorded(process("g".repeat(Keys.MAX_KEY_BYTES - Keys.PROCESS_PREFIX.length()), PYTHON)));
+        isRecorded(
+            process("g".repeat(Table.MAX_KEY_BYTES - Keys.PROCESS_PREFIX.length()), PYTHON)));
     end(
         1,
         "x".repeat(100_000),
@@ -175,7 +177,7 @@ public class ProcessEndsTest {
     for (int i = 0; i < ProcessEnds.MOST_ENDS; i++) {
       assertTrue(isRecorded(process("python-user" + i, PYTHON)));
     }
-    assertEquals(ProcessEnds.MOST_ENDS, metadata.local().versions("").size());
+    assertEquals(ProcessEnds.MOST_ENDS, metadata.local().list("").size());
     assertEquals("", told(2, "A"));
   }
 }

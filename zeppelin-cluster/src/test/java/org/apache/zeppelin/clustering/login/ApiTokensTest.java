@@ -28,7 +28,6 @@ import org.apache.zeppelin.clustering.login.ApiTokens.RefusedException;
 import org.apache.zeppelin.clustering.metadata.AppliedLog;
 import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
 import org.apache.zeppelin.clustering.metadata.Commands;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataStatus;
@@ -217,8 +216,7 @@ public class ApiTokensTest {
     create("bob");
     accounts.put("ann", Account.ABSENT_AT_START);
     accounts.put("bob", Account.ABSENT_AT_START);
-    log.apply(
-        List.of(EntryCommands.set(Keys.RESTORED, 0, EntryValue.lock(new LockEntry("1", "")))));
+    log.apply(List.of(Commands.cas(Keys.RESTORED, 0, EntryValue.lock(new LockEntry("1", "")))));
     assertFalse(works(ann));
     assertTrue(works(cat));
     sweep(first);

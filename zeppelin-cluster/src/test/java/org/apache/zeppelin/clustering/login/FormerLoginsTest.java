@@ -16,7 +16,7 @@ import org.apache.shiro.session.mgt.eis.SessionDAO;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.AppliedLog;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
+import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.Schema;
@@ -99,7 +99,7 @@ public class FormerLoginsTest {
     assertEquals(List.of(), log.state().list(""));
 
     String eve = formerLogin("eve");
-    log.apply(List.of(EntryCommands.remove("ticket/eve"), EntryCommands.remove(formerKey(eve))));
+    log.apply(List.of(Commands.delete("ticket/eve"), Commands.delete(formerKey(eve))));
     assertNoCookie(eve);
     assertFalse(logins.acceptsTicket("eve", formerTicket(eve), true));
   }

@@ -18,7 +18,6 @@ import java.util.concurrent.TimeUnit;
 import org.apache.shiro.session.UnknownSessionException;
 import org.apache.shiro.session.mgt.SimpleSession;
 import org.apache.zeppelin.clustering.metadata.Commands;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.junit.Before;
 import org.junit.Test;
@@ -136,7 +135,7 @@ public class SealedSessionsTest extends LoginServers {
     assertEquals(Set.of("staff"), server.keptRoles("4711"));
 
     long before = namings.get();
-    log.apply(List.of(EntryCommands.remove("ticket/bob")));
+    log.apply(List.of(Commands.delete("ticket/bob")));
     assertEquals(Set.of("staff"), server.keptRoles("4711"));
     assertEquals(before, namings.get());
 

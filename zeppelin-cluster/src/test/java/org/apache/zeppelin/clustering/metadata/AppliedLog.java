@@ -99,6 +99,6 @@ public final class AppliedLog {
   }
 
   public void remove(String key) {
-    commit(EntryCommands.remove(key));
+    commit(Commands.delete(key));
   }
 }

@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.apache.zeppelin.clustering.metadata.state.ApplyResult;
 import org.apache.zeppelin.clustering.metadata.state.MetadataState;
-import org.apache.zeppelin.clustering.metadata.state.SharedValues;
+import org.apache.zeppelin.clustering.metadata.state.ValueGuard;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.CompareAndSetCommand;
 import org.apache.zeppelin.clustering.metadata.wire.DeleteCommand;
@@ -51,6 +51,15 @@ public final class Commands {
 
   public static Command cas(String key, long version, String owner) {
     return Command.compareAndSet(new CompareAndSetCommand(key, version).setValue(note(owner)));
+  }
+
+  public static Command cas(String key, long version, EntryValue value) {
+    return cas(key, version, value, null);
+  }
+
+  public static Command cas(String key, long version, EntryValue value, String session) {
+    return Command.compareAndSet(
+        new CompareAndSetCommand(key, version).setValue(value).setSession(session));
   }
 
   public static Command casDelete(String key, long version) {
@@ -99,9 +108,9 @@ public final class Commands {
       MetadataState state, List<Command> commands, long millis, long term, String client) {
     long index = state.index() + 1;
     Request request = new Request(new RequestId(client, index, index), commands);
-    SharedValues.fault(state).ifPresent(Assert::fail);
+    ValueGuard.fault(state).ifPresent(Assert::fail);
     ApplyResult applied = state.apply(new LogRecord(request, millis), term, index);
-    SharedValues.fault(applied.state()).ifPresent(Assert::fail);
+    ValueGuard.fault(applied.state()).ifPresent(Assert::fail);
     return applied;
   }
 }

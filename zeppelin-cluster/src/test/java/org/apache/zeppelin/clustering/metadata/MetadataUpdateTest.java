@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.metadata;
 
-import static org.apache.zeppelin.clustering.metadata.Commands.note;
-import static org.apache.zeppelin.clustering.metadata.Commands.put;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
@@ -11,34 +9,33 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.junit.Test;
 
-/** Each change appends a letter to the owner of a note, so a lost or repeated change is visible. */
+/** Each change appends a letter to a text, so a lost or repeated change is visible. */
 public class MetadataUpdateTest {
 
-  private static final String KEY = "note/n";
+  private static final Table<String> TABLE = Schema.REVISION_AUTHORS;
+  private static final String ID = "n";
 
   private final InMemoryMetadata metadata = new InMemoryMetadata(Format.UNDERSTOOD);
   private final long start = metadata.local().index();
 
-  private static String owner(Optional<Entry> entry) {
-    return entry.map(e -> e.getValue().getNote().getOwner()).orElse("");
+  private static String text(Optional<Row<String>> entry) {
+    return entry.map(Row::value).orElse("");
   }
 
-  private static List<Command> append(String letter, Optional<Entry> present) {
-    return List.of(
-        EntryCommands.set(KEY, EntryCommands.version(present), note(owner(present) + letter)));
+  private static List<Command> append(String letter, Optional<Row<String>> present) {
+    return List.of(TABLE.set(ID, Row.versionOf(present), text(present) + letter));
   }
 
   @Test
   public void aChangeIsComputedAgainIfAnotherOneIsCommittedFirst() {
-    metadata.update(Optional.empty(), present -> append("a", present));
-    Optional<Entry> outdated = metadata.local().get(KEY);
-    metadata.update(outdated, present -> append("b", present));
-    OptionalLong last = metadata.update(outdated, present -> append("c", present));
-    assertEquals("abc", owner(metadata.local().get(KEY)));
-    assertEquals(OptionalLong.of(metadata.local().get(KEY).get().getVersion()), last);
+    metadata.update(TABLE, Optional.empty(), present -> append("a", present));
+    Optional<Row<String>> outdated = metadata.local().row(TABLE, ID);
+    metadata.update(TABLE, outdated, present -> append("b", present));
+    OptionalLong last = metadata.update(TABLE, outdated, present -> append("c", present));
+    assertEquals("abc", text(metadata.local().row(TABLE, ID)));
+    assertEquals(OptionalLong.of(metadata.local().row(TABLE, ID).get().version()), last);
   }
 
   @Test
@@ -46,15 +43,16 @@ public class MetadataUpdateTest {
     metadata.loseNextAnswer();
     assertThrows(
         MetadataUnavailableException.class,
-        () -> metadata.update(Optional.empty(), present -> append("a", present)));
-    assertEquals("a", owner(metadata.local().get(KEY)));
+        () -> metadata.update(TABLE, Optional.empty(), present -> append("a", present)));
+    assertEquals("a", text(metadata.local().row(TABLE, ID)));
     assertEquals(start + 1, metadata.local().index());
   }
 
   @Test
   public void anEntryThatIsLeftAsItIsCausesNoCommit() {
     assertEquals(
-        OptionalLong.empty(), metadata.update(metadata.local().get(KEY), present -> List.of()));
+        OptionalLong.empty(),
+        metadata.update(TABLE, metadata.local().row(TABLE, ID), present -> List.of()));
     assertEquals(start, metadata.local().index());
   }
 
@@ -64,7 +62,7 @@ public class MetadataUpdateTest {
     MetadataException refusal =
         assertThrows(
             MetadataException.class,
-            () -> metadata.update(Optional.empty(), present -> List.of(fence)));
+            () -> metadata.update(TABLE, Optional.empty(), present -> List.of(fence)));
     assertEquals("session s is not open", refusal.getMessage());
   }
 
@@ -75,9 +73,10 @@ public class MetadataUpdateTest {
             MetadataException.class,
             () ->
                 metadata.update(
+                    TABLE,
                     Optional.empty(),
                     present -> {
-                      metadata.apply(put(KEY, "x"));
+                      metadata.apply(TABLE.put(ID, "x"));
                       return append("a", present);
                     }));
     assertTrue(refusal.getMessage(), refusal.getMessage().endsWith("Try again"));

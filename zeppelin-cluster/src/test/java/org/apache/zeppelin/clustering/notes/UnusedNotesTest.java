@@ -67,7 +67,7 @@ public class UnusedNotesTest {
   }
 
   private Set<String> claimed() {
-    return metadata.local().versions(Keys.NOTE_PREFIX).keySet();
+    return metadata.local().versions(Schema.NOTE_CLAIMS).keySet();
   }
 
   @Test

@@ -308,7 +308,7 @@ public class LostVariablesTest {
   @Test
   public void theFieldsOfTheFormerReleaseSufficeForAReplacedProcess() throws IOException {
     driver.sends(variables(), "p0");
-    Entry stored = metadata.local().get("lock/run/note").orElseThrow();
+    Entry stored = metadata.local().get("lock/run/note").orElseThrow().deepCopy();
     JsonObject json =
         JsonParser.parseString(stored.getValue().getLock().getOwner()).getAsJsonObject();
     assertEquals("{\"group\":1}", json.get("epochs").toString());

@@ -35,7 +35,7 @@ import org.apache.zeppelin.clustering.interpreters.TestNode;
 import org.apache.zeppelin.clustering.interpreters.TestNodes;
 import org.apache.zeppelin.clustering.interpreters.Variables;
 import org.apache.zeppelin.clustering.metadata.Blocking;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
+import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.NoteRemoval;
 import org.apache.zeppelin.clustering.metadata.Row;
@@ -304,7 +304,7 @@ public class RunCoordinatorTest {
     }
     for (TestNode node : NODES) {
       // The writes of a server are committed in their order.
-      node.commit(List.of(EntryCommands.remove(Keys.note(note))));
+      node.commit(List.of(Commands.delete(Keys.note(note))));
     }
     Blocking.await(NODES.get(0).metadata.get(Keys.note(note)));
 
@@ -584,7 +584,7 @@ public class RunCoordinatorTest {
 
     failingReads.set(count);
     EntryValue claim = EntryValue.note(new NoteEntry("owner:6000", "session"));
-    NODES.get(0).commit(List.of(EntryCommands.set(Keys.note(note), 0, claim)));
+    NODES.get(0).commit(List.of(Commands.cas(Keys.note(note), 0, claim)));
     TestNodes.await(
         "the end of the run",
         () -> {
@@ -817,7 +817,7 @@ public class RunCoordinatorTest {
             .setRunner(node.servers.id())
             .setRunnerSession(node.servers.requireSession())
             .setBegun(false);
-    Command take = EntryCommands.set(Keys.firing(note), 0, EntryValue.firing(taken));
+    Command take = Commands.cas(Keys.firing(note), 0, EntryValue.firing(taken));
     node.commit(List.of(take));
     checkAt(0);
     assertEquals("The previous run had not started", skip(2_000).error());

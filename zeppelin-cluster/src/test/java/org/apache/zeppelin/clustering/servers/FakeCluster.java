@@ -20,8 +20,8 @@ import org.apache.zeppelin.clustering.metadata.MetadataUnavailableException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.ApplyResult;
 import org.apache.zeppelin.clustering.metadata.state.MetadataState;
-import org.apache.zeppelin.clustering.metadata.state.SharedValues;
 import org.apache.zeppelin.clustering.metadata.state.StateChange;
+import org.apache.zeppelin.clustering.metadata.state.ValueGuard;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.LogRecord;
 import org.apache.zeppelin.clustering.metadata.wire.Request;
@@ -164,7 +164,7 @@ final class FakeCluster implements AutoCloseable {
 
   /** Keeps the first fault for {@link #close}, which runs on the thread of the test. */
   private synchronized Optional<String> checkValues() {
-    changedValue = changedValue.or(() -> SharedValues.fault(state));
+    changedValue = changedValue.or(() -> ValueGuard.fault(state));
     return changedValue;
   }
 

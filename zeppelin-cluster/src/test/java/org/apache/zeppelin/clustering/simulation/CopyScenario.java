@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
+import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
@@ -214,8 +214,7 @@ public final class CopyScenario implements LongConsumer, Faults.Target<CopyServe
     servers.values().forEach(each -> voters.add(each.metadata.serverId()));
     EntryValue store = EntryValue.store(new StoreEntry("store", voters));
     server.commit(
-        EntryCommands.set(Keys.IDENTITY, 0, identity),
-        EntryCommands.set(Keys.NOTE_STORE, 0, store));
+        Commands.cas(Keys.IDENTITY, 0, identity), Commands.cas(Keys.NOTE_STORE, 0, store));
     RemoteCopy.begin(server.metadata, true);
   }
 

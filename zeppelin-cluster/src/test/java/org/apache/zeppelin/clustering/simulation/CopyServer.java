@@ -15,6 +15,7 @@ import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.metadata.Blocking;
+import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
@@ -80,7 +81,7 @@ final class CopyServer extends Member implements CopiedNotes {
     String json =
         text.contains("\"id\"") ? text : "{\"id\":\"" + noteId + "\"," + text.substring(1);
     EntryValue value = EntryValue.content(new ContentEntry(none).setPatch(json.getBytes(UTF_8)));
-    return EntryCommands.set(Keys.content(noteId), view.version(Keys.content(noteId)), value);
+    return Commands.cas(Keys.content(noteId), view.version(Keys.content(noteId)), value);
   }
 
   boolean commit(Command... commands) {

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
+import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
@@ -64,13 +64,13 @@ final class PlantedDefects {
       return real.commit(commands);
     }
     String claim = Keys.note(pointer.getKey().substring(Keys.CONTENT_PREFIX.length()));
-    boolean ofLeader = commands.contains(EntryCommands.requireVersion(claim, 0));
+    boolean ofLeader = commands.contains(Commands.requireEntry(claim, 0));
     if (ofLeader ? foldsUnconditionally() : savesWithoutTheClaim()) {
       // A condition that always holds keeps the positions of the other commands.
       commands.replaceAll(
           each ->
               each.isSetRequireEntry() && each.getRequireEntry().getKey().equals(claim)
-                  ? EntryCommands.requireVersion(Keys.note("none"), 0)
+                  ? Commands.requireEntry(Keys.note("none"), 0)
                   : each);
       if (ofLeader) {
         pointer.setExpectedVersion(newest.version(pointer.getKey()));

@@ -15,7 +15,6 @@ import org.apache.zeppelin.clustering.access.Permission.Kind;
 import org.apache.zeppelin.clustering.access.ReturnedNotes;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.Schema;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
 import org.apache.zeppelin.clustering.simulation.schedule.Scheduler;
@@ -57,11 +56,10 @@ final class PrivateNotes implements LocalPermissions {
 
   /** Call this for each state of the cluster. */
   static void check(MetadataView view) {
-    for (String noteId : view.versions(Keys.CONTENT_PREFIX).keySet()) {
+    for (String noteId : view.versions(Schema.CONTENTS).keySet()) {
       boolean open =
-          view.read(
-                  Keys.permission(noteId),
-                  entry -> entry.getValue().getPermission().getReaders().isEmpty())
+          view.value(Schema.PERMISSIONS, noteId)
+              .map(entry -> entry.getReaders().isEmpty())
               .orElse(false);
       if (open && CopyServer.text(view, noteId).contains(SECRET)) {
         Scheduler.current().broken("A private note is open in the cluster: " + noteId);

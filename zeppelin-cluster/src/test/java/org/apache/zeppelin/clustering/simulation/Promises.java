@@ -11,6 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.Table;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.state.MetadataState;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
@@ -69,7 +71,7 @@ final class Promises {
   void committed(List<Command> commands, MetadataView view) {
     MetadataView before = newest;
     newest = view;
-    for (String noteId : changed(before, Keys.NOTE_PREFIX)) {
+    for (String noteId : changed(before, Schema.NOTE_CLAIMS)) {
       String key = Keys.note(noteId);
       before
           .get(key)
@@ -83,12 +85,12 @@ final class Promises {
       checkChange(noteId, before, cause);
       checkPlace(noteId);
     }
-    changed(before, Keys.FILE_PREFIX).forEach(this::checkPlace);
+    changed(before, Schema.FILES).forEach(this::checkPlace);
   }
 
-  private Set<String> changed(MetadataView before, String prefix) {
+  private Set<String> changed(MetadataView before, Table<?> table) {
     Set<String> noteIds = new HashSet<>();
-    Sets.symmetricDifference(before.versions(prefix).entrySet(), newest.versions(prefix).entrySet())
+    Sets.symmetricDifference(before.versions(table).entrySet(), newest.versions(table).entrySet())
         .forEach(entry -> noteIds.add(entry.getKey()));
     return noteIds;
   }

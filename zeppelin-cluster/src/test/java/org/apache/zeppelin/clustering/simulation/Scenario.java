@@ -9,7 +9,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.Table;
 import org.apache.zeppelin.clustering.notes.OwnerAction;
 import org.apache.zeppelin.clustering.simulation.schedule.Scheduler;
 import org.apache.zeppelin.clustering.simulation.schedule.Trace;
@@ -61,14 +62,14 @@ public final class Scenario implements LongConsumer {
       }
       scheduler.await(() -> false, TimeUnit.SECONDS.toNanos(1));
     }
-    awaitNone(Keys.DRAFT_PREFIX);
-    awaitNone(Keys.FILE_PREFIX);
+    awaitNone(Schema.DRAFTS);
+    awaitNone(Schema.FILES);
     // The file of a draft whose server was lost is in the tree after a reload.
     SimulatedServer first = cluster.servers().iterator().next();
     first.machine().start(() -> first.attempt(() -> first.zeppelin().reloadAll()));
     await("a server's list of notes differs from the storage", this::allListTheStorage);
-    awaitNone(Keys.FILE_PREFIX);
-    awaitNone(Keys.NOTE_PREFIX);
+    awaitNone(Schema.FILES);
+    awaitNone(Schema.NOTE_CLAIMS);
   }
 
   /** Pauses a server during its change of a folder, and lets another one change the same folder. */
@@ -131,10 +132,10 @@ public final class Scenario implements LongConsumer {
     await("an action on " + server.machine() + " has failed", done::get);
   }
 
-  private void awaitNone(String prefix) {
-    for (int seconds = 0; !promises.newest().versions(prefix).isEmpty(); seconds++) {
+  private void awaitNone(Table<?> table) {
+    for (int seconds = 0; !promises.newest().versions(table).isEmpty(); seconds++) {
       if (seconds == CALM_SECONDS) {
-        scheduler.broken("Entries are never deleted: " + promises.newest().versions(prefix));
+        scheduler.broken("Entries are never deleted: " + promises.newest().versions(table));
       }
       scheduler.await(() -> false, TimeUnit.SECONDS.toNanos(1));
     }

@@ -8,7 +8,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.apache.zeppelin.clustering.access.Permissions;
 import org.apache.zeppelin.clustering.metadata.Blocking;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
+import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
@@ -101,7 +101,7 @@ final class SimulatedServer extends Member {
     for (String noteId : noteIds) {
       String key = Keys.permission(noteId);
       if (listed.get(key).isEmpty() && metadata.local().get(key).isEmpty()) {
-        Blocking.await(metadata.commit(List.of(EntryCommands.set(key, 0, open))));
+        Blocking.await(metadata.commit(List.of(Commands.cas(key, 0, open))));
       }
     }
   }

@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import org.apache.zeppelin.clustering.metadata.Format;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.simulation.schedule.Machine;
 import org.apache.zeppelin.clustering.simulation.schedule.Scheduler;
 import org.apache.zeppelin.clustering.simulation.schedule.Trace;
@@ -109,7 +109,7 @@ public final class StorageScenario implements LongConsumer {
     awaitRepair();
     cluster.servers().forEach(server -> NOTES.forEach(noteId -> edit(server, noteId)));
     await("a job has not ended", promises.jobs::allEnded);
-    await("a note is not released", () -> promises.newest().versions(Keys.NOTE_PREFIX).isEmpty());
+    await("a note is not released", () -> promises.newest().versions(Schema.NOTE_CLAIMS).isEmpty());
     await(
         "a patch is not folded",
         () -> NOTES.stream().map(promises::note).noneMatch(NoteHistory::hasPatch));

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.zeppelin.clustering.content.NoteSave;
 import org.apache.zeppelin.clustering.content.Pointers;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
+import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
@@ -97,7 +97,7 @@ public class NoteCommitterTest {
         .thenReturn(CompletableFuture.failedFuture(new MetadataException("no answer")))
         .thenReturn(CompletableFuture.completedFuture(new Result(ResultCode.OK, 2)));
     NoteCommitter saves = new NoteCommitter(metadata, null, new NoteTextCache(0));
-    List<Command> path = List.of(EntryCommands.remove(Keys.path("n")));
+    List<Command> path = List.of(Commands.delete(Keys.path("n")));
     assertThrows(MetadataException.class, () -> saves.confirm("n", 1, last, path));
 
     assertEquals(NoteSave.Step.SAVED, saves.confirm("n", 1, last, List.of()));

@@ -229,7 +229,7 @@ public class OwnStorageTest {
               .count();
       assertTrue(noteId + " has copies: " + copies, copies >= 2);
     }
-    Map<String, Long> versions = nodes.get(2).metadata.latest().versions(Keys.CONTENT_PREFIX);
+    Map<String, Long> versions = nodes.get(2).metadata.latest().versions(Schema.CONTENTS);
     assertEquals(1, Set.copyOf(versions.values()).size());
     assertEquals(paths, storages.get(2).list());
     assertEquals("/old/77", new String(storages.get(2).read("2C77"), StandardCharsets.UTF_8));

@@ -18,7 +18,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.content.Pointers;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
+import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
@@ -64,7 +64,7 @@ public class SegmentRepairTest {
     NewSegment revisions = segment(2, "");
     ContentEntry pointer =
         new ContentEntry(Pointers.to(note.ref())).setRevisions(Pointers.to(revisions.ref()));
-    servers.commit(EntryCommands.set(Keys.content("n"), 0, EntryValue.content(pointer)));
+    servers.commit(Commands.cas(Keys.content("n"), 0, EntryValue.content(pointer)));
     servers.joins("b");
     servers.has("b", note.ref(), note.content());
     servers.isOffline("c");
@@ -127,7 +127,7 @@ public class SegmentRepairTest {
     assertEquals(Set.of(), readByRun());
 
     servers.store().delete("n2", new SegmentId(1, 1));
-    servers.commit(EntryCommands.remove(Keys.content("n3")));
+    servers.commit(Commands.delete(Keys.content("n3")));
     // As if an older segment had been deleted.
     assertTrue(new File(directory, "n4").setLastModified(System.currentTimeMillis() + 60_000));
     repair = new SegmentRepair(servers.disk(), servers.transfer());

@@ -15,7 +15,7 @@ import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
+import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.segments.NewSegment;
 import org.apache.zeppelin.clustering.segments.SegmentId;
@@ -104,7 +104,7 @@ public class SegmentScrubTest {
     pass(31);
     scrub.run();
     assertFalse("damage not found", Files.exists(file));
-    servers.commit(EntryCommands.remove(Keys.content("n"), servers.metadata().index()));
+    servers.commit(Commands.casDelete(Keys.content("n"), servers.metadata().index()));
     repair.run(servers.metadata());
     assertEquals(List.of(), servers.store().notes());
   }

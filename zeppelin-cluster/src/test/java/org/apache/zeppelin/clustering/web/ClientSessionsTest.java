@@ -20,7 +20,6 @@ import org.apache.zeppelin.clustering.hooks.ClusterRest.Answer;
 import org.apache.zeppelin.clustering.hooks.ClusterRest.Asker;
 import org.apache.zeppelin.clustering.hooks.ClusterRest.Call;
 import org.apache.zeppelin.clustering.metadata.Commands;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
@@ -69,14 +68,13 @@ public class ClientSessionsTest {
   @Test
   public void theEndOfASessionLeavesThePermissionsToTheTree() {
     assertEquals(200, delete(404));
-    verify(metadata).commit(List.of(EntryCommands.remove(Keys.clientSession(ID))));
+    verify(metadata).commit(List.of(Commands.delete(Keys.clientSession(ID))));
   }
 
   @Test
   public void aNoteThatHasLeftTheTreeIsRemovedAlthoughItHasPermissions() {
     metadata.addNote(NOTE, "/session");
-    metadata.apply(
-        EntryCommands.set(Keys.STORAGE_LISTED, 0, EntryValue.lock(new LockEntry("", ""))));
+    metadata.apply(Commands.cas(Keys.STORAGE_LISTED, 0, EntryValue.lock(new LockEntry("", ""))));
     assertEquals(Optional.of(NOTE), sessions.noteOf(ID));
     metadata.apply(new TreeCommand(TreeStep.REMOVE_NOTE, NOTE));
     assertTrue(metadata.local().get(Keys.permission(NOTE)).isPresent());
@@ -86,7 +84,7 @@ public class ClientSessionsTest {
   @Test
   public void aSessionWithoutItsNoteCanBeStoppedButNotUsed() throws IOException {
     assertEquals(Optional.of(NOTE), sessions.noteOf(ID));
-    metadata.apply(EntryCommands.remove(Keys.permission(NOTE)));
+    metadata.apply(Commands.delete(Keys.permission(NOTE)));
     when(rights.allowed(any(), anyCollection(), anySet())).thenReturn(Set.of());
     assertEquals(Optional.empty(), sessions.noteOf(ID));
     assertEquals(200, delete(404));

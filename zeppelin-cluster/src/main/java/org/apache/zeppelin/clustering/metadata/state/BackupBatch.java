@@ -89,7 +89,7 @@ public final class BackupBatch {
   }
 
   private static EntryValue forNewCluster(MetadataView view, String key) {
-    EntryValue value = view.read(key, entry -> entry.getValue().deepCopy()).orElseThrow();
+    EntryValue value = view.get(key).orElseThrow().getValue().deepCopy();
     if (value.isSetToken()) {
       // The new cluster has had no recovery. A token that a recovery has ended must stay invalid.
       TokenEntry token = value.getToken();

@@ -78,7 +78,7 @@ public final class CommandCheck {
       case PUT:
         return faultOf(command.getPut());
       case REMOVE:
-        return Keys.faultOf(command.getRemove().getKey());
+        return KeyCheck.faultOf(command.getRemove().getKey());
       case COMPARE_AND_SET:
         return faultOf(command.getCompareAndSet());
       case OPEN_SESSION:
@@ -110,14 +110,14 @@ public final class CommandCheck {
   private static Optional<String> faultOf(String key, long expectedVersion) {
     return expectedVersion < 0
         ? Optional.of("the expected version " + expectedVersion + " is negative")
-        : Keys.faultOf(key);
+        : KeyCheck.faultOf(key);
   }
 
   private static Optional<String> faultOf(PutCommand put) {
     if (put.isSetSession() && badName(put.getSession())) {
       return Optional.of("the session id is empty or too long");
     }
-    return Keys.faultOf(put.getKey(), put.getValue());
+    return KeyCheck.faultOf(put.getKey(), put.getValue());
   }
 
   private static Optional<String> faultOf(CompareAndSetCommand command) {
@@ -129,7 +129,7 @@ public final class CommandCheck {
       if (command.isSetSession() && badName(command.getSession())) {
         return Optional.of("the session id is empty or too long");
       }
-      return Keys.faultOf(command.getKey(), command.getValue());
+      return KeyCheck.faultOf(command.getKey(), command.getValue());
     }
     return command.isSetSession()
         ? Optional.of("a deletion of key '" + command.getKey() + "' cannot be tied to a session")

@@ -11,6 +11,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.metadata.Format;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.Table;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.CompareAndSetCommand;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
@@ -35,22 +37,24 @@ import org.apache.zeppelin.clustering.metadata.wire.WarmUpEntry;
 final class LockRecords {
 
   private static final Gson GSON = new Gson();
-  private static final Map<String, String> PREFIXES =
+  private static final String LOCK = "lock/";
+
+  private static final Map<String, Table<?>> PREFIXES =
       Map.of(
-          "lock/warm/", Keys.WARM_PREFIX,
-          "lock/warming/", Keys.WARM_UP_PREFIX,
-          "lock/warms/", Keys.WARM_OFFER_PREFIX,
-          "lock/used/", Keys.LAST_USED_PREFIX,
-          "lock/idle-notice/", Keys.IDLE_NOTICE_PREFIX,
-          "lock/idle-stop/", Keys.PROCESS_END_PREFIX,
-          "lock/idle-users/", Keys.PROCESS_USERS_PREFIX);
+          "lock/warm/", Schema.WARM_PROCESSES,
+          "lock/warming/", Schema.WARM_UPS,
+          "lock/warms/", Schema.WARM_OFFERS,
+          "lock/used/", Schema.LAST_USED,
+          "lock/idle-notice/", Schema.IDLE_NOTICES,
+          "lock/idle-stop/", Schema.PROCESS_ENDS,
+          "lock/idle-users/", Schema.PROCESS_USERS);
 
   private LockRecords() {}
 
   static String key(String key) {
     String prefix = prefix(key);
-    String other = PREFIXES.get(prefix);
-    return other == null ? key : other + key.substring(prefix.length());
+    Table<?> other = PREFIXES.get(prefix);
+    return other == null ? key : other.key(key.substring(prefix.length()));
   }
 
   private static boolean translates(String key) {
@@ -64,7 +68,7 @@ final class LockRecords {
   }
 
   private static String prefix(String key) {
-    int from = key.startsWith(Keys.LOCK_PREFIX) ? Keys.LOCK_PREFIX.length() : 0;
+    int from = key.startsWith(LOCK) ? LOCK.length() : 0;
     return key.substring(0, key.indexOf('/', from) + 1);
   }
 
@@ -101,15 +105,15 @@ final class LockRecords {
   private static EntryValue value(String key, EntryValue value) {
     LockEntry lock = value.getLock();
     String text = lock.getOwner();
-    switch (PREFIXES.get(prefix(key))) {
-      case Keys.WARM_PREFIX:
+    switch (PREFIXES.get(prefix(key)).field()) {
+      case WARM:
         long keepMillis = Objects.requireNonNullElse(Longs.tryParse(text), 0L);
         return EntryValue.warm(new WarmEntry(keepMillis, lock.getOwnerSession()));
-      case Keys.WARM_UP_PREFIX:
+      case WARM_UP:
         return EntryValue.warmUp(new WarmUpEntry(text));
-      case Keys.WARM_OFFER_PREFIX:
+      case WARM_OFFER:
         return EntryValue.warmOffer(new WarmOfferEntry());
-      case Keys.LAST_USED_PREFIX:
+      case LAST_USED:
         return EntryValue.lastUsed(
             new LastUsedEntry(
                 text.lines()
@@ -117,12 +121,12 @@ final class LockRecords {
                     .filter(fields -> fields.length == 3)
                     .map(fields -> new UsedInterpreter(fields[0], fields[1], fields[2]))
                     .collect(Collectors.toList())));
-      case Keys.IDLE_NOTICE_PREFIX:
+      case IDLE_NOTICE:
         Fields notice = Fields.parse(text);
         return EntryValue.idleNotice(
             new IdleNoticeEntry(
                 notice.epoch, notice.text, notice.firstUser, notice.noteIds, notice.users));
-      case Keys.PROCESS_END_PREFIX:
+      case PROCESS_END:
         Fields end = Fields.parse(text);
         return EntryValue.processEnd(
             new ProcessEndEntry(end.epoch, end.text, end.noteIds, end.told));

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.History;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
@@ -171,12 +170,7 @@ public final class MetadataState implements MetadataView {
 
   @Override
   public Optional<Entry> get(String key) {
-    return read(key, Entry::deepCopy);
-  }
-
-  @Override
-  public <T> Optional<T> read(String key, Function<Entry, T> reader) {
-    return Optional.ofNullable(entries.get(key)).map(reader);
+    return Optional.ofNullable(entries.get(key));
   }
 
   @Override
@@ -195,14 +189,12 @@ public final class MetadataState implements MetadataView {
   @Override
   public List<Entry> list(String prefix) {
     List<Entry> found = new ArrayList<>();
-    entries
-        .tree()
-        .visitFrom(prefix, (key, entry) -> key.startsWith(prefix) && found.add(entry.deepCopy()));
+    entries.tree().visitFrom(prefix, (key, entry) -> key.startsWith(prefix) && found.add(entry));
     return found;
   }
 
-  @Override
-  public Map<String, Long> versions(String prefix) {
+  /** Returns the versions of the entries with the prefix, by the rest of the key. */
+  Map<String, Long> versions(String prefix) {
     Map<String, Long> versions = new LinkedHashMap<>();
     entries
         .tree()

@@ -21,7 +21,9 @@ public interface StateChange {
   /** Either {@code before} or {@code after} can be null, but not both. */
   static StateChange entry(long index, Entry before, Entry after) {
     String key = before == null ? after.getKey() : before.getKey();
-    StateChange change = listener -> listener.changed(index, key, copy(before), copy(after));
+    StateChange change =
+        listener ->
+            listener.changed(index, key, Optional.ofNullable(before), Optional.ofNullable(after));
     boolean save = before != null && after != null && Schema.CONTENTS.hasKey(key);
     return save ? (OfSave) change::tell : change;
   }
@@ -57,10 +59,5 @@ public interface StateChange {
 
   static StateChange completed(long index) {
     return listener -> listener.completed(index);
-  }
-
-  /** Copies the entry, because Thrift structs are mutable and nobody may change the state. */
-  private static Optional<Entry> copy(Entry entry) {
-    return Optional.ofNullable(entry).map(Entry::deepCopy);
   }
 }

@@ -59,7 +59,7 @@ final class TreeRules {
       return Optional.of("the path or the session of " + step + " is missing");
     }
     if (!isAboutFolder(command)) {
-      return Keys.faultOf(Schema.PERMISSIONS.key(command.getSubject()));
+      return KeyCheck.faultOf(Schema.PERMISSIONS.key(command.getSubject()));
     }
     return NoteTree.folder(command.getSubject()).equals("/")
         ? Optional.of("the top folder cannot be moved or removed")
@@ -253,7 +253,7 @@ final class TreeRules {
     String key = Schema.LAST_PERMISSIONS.key(noteId);
     if (permission == null
         || batch.format().number() < Format.HISTORIES
-        || Keys.faultOf(key).isPresent()) {
+        || KeyCheck.faultOf(key).isPresent()) {
       return;
     }
     // Each import ends with a change of this entry.

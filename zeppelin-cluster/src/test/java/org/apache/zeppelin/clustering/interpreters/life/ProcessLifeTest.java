@@ -20,7 +20,6 @@ import org.apache.zeppelin.clustering.interpreters.life.Effect.Outcome;
 import org.apache.zeppelin.clustering.interpreters.life.ProcessLife.Phase;
 import org.apache.zeppelin.clustering.metadata.AppliedLog;
 import org.apache.zeppelin.clustering.metadata.Commands;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
@@ -105,7 +104,7 @@ public class ProcessLifeTest {
         if (effect.kind == Kind.WRITE) {
           log.commit(Schema.PROCESSES.set("group", effect.entry.version(), effect.next));
         } else if (effect.kind == Kind.DELETE) {
-          log.commit(EntryCommands.remove(KEY, effect.entry.version()));
+          log.commit(Commands.casDelete(KEY, effect.entry.version()));
           recorded = effect.reason;
         } else if (effect.kind == Kind.TAKE_OVER) {
           lives.tell(ref, now(), life -> life.connected(effect, "connection", pid));
@@ -265,7 +264,7 @@ public class ProcessLifeTest {
   public void aServerWithoutASessionEndsAReplacedProcessAtOnce() {
     serve();
     session = Optional.empty();
-    log.commit(EntryCommands.remove(KEY));
+    log.commit(Commands.delete(KEY));
     assertEquals("KILL FORGET DISCONNECT", tick(1));
   }
 
@@ -275,9 +274,9 @@ public class ProcessLifeTest {
     assertEquals("WRITE", tick(0));
     assertUnavailable();
     assertEquals("WRITE", tick(GRACE));
-    put(stored().setManager("me").setManagerSession("mine"));
+    put(stored().deepCopy().setManager("me").setManagerSession("mine"));
     assertEquals("TAKE_OVER", tick(1));
-    put(stored().setManager("other").setManagerSession("theirs"));
+    put(stored().deepCopy().setManager("other").setManagerSession("theirs"));
     assertEquals("", tick(1));
     assertUnavailable();
   }
@@ -292,7 +291,7 @@ public class ProcessLifeTest {
   /** Its manager may only have paused. */
   @Test
   public void anExistingProcessIsRetiredOnlyOnRequest() {
-    put(stored().setExisting(true));
+    put(stored().deepCopy().setExisting(true));
     assertEquals("", tick(0));
     assertEquals("WRITE WRITE RETIRE FORGET DELETE", after(ProcessLife::takeOver));
   }

@@ -24,7 +24,7 @@ import org.apache.zeppelin.clustering.metadata.state.Codec;
 import org.apache.zeppelin.clustering.metadata.state.MetadataState;
 import org.apache.zeppelin.clustering.metadata.state.RequestGroup;
 import org.apache.zeppelin.clustering.metadata.state.RequestIds;
-import org.apache.zeppelin.clustering.metadata.state.SharedValues;
+import org.apache.zeppelin.clustering.metadata.state.ValueGuard;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.LogRecord;
@@ -171,9 +171,9 @@ public final class SimulatedMetadata implements Metadata {
                 .setStateMachine(replica)
                 .setLogEntry(log.record(next))
                 .build();
-        SharedValues.fault(appliedState.state()).ifPresent(Scheduler.current()::broken);
+        ValueGuard.fault(appliedState.state()).ifPresent(Scheduler.current()::broken);
         Message results = replica.applyTransaction(transaction).join();
-        SharedValues.fault(appliedState.state()).ifPresent(Scheduler.current()::broken);
+        ValueGuard.fault(appliedState.state()).ifPresent(Scheduler.current()::broken);
         log.applied(appliedState.state(), results);
         if (appliedState.state().format().number() > understood) {
           Scheduler.current().broken(id + " has applied a format that it does not support");

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.zeppelin.clustering.metadata.Commands;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
@@ -106,14 +105,14 @@ public class LockRecordsTest {
   private List<Command> commands(String name, EntryValue value) {
     return List.of(
         Command.put(new PutCommand(name, value).setSession(tie)),
-        EntryCommands.set(name, 3, value, tie),
-        EntryCommands.remove(name, 3),
-        EntryCommands.remove(name),
-        EntryCommands.requireVersion(name, 3));
+        Commands.cas(name, 3, value, tie),
+        Commands.casDelete(name, 3),
+        Commands.delete(name),
+        Commands.requireEntry(name, 3));
   }
 
   private long writeAsLock() {
-    return log.commit(EntryCommands.set(lockKey, 0, lock, tie)).getIndex();
+    return log.commit(Commands.cas(lockKey, 0, lock, tie)).getIndex();
   }
 
   private void raise() {
@@ -137,7 +136,7 @@ public class LockRecordsTest {
     assertEquals(Map.of(key, index), log.state.versions(""));
     assertEquals(
         new Entry(key, typed, index, index, 0).setSession(tie),
-        log.state.get(key).orElseThrow().setModifiedMillis(0));
+        log.state.get(key).orElseThrow().deepCopy().setModifiedMillis(0));
   }
 
   /** The file has the entry as the earlier release has written it. */
@@ -159,8 +158,8 @@ public class LockRecordsTest {
   public void bothFormsCannotShareALogEntry() {
     LogRecord both =
         Log.together(
-            Log.record("c", 1, 0, List.of(EntryCommands.remove(lockKey))),
-            Log.record("c", 2, 0, List.of(EntryCommands.remove(key))));
+            Log.record("c", 1, 0, List.of(Commands.delete(lockKey))),
+            Log.record("c", 2, 0, List.of(Commands.delete(key))));
     assertThrows(IllegalArgumentException.class, () -> log.apply(both));
   }
 

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.RecordingListener;
+import org.apache.zeppelin.clustering.metadata.Table;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.CompareAndSetCommand;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
@@ -249,7 +250,7 @@ public class MetadataStateTest {
             new Command(),
             put("nonsense", "x"),
             put("note/", "x"),
-            put("note/" + "x".repeat(Keys.MAX_KEY_BYTES), "x"),
+            put("note/" + "x".repeat(Table.MAX_KEY_BYTES), "x"),
             put("process/p", "a note under a process's key"),
             Commands.put("note/b", new EntryValue()),
             Command.put(new PutCommand("note/b", note("x")).setSession("")),
@@ -301,9 +302,10 @@ public class MetadataStateTest {
   }
 
   @Test
-  public void aReaderCannotChangeTheState() {
-    log.commit(put("note/a", "x"));
-    entry("note/a").getValue().getNote().setOwner("changed by the reader");
+  public void aWriterCannotChangeTheStateAfterItsCommit() {
+    Command command = put("note/a", "x");
+    log.commit(command);
+    command.getPut().getValue().getNote().setOwner("changed by the writer");
     assertEquals("x", entry("note/a").getValue().getNote().getOwner());
   }
 

@@ -22,6 +22,7 @@ import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.NoteTree;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.FiringEntry;
@@ -216,7 +217,7 @@ public class TreeRulesTest {
         model.drafts.remove(noteId);
         break;
       case FOUND:
-        long version = EntryCommands.version(log.state.get(Keys.path(noteId)));
+        long version = log.state.version(Schema.PATHS, noteId);
         boolean old = random.nextInt(4) == 0;
         command.setVersion(old ? Math.abs(version - 1) : version);
         command.setPath(random.nextInt(5) == 0 ? null : spell(random, path));
@@ -259,7 +260,7 @@ public class TreeRulesTest {
       apply(permission(noteId, model.owners.get(noteId)));
     }
     if (model.files.remove(noteId) != null) {
-      apply(EntryCommands.remove(Keys.file(noteId)));
+      apply(Commands.delete(Keys.file(noteId)));
     }
     if (random.nextInt(40) == 0) {
       apply(Commands.open("session" + log.index(), "server"));

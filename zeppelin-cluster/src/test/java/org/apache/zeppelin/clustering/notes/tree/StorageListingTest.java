@@ -28,6 +28,7 @@ import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.Codec;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.TreeCommand;
@@ -107,7 +108,7 @@ public class StorageListingTest {
   }
 
   private Set<String> behind() {
-    return metadata.local().versions(Keys.FILE_PREFIX).keySet();
+    return metadata.local().versions(Schema.FILES).keySet();
   }
 
   /** 64 KiB is the lowest value of zeppelin.cluster.message.max.bytes. */
@@ -212,8 +213,7 @@ public class StorageListingTest {
           metadata.apply(new TreeCommand(TreeStep.REMOVE_NOTE, "1"));
           metadata.apply(new TreeCommand(TreeStep.REMOVE_NOTE, "2"));
           files.remove("2");
-          metadata.apply(
-              EntryCommands.remove(Keys.file("2")), EntryCommands.remove(Keys.permission("2")));
+          metadata.apply(Commands.delete(Keys.file("2")), Commands.delete(Keys.permission("2")));
         });
     assertEquals(Set.of(), listing.reload());
     assertEquals(Map.of(), metadata.paths());
@@ -228,7 +228,7 @@ public class StorageListingTest {
     duringListing.add(
         () -> {
           metadata.apply(new TreeCommand(TreeStep.MOVE_NOTE, "1").setPath("/y"));
-          metadata.apply(EntryCommands.remove(Keys.file("1")));
+          metadata.apply(Commands.delete(Keys.file("1")));
         });
     reload(Map.of());
     assertEquals(Map.of("1", "/y"), list);

@@ -37,6 +37,7 @@ import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
@@ -356,7 +357,7 @@ public class RemoteCopyTest {
   }
 
   private static Set<String> remembered(Server server) {
-    return server.metadata.local().versions(Keys.COPY_REMOVED_PREFIX).keySet();
+    return server.metadata.local().versions(Schema.COPY_REMOVED).keySet();
   }
 
   @Test
@@ -413,7 +414,7 @@ public class RemoteCopyTest {
     // The rest of the same cluster, after the removal of the note.
     Server current = new Server(true);
     while (current.metadata.local().index() <= stale.metadata.local().index()) {
-      current.metadata.apply(EntryCommands.remove(Keys.content("A")));
+      current.metadata.apply(Commands.delete(Keys.content("A")));
     }
     current.create("A", "/a");
     current.settle().remove("A");

@@ -17,7 +17,6 @@ import java.util.Optional;
 import java.util.Set;
 import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
 import org.apache.zeppelin.clustering.metadata.Commands;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.Schema;
@@ -139,7 +138,7 @@ public class BackupMetadataTest {
     former.put("lock/author/r", text("ann"));
     next.put("lock/author/r", text("bob"));
     assertEquals(1, restore().list(Keys.TOKEN_PREFIX).size());
-    commit(next, EntryCommands.remove("token/revoked"));
+    commit(next, Commands.delete("token/revoked"));
     MetadataView view = restore();
     assertEquals(List.of(), view.list(Keys.TOKEN_PREFIX));
     assertEquals(text("bob"), view.get("lock/author/r").orElseThrow().getValue());

@@ -20,7 +20,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.metadata.Commands;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.ApplyResult;
@@ -107,8 +106,8 @@ public final class FakeNotes {
   }
 
   void remove(String noteId) {
-    commit(EntryCommands.remove(Keys.content(noteId)));
-    commit(EntryCommands.remove(Keys.path(noteId)));
+    commit(Commands.delete(Keys.content(noteId)));
+    commit(Commands.delete(Keys.path(noteId)));
   }
 
   /** The notes in a directory as Zeppelin's own storage lists and reads them, by path. */

@@ -377,9 +377,7 @@ public class NoteImportTest {
 
   private void remove(String noteId) {
     log.apply(
-        List.of(
-            EntryCommands.remove(Keys.path(noteId)),
-            EntryCommands.remove(Keys.permission(noteId))));
+        List.of(Commands.delete(Keys.path(noteId)), Commands.delete(Keys.permission(noteId))));
   }
 
   @Test

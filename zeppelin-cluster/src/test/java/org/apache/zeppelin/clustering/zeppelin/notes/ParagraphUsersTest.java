@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import org.apache.zeppelin.clustering.metadata.EntryCommands;
+import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
@@ -100,7 +100,7 @@ public class ParagraphUsersTest {
   private void claim(String server) {
     String key = Keys.note(ID);
     EntryValue owner = EntryValue.note(new NoteEntry(server, InMemoryMetadata.SESSION));
-    metadata.apply(EntryCommands.set(key, metadata.local().version(key), owner));
+    metadata.apply(Commands.cas(key, metadata.local().version(key), owner));
   }
 
   private void runAs(String name) {
@@ -230,7 +230,7 @@ public class ParagraphUsersTest {
     metadata.beforeNextCommit(
         commands -> {
           EntryValue other = EntryValue.paragraphUsers(new ParagraphUsersEntry(List.of("bob")));
-          metadata.apply(EntryCommands.set(KEY, 0, other));
+          metadata.apply(Commands.cas(KEY, 0, other));
         });
 
     assertEquals("ann", userIn(save()));

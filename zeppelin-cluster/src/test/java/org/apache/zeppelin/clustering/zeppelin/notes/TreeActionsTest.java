@@ -37,6 +37,7 @@ import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.Table;
 import org.apache.zeppelin.clustering.metadata.retry.RetryingWriter;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.TreeCommand;
@@ -178,8 +179,8 @@ public class TreeActionsTest {
     follower.follow();
   }
 
-  private Set<String> ids(String prefix) {
-    return metadata.local().versions(prefix).keySet();
+  private Set<String> ids(Table<?> table) {
+    return metadata.local().versions(table).keySet();
   }
 
   private void assertTree(Map<String, String> paths) throws IOException {
@@ -188,7 +189,7 @@ public class TreeActionsTest {
     Set<String> names = new TreeSet<>();
     paths.forEach((noteId, path) -> names.add(path + "_" + noteId));
     assertEquals(names, directory.texts().keySet());
-    assertEquals(Set.of(), ids(Keys.FILE_PREFIX));
+    assertEquals(Set.of(), ids(Schema.FILES));
   }
 
   private static void assertRefused(String reason, ThrowingRunnable action) {
@@ -199,10 +200,10 @@ public class TreeActionsTest {
   @Test
   public void aNewNoteIsADraftUntilItsFirstSave() throws IOException {
     Note note = draft("1", "a//x");
-    assertEquals(Set.of("1"), ids(Keys.DRAFT_PREFIX));
+    assertEquals(Set.of("1"), ids(Schema.DRAFTS));
     assertTrue(openNotes.owners().owns("1"));
     actions.save(note, USER);
-    assertEquals(Set.of(), ids(Keys.DRAFT_PREFIX));
+    assertEquals(Set.of(), ids(Schema.DRAFTS));
     assertTree(Map.of("1", "/a/x"));
   }
 
@@ -217,7 +218,7 @@ public class TreeActionsTest {
           "Note '/a/x' existed",
           assertThrows(NotePathAlreadyExistsException.class, action).getMessage());
     }
-    assertEquals(Set.of("2"), ids(Keys.NOTE_PREFIX));
+    assertEquals(Set.of("2"), ids(Schema.NOTE_CLAIMS));
     assertTree(Map.of("1", "/a/x", "2", "/y"));
   }
 
@@ -242,7 +243,7 @@ public class TreeActionsTest {
   public void thePathOfAFailedAdditionIsReleased() throws IOException {
     metadata.loseNextAnswer();
     assertRefused("cannot be added now", () -> draft("1", "/x"));
-    assertEquals(Set.of(), ids(Keys.NOTE_PREFIX));
+    assertEquals(Set.of(), ids(Schema.NOTE_CLAIMS));
     create("2", "/x");
     files.check();
     files.check();
@@ -297,7 +298,7 @@ public class TreeActionsTest {
     assertRefused("it was removed", () -> actions.save(note, USER));
     assertTree(Map.of());
     files.check();
-    assertEquals(Set.of(), ids(Keys.PERMISSION_PREFIX));
+    assertEquals(Set.of(), ids(Schema.PERMISSIONS));
   }
 
   @Test
@@ -310,7 +311,7 @@ public class TreeActionsTest {
     actions.removeFolder("/~Trash", USER);
     files.check();
     assertEquals(Set.of("/a/former name_1"), directory.texts().keySet());
-    assertEquals(Set.of("1"), ids(Keys.PERMISSION_PREFIX));
+    assertEquals(Set.of("1"), ids(Schema.PERMISSIONS));
   }
 
   /** A reload copies it into the first storage. */
@@ -324,7 +325,7 @@ public class TreeActionsTest {
     actions.removeFolder("/a", USER);
     store.opened(List.of(storage, second));
     files.check();
-    assertEquals(Set.of("1"), ids(Keys.PERMISSION_PREFIX));
+    assertEquals(Set.of("1"), ids(Schema.PERMISSIONS));
   }
 
   /** A server with too many unanswered requests refuses those of its users. */
@@ -337,7 +338,7 @@ public class TreeActionsTest {
     actions.removeFolder("/a", USER);
     clearInvocations(metadata);
     files.check();
-    assertEquals(Set.of(), ids(Keys.PERMISSION_PREFIX));
+    assertEquals(Set.of(), ids(Schema.PERMISSIONS));
     long sentBeforeAnAnswer =
         mockingDetails(metadata).getInvocations().stream()
             .map(call -> call.getMethod().getName())
@@ -419,7 +420,7 @@ public class TreeActionsTest {
     files.check();
     files.check();
     assertTree(Map.of("1", "/b/x"));
-    assertEquals(Set.of(), ids(Keys.NOTE_PREFIX));
+    assertEquals(Set.of(), ids(Schema.NOTE_CLAIMS));
   }
 
   @Test
@@ -434,7 +435,7 @@ public class TreeActionsTest {
     assertEquals(Set.of("/a/x_1"), directory.texts().keySet());
     assertEquals(Optional.empty(), files.find("1"));
     files.check();
-    assertEquals(Set.of("1"), ids(Keys.PERMISSION_PREFIX));
+    assertEquals(Set.of("1"), ids(Schema.PERMISSIONS));
   }
 
   @Test

@@ -10,7 +10,7 @@ import org.apache.zeppelin.clustering.metadata.wire.Entry;
  * Finds code that changes a value which it has read. Reads make no copy, so such code corrupts the
  * replica. The doubles of the metadata call this before and after each request. Thread-safe.
  */
-public final class SharedValues {
+public final class ValueGuard {
 
   /** Larger states are not checked, because tests of scale would take quadratic time. */
   private static final int MAX_ENTRIES = 200;
@@ -18,7 +18,7 @@ public final class SharedValues {
   /** The hash code that each entry had at its first check. Weak keys compare by identity. */
   private static final Map<Entry, Integer> HASHES = new MapMaker().weakKeys().makeMap();
 
-  private SharedValues() {}
+  private ValueGuard() {}
 
   /** Names an entry that has changed in place since an earlier call; empty if there is none. */
   public static Optional<String> fault(MetadataState state) {
