@@ -174,7 +174,7 @@ public final class Schema {
       table("file/<note>", struct(FileEntry.class))
           .since(Format.TREE)
           .backup(DROPPED)
-          .writtenBy("notes.tree", "servers", "storage.remote")
+          .writtenBy("notes.tree", "servers", "storage.remote", "metadata.state")
           .about("a file in a shared storage that must follow a move or a removal");
 
   public static final Table<FileEntry> REMOVALS =
@@ -318,14 +318,14 @@ public final class Schema {
           .since(1)
           .endsWithNoteInOwnStorage()
           .backup(REBUILT)
-          .writtenBy("access")
+          .writtenBy("access", "notes.tree", "zeppelin.notes")
           .about("who may do what with a note");
 
   public static final Table<PermissionEntry> LAST_PERMISSIONS =
       table("last-permission/<note>", struct(PermissionEntry.class))
           .since(Format.HISTORIES)
           .backup(CARRIED)
-          .writtenBy("access")
+          .writtenBy("access", "metadata.state")
           .about("the permissions that a removed note had");
 
   public static final Table<CredentialEntry> CREDENTIALS =
@@ -407,7 +407,7 @@ public final class Schema {
           .since(1)
           .mayEndWithSession()
           .backup(DROPPED)
-          .writtenBy("interpreters")
+          .writtenBy("interpreters", "metadata.raft")
           .about("the claim to start a process, later its address and its manager");
 
   public static final Table<ConfEntry> CONFS =
@@ -421,7 +421,7 @@ public final class Schema {
       table("home/<scope>", struct(HomeEntry.class))
           .since(Format.RECORDS)
           .backup(CARRIED)
-          .writtenBy("interpreters")
+          .writtenBy("interpreters", "web")
           .about("the machines that may have the files of a user or a note");
 
   public static final Table<ProcessUsersEntry> PROCESS_USERS =
@@ -466,14 +466,14 @@ public final class Schema {
           .since(Format.RECORDS)
           .endsWithSession()
           .backup(DROPPED)
-          .writtenBy("interpreters")
+          .writtenBy()
           .about("servers up to 0.4.0 write it for those of 0.2.0; nobody reads it");
 
   public static final Table<LastUsedEntry> LAST_USED =
       table("last-used/<user>", struct(LastUsedEntry.class))
           .since(Format.RECORDS)
           .backup(CARRIED)
-          .writtenBy("warm")
+          .writtenBy("warm", "web")
           .about("the interpreters that a user has used lately");
 
   public static final Table<Optional<Application>> APPLICATIONS =

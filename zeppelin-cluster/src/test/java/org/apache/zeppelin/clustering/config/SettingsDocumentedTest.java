@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.config;
 
-import static org.junit.Assert.assertTrue;
+import static org.apache.zeppelin.clustering.fixtures.TestFiles.assertGenerated;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Map;
 import org.junit.Test;
 
@@ -72,17 +70,5 @@ public class SettingsDocumentedTest {
     return String.format(
         "  <property>\n    <name>%s</name>\n    <value>%s</value>\n    %s\n  </property>\n",
         row, row.defaultText, description.replaceAll("(.{1,94})( |$)", "$1\n      ").trim());
-  }
-
-  private static void assertGenerated(String name, String mark, CharSequence rest)
-      throws IOException {
-    Path file = Path.of("..", name);
-    String present = Files.readString(file);
-    assertTrue(name + " lacks " + mark, present.contains(mark));
-    String generated = present.substring(0, present.indexOf(mark)) + mark + rest;
-    if (!generated.equals(present)) {
-      Files.writeString(file, generated);
-      throw new AssertionError(name + " was out of date, and is written again: commit it");
-    }
   }
 }
