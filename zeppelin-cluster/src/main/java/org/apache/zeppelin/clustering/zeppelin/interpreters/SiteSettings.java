@@ -100,17 +100,16 @@ final class SiteSettings {
     if (given.isPresent()) {
       return given.get().substring(property.length() + 1);
     }
-    String folder = variable("SPARK_CONF_DIR");
-    Path file =
-        sparkOption("--properties-file").stream()
-            .map(Path::of)
-            .reduce((first, last) -> last)
-            .orElse(
-                Path.of(
-                    folder.isEmpty() ? variable("SPARK_HOME") + "/conf" : folder,
-                    "spark-defaults.conf"));
+    Optional<String> file = sparkOption("--properties-file").stream().reduce((first, last) -> last);
     Properties defaults = new Properties();
-    defaults.load(new StringReader(read(file)));
+    if (file.isEmpty() || variable(SPARK_OPTIONS).contains("--load-spark-defaults")) {
+      String folder = variable("SPARK_CONF_DIR");
+      Path conf = Path.of(folder.isEmpty() ? variable("SPARK_HOME") + "/conf" : folder);
+      defaults.load(new StringReader(read(conf.resolve("spark-defaults.conf"))));
+    }
+    if (file.isPresent()) {
+      defaults.load(new StringReader(read(Path.of(file.get()))));
+    }
     return defaults.getProperty(property, "").strip();
   }
 

@@ -160,6 +160,19 @@ public class YarnLaunchTest {
     }
   }
 
+  @Test
+  public void spark4CanReadItsDefaultsBehindAFileOfProperties() throws IOException {
+    Path conf = spark.newFolder().toPath();
+    Files.writeString(conf.resolve("spark-defaults.conf"), TAGS + " default\n");
+    Map<String, String> server = Map.of("SPARK_CONF_DIR", conf.toString());
+    Path file = spark.newFile().toPath();
+    Map<String, String> both = Map.of(OPTIONS, "--load-spark-defaults --properties-file " + file);
+    assertEquals("a,b", sparkTags(Map.of(OPTIONS, "--properties-file " + file), server));
+    assertEquals("default,a,b", sparkTags(both, server));
+    Files.writeString(file, TAGS + " file\n");
+    assertEquals("file,a,b", sparkTags(both, server));
+  }
+
   /** Zeppelin's start script reads that file again, after it has got the setting's variables. */
   @Test
   public void theVariablesOfZeppelinEnvCountAsInTheLaunch() throws IOException {
