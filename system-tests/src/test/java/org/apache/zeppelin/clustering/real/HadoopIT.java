@@ -404,16 +404,19 @@ public class HadoopIT {
     startWithVariable(SAMPLE);
     client = Optional.empty();
     for (String server : List.of("1", "2", "3")) {
-      assertStates("RUNNING");
       cluster.script("stop", server);
+      assertStates("RUNNING");
     }
-    assertStates("FINISHED");
+    assertHas(
+        cluster.log(3), "stopped for good, run: yarn application -kill " + launched().get(0).id);
 
     routesOfServer3("add");
     try {
       onAllServers("start", "--env", "USE_HADOOP=true");
       client = Optional.of(true);
       cluster.awaitOnline(2);
+      assertVariableIsKept(SAMPLE, 1);
+      cluster.put(1, "/interpreter/setting/restart/" + setting, null);
       start(1, SAMPLE.set).awaitEnd("FINISHED");
       int logged = cluster.log(3).length();
 
