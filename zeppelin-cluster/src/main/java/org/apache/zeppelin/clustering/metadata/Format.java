@@ -54,13 +54,13 @@ public final class Format {
   /** The first format in which the pointer to a note can have a patch. */
   public static final int PATCHES = 7;
 
-  /**
-   * The first format of release 0.2.0, in which all servers continue jobs. Servers read all lower
-   * formats, but raise them before they serve users.
-   */
+  /** The first format of release 0.2.0, in which all servers continue jobs. */
   public static final int JOBS = 8;
 
-  /** The first format of release 0.4.0, with records about what is outside the cluster. */
+  /**
+   * The first format of release 0.4.0, with records about what is outside the cluster. Servers read
+   * all lower formats, but raise them before they serve users.
+   */
   public static final int SITES = 10;
 
   /** The first format of release 0.5.0, which tells two histories of one cluster apart. */

@@ -76,7 +76,8 @@ public interface Metadata {
    *
    * <p>The code of the result says whether the commands were applied. If the future fails with
    * {@link MetadataUnavailableException}, the outcome is unknown: read the metadata before you act
-   * on it.
+   * on it. Commands for a table that the cluster does not {@link MetadataView#supports support} yet
+   * fail with {@link MetadataException}.
    */
   CompletableFuture<Result> commit(List<Command> commands);
 

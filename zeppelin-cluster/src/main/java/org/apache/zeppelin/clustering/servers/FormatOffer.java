@@ -13,13 +13,15 @@ import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.RaiseFormatCommand;
+import org.apache.zeppelin.clustering.servers.wire.ClusterLoads;
 
 /**
- * Brings new metadata, or that of a release before 0.2.0, to the present format before this server
- * writes anything else. So no other code handles a format below {@link Format#JOBS}.
+ * Brings new metadata, or that of a release before 0.4.0, to the present format before this server
+ * writes anything else. So no other code handles a format below {@link Format#SITES}.
  *
  * <p>Each member offers its format to the leader ({@link FormatOffers}). The format is raised when
- * all have done so. Until then, the earlier release can still open the data.
+ * all have done so. Until then, the earlier release can still open the data. A member that works in
+ * a lower format never offers one, so this server does not start beside it.
  */
 public final class FormatOffer {
 
@@ -27,8 +29,8 @@ public final class FormatOffer {
   private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(10);
   private static final long TELL_NANOS = TimeUnit.MINUTES.toNanos(1);
   private static final String MIXTURE =
-      "This server cannot work beside a server with an earlier release of zeppelin-cluster, because the cluster is new or has the data of a release before 0.2.0."
-          + " Stop all servers, upgrade all, and start them again. For an upgrade without a stop, first complete the upgrade to 0.2.0 on all servers";
+      "This server cannot work beside a server with an earlier release of zeppelin-cluster, because the cluster is new or has the data of a release before 0.4.0."
+          + " Stop all servers, upgrade all, and start them again. For an upgrade without a stop, first complete the upgrade to 0.4.0 on all servers";
 
   private final Metadata metadata;
   private final int format;
@@ -57,17 +59,18 @@ public final class FormatOffer {
     while (isMember.getAsBoolean()) {
       String obstacle;
       try {
-        if (metadata.latest().format().number() >= Format.JOBS) {
+        if (metadata.latest().format().number() >= Format.SITES) {
           break;
         } else if (refused) {
-          // Only after the read: a leader of 0.2.0 also refuses offers, but raises the format
-          // itself.
+          // Only after the read: the format may just have been raised.
           return Optional.of(MIXTURE);
         }
-        obstacle = offer();
+        Optional<String> awaited = offer();
+        refused = awaited.isEmpty();
+        obstacle = awaited.orElse(MIXTURE);
       } catch (MetadataException e) {
         obstacle = String.valueOf(e.getMessage());
-        // Every release names the request that it does not support.
+        // A leader before 0.3.0 names the request that it does not support.
         refused = obstacle.contains("'" + LeaderMessages.FORMAT_OFFER + "'");
       }
       if (System.nanoTime() - tellAt > 0) {
@@ -80,8 +83,8 @@ public final class FormatOffer {
     return Optional.empty();
   }
 
-  /** Returns what this server waits for. */
-  private String offer() {
+  /** Returns what this server waits for; empty if a member needs a lower format. */
+  private Optional<String> offer() {
     // A change of the storage is a step of its own.
     int offered =
         StorageChange.isShared(metadata.local())
@@ -91,13 +94,22 @@ public final class FormatOffer {
     byte[] reply = Blocking.await(metadata.askLeader(LeaderMessages.FORMAT_OFFER, offer));
     String[] words = new String(reply, StandardCharsets.UTF_8).split(" ", 2);
     int common = Integer.parseInt(words[0]);
-    if (common == 0) {
-      return "upgrade and start "
-          + words[1]
-          + ". A server that has lost its disk can start with an empty one. If it is gone for good, start the former release again, and remove it first";
+    if (common == 0 && !hasHeartbeats()) {
+      return Optional.of(
+          "upgrade and start "
+              + words[1]
+              + ". A server that has lost its disk can start with an empty one. If it is gone for good, start the former release again, and remove it first");
+    } else if (common < Format.SITES) {
+      return Optional.empty();
     }
     Blocking.await(
         metadata.commit(List.of(Command.raiseFormat(new RaiseFormatCommand(common, release)))));
-    return "the format of the metadata is being raised";
+    return Optional.of("the format of the metadata is being raised");
+  }
+
+  /** Sessions would not show that a server runs, because they outlast a crash of all servers. */
+  private boolean hasHeartbeats() {
+    byte[] reply = Blocking.await(metadata.askLeader(LeaderMessages.LOAD_COUNTS, new byte[0]));
+    return LeaderMessages.read(reply, new ClusterLoads()).getServersSize() > 0;
   }
 }

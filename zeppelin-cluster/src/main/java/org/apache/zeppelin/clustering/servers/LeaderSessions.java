@@ -165,7 +165,6 @@ public final class LeaderSessions implements LeaderDuties, AutoCloseable {
           "Server " + heartbeat.getServer() + " is no member of the cluster: it was removed");
     }
     view.format().require(heartbeat.getFormat());
-    offers.heard(heartbeat.getServer());
     Optional<Session> session = view.session(heartbeat.getSession());
     if (!session.isPresent() || !session.get().getOwner().equals(heartbeat.getServer())) {
       return new HeartbeatReply(false);

@@ -69,8 +69,8 @@ public class FormatOfferTest {
     assertEquals(Optional.empty(), offer(lead(), Format.UNDERSTOOD));
     assertEquals(Format.FIRST, cluster.view().format());
 
-    assertEquals(Optional.empty(), offer(second, Format.JOBS));
-    assertEquals(Format.JOBS, cluster.view().format().number());
+    assertEquals(Optional.empty(), offer(second, Format.SITES));
+    assertEquals(Format.SITES, cluster.view().format().number());
     assertEquals("next", cluster.view().format().release());
   }
 
@@ -86,26 +86,50 @@ public class FormatOfferTest {
   @Test
   public void aLeaderIsRefusedBesideAFollowerOfAnEarlierRelease() throws Exception {
     Metadata first = lead();
-    leader.answer(
-        LeaderMessages.HEARTBEAT,
-        LeaderMessages.write(new Heartbeat("b:1", "s", new Load(1, 2, 3, 4), 1)));
-
+    openSessionOfRelease030("b:1");
+    assertEquals("a session alone", Optional.empty(), offer(first, Format.UNDERSTOOD));
+    Heartbeat heartbeat =
+        new Heartbeat("b:1", "s", new Load(1, 2, 3, 4), 1)
+            .setFormat(Format.JOBS)
+            .setProcesses(List.of());
+    leader.answer(LeaderMessages.HEARTBEAT, LeaderMessages.write(heartbeat));
     assertTrue(
         offer(first, Format.UNDERSTOOD).orElseThrow().contains("Stop all servers, upgrade all"));
+    assertEquals(Format.JOBS, cluster.view().format().number());
+  }
+
+  private void openSessionOfRelease030(String server) {
+    cluster.apply(List.of(Commands.raise(Format.JOBS, "0.3.0"), Commands.open("s", server)));
+  }
+
+  @Test
+  public void olderDataAreRaisedAfterACrashOfAllServers() throws Exception {
+    openSessionOfRelease030("a:1");
+    assertEquals(Optional.empty(), offer(lead(), Format.UNDERSTOOD_SHARED));
+    assertEquals(Optional.empty(), offer(second, Format.UNDERSTOOD_SHARED));
+    assertEquals(Format.UNDERSTOOD_SHARED, cluster.view().format().number());
+  }
+
+  @Test
+  public void noNewClusterIsFormedWithRelease030() throws Exception {
+    Metadata first = lead();
+    leader.answer(
+        LeaderMessages.FORMAT_OFFER, (Format.JOBS + " b:1").getBytes(StandardCharsets.UTF_8));
+    assertTrue(offer(first, Format.UNDERSTOOD).orElseThrow().contains("Stop all servers"));
     assertEquals(0, cluster.commits());
   }
 
   @Test
   public void aNewMemberJoinsUnderALeaderOfTheReleaseBefore() throws Exception {
     leadWithAnEarlierRelease();
-    cluster.apply(List.of(Commands.raise(Format.JOBS, "0.2.0")));
+    cluster.apply(List.of(Commands.raise(Format.SITES, "0.4.0")));
 
     assertEquals(Optional.empty(), offer(second, Format.UNDERSTOOD));
   }
 
   @Test
   public void ownNotesAreNotRaisedToTheFormatOfASharedStorage() {
-    byte[] shared = (Format.JOBS + " a:1").getBytes(StandardCharsets.UTF_8);
+    byte[] shared = (Format.SITES + " a:1").getBytes(StandardCharsets.UTF_8);
     Format own = new Format(Format.PATCHES, "0.1.0");
 
     assertThrows(

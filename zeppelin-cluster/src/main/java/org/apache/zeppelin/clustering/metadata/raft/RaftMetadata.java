@@ -8,6 +8,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.health.Operations;
+import org.apache.zeppelin.clustering.metadata.FormatGuard;
 import org.apache.zeppelin.clustering.metadata.LeaderReply;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
@@ -81,7 +82,7 @@ public final class RaftMetadata implements Metadata {
 
   @Override
   public CompletableFuture<Result> commit(List<Command> commands) {
-    return measured(() -> writes.commit(commands));
+    return checked(commands, () -> writes.commit(commands));
   }
 
   /**
@@ -89,12 +90,14 @@ public final class RaftMetadata implements Metadata {
    * the same id and commands: they are applied only once.
    */
   public CompletableFuture<Result> commit(RequestId id, List<Command> commands) {
-    return measured(() -> writes.commit(id, commands));
+    return checked(commands, () -> writes.commit(id, commands));
   }
 
-  private CompletableFuture<Result> measured(Supplier<CompletableFuture<Result>> commit) {
+  private CompletableFuture<Result> checked(
+      List<Command> commands, Supplier<CompletableFuture<Result>> commit) {
     long begin = commits.begin();
-    CompletableFuture<Result> result = counted("write", commit.get());
+    CompletableFuture<Result> result =
+        counted("write", FormatGuard.commit(commands, local(), reads::current, commit));
     result.whenComplete(
         (committed, failure) -> {
           if (failure == null) {

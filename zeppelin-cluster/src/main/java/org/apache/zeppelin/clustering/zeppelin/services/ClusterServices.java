@@ -288,7 +288,7 @@ public final class ClusterServices {
     leader.start(metadata);
     try {
       metadataServer.awaitMember(LOGGER::warn);
-      if (stored.orElse(0) < Format.JOBS) {
+      if (stored.orElse(0) < Format.SITES) {
         new FormatOffer(metadata, settings.config().get(Format.ACCEPTED), release)
             .await(() -> metadataServer.problem().isEmpty(), LOGGER::warn)
             .ifPresent(

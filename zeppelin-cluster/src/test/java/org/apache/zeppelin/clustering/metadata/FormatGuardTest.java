@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.metadata;
+
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertThrows;
+import static org.junit.Assert.assertTrue;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.apache.zeppelin.clustering.metadata.state.MetadataState;
+import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
+import org.apache.zeppelin.clustering.metadata.wire.Result;
+import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
+import org.junit.Test;
+
+/** A server proposes commands while its own state has the format of release 0.4.0. */
+public class FormatGuardTest {
+  private static final PermissionEntry OPEN =
+      new PermissionEntry(List.of(), List.of(), List.of(), List.of());
+  private static final Table<PermissionEntry> NEW = Schema.LAST_PERMISSIONS;
+
+  private final InMemoryMetadata cluster = new InMemoryMetadata(Format.SITES);
+  private final MetadataView local = cluster.local();
+  private int reads;
+
+  private Result commit(Command... commands) {
+    return Blocking.await(
+        FormatGuard.commit(
+            List.of(commands),
+            local,
+            () -> {
+              reads++;
+              return CompletableFuture.completedFuture(cluster.local());
+            },
+            () -> cluster.commit(List.of(commands))));
+  }
+
+  @Test
+  public void noCommandForALaterTableReachesTheLog() {
+    for (Command command :
+        List.of(NEW.put("a", OPEN), NEW.set("a", 0, OPEN), NEW.remove("a"), NEW.require("a", 0))) {
+      String refusal =
+          assertThrows(MetadataException.class, () -> commit(Schema.LEADER.put("a:1"), command))
+              .getMessage();
+      assertTrue(refusal, refusal.contains("Finish the upgrade"));
+    }
+    assertEquals(local.index(), cluster.local().index());
+  }
+
+  @Test
+  public void anOutdatedLocalFormatRefusesNothing() {
+    cluster.apply(Commands.raise(Format.HISTORIES, "test"));
+    commit(NEW.put("a", OPEN));
+    assertTrue(cluster.local().has(NEW, "a"));
+  }
+
+  @Test
+  public void aUsualCommitNeedsNoRead() {
+    assertEquals(ResultCode.OK, commit(Schema.LEADER.put("a:1")).getCode());
+    assertEquals(0, reads);
+  }
+
+  @Test
+  public void identityAndRecoveryNeedNoRaisedFormat() {
+    assertTrue(MetadataState.empty().supports(Schema.IDENTITY));
+    assertTrue(MetadataState.empty().supports(Schema.RECOVERY));
+  }
+}
