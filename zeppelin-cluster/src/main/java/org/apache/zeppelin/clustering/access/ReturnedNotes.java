@@ -142,23 +142,6 @@ public final class ReturnedNotes {
     return surplus <= FORGOTTEN_TOGETHER;
   }
 
-  /** Returns the commands that replace a user in the last permissions of removed notes. */
-  public static List<Command> rename(MetadataView view, String from, String to) {
-    List<Command> commands = new ArrayList<>();
-    for (String noteId : view.versions(Schema.LAST_PERMISSIONS).keySet()) {
-
-      Permission last =
-          Permission.of(view.row(Schema.LAST_PERMISSIONS, noteId).orElseThrow().value());
-      Permission renamed = last.renamed(from, to);
-      if (!renamed.equals(last)) {
-        commands.add(
-            Schema.LAST_PERMISSIONS.set(
-                noteId, view.version(Schema.LAST_PERMISSIONS, noteId), renamed.entry()));
-      }
-    }
-    return commands;
-  }
-
   private Permission of(String noteId, boolean hadPermissions, Permission ofNew) {
     return hasLogins && !isNew(noteId, hadPermissions) ? LOCKED : ofNew;
   }

@@ -196,6 +196,7 @@ public final class Schema {
           .since(Format.RECORDS)
           .endsWithNote(1)
           .backup(CARRIED)
+          .onRename(RenameRule.ownStep())
           .writtenBy("zeppelin.notes")
           .about("the last users of the paragraphs");
 
@@ -258,6 +259,7 @@ public final class Schema {
       table("lock/author/<revision>", text())
           .since(Format.TREE)
           .backup(CARRIED)
+          .onRename(RenameRule.kept())
           .writtenBy("storage.transfer")
           .about("the author of a revision that is not pushed yet");
 
@@ -318,6 +320,7 @@ public final class Schema {
           .since(1)
           .endsWithNoteInOwnStorage()
           .backup(REBUILT)
+          .onRename(RenameRule.ownStep())
           .writtenBy("access", "notes.tree", "zeppelin.notes")
           .about("who may do what with a note");
 
@@ -325,6 +328,7 @@ public final class Schema {
       table("last-permission/<note>", struct(PermissionEntry.class))
           .since(Format.HISTORIES)
           .backup(CARRIED)
+          .onRename(RenameRule.permissions("Permissions at the removal", last -> last))
           .writtenBy("access", "metadata.state")
           .about("the permissions that a removed note had");
 
@@ -332,6 +336,7 @@ public final class Schema {
       table("credential/<user>", struct(CredentialEntry.class))
           .since(1)
           .backup(REBUILT)
+          .onRename(RenameRule.ownStep())
           .writtenBy("access")
           .about("a user's credentials for data sources");
 
@@ -339,6 +344,7 @@ public final class Schema {
       table("login/<digest>", struct(LoginEntry.class))
           .since(1)
           .backup(CARRIED)
+          .onRename(RenameRule.ownStep())
           .writtenBy("login")
           .about("a login");
 
@@ -346,6 +352,7 @@ public final class Schema {
       table("ticket/<user>", struct(TicketEntry.class))
           .since(1)
           .backup(DROPPED)
+          .onRename(RenameRule.kept())
           .writtenBy("login")
           .about("a ticket of format 1; servers only delete it");
 
@@ -353,6 +360,7 @@ public final class Schema {
       table("token/<digest>", struct(TokenEntry.class))
           .since(Format.RECORDS)
           .backup(CARRIED_IN_ORDER)
+          .onRename(RenameRule.ownStep())
           .writtenBy("login")
           .about("an API token");
 
@@ -360,6 +368,7 @@ public final class Schema {
       table("lock/refused-token/<digest>/<server>", UserCodecs.TOKEN_REFUSAL)
           .since(Format.JOBS)
           .backup(DROPPED)
+          .onRename(RenameRule.kept())
           .writtenBy("login")
           .about("a server refuses a token");
 
@@ -367,6 +376,7 @@ public final class Schema {
       table("lock/locked-out/<user>", flag(""))
           .since(Format.SITES)
           .backup(CARRIED)
+          .onRename(RenameRule.kept())
           .writtenBy("login")
           .about("a user who may not log in");
 
@@ -374,6 +384,7 @@ public final class Schema {
       table("lock/rename/<user>", UserCodecs.RENAME)
           .since(Format.SITES)
           .backup(CARRIED)
+          .onRename(RenameRule.ownStep())
           .writtenBy("web")
           .about("an unfinished rename of a user");
 
@@ -383,6 +394,7 @@ public final class Schema {
       table("setting/<id>", struct(SettingEntry.class))
           .since(1)
           .backup(REBUILT)
+          .onRename(RenameRule.kept())
           .writtenBy("settings")
           .about("an interpreter setting");
 
@@ -407,6 +419,7 @@ public final class Schema {
           .since(1)
           .mayEndWithSession()
           .backup(DROPPED)
+          .onRename(RenameRule.kept())
           .writtenBy("interpreters", "metadata.raft")
           .about("the claim to start a process, later its address and its manager");
 
@@ -421,13 +434,15 @@ public final class Schema {
       table("home/<scope>", struct(HomeEntry.class))
           .since(Format.RECORDS)
           .backup(CARRIED)
-          .writtenBy("interpreters", "web")
+          .onRename(RenameRule.moved("Homes", "home"))
+          .writtenBy("interpreters")
           .about("the machines that may have the files of a user or a note");
 
   public static final Table<ProcessUsersEntry> PROCESS_USERS =
       table("process-users/<group>", struct(ProcessUsersEntry.class))
           .since(Format.RECORDS)
           .backup(DROPPED)
+          .onRename(RenameRule.kept())
           .writtenBy("interpreters")
           .about("the notes and users of a process");
 
@@ -443,6 +458,7 @@ public final class Schema {
           .since(Format.RECORDS)
           .endsWithSession()
           .backup(DROPPED)
+          .onRename(RenameRule.kept())
           .writtenBy("idle")
           .about("the warning before a process is stopped for idleness, or for its memory");
 
@@ -473,7 +489,8 @@ public final class Schema {
       table("last-used/<user>", struct(LastUsedEntry.class))
           .since(Format.RECORDS)
           .backup(CARRIED)
-          .writtenBy("warm", "web")
+          .onRename(RenameRule.moved("Recently used interpreters", "list"))
+          .writtenBy("warm")
           .about("the interpreters that a user has used lately");
 
   public static final Table<Optional<Application>> APPLICATIONS =
@@ -497,6 +514,7 @@ public final class Schema {
           .since(Format.TREE)
           .endsWithNote(Format.HISTORIES)
           .backup(DROPPED)
+          .onRename(RenameRule.kept())
           .writtenBy("runs")
           .about("the present run of a note");
 
@@ -513,6 +531,7 @@ public final class Schema {
           .since(Format.TREE)
           .endsWithNote(Format.HISTORIES)
           .backup(CARRIED_IN_ORDER)
+          .onRename(RenameRule.kept())
           .writtenBy("runs")
           .about("the outcome of a run");
 

@@ -66,6 +66,9 @@ public final class Table<V> {
 
   String description;
 
+  /** Null if the rows have no names of users. */
+  RenameRule<V> renameRule;
+
   Table(String pattern, ValueCodec<V> codec) {
     this.pattern = pattern;
     this.codec = codec;
@@ -116,6 +119,12 @@ public final class Table<V> {
 
   Table<V> backup(Backup treatment) {
     backup = treatment;
+    return this;
+  }
+
+  /** Required for a table with the name of a user in its key or its value. */
+  Table<V> onRename(RenameRule<V> rule) {
+    renameRule = rule;
     return this;
   }
 

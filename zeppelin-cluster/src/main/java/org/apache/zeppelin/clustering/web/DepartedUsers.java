@@ -40,6 +40,9 @@ public final class DepartedUsers {
     /** True if a cookie would log a user in again, as with Kerberos and Knox. */
     boolean keepsLockOuts();
 
+    /** The name that a user has after a login with this spelling. */
+    String loginName(String typed);
+
     /** The users who have a login or an API token. Does not block. */
     Set<String> loginUsers();
 

@@ -12,10 +12,8 @@ import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
 
-/** Where the cluster has the names of users, at one moment. Immutable. */
+/** Which notes have the names of users, at one moment. Immutable. */
 final class UserNames {
-
-  private final MetadataView view;
 
   /** The ids of notes, by name. */
   private final Map<String, Set<String>> permitted = new HashMap<>();
@@ -27,7 +25,6 @@ final class UserNames {
    * @param schedules the user of each schedule, by note id
    */
   UserNames(MetadataView view, Map<String, String> schedules) {
-    this.view = view;
     for (String noteId : view.versions(Schema.PERMISSIONS).keySet()) {
       if (view.notes().path(noteId).isEmpty()) {
         continue;
@@ -70,16 +67,5 @@ final class UserNames {
     notes.addAll(lastUser(user));
     notes.addAll(schedules(user));
     return notes;
-  }
-
-  /** What follows the name in the keys of its homes: nothing, or a dash and the id of a note. */
-  Set<String> homes(String user) {
-    Set<String> endings = new TreeSet<>();
-    view.rows(Schema.HOMES, user).forEach(row -> endings.add(row.id().substring(user.length())));
-    endings.removeIf(
-        end ->
-            !end.isEmpty()
-                && !(end.startsWith("-") && view.notes().path(end.substring(1)).isPresent()));
-    return endings;
   }
 }

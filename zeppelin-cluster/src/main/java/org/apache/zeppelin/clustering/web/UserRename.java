@@ -10,12 +10,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import org.apache.zeppelin.clustering.access.ReturnedNotes;
 import org.apache.zeppelin.clustering.access.SharedCredentials;
 import org.apache.zeppelin.clustering.hooks.ClusterRest;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.RenamedRows;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.Table;
 import org.apache.zeppelin.clustering.metadata.records.Rename;
@@ -45,7 +45,7 @@ final class UserRename {
   private final Metadata metadata;
   private final DepartedUsers.Cluster cluster;
   private final String administrator;
-  private final String from;
+  private String from;
   private final String to;
   private final boolean dryRun;
   private final boolean force;
@@ -60,8 +60,8 @@ final class UserRename {
     this.metadata = metadata;
     this.cluster = cluster;
     this.administrator = administrator;
-    this.from = name(body, "from");
-    this.to = name(body, "to");
+    this.from = name("from", body.text("from", ""));
+    this.to = name("to", cluster.loginName(body.text("to", "")));
     this.dryRun = ClusterActions.flag(body, "dryRun");
     this.force = ClusterActions.flag(body, "force");
     this.handOver = ClusterActions.flag(body, "handOver");
@@ -69,13 +69,10 @@ final class UserRename {
     if (handOver && samePerson) {
       throw new IllegalArgumentException("Use either --hand-over or --same-person");
     }
-    if (from.equals(to)) {
-      throw new IllegalArgumentException("The old and the new name are the same");
-    }
   }
 
-  private static String name(JsonBody body, String field) {
-    String name = body.text(field, "").strip();
+  private static String name(String field, String text) {
+    String name = text.strip();
     if (name.isEmpty()
         || !name.equals(Words.printable(name))
         || name.getBytes(StandardCharsets.UTF_8).length > MAX_NAME_BYTES) {
@@ -91,12 +88,20 @@ final class UserRename {
   Outcome run() throws IOException {
     MetadataView view = metadata.latest();
     UserNames names = new UserNames(view, cluster.scheduleUsers());
+    // An exact spelling comes first: data can be older than zeppelin.username.force.lowercase.
+    if (!view.has(Schema.RENAMES, from) && hasNothing(names, new RenamedRows(view, from, to))) {
+      from = name("from", cluster.loginName(from));
+    }
+    if (from.equals(to)) {
+      throw new IllegalArgumentException("The old and the new name are the same");
+    }
+    RenamedRows rows = new RenamedRows(view, from, to);
     Optional<Rename> begun = view.value(Schema.RENAMES, from);
-    Optional<Outcome> refusal = begun.isPresent() ? refusal(begun.get()) : refusal(names);
+    Optional<Outcome> refusal = begun.isPresent() ? refusal(begun.get()) : refusal(names, rows);
     if (refusal.isPresent()) {
       return refusal.get();
     }
-    handOver |= begun.isPresent() ? begun.get().isHandOver() : exists(to, names);
+    handOver |= begun.isPresent() ? begun.get().isHandOver() : isColleague(names);
     boolean credentials = hasCredentials(from);
     if (credentials && !handOver && !samePerson && !dryRun && begun.isEmpty()) {
       // A colleague who has only read notes has left no trace.
@@ -108,9 +113,9 @@ final class UserRename {
               + to
               + " is another person");
     }
-    String summary = summary(names, credentials);
+    String summary = summary(names, rows, credentials);
     if (!dryRun) {
-      change(view, names);
+      change(view, names, rows);
     }
     return Outcome.done(
         summary + (dryRun ? "Nothing was changed." : "Done."),
@@ -119,14 +124,14 @@ final class UserRename {
             "permissions", names.permissions(from),
             "lastUser", names.lastUser(from),
             "schedules", names.schedules(from),
-            "homes", names.homes(from).size(),
+            "homes", rows.count(Schema.HOMES),
             "credentials", credentials && !handOver));
   }
 
   private Optional<Outcome> refusal(Rename begun) {
     // A rename has moved the credentials first.
     boolean otherKind = handOver && !begun.isHandOver();
-    return Optional.of(begun.newName())
+    return Optional.of(cluster.loginName(begun.newName()))
         .filter(other -> otherKind || !other.equals(to))
         .map(
             other ->
@@ -138,8 +143,8 @@ final class UserRename {
                         + " is unfinished. Repeat that one first"));
   }
 
-  private Optional<Outcome> refusal(UserNames names) throws IOException {
-    if (!exists(from, names) && names.homes(from).isEmpty()) {
+  private Optional<Outcome> refusal(UserNames names, RenamedRows rows) throws IOException {
+    if (hasNothing(names, rows)) {
       return Optional.of(
           Outcome.missing(
               "The cluster has nothing of a user " + from + "." + namesakes(from, names)));
@@ -157,6 +162,15 @@ final class UserRename {
       }
     }
     return Optional.empty();
+  }
+
+  private boolean hasNothing(UserNames names, RenamedRows rows) throws IOException {
+    return !exists(from, names) && rows.requests().isEmpty();
+  }
+
+  /** Two spellings of one login can be the same person, although both are in use. */
+  private boolean isColleague(UserNames names) throws IOException {
+    return exists(to, names) && !(samePerson && cluster.loginName(from).equals(to));
   }
 
   private boolean exists(String user, UserNames names) throws IOException {
@@ -178,7 +192,7 @@ final class UserRename {
         : " Other spellings count as other users: " + String.join(", ", others) + ".";
   }
 
-  private String summary(UserNames names, boolean credentials) {
+  private String summary(UserNames names, RenamedRows rows, boolean credentials) {
     List<String> lines = new ArrayList<>();
     lines.add(
         (handOver
@@ -209,14 +223,15 @@ final class UserRename {
               + ". "
               + DepartedUsers.END);
     }
-    lines.add("Homes: " + Words.count(names.homes(from).size(), "home") + ".");
+    lines.addAll(rows.summary());
     String fate = handOver ? "stay with " + from : "go to " + to;
+    lines.add("Results in those of the notes that are personalised: " + fate + ".");
     lines.add("Credentials: " + (credentials ? fate : "none") + ".");
     lines.add("Logins and API tokens of " + from + " end.");
     return String.join("\n", lines) + "\n";
   }
 
-  private void change(MetadataView view, UserNames names) throws IOException {
+  private void change(MetadataView view, UserNames names, RenamedRows rows) throws IOException {
     commit(
         List.of(
             Schema.RENAMES.set(
@@ -227,12 +242,8 @@ final class UserRename {
       Map<String, String> moved = credentials.of(from);
       credentials.change(to, own -> joined(moved, own));
     }
-    for (String ending : names.homes(from)) {
-      move(view, Schema.HOMES, from + ending, to + ending);
-    }
-    move(view, Schema.LAST_USED, from, to);
-    for (Command removedNote : ReturnedNotes.rename(view, from, to)) {
-      commit(List.of(removedNote));
+    for (List<Command> request : rows.requests()) {
+      commit(request);
     }
     changeNotes(names);
     if (!handOver) {
@@ -252,19 +263,6 @@ final class UserRename {
     Map<String, String> all = new HashMap<>(older);
     all.putAll(newer);
     return all;
-  }
-
-  /** An entry of the new name stays as it is. */
-  private <V> void move(MetadataView view, Table<V> table, String oldKey, String newKey)
-      throws IOException {
-    Optional<V> entry = view.value(table, oldKey);
-    if (entry.isPresent()) {
-      List<Command> commands = new ArrayList<>(List.of(table.remove(oldKey)));
-      if (!view.has(table, newKey)) {
-        commands.add(table.set(newKey, 0, entry.get()));
-      }
-      commit(commands);
-    }
   }
 
   /** One bad note stops no other, but an outage need not fail each note. */

@@ -319,6 +319,11 @@ final class Gateways implements AutoCloseable {
           }
 
           @Override
+          public String loginName(String typed) {
+            return logins.userName(typed);
+          }
+
+          @Override
           public Set<String> loginUsers() {
             return logins.userNames();
           }

@@ -9,10 +9,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.zeppelin.clustering.access.Permission.Kind;
+import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
+import org.apache.zeppelin.clustering.metadata.RenamedRows;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
@@ -72,7 +74,9 @@ public class ReturnedNotesTest {
     assertEquals(LOCKED, returned.byImport("a", false, OPEN));
     assertEquals(PRIVATE, returned.fromBackup("a", OPEN));
 
-    ReturnedNotes.rename(metadata.local(), "ann", "anna").forEach(each -> metadata.apply(each));
+    new RenamedRows(metadata.local(), "ann", "anna")
+        .requests()
+        .forEach(each -> Blocking.await(metadata.commit(each)));
     assertEquals(PRIVATE.renamed("ann", "anna"), returned().fromBackup("a", OPEN));
 
     // The note comes back, and is removed again without a change.

@@ -15,11 +15,18 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.apache.zeppelin.clustering.access.SharedCredentials;
 import org.apache.zeppelin.clustering.hooks.ClusterRest;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.Table;
+import org.apache.zeppelin.clustering.metadata.wire.HomeEntry;
+import org.apache.zeppelin.clustering.metadata.wire.LastUsedEntry;
+import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
 import org.junit.Before;
 import org.junit.Test;
 
@@ -31,6 +38,7 @@ public class UserRenameTest {
   private final DepartedUsers.Cluster cluster = mock(DepartedUsers.Cluster.class);
   private final Map<String, Map<String, String>> stored = new HashMap<>(Map.of("ann", SECRET));
   private String broken = "";
+  private UnaryOperator<String> naming = name -> name;
 
   @Before
   public void prepare() throws IOException {
@@ -49,6 +57,7 @@ public class UserRenameTest {
               UnaryOperator<Map<String, String>> change = call.getArgument(1);
               return stored.put(user, change.apply(stored.getOrDefault(user, Map.of())));
             });
+    when(cluster.loginName(any())).then(call -> naming.apply(call.getArgument(0)));
     when(cluster.ask(any())).then(call -> owner(call.getArgument(0)));
   }
 
@@ -107,6 +116,69 @@ public class UserRenameTest {
     metadata.setOwners("B", "bob");
     assertEquals(200, rename("bob", false).status);
     assertEquals(Map.of("ann", SECRET), stored);
+  }
+
+  @Test
+  public void namesAreReadAsTheLoginReadsThem() throws IOException {
+    naming = String::toLowerCase;
+    String summary = rename("Anna", false).message;
+    assertEquals(Map.of("ann", Map.of(), "anna", SECRET), stored);
+    assertEquals(List.of("anna"), owners(Schema.PERMISSIONS, "A"));
+    assertTrue(summary, summary.startsWith("Rename of ann to anna."));
+
+    rename(Map.of("from", "ANNA", "to", "ann", "samePerson", true));
+    assertEquals(List.of("ann"), owners(Schema.PERMISSIONS, "A"));
+    for (String name : List.of("Ann", "Anonymous")) {
+      assertThrows(IllegalArgumentException.class, () -> rename(name, false));
+    }
+  }
+
+  @Test
+  public void aUserGetsBackWhatIsStoredUnderASpellingThatCannotLogIn() throws IOException {
+    rename("Anna", false);
+    naming = String::toLowerCase;
+    when(cluster.loginUsers()).thenReturn(Set.of("anna"));
+    rename(Map.of("from", "Anna", "to", "anna", "samePerson", true));
+    assertEquals(SECRET, stored.get("anna"));
+    assertEquals(List.of("anna"), owners(Schema.PERMISSIONS, "A"));
+  }
+
+  @Test
+  public void theSummaryHasEachRowThatChanges() throws IOException {
+    PermissionEntry last =
+        new PermissionEntry(List.of("ann", "bob"), List.of(), List.of(), List.of());
+    metadata.apply(
+        Schema.LAST_PERMISSIONS.put("removed", last),
+        Schema.LAST_USED.put("ann", new LastUsedEntry(List.of())));
+    for (String scope : List.of("ann", "ann-A", "ann-marie", "anna", "zoe-A")) {
+      metadata.apply(Schema.HOMES.put(scope, new HomeEntry(List.of("of " + scope))));
+    }
+    MetadataView before = metadata.local();
+    String plan = rename(Map.of("from", "ann", "to", "zoe", "dryRun", true)).message;
+    assertEquals(before.index(), metadata.local().index());
+    for (String line :
+        List.of(
+            "Homes: 2 homes.",
+            "Permissions at the removal: 1 note.",
+            "Recently used interpreters: 1 list.",
+            "personalised")) {
+      assertTrue(plan, plan.contains(line));
+    }
+
+    assertEquals(plan.replace("Nothing was changed.", "Done."), rename("zoe", false).message);
+    MetadataView after = metadata.local();
+    assertEquals(Set.of("ann", "ann-A", "zoe"), after.changedSince(before, Schema.HOMES));
+    assertEquals(before.value(Schema.HOMES, "ann"), after.value(Schema.HOMES, "zoe"));
+    assertEquals(Set.of("zoe"), after.versions(Schema.LAST_USED).keySet());
+    assertEquals(List.of("bob", "zoe"), owners(Schema.LAST_PERMISSIONS, "removed"));
+    assertEquals(
+        "earlier states stay",
+        List.of("ann", "bob"),
+        before.value(Schema.LAST_PERMISSIONS, "removed").orElseThrow().getOwners());
+  }
+
+  private List<String> owners(Table<PermissionEntry> table, String noteId) {
+    return metadata.local().value(table, noteId).orElseThrow().getOwners();
   }
 
   @Test

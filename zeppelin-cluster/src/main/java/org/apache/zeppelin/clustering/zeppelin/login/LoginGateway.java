@@ -66,6 +66,7 @@ public final class LoginGateway implements ClusterLogins, AutoCloseable {
   private static final long SWEEP_SECONDS = 2;
 
   private final ZeppelinConfiguration configuration;
+  private final UnaryOperator<String> naming;
   private final SharedLogins logins;
   private final RealmAccounts accounts;
   private final CookieRealms cookies;
@@ -102,7 +103,7 @@ public final class LoginGateway implements ClusterLogins, AutoCloseable {
     this.configuration = services.settings().zeppelin();
     long maxAgeNanos =
         TimeUnit.MILLISECONDS.toNanos(services.config().get(Settings.LOGIN_ROLES_MAX_AGE_MS));
-    UnaryOperator<String> naming =
+    this.naming =
         configuration.isUsernameForceLowerCase() ? String::toLowerCase : UnaryOperator.identity();
     // Roles that were read before the machine was suspended are too old.
     LongSupplier elapsed = new ElapsedTime();
@@ -313,6 +314,11 @@ public final class LoginGateway implements ClusterLogins, AutoCloseable {
   /** True if only an administrator ends a lock-out, and no login does. */
   public boolean keepsLockOuts() {
     return cookies.arePresent();
+  }
+
+  /** Zeppelin's name of the user who logs in with this spelling. */
+  public String userName(String typed) {
+    return naming.apply(typed);
   }
 
   /** The users who have a login or an API token. Does not block. */
