@@ -83,7 +83,9 @@ public class OidcIT extends CompanyLogin {
     HttpResponse<String> begin = visitor.get(front + FIRST_PAGE);
     String request = location(302, begin);
     assertTrue(request, request.contains("nonce=") && request.contains("code_challenge="));
+    String before = visitor.cookie(COOKIE);
     HttpResponse<String> callback = visitor.get(provider.logIn(user, request));
+    assertNotEquals(before, visitor.cookie(COOKIE));
     assertEquals(front + FIRST_PAGE, location(302, callback));
     assertNotEquals(server(begin), server(callback));
     secrets.add(visitor.cookie(COOKIE));
@@ -154,7 +156,9 @@ public class OidcIT extends CompanyLogin {
     Visitor early = new Visitor();
     String request = location(302, early.get(front + FIRST_PAGE));
     assertTrue(request, request.contains("code_challenge_method=S256"));
+    Visitor formerCookie = early.copy();
     expect(302, early.get(RenewingProvider.callback(request)));
+    expect(302, formerCookie.get(front + FIRST_PAGE));
 
     browser.open(front + FIRST_PAGE);
     completeLogin(browser);

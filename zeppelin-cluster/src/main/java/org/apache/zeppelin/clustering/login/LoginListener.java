@@ -14,7 +14,10 @@ import org.apache.shiro.mgt.AuthenticatingSecurityManager;
 import org.apache.shiro.mgt.SecurityManager;
 import org.apache.shiro.subject.PrincipalCollection;
 
-/** Sees each login before it counts, and before the audit log does. Thread safe. */
+/**
+ * Sees each login before it counts, and before the audit log does. Gives it a new session id.
+ * Thread safe.
+ */
 public final class LoginListener implements AuthenticationListener {
 
   private final Consumer<PrincipalCollection> accepted;
@@ -45,6 +48,7 @@ public final class LoginListener implements AuthenticationListener {
   public void onSuccess(AuthenticationToken token, AuthenticationInfo info) {
     if (info.getPrincipals() != null && !info.getPrincipals().isEmpty()) {
       accepted.accept(info.getPrincipals());
+      SessionRenewal.renewFor(info.getPrincipals());
     }
   }
 

@@ -52,11 +52,26 @@ final class SessionForm {
     return session.getStopTimestamp() == null
         && !session.isExpired()
         && !isLogin(session)
+        && !Boolean.FALSE.equals(session.getAttribute(AUTHENTICATED))
         && attributes(session).keySet().stream().anyMatch(SessionForm::isForCallback);
   }
 
   static boolean isBegun(LoginEntry entry) {
     return entry.isTicketOnly() && entry.getAttributes().containsKey(SEALED_BEGUN);
+  }
+
+  /**
+   * Fills a new session in which Shiro is about to store a user. Until then, it counts neither as a
+   * login nor as a begun one. So it is shared with one write, which no limit refuses.
+   */
+  static void prepareLogin(Session session, Map<Object, Object> attributes) {
+    session.setAttribute(AUTHENTICATED, Boolean.FALSE);
+    attributes.forEach(
+        (name, value) -> {
+          if (!name.equals(AUTHENTICATED) && !name.equals(PRINCIPALS)) {
+            session.setAttribute(name, value);
+          }
+        });
   }
 
   static boolean isForCallback(Object attribute) {
@@ -185,7 +200,7 @@ final class SessionForm {
     return user(principals(session));
   }
 
-  private static String user(PrincipalCollection principals) {
+  static String user(PrincipalCollection principals) {
     Object principal = principals.getPrimaryPrincipal();
     return String.valueOf(
         principal instanceof Principal ? ((Principal) principal).getName() : principal);
