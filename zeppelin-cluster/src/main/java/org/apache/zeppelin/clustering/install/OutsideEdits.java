@@ -22,7 +22,7 @@ import org.apache.zeppelin.clustering.threads.Action;
  */
 public final class OutsideEdits {
 
-  /** Exists once all servers write records. */
+  /** Exists from the first check on. Releases before 0.4.0 have written no records. */
   private static final String WATCHING = ".watching";
 
   private static final String RECORD = ".written-by-";
@@ -64,16 +64,15 @@ public final class OutsideEdits {
   }
 
   /**
-   * Looks at the files that have changed. Call this regularly, from one thread.
-   *
-   * @param allRecord false while a server may have a release that writes no records
+   * Looks at the files that have changed. Call this regularly, from one thread. The first call ever
+   * accepts the files as they are.
    */
-  public void check(boolean allRecord) throws IOException {
+  public void check() throws IOException {
     if (isWatching()) {
       for (Watched file : files.values()) {
         file.checkIfChanged();
       }
-    } else if (allRecord) {
+    } else {
       for (Watched file : files.values()) {
         file.acceptPresent();
       }

@@ -23,7 +23,6 @@ import org.apache.zeppelin.clustering.hooks.Startup;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.install.PublishedLines;
 import org.apache.zeppelin.clustering.logs.LogLimit;
-import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.RestartNeededException;
 import org.apache.zeppelin.clustering.reconcile.Reconciler;
 import org.apache.zeppelin.clustering.reconcile.Task;
@@ -152,15 +151,7 @@ public final class ClusterModule implements Cluster {
         reconciler
             .action("install-report", () -> services.report().publish(services.metadata()))
             .every(1_000));
-    begin(
-        reconciler
-            .action(
-                "outside-edits",
-                () ->
-                    services
-                        .edits()
-                        .check(services.metadata().local().format().number() >= Format.SITES))
-            .every(1_000));
+    begin(reconciler.action("outside-edits", services.edits()::check).every(1_000));
     begin(
         reconciler
             .action("leader-record", () -> Timeline.recordLeader(services.metadata()))

@@ -39,7 +39,7 @@ public class SharedConfigStorageTest {
 
   private ConfigStorage server(Path file) throws IOException {
     ConfigStorage storage = ofFormerCluster(file);
-    edits.get(edits.size() - 1).check(true);
+    edits.get(edits.size() - 1).check();
     return storage;
   }
 
@@ -82,15 +82,14 @@ public class SharedConfigStorageTest {
     ConfigStorage storage = ofFormerCluster(file);
     storage.saveCredentials("one");
     Files.writeString(file, "of a former release");
-    edits.get(0).check(false);
     storage.saveCredentials("two");
     Files.writeString(file, "of a former release");
-    edits.get(0).check(true);
+    edits.get(0).check();
     storage.saveCredentials("three");
     assertEquals(List.of(), reports.get(0).lines());
 
     Files.writeString(file, "edited");
-    edits.get(0).check(true);
+    edits.get(0).check();
     storage.saveCredentials("four");
     assertEquals(1, reports.get(0).lines().size());
     assertEquals(
@@ -108,7 +107,7 @@ public class SharedConfigStorageTest {
         () -> {
           OutsideEdits started = new OutsideEdits(kept, report, "host");
           OutsideEdits.Watched watched = started.watch(new LocalPlace(), file.toString(), "");
-          started.check(true);
+          started.check();
           return watched;
         };
     for (String content : List.of("one", "two")) {
