@@ -22,6 +22,9 @@ final class RenameRule<V> {
     List<Command> commands(MetadataView view, Table<V> table, Row<V> row, String from, String to);
   }
 
+  /** Names the rule in the design page. */
+  final String name;
+
   /** The command prints these two with the number of rows, as in "Homes: 2 homes." */
   final String title;
 
@@ -30,7 +33,8 @@ final class RenameRule<V> {
   /** Null if the rule itself changes nothing. */
   final Step<V> step;
 
-  private RenameRule(String title, String unit, Step<V> step) {
+  private RenameRule(String name, String title, String unit, Step<V> step) {
+    this.name = name;
     this.title = title;
     this.unit = unit;
     this.step = step;
@@ -38,12 +42,12 @@ final class RenameRule<V> {
 
   /** The rows keep the old name, because they describe the past, a process or the old account. */
   static <V> RenameRule<V> kept() {
-    return new RenameRule<>("", "", null);
+    return new RenameRule<>("kept", "", "", null);
   }
 
   /** The command has a step of its own, because it needs the owner of a note, a key or Shiro. */
   static <V> RenameRule<V> ownStep() {
-    return kept();
+    return new RenameRule<>("own step", "", "", null);
   }
 
   /**
@@ -51,7 +55,7 @@ final class RenameRule<V> {
    * If that has a row, it keeps its own.
    */
   static <V> RenameRule<V> moved(String title, String unit) {
-    return new RenameRule<>(title, unit, RenameRule::move);
+    return new RenameRule<>("moved", title, unit, RenameRule::move);
   }
 
   /**
@@ -62,6 +66,7 @@ final class RenameRule<V> {
   static <V extends TBase<V, ?>> RenameRule<V> permissions(
       String title, Function<V, PermissionEntry> part) {
     return new RenameRule<>(
+        "replaced",
         title,
         "note",
         (view, table, row, from, to) -> {

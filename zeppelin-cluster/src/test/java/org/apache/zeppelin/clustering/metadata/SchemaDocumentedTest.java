@@ -20,7 +20,7 @@ import org.junit.Test;
 public class SchemaDocumentedTest {
 
   private static final List<String> COLUMNS =
-      List.of("key", "meaning", "type", "written by", "format", "ends with", "backup");
+      List.of("key", "meaning", "type", "written by", "format", "ends with", "backup", "rename");
 
   @Test
   public void thePageHasEveryTable() throws IOException, ReflectiveOperationException {
@@ -46,7 +46,8 @@ public class SchemaDocumentedTest {
         table.writers.stream().map(SchemaDocumentedTest::code).collect(Collectors.joining(", ")),
         String.valueOf(table.firstFormat),
         ends(table),
-        table.backup.name().toLowerCase(Locale.ROOT).replace('_', ' '));
+        table.backup.name().toLowerCase(Locale.ROOT).replace('_', ' '),
+        table.renameRule == null ? "" : table.renameRule.name);
   }
 
   private static String ends(Table<?> table) {
