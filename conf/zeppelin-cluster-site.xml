@@ -466,6 +466,30 @@
       With less free space, a server stores no notes. Not used with a shared storage.</description>
   </property>
   <property>
+    <name>zeppelin.cluster.history.changes.ms</name>
+    <value>30d</value>
+    <description>How long the cluster keeps the automatic versions from before changes of a note.
+      0: it keeps none. Needs own storage.</description>
+  </property>
+  <property>
+    <name>zeppelin.cluster.history.runs.ms</name>
+    <value>30d</value>
+    <description>How long the cluster keeps a note as a run by a schedule or by REST has left it.
+      0: it keeps no such versions. Needs own storage.</description>
+  </property>
+  <property>
+    <name>zeppelin.cluster.history.removed.ms</name>
+    <value>30d</value>
+    <description>How long the owners of a removed note can bring it back. 0: a removal is final.
+      Needs own storage.</description>
+  </property>
+  <property>
+    <name>zeppelin.cluster.history.note.max.bytes</name>
+    <value>64MB</value>
+    <description>Disk space for the automatic versions of one note, on each server. Older versions
+      make room, but the newest one stays. 0: the cluster keeps no automatic versions.</description>
+  </property>
+  <property>
     <name>zeppelin.cluster.backup.interval.ms</name>
     <value>1d</value>
     <description>Per server. Time between scheduled backups.</description>

@@ -71,6 +71,8 @@ usage: dev/bench.sh BENCHMARK [OPTION]...
                  page; compared with one plain Zeppelin
   run            a run of 1,000 short paragraphs; compared with the paragraphs that one plain
                  Zeppelin finishes in the same time
+  history        edits and runs with automatic versions; compared with a cluster without them. Also
+                 their disk space and heap, in a simulation without servers
   failover       waiting time of users when one of three servers is lost; compared with the same
                  actions when no server is lost
   typing         longest time without a save while a user types in Chromium, and a machine is
@@ -141,7 +143,7 @@ case $what in
     exit 0
     ;;
   metadata | start | notes | scale | server | calls) rounds=5 ;;
-  warm | trips | s3) rounds=5 ;;
+  warm | trips | s3 | history) rounds=5 ;;
   failover) rounds=10 ;;
   typing) rounds=4 ;;
   cost) rounds=1 ;;

@@ -118,9 +118,16 @@ es_lint() {
   node_tool eslint --config "$root/dev/lint/eslint.config.mjs" --max-warnings 0 "$@"
 }
 
+# tsc also reports on the files that these import, which can be exempt.
 type_check() {
-  node_tool tsc --allowJs --checkJs --strict --noEmit --skipLibCheck --target es2022 \
-    --module es2022 --moduleResolution bundler "$@"
+  local output
+  output=$(node_tool tsc --allowJs --checkJs --strict --noEmit --skipLibCheck --target es2022 \
+    --module es2022 --moduleResolution bundler "$@") && return
+  if ! grep -q '): error TS' <<<"$output"; then
+    printf '%s\n' "$output"
+    return 1
+  fi
+  ! grep -F -f <(printf '%s(\n' "${@##*/}") <<<"$output"
 }
 
 # The layout is checked only in this repository, which has the poms.

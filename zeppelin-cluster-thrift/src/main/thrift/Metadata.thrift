@@ -252,6 +252,18 @@ struct SegmentPointer {
   4: required binary digest
 }
 
+/** Refers to the automatic versions of a note, and says enough to find those that must go. */
+struct HistoryPointer {
+  /** Their list, in the form of the list of revisions. */
+  1: required SegmentPointer versions,
+  2: required i32 count,
+  /** About the disk space that they take in addition to the present text. */
+  3: required i64 bytes,
+  /** The times of the oldest version from before a change, and from the end of a run. */
+  4: optional i64 oldestChangeMillis,
+  5: optional i64 oldestRunMillis
+}
+
 /**
  * The content of a note that servers keep on their own disks. Key `content/<noteId>`. Each segment
  * names the older ones that it needs.
@@ -261,7 +273,17 @@ struct ContentEntry {
   /** The list of revisions; absent while there are none. */
   2: optional SegmentPointer revisions,
   /** Turns the text of `note` into the present one, see Patch.java. Needs format 7. */
-  3: optional binary patch
+  3: optional binary patch,
+  /** Absent while there are no automatic versions. Needs format 13. */
+  4: optional HistoryPointer history
+}
+
+/** What a note had at its removal. Key `removed/<noteId>`. Needs format 13. */
+struct RemovedEntry {
+  1: required string path,
+  2: required PermissionEntry permission,
+  3: required ContentEntry content,
+  4: required i64 removedMillis
 }
 
 /**
@@ -410,6 +432,7 @@ union EntryValue {
   24: ParagraphUsersEntry paragraphUsers,
   25: HomeEntry home,
   27: TokenEntry token,
+  36: RemovedEntry removed,
   30: ConfEntry conf
 }
 

@@ -17,18 +17,38 @@ struct ScheduleChange {
   3: optional string cron
 }
 
-/** A revision of a note that servers keep on their own disks. */
+/** Why the cluster has kept an automatic version. Each kind thins out by itself. */
+enum VersionKind {
+  EDIT = 1,
+  /** Before a change that destroys much at once. */
+  LOSS = 2,
+  RUN = 3,
+  FAILED_RUN = 4
+}
+
+/** A revision or an automatic version of a note that servers keep on their own disks. */
 struct StoredRevision {
-  /** 40 hex digits. */
+  /** 40 hex digits; for the version of a run, the id of the run. */
   1: required string id,
   2: required string message,
   3: required i64 timeMillis,
   4: required Metadata.SegmentPointer note,
   /** The older segments that the revision needs. */
-  5: required list<Metadata.SegmentPointer> older
+  5: required list<Metadata.SegmentPointer> older,
+  /** Only an automatic version has this field and the following ones. */
+  6: optional VersionKind kind,
+  7: optional string user,
+  /** As in ContentEntry. */
+  8: optional binary patch
 }
 
 /** The revisions of a note, the newest last. `revisions` in `content/<noteId>` refers to this text. */
 struct StoredRevisions {
   1: required list<StoredRevision> revisions
+}
+
+/** The index of the folder `.history` in a backup. Both maps have note ids as keys. */
+struct SavedHistories {
+  1: required map<string, Metadata.HistoryPointer> versions,
+  2: required map<string, Metadata.RemovedEntry> removed
 }

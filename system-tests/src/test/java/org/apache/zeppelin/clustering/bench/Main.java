@@ -10,6 +10,7 @@ import org.apache.zeppelin.clustering.real.BusyBench;
 import org.apache.zeppelin.clustering.real.CostBench;
 import org.apache.zeppelin.clustering.real.DistantBench;
 import org.apache.zeppelin.clustering.real.FailoverBench;
+import org.apache.zeppelin.clustering.real.HistoryBench;
 import org.apache.zeppelin.clustering.real.ImportBench;
 import org.apache.zeppelin.clustering.real.LongRunBench;
 import org.apache.zeppelin.clustering.real.NotesBench;
@@ -60,6 +61,9 @@ public final class Main {
         break;
       case "notes":
         new NotesBench(dir, rounds, report, option.isEmpty()).run();
+        break;
+      case "history":
+        new HistoryBench(dir, rounds, report).run();
         break;
       case "s3":
         new S3Bench(dir, rounds, report).run();

@@ -295,6 +295,7 @@ public class AskedChangesCases {
     schedule(id, CRON);
     backUp("backup");
     remove(id);
+    bob.delete(2, "/cluster/removed/" + id);
     assertHas(run(0, "restore", backUp("backup"), "--only", "/late").err, ".removed", "is not set");
     assertHas(shown(ann, "/late"), "%md late");
     assertLacks(shown(ann, "/late"), CRON);

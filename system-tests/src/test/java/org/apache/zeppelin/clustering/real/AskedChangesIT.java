@@ -15,7 +15,12 @@ import org.junit.runners.Suite.SuiteClasses;
  * of three servers. Notes stay after each class.
  */
 @RunWith(SuiteOfCases.class)
-@SuiteClasses({AskedChangesCases.class, LostDiskCases.class, LastUsersCases.class})
+@SuiteClasses({
+  AskedChangesCases.class,
+  HistoryCases.class,
+  LostDiskCases.class,
+  LastUsersCases.class
+})
 public class AskedChangesIT {
 
   @ClassRule

@@ -24,6 +24,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.client.Caller;
+import org.apache.zeppelin.clustering.client.RevisionLists;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
 import org.junit.Test;
@@ -58,6 +59,8 @@ public class BackupCases {
   private static Map<String, JsonElement> revisions;
   private static JsonArray runs;
 
+  private static String removed;
+
   @BeforeClass
   public static void backUpAndExport() throws Exception {
     RealCluster cluster = SHARED.cluster();
@@ -65,6 +68,8 @@ public class BackupCases {
     cluster.awaitBody(1, "/cluster/status", "The last good backup of");
     fill(cluster);
     runThreeTimes(cluster);
+    removed = cluster.note(1, "removed", "%sample echo removed");
+    cluster.delete(1, "/notebook/" + removed);
     runs = runs(cluster);
     revisions = revisions(cluster);
     content = content(cluster);
@@ -126,8 +131,12 @@ public class BackupCases {
       assertEquals(content, content(cluster));
       assertEquals(runs, runs(cluster));
       assertEquals(revisions, revisions(cluster));
+      assertTrue(revisions.toString(), revisions.toString().contains("After a failed run"));
 
       restoreOneNote(cluster, second);
+      cluster.post(1, "/cluster/removed/" + removed + "/restore", null);
+      assertEquals(List.of("%sample echo removed"), texts(cluster.get(1, "/notebook/" + removed)));
+      cluster.delete(1, "/notebook/" + removed);
       importMoreThanTheHeap(cluster);
       assertEquals(paths, cluster.notePaths(1));
       assertEquals(content, content(cluster));
@@ -371,7 +380,7 @@ public class BackupCases {
       content.put(id, texts(cluster.get(1, "/notebook/" + id)));
       List<Object> history = new ArrayList<>();
       JsonObject list = ask(cluster, HISTORY, Map.of("noteId", id), HISTORY);
-      for (JsonElement each : list.getAsJsonArray("revisionList")) {
+      for (JsonElement each : RevisionLists.named(list.getAsJsonArray("revisionList"))) {
         JsonObject revision = each.getAsJsonObject();
         Map<String, String> data =
             Map.of("noteId", id, "revisionId", revision.get("id").getAsString());

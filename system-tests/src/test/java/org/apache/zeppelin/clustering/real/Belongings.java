@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.client.RevisionLists;
 import org.eclipse.jgit.api.Git;
 import org.eclipse.jgit.lib.ObjectId;
 import org.eclipse.jgit.revwalk.RevCommit;
@@ -226,7 +227,8 @@ final class Belongings {
     List<Object> revisions = new ArrayList<>();
     try (Browser browser = Browser.connect(owner, server)) {
       for (JsonElement revision :
-          browser.ask(HISTORY, Map.of("noteId", id), HISTORY).getAsJsonArray("revisionList")) {
+          RevisionLists.named(
+              browser.ask(HISTORY, Map.of("noteId", id), HISTORY).getAsJsonArray("revisionList"))) {
         Map<String, String> which = Map.of("noteId", id, "revisionId", text(revision, "id"));
         JsonElement old = browser.ask("NOTE_REVISION", which, "NOTE_REVISION").get("note");
         revisions.add(List.of(text(revision, "message"), texts(old)));

@@ -7,6 +7,7 @@ import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -110,6 +111,12 @@ final class Chromium implements AutoCloseable {
   /** Returns the visible text of the page. */
   String text() throws IOException, InterruptedException {
     return run("return document.body.innerText");
+  }
+
+  /** Returns the window as a PNG. */
+  byte[] screenshot() throws IOException, InterruptedException {
+    return Base64.getDecoder()
+        .decode(send("GET", "/session/" + session + "/screenshot", null).getAsString());
   }
 
   /** Runs a script and returns its result, after its promise if it has one. */

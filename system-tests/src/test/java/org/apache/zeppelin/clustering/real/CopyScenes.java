@@ -118,6 +118,7 @@ public abstract class CopyScenes {
     servers.awaitFile(kept, "/out/theirs", "%md theirs");
     String leftover = storage.read(storage.fileOf(kept));
     ann.delete(1, "/notebook/" + kept);
+    ann.delete(1, "/cluster/removed/" + kept);
     ann.delete(1, "/notebook/" + byPath.get("/out/damaged" + KEPT));
     ann.await("the removal", () -> storage.filesOf(kept), List::isEmpty);
     ann.await("health", () -> ann.findings(1), all -> !all.contains("nother program"));

@@ -26,6 +26,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.client.RevisionLists;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
 import org.junit.Test;
@@ -124,7 +125,8 @@ public class ImportAndMirrorCases {
       assertHas(importFrom(files, 2), "0 added, 0 updated, 3 unchanged, 0 failed");
       List<Object> texts = new ArrayList<>();
       for (JsonElement each :
-          far.ask(HISTORY, Map.of("noteId", plan), HISTORY).getAsJsonArray("revisionList")) {
+          RevisionLists.named(
+              far.ask(HISTORY, Map.of("noteId", plan), HISTORY).getAsJsonArray("revisionList"))) {
         String id = each.getAsJsonObject().get("id").getAsString();
         texts.add(
             far.ask("NOTE_REVISION", Map.of("noteId", plan, "revisionId", id), "NOTE_REVISION"));
@@ -132,6 +134,7 @@ public class ImportAndMirrorCases {
       assertEquals(2, texts.size());
       assertHas(texts.get(0), "pelican");
       assertHas(texts.get(1), "echo former");
+      assertHas(bob.get(1, "/cluster/history/" + plan), "Before ann imported a file");
     }
     // On the owner itself, and the note can be edited afterwards.
     assertHas(send(ann, 2, "/plan", note(other, "%sample echo again")).body(), "updated");

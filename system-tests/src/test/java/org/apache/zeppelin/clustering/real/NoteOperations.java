@@ -11,6 +11,7 @@ import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.apache.zeppelin.clustering.client.RevisionLists;
 
 /**
  * The operations that change a note, by websocket and REST, with an example of each. In an example,
@@ -335,16 +336,17 @@ final class NoteOperations {
     return part;
   }
 
-  /** The revisions of a note, the newest first. */
+  /** The named revisions of a note, the newest first. */
   static JsonArray revisions(RealCluster cluster, Browser browser, String noteId)
       throws IOException, InterruptedException {
     String operation = "LIST_REVISION_HISTORY";
     int before = browser.heard(operation).size();
     browser.say(operation, Map.of("noteId", noteId));
-    return cluster
-        .await("the revisions", () -> browser.heard(operation), all -> all.size() > before)
-        .get(before)
-        .getAsJsonArray("revisionList");
+    return RevisionLists.named(
+        cluster
+            .await("the revisions", () -> browser.heard(operation), all -> all.size() > before)
+            .get(before)
+            .getAsJsonArray("revisionList"));
   }
 
   /** The owner answers after it has handled the earlier messages of the browser. */

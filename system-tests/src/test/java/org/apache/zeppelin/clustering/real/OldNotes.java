@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.apache.zeppelin.clustering.client.RevisionLists;
 import org.eclipse.jgit.api.Git;
 import org.eclipse.jgit.api.errors.GitAPIException;
 import org.eclipse.jgit.lib.ObjectId;
@@ -90,8 +91,8 @@ final class OldNotes {
   static int revisions(RealCluster user, String noteId) throws Exception {
     try (Browser browser = Browser.open(user, 1, noteId)) {
       Map<String, String> request = Map.of("noteId", noteId);
-      return ask(user, browser, "LIST_REVISION_HISTORY", request)
-          .getAsJsonArray("revisionList")
+      return RevisionLists.named(
+              ask(user, browser, "LIST_REVISION_HISTORY", request).getAsJsonArray("revisionList"))
           .size();
     }
   }

@@ -112,13 +112,15 @@ final class ReturningFiles {
     ann.permit(1, restored, List.of("ann"));
     ann.delete(1, "/notebook/" + OPEN);
     ann.delete(1, "/notebook/" + restored);
+    ann.delete(1, "/cluster/removed/" + restored);
     ann.await("the removal", () -> storage.filesOf(OPEN), List::isEmpty);
     ann.awaitHealth(1, "storage is up to date");
 
     storage.write(OPEN_FILE, secret);
     ann.get(1, "/notebook-repositories/reload");
     expect(cluster, "bob", OPEN, 403);
-    expect("health", ann.findings(1), "1 note is locked");
+    expect(cluster, "ann", OPEN, 200);
+    expect("the history", ann.raw(1, "/cluster/history/" + OPEN), "removed the note");
 
     command(cluster, "restore", backup.toString(), "--only", "/restored");
     expect(cluster, "ann", restored, 200);

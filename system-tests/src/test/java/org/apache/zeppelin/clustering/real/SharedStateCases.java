@@ -193,4 +193,12 @@ public class SharedStateCases {
           cluster.get(server, "/notebook-repositories").getAsJsonArray().get(0).getAsJsonObject());
     }
   }
+
+  @Test
+  public void aSharedStorageSaysThatItKeepsNoHistory() throws Exception {
+    for (String path : List.of("removed", "history/" + cluster.note(1, "without-history"))) {
+      String answer = cluster.raw(2, "/cluster/" + path);
+      assertTrue(answer, answer.startsWith("409") && answer.contains("shared storage"));
+    }
+  }
 }

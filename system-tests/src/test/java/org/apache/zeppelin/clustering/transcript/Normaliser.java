@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import org.apache.zeppelin.clustering.client.RevisionLists;
 import org.apache.zeppelin.clustering.real.ResultMessages;
 
 /**
@@ -95,7 +96,8 @@ final class Normaliser {
 
   private JsonArray array(String key, JsonArray array) {
     List<JsonElement> elements = new ArrayList<>();
-    for (JsonElement element : array) {
+    // A plain Zeppelin has no automatic versions.
+    for (JsonElement element : key.equals("revisionList") ? RevisionLists.named(array) : array) {
       if (!isLeftover(element)) {
         elements.add(normalise(key, element));
       }

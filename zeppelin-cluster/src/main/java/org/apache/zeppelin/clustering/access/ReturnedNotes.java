@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.access;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -119,10 +120,16 @@ public final class ReturnedNotes {
    * missing record proves nothing.
    */
   public Permission fromBackup(String noteId, Permission saved) {
-    return view.row(Schema.LAST_PERMISSIONS, noteId)
-        .map(entry -> Permission.of(entry.value()))
+    return ofRemoved(noteId)
+        .or(() -> view.value(Schema.LAST_PERMISSIONS, noteId).map(Permission::of))
         .orElseGet(
             () -> of(noteId, view.versions(Schema.LAST_PERMISSIONS).size() >= REMEMBERED, saved));
+  }
+
+  /** The permissions of a removed note that its owners can still bring back. */
+  public Optional<Permission> ofRemoved(String noteId) {
+    return view.value(Schema.REMOVED_NOTES, noteId)
+        .map(note -> Permission.of(note.getPermission()));
   }
 
   /** Removes some of the oldest records. Returns false if more are to be removed. Blocks. */
@@ -143,7 +150,7 @@ public final class ReturnedNotes {
   }
 
   private Permission of(String noteId, boolean hadPermissions, Permission ofNew) {
-    return hasLogins && !isNew(noteId, hadPermissions) ? LOCKED : ofNew;
+    return ofRemoved(noteId).orElse(hasLogins && !isNew(noteId, hadPermissions) ? LOCKED : ofNew);
   }
 
   private boolean hasStamp(String noteId) {

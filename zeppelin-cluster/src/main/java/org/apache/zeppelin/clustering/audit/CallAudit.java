@@ -190,7 +190,7 @@ public final class CallAudit {
   private boolean hidesNote() {
     return line != null
         && line.get("note") != null
-        && request.matches("(GET|POST) cluster/runs/[^/]+");
+        && request.matches("(GET|POST) cluster/(runs|history)/[^/]+");
   }
 
   /** Shiro's filters refuse with an error or a redirect. They also redirect after a login. */

@@ -55,6 +55,8 @@ final class Overview {
         RenameUserCommand.class);
     overview.add(
         "Save and restore data",
+        HistoryCommand.class,
+        RemovedCommand.class,
         BackupCommand.class,
         RestoreCommand.class,
         ImportCommand.class,

@@ -129,7 +129,7 @@ final class RunsCommand extends ClusterCommand {
       print(list, overview(list));
       return ExitStatus.OK;
     }
-    String path = "runs/" + ClusterClient.encode(noteId(client));
+    String path = "runs/" + ClusterClient.encode(noteId(client, note));
     if (!start && !cancel && !wait && runId == null) {
       Json one = client.get(path).body();
       print(one, history(one));
@@ -151,7 +151,8 @@ final class RunsCommand extends ClusterCommand {
     out().print(json ? answer + System.lineSeparator() : text);
   }
 
-  private String noteId(ClusterClient client) throws CommandException, InterruptedException {
+  static String noteId(ClusterClient client, String note)
+      throws CommandException, InterruptedException {
     if (!note.contains("/")) {
       return note;
     }
@@ -310,7 +311,9 @@ final class RunsCommand extends ClusterCommand {
   }
 
   private static String history(Json note) {
-    Table table = new Table("RUN", "DUE", "START", "TIME", "TRIGGER", "USER", "SERVERS", "OUTCOME");
+    Table table =
+        new Table(
+            "RUN", "DUE", "START", "TIME", "TRIGGER", "USER", "SERVERS", "OUTCOME", "VERSION");
     List<Json> runs =
         Stream.concat(unfinished(note), note.get("history").items().stream())
             .collect(Collectors.toList());
@@ -326,7 +329,8 @@ final class RunsCommand extends ClusterCommand {
           Stream.concat(Stream.of(run.get("server")), run.get("continuedOn").items().stream())
               .map(Json::text)
               .collect(Collectors.joining(",")),
-          outcome(run));
+          outcome(run),
+          run.get("version").text());
     }
     String head =
         note.get("path").text()
@@ -337,7 +341,7 @@ final class RunsCommand extends ClusterCommand {
         + (runs.isEmpty() ? "The note has no runs." + System.lineSeparator() : table);
   }
 
-  private static String time(Json time) {
+  static String time(Json time) {
     return time.time().map(TIME.withZone(ZoneId.systemDefault())::format).orElse("");
   }
 }

@@ -62,8 +62,17 @@ final class StatusCommand extends ReadCommand {
     List<Json> servers = status.get("servers").items();
     if (!servers.isEmpty()) {
       line(text, "");
-      text.append(ServersCommand.table(servers, now));
+      Table table = ServersCommand.table(servers, now);
+      Json history = status.get("history");
+      if (!history.isAbsent()) {
+        table.addColumn(
+            "HISTORY",
+            Words.size(
+                history.get("versionBytes").number() + history.get("removedBytes").number()));
+      }
+      text.append(table);
     }
+
     for (Json start : status.get("waiting").items()) {
       line(text, "");
       text.append(waiting(start, now));

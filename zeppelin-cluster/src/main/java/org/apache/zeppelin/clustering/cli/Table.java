@@ -19,6 +19,15 @@ final class Table {
     rows.add(Arrays.stream(cells).map(Words::printable).toArray(String[]::new));
   }
 
+  /** Appends a column with the same text in each present row. */
+  void addColumn(String head, String cell) {
+    for (int i = 0; i < rows.size(); i++) {
+      String[] row = Arrays.copyOf(rows.get(i), rows.get(i).length + 1);
+      row[row.length - 1] = i == 0 ? head : cell;
+      rows.set(i, row);
+    }
+  }
+
   @Override
   public String toString() {
     int[] widths = new int[rows.get(0).length];

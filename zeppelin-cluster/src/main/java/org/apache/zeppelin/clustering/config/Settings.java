@@ -530,6 +530,34 @@ public final class Settings {
               "Free disk space that is reserved for the metadata of the cluster. With less"
                   + " free space, a server stores no notes. Not used with a shared storage.");
 
+  public static final Setting<Long> HISTORY_CHANGES_MS =
+      NOTES
+          .same("zeppelin.cluster.history.changes.ms", Types.millis(0), "30d")
+          .text(
+              "How long the cluster keeps the automatic versions from before changes of a note."
+                  + " 0: it keeps none. Needs own storage.");
+
+  public static final Setting<Long> HISTORY_RUNS_MS =
+      NOTES
+          .same("zeppelin.cluster.history.runs.ms", Types.millis(0), "30d")
+          .text(
+              "How long the cluster keeps a note as a run by a schedule or by REST has left it."
+                  + " 0: it keeps no such versions. Needs own storage.");
+
+  public static final Setting<Long> HISTORY_REMOVED_MS =
+      NOTES
+          .same("zeppelin.cluster.history.removed.ms", Types.millis(0), "30d")
+          .text(
+              "How long the owners of a removed note can bring it back."
+                  + " 0: a removal is final. Needs own storage.");
+
+  public static final Setting<Long> HISTORY_NOTE_MAX_BYTES =
+      NOTES
+          .same("zeppelin.cluster.history.note.max.bytes", Types.bytes(0), "64MB")
+          .text(
+              "Disk space for the automatic versions of one note, on each server. Older versions"
+                  + " make room, but the newest one stays. 0: the cluster keeps no automatic versions.");
+
   public static final Setting<Long> BACKUP_INTERVAL_MS =
       NOTES
           .perServer("zeppelin.cluster.backup.interval.ms", Types.millis(1_000), "1d")

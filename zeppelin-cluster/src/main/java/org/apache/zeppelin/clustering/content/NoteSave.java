@@ -150,7 +150,10 @@ public final class NoteSave {
   private void conflict(Result result) {
     Optional<Row<ContentEntry>> pointer = Schema.CONTENTS.conflict(result);
     Optional<Row<StoreEntry>> store = Schema.NOTE_STORE.conflict(result);
-    if (pointer.isPresent()) {
+    if (result.getFailedCommand() >= commands().size()) {
+      // A command that the owner has added to the request rests on an outdated row.
+      outcome = Step.REBASE;
+    } else if (pointer.isPresent()) {
       outcome = outcome(pointer.get().value());
     } else if (store.isPresent()) {
       replicas = new Replicas(store.get());
@@ -168,7 +171,9 @@ public final class NoteSave {
       return replicas == null ? Step.REBASE : Step.SAVED;
     }
     boolean ofLaterOwner =
-        isLater(current.getNote()) || current.isSetRevisions() && isLater(current.getRevisions());
+        isLater(current.getNote())
+            || (current.isSetRevisions() && isLater(current.getRevisions()))
+            || (current.isSetHistory() && isLater(current.getHistory().getVersions()));
     return ofLaterOwner ? Step.NOT_OWNER : Step.REBASE;
   }
 

@@ -42,7 +42,7 @@ public final class NoteSegments {
   /**
    * @param view the metadata that this server has applied
    * @param older returns the older segments that a segment names as needed; empty if this server
-   *     does not have the segment. The list of revisions names the segments of all revisions.
+   *     does not have the segment. A list names the segments of all its revisions or versions.
    */
   public NoteSegments(
       MetadataView view,
@@ -55,12 +55,9 @@ public final class NoteSegments {
         content.filter(ContentEntry::isSetPatch).isPresent()
             ? view.version(Schema.CONTENTS, noteId)
             : -1;
-    if (content.isPresent()) {
-      add(Pointers.target(content.get().getNote()), older);
-      if (content.get().isSetRevisions()) {
-        add(Pointers.target(content.get().getRevisions()), older);
-      }
-    }
+    Pointers.kept(view, noteId)
+        .map(Pointers::heads)
+        .ifPresent(heads -> heads.forEach(head -> add(head, older)));
     missing =
         needed.values().stream()
             .filter(segment -> !read.contains(segment) && older.apply(segment).isEmpty())
@@ -101,7 +98,7 @@ public final class NoteSegments {
 
   /**
    * Returns whether no pointer needs the segment, at this log index or a later one. A later pointer
-   * needs only its own segment and what the pointer before it needs.
+   * needs only its own segments and what the pointer before it needs.
    */
   public boolean isGarbage(SegmentId segment) {
     if (!known || needed.containsKey(segment) || segment.claim() > index) {

@@ -12,7 +12,8 @@
  * <ol>
  *   <li>What a committed pointer needs is on the disks of a majority of the replicas.
  *   <li>Only the server with the present claim on a note commits its pointer, and only in place of
- *       the pointer that the new one was built on.
+ *       the pointer that the new one was built on. Any server may drop the automatic versions from
+ *       it.
  *   <li>A server deletes a segment only if no pointer needs it at this log index or a later one.
  * </ol>
  */

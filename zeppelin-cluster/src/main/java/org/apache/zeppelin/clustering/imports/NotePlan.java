@@ -150,6 +150,7 @@ public final class NotePlan {
     }
     result = Result.ADDED;
     permission = firstPermission(request, facts);
+
     if (FormerPermissions.isLock(permission)) {
       warnings.add(LOCKED);
     }
@@ -180,8 +181,8 @@ public final class NotePlan {
       return facts.returned().byImport(id, true, asked);
     }
     if (asked.equals(own)) {
-      // This user has the file anyway.
-      return own;
+      // This user has the file anyway, but not the history of a removed note.
+      return facts.returned().ofRemoved(id).orElse(own);
     }
     return request.source.isBackup()
         ? facts.returned().fromBackup(id, asked)

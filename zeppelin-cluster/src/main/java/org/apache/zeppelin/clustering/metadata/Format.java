@@ -28,7 +28,7 @@ import org.apache.zeppelin.clustering.config.Setting;
  *   <tr><td>11</td><td>9 and 10 together</td></tr>
  *   <tr><td>12</td><td>10 with the {@link History} in snapshots, and its lives in marks, stamps
  *       and tags outside the cluster</td></tr>
- *   <tr><td>13</td><td>11 and 12 together</td></tr>
+ *   <tr><td>13</td><td>11 and 12 together, with automatic versions and removed notes</td></tr>
  * </table>
  */
 public final class Format {

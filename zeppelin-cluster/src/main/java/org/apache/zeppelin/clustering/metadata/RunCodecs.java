@@ -55,6 +55,7 @@ final class RunCodecs {
     json.addProperty("error", run.error());
     json.addProperty("attempt", run.attempt());
     json.addProperty("warning", run.warning().isEmpty() ? null : run.warning());
+    json.addProperty("version", run.version().isEmpty() ? null : run.version());
     return withoutNulls(json);
   }
 
@@ -107,6 +108,7 @@ final class RunCodecs {
         .error(text(json, "error"))
         .attempt((int) number(json, "attempt"))
         .warning(text(json, "warning"))
+        .version(text(json, "version"))
         .build();
   }
 

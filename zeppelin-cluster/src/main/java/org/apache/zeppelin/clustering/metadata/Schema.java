@@ -48,6 +48,7 @@ import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEndEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessUsersEntry;
+import org.apache.zeppelin.clustering.metadata.wire.RemovedEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
 import org.apache.zeppelin.clustering.metadata.wire.SettingEntry;
 import org.apache.zeppelin.clustering.metadata.wire.StoreEntry;
@@ -229,8 +230,16 @@ public final class Schema {
           .since(Format.OWN_NOTES)
           .endsWithNoteInOwnStorage()
           .backup(REBUILT)
-          .writtenBy("content")
-          .about("the segments with the text and the revisions of a note");
+          .writtenBy("content", "storage")
+          .about("the segments with the text, the revisions and the versions of a note");
+
+  public static final Table<RemovedEntry> REMOVED_NOTES =
+      table("removed/<note>", struct(RemovedEntry.class))
+          .since(Format.HISTORIES)
+          .backup(REBUILT)
+          .onRename(RenameRule.permissions("Removed notes", RemovedEntry::getPermission))
+          .writtenBy("metadata.state", "storage")
+          .about("a removed note that its owners can bring back");
 
   public static final Table<BackupState> BACKUPS =
       table("lock/backup/<server>", StorageCodecs.BACKUP)
@@ -321,7 +330,7 @@ public final class Schema {
           .endsWithNoteInOwnStorage()
           .backup(REBUILT)
           .onRename(RenameRule.ownStep())
-          .writtenBy("access", "notes.tree", "zeppelin.notes")
+          .writtenBy("access", "notes.tree", "storage", "zeppelin.notes")
           .about("who may do what with a note");
 
   public static final Table<PermissionEntry> LAST_PERMISSIONS =

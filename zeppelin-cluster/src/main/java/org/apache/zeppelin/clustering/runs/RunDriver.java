@@ -346,6 +346,11 @@ public final class RunDriver {
     }
   }
 
+  /** Sets {@link Run#version}. The next commit includes it. */
+  public synchronized void kept(String versionId) {
+    state.run = state.run.toBuilder().version(versionId).build();
+  }
+
   private boolean isOpen(String managerSession) {
     return metadata.local().session(managerSession).isPresent();
   }

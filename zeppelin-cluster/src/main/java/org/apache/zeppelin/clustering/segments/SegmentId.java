@@ -46,6 +46,11 @@ public final class SegmentId {
     return number;
   }
 
+  /** Whether this segment of a note was made earlier than the other one. */
+  public boolean isBefore(SegmentId other) {
+    return claim == other.claim ? number < other.number : claim < other.claim;
+  }
+
   @Override
   public boolean equals(Object other) {
     return other instanceof SegmentId

@@ -175,6 +175,11 @@ public final class SegmentStore {
     return present;
   }
 
+  /** The total length of the files of a note. */
+  public long bytes(String noteId) throws IOException {
+    return files(folder(noteId)).stream().mapToLong(file -> file.toFile().length()).sum();
+  }
+
   /** True if the segment is on disk. Its content is not checked. */
   public boolean has(String noteId, SegmentRef segment) {
     synchronized (locks.of(noteId)) {

@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.segments;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.heap.TooLargeException;
 
 /**
@@ -100,6 +101,11 @@ public final class StoredText {
   public boolean isIn(SegmentStore store, String noteId) {
     return !segments.isEmpty()
         && segments.stream().allMatch(each -> store.exists(noteId, each.ref()));
+  }
+
+  /** The segments that the text needs, the newest first. */
+  public List<SegmentRef> refs() {
+    return segments.stream().map(StoredSegment::ref).collect(Collectors.toList());
   }
 
   ChunkedText text() {

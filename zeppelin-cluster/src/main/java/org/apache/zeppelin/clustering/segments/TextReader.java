@@ -36,6 +36,16 @@ public final class TextReader {
     this.repair = repair;
   }
 
+  /** A reader for a store that nothing can repair. */
+  public static TextReader of(SegmentStore store, String noteId) {
+    return new TextReader(
+        store,
+        noteId,
+        missing -> {
+          throw missing;
+        });
+  }
+
   /** See {@link StoredText#read(SegmentStore, String, SegmentRef, long)}. */
   public StoredText whole(SegmentRef newest, long maxBytes) throws IOException {
     return repairing(() -> StoredText.read(store, noteId, newest, maxBytes));
@@ -47,6 +57,29 @@ public final class TextReader {
     List<SegmentRef> segments = new ArrayList<>(List.of(newest));
     segments.addAll(manifest.older());
     return Streamed.of(manifest.length(), out -> write(segments, manifest.runs(), out));
+  }
+
+  /** The segments that a text needs, the newest first. */
+  public List<SegmentRef> segments(SegmentRef newest) throws IOException {
+    List<SegmentRef> segments = new ArrayList<>(List.of(newest));
+    segments.addAll(manifest(newest).older());
+    return segments;
+  }
+
+  /** Copies the file of a segment to another store. */
+  public void copy(SegmentRef segment, SegmentStore target) throws IOException {
+    repairing(
+        () -> {
+          store.check(noteId, segment);
+          try (SegmentWriter writer = target.write(noteId, segment)) {
+            for (long offset = 0; offset < segment.length(); offset += PART_BYTES) {
+              byte[] part = store.read(noteId, segment, offset, PART_BYTES);
+              writer.write(part, 0, part.length);
+            }
+            writer.finish();
+          }
+          return null;
+        });
   }
 
   private Manifest manifest(SegmentRef segment) throws IOException {

@@ -25,6 +25,12 @@ final class CommittedNote {
     this.text = text;
   }
 
+  /** Returns a copy with another pointer. It has the text only if that is in the same segments. */
+  CommittedNote with(ContentEntry other) {
+    boolean same = pointer != null && pointer.getNote().equals(other.getNote());
+    return new CommittedNote(version, other, same ? text : StoredText.NONE);
+  }
+
   long version() {
     return version;
   }

@@ -3,6 +3,9 @@ package org.apache.zeppelin.clustering.storage;
 
 import java.io.IOException;
 import java.util.Set;
+import org.apache.zeppelin.clustering.content.Replicas;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.Schema;
 
 /** No server could send a segment. The message is a clause. */
 final class NoCopyException extends IOException {
@@ -20,5 +23,12 @@ final class NoCopyException extends IOException {
 
   Set<String> lacking() {
     return lacking;
+  }
+
+  /** Whether so many replicas lack the segment that waiting is futile. */
+  boolean isLoss(MetadataView view) {
+    return view.row(Schema.NOTE_STORE)
+        .filter(store -> new Replicas(store).isLost(lacking()))
+        .isPresent();
   }
 }

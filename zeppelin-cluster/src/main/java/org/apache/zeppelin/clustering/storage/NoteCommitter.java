@@ -70,7 +70,7 @@ final class NoteCommitter {
    * Saves a new pointer.
    *
    * @param next the new pointer with its text, and the version of the pointer that it replaces
-   * @param with commands for the same request, which cannot conflict
+   * @param with commands for the same request; their conflict gives {@code REBASE}
    * @return {@code SAVED}, {@code REBASE} or {@code NOT_OWNER}
    * @throws IOException if the segment cannot be stored on a majority
    * @throws MetadataException if the outcome is unknown
@@ -95,6 +95,22 @@ final class NoteCommitter {
         default:
           return save.step();
       }
+    }
+  }
+
+  /**
+   * Stores a segment on a majority for a later pointer. No server deletes it until the claim ends,
+   * or a pointer with a later segment is committed.
+   *
+   * @param with the commands for the request with that pointer; gets the one that requires the same
+   *     replicas
+   */
+  void stage(String noteId, long claim, NewSegment segment, List<Command> with) throws IOException {
+    Replicas replicas = replicas();
+    replication.send(new NoteSave(noteId, claim, 0, null, replicas), noteId, segment);
+    Command same = Schema.NOTE_STORE.require(replicas.version());
+    if (!with.contains(same)) {
+      with.add(same);
     }
   }
 

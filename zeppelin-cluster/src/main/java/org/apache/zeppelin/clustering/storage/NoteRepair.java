@@ -3,16 +3,15 @@ package org.apache.zeppelin.clustering.storage;
 
 import java.io.IOException;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.content.NoteSegments;
 import org.apache.zeppelin.clustering.content.Pointers;
-import org.apache.zeppelin.clustering.content.Replicas;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
@@ -54,9 +53,8 @@ final class NoteRepair {
   /** Returns false if a segment that the pointer names is missing. These name all others. */
   static boolean hasNewest(SegmentStore store, MetadataView view, String noteId) {
     try {
-      return view.value(Schema.CONTENTS, noteId).stream()
-          .flatMap(pointer -> Stream.of(pointer.getNote(), pointer.getRevisions()))
-          .allMatch(segment -> segment == null || store.has(noteId, Pointers.target(segment)));
+      return Pointers.kept(view, noteId).map(Pointers::heads).orElse(List.of()).stream()
+          .allMatch(segment -> store.has(noteId, segment));
     } catch (IllegalArgumentException e) {
       // An invalid pointer: settle() fails for this note only.
       return false;
@@ -81,11 +79,10 @@ final class NoteRepair {
 
   /** Reads missing segments from other servers, then deletes garbage. */
   Outcome settle(SegmentStore store, MetadataView view, String noteId) throws IOException {
-    Optional<SegmentRef> revisions = revisions(view, noteId);
     Set<SegmentRef> lost = new HashSet<>();
-    if (revisions.isPresent()) {
+    for (SegmentRef list : lists(view, noteId)) {
       // The list must be complete to be read.
-      unlessLost(view, revisions.get(), lost, () -> transfer.fetch(noteId, revisions.get()));
+      unlessLost(view, list, lost, () -> transfer.fetch(noteId, list));
     }
     NoteSegments segments = segments(store, view, noteId);
     if (!segments.missing().isEmpty()) {
@@ -112,9 +109,24 @@ final class NoteRepair {
       }
     }
     if (!lost.isEmpty()) {
-      return Outcome.LOST;
+      return harmsNote(store, view, noteId, lost) ? Outcome.LOST : Outcome.GARBAGE_LEFT;
     }
     return settled ? Outcome.SETTLED : Outcome.GARBAGE_LEFT;
+  }
+
+  /** False if only automatic versions or a removed note are lost, which call for no restore. */
+  private static boolean harmsNote(
+      SegmentStore store, MetadataView view, String noteId, Set<SegmentRef> lost) {
+    Optional<ContentEntry> note =
+        view.value(Schema.CONTENTS, noteId)
+            .map(pointer -> Pointers.segments(pointer).setHistory(null));
+    return note.isPresent()
+        && Pointers.heads(note.get()).stream()
+            .anyMatch(
+                head ->
+                    older(store, noteId, head, Pointers.lists(note.get()).contains(head))
+                        .filter(named -> Collections.disjoint(named, lost))
+                        .isEmpty());
   }
 
   /** Reads a segment from another server. If all replicas lack it, adds it to the lost ones. */
@@ -124,29 +136,21 @@ final class NoteRepair {
     try {
       fetch.run();
     } catch (NoCopyException e) {
-      if (view.row(Schema.NOTE_STORE)
-          .map(Replicas::new)
-          .filter(r -> r.isLost(e.lacking()))
-          .isEmpty()) {
+      if (!e.isLoss(view)) {
         throw e;
       }
       lost.add(segment);
     }
   }
 
-  /** Returns the segment with the list of revisions, if there is one. */
-  private static Optional<SegmentRef> revisions(MetadataView view, String noteId) {
-    return view.value(Schema.CONTENTS, noteId)
-        .filter(ContentEntry::isSetRevisions)
-        .map(pointer -> Pointers.target(pointer.getRevisions()));
+  private static List<SegmentRef> lists(MetadataView view, String noteId) {
+    return Pointers.kept(view, noteId).map(Pointers::lists).orElse(List.of());
   }
 
   static NoteSegments segments(SegmentStore store, MetadataView view, String noteId) {
-    Optional<SegmentRef> revisions = revisions(view, noteId);
+    List<SegmentRef> lists = lists(view, noteId);
     return new NoteSegments(
-        view,
-        noteId,
-        segment -> older(store, noteId, segment, revisions.equals(Optional.of(segment))));
+        view, noteId, segment -> older(store, noteId, segment, lists.contains(segment)));
   }
 
   private static Optional<Collection<SegmentRef>> older(

@@ -5,14 +5,12 @@ import com.google.common.collect.Lists;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.LongSupplier;
-import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.content.NoteSave;
 import org.apache.zeppelin.clustering.content.Pointers;
 import org.apache.zeppelin.clustering.heap.Streamed;
@@ -43,7 +41,7 @@ final class NoteRevisions {
   private static final int ID_LENGTH = 40;
 
   private final Metadata metadata;
-  private final NoteDisk disk;
+
   private final SegmentTransfer transfer;
   private final NoteTexts texts;
   private final NoteCommitter committer;
@@ -51,13 +49,12 @@ final class NoteRevisions {
 
   NoteRevisions(
       Metadata metadata,
-      NoteDisk disk,
       SegmentTransfer transfer,
       NoteTexts texts,
       NoteCommitter committer,
       LongSupplier wallMillis) {
     this.metadata = metadata;
-    this.disk = disk;
+
     this.transfer = transfer;
     this.texts = texts;
     this.committer = committer;
@@ -68,11 +65,8 @@ final class NoteRevisions {
   static Set<SegmentRef> segments(SegmentStore store, String noteId, SegmentRef list)
       throws IOException {
     Set<SegmentRef> segments = new HashSet<>(store.older(noteId, list));
-    for (StoredRevision revision :
-        Pointers.revisions(StoredText.read(store, noteId, list).bytes())) {
-      segments.add(Pointers.target(revision.getNote()));
-      revision.getOlder().forEach(older -> segments.add(Pointers.target(older)));
-    }
+    segments.addAll(
+        Pointers.neededBy(Pointers.revisions(StoredText.read(store, noteId, list).bytes())));
     return segments;
   }
 
@@ -95,18 +89,17 @@ final class NoteRevisions {
   }
 
   /**
-   * Returns the text of a revision.
+   * Returns the text of a revision; empty if there is none.
    *
    * @param revision its id, or HEAD for the newest one, as with Git
-   * @throws IOException if there is no such revision
    */
-  Streamed read(String noteId, String revision) throws IOException {
+  Optional<Streamed> read(String noteId, String revision) throws IOException {
     for (StoredRevision each : Lists.reverse(list(noteId))) {
       if (each.getId().equals(revision) || revision.equals("HEAD")) {
-        return texts.reader(noteId).inParts(Pointers.target(each.getNote()));
+        return Optional.of(Pointers.read(texts.reader(noteId), each));
       }
     }
-    throw new IOException("Note " + noteId + " has no revision " + revision);
+    return Optional.empty();
   }
 
   /**
@@ -130,6 +123,12 @@ final class NoteRevisions {
         List<StoredRevision> revisions = new ArrayList<>(Pointers.revisions(list.bytes()));
         if (!revisions.isEmpty() && isLatest(noteId, revisions.get(revisions.size() - 1), last)) {
           return Optional.empty();
+        }
+        Optional<StoredRevision> present =
+            revisions.stream().filter(each -> each.getId().equals(name.getId())).findAny();
+        if (present.isPresent()) {
+          // A removed note that comes from a backup has its revisions already.
+          return present;
         }
         if (last.hasPatch()) {
           // A revision names only segments.
@@ -167,21 +166,23 @@ final class NoteRevisions {
 
   /** Returns the id, message and time of a new revision. */
   StoredRevision name(String message) {
-    String random = (UUID.randomUUID().toString() + UUID.randomUUID()).replace("-", "");
     return new StoredRevision()
-        .setId(random.substring(0, ID_LENGTH))
+        .setId(newId())
         .setMessage(message)
         .setTimeMillis(wallMillis.getAsLong());
+  }
+
+  static String newId() {
+    return (UUID.randomUUID().toString() + UUID.randomUUID())
+        .replace("-", "")
+        .substring(0, ID_LENGTH);
   }
 
   private StoredRevision revision(String noteId, CommittedNote last, StoredRevision name)
       throws IOException {
     SegmentPointer note = last.pointer().getNote();
     transfer.fetch(noteId, Pointers.target(note));
-    Collection<SegmentRef> older = disk.store().older(noteId, Pointers.target(note));
-    return name.deepCopy()
-        .setNote(note)
-        .setOlder(older.stream().map(Pointers::to).collect(Collectors.toList()));
+    return Pointers.withText(name, texts.reader(noteId).segments(Pointers.target(note)));
   }
 
   private NoteSave.Step save(

@@ -3,12 +3,15 @@ package org.apache.zeppelin.clustering.storage;
 
 import java.io.IOException;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.content.NoteSave;
 import org.apache.zeppelin.clustering.content.Patch;
 import org.apache.zeppelin.clustering.content.Pointers;
+import org.apache.zeppelin.clustering.content.Retention;
 import org.apache.zeppelin.clustering.heap.HeapRoom;
 import org.apache.zeppelin.clustering.heap.NoRoomException;
 import org.apache.zeppelin.clustering.heap.Streamed;
@@ -23,7 +26,6 @@ import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.segments.NewSegment;
 import org.apache.zeppelin.clustering.segments.SegmentId;
 import org.apache.zeppelin.clustering.segments.SegmentRef;
-import org.apache.zeppelin.clustering.segments.SegmentSeries;
 import org.apache.zeppelin.clustering.segments.StoredText;
 import org.apache.zeppelin.clustering.segments.TextReader;
 import org.slf4j.Logger;
@@ -52,6 +54,19 @@ final class NoteTexts {
   /** Distinguishes the segments of two leaders that fold the same patch. */
   private final long foldNumber = new SecureRandom().nextLong() >>> Byte.SIZE;
 
+  /** Gives a save its revisions and versions. Each attempt calls it. */
+  @FunctionalInterface
+  interface ListUpdate {
+    ListUpdate NONE = (last, with) -> last.pointer();
+
+    /**
+     * Returns the pointer of {@code last}, with other lists if they change.
+     *
+     * @param with can get further commands for the request
+     */
+    ContentEntry apply(CommittedNote last, List<Command> with) throws IOException;
+  }
+
   NoteTexts(
       Metadata metadata,
       NoteDisk disk,
@@ -69,11 +84,17 @@ final class NoteTexts {
    * Returns when the text is the committed content of the note.
    *
    * @param claim log index of this server's claim on the note
-   * @param with commands for the same request, which cannot conflict
+   * @param given commands for the same request
    * @param mayPatch false if a small change needs a segment too
    * @throws IOException if it is not certain that the text was saved; the message is a clause
    */
-  void save(String noteId, long claim, List<Command> with, byte[] text, boolean mayPatch)
+  void save(
+      String noteId,
+      long claim,
+      List<Command> given,
+      byte[] text,
+      boolean mayPatch,
+      ListUpdate lists)
       throws IOException {
     boolean listed = metadata.local().has(Schema.PATHS, noteId);
     if (!listed && recent.get(noteId).filter(former -> former.version() < claim).isPresent()) {
@@ -83,14 +104,16 @@ final class NoteTexts {
     boolean latest = false;
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
       try {
-        CommittedNote last = replaced(noteId, latest);
+        List<Command> with = new ArrayList<>(given);
+        CommittedNote stored = replaced(noteId, latest);
+        CommittedNote last = stored.with(lists.apply(stored, with));
         Optional<ContentEntry> small =
             mayPatch && Math.max(text.length, last.text().bytes().length) <= MAX_PATCHED_BYTES
                 ? patched(noteId, last, text)
                 : Optional.empty();
         if (NoteCommitter.isSaved(
             small.isPresent()
-                ? savePointer(noteId, claim, with, small.get(), last)
+                ? savePointer(noteId, claim, with, small.get(), stored)
                 : saveSegment(noteId, claim, committer.next(claim), with, text, last))) {
           return;
         }
@@ -110,15 +133,12 @@ final class NoteTexts {
     throw new IOException("other saves of the note came first");
   }
 
-  /**
-   * As {@link #save}, for a text of any length. After a failure, the note can have only the start
-   * of the text, so no user may see the note yet.
-   */
-  void saveImported(String noteId, long claim, List<Command> with, Streamed text)
+  /** As {@link #save}, for a text of any length. */
+  void saveImported(String noteId, long claim, List<Command> with, Streamed text, ListUpdate lists)
       throws IOException {
     HeapRoom.Load<Void> whole =
         () -> {
-          save(noteId, claim, with, text.whole(), false);
+          save(noteId, claim, with, text.whole(), false, lists);
           return null;
         };
     try {
@@ -129,23 +149,23 @@ final class NoteTexts {
         HeapRoom.OWN.withoutWaiting(() -> HeapRoom.OWN.load(2 * text.length(), whole));
       }
     } catch (TooLargeException | NoRoomException | OutOfMemoryError e) {
-      SegmentSeries.save(
-          noteId,
-          text,
-          () -> committer.next(claim),
-          (segment, last) -> savePart(noteId, claim, last ? with : List.of(), segment));
+      saveInParts(noteId, claim, new ArrayList<>(with), text, lists);
       // A revision of this text needs its pointer, and a follower applies its own save later.
       awaitSaves();
     }
   }
 
-  private void savePart(String noteId, long claim, List<Command> with, NewSegment segment)
+  private void saveInParts(
+      String noteId, long claim, List<Command> with, Streamed text, ListUpdate lists)
       throws IOException {
     try {
-      Optional<Row<ContentEntry>> entry = Blocking.await(metadata.row(Schema.CONTENTS, noteId));
-      ContentEntry pointer = pointer(segment, entry.map(Row::value).orElse(null));
-      CommittedNote next = new CommittedNote(Row.versionOf(entry), pointer, StoredText.NONE);
-      if (!NoteCommitter.isSaved(committer.save(noteId, claim, next, segment, with))) {
+      CommittedNote last = pointer(noteId, true);
+      ContentEntry former = lists.apply(last, with);
+      SegmentRef newest = new TextChain(committer, noteId, claim, with).addInParts(text).get(0);
+      CommittedNote next =
+          new CommittedNote(
+              last.version(), Pointers.withLists(Pointers.to(newest), former), StoredText.NONE);
+      if (!NoteCommitter.isSaved(committer.patch(noteId, claim, next, with))) {
         throw new IOException("another save of the note came first");
       }
     } catch (MetadataException e) {
@@ -153,14 +173,49 @@ final class NoteTexts {
     }
   }
 
+  /** Like {@link #last}, but reads no text. The result has it only if it is in memory. */
+  CommittedNote pointer(String noteId, boolean latest) {
+    Optional<Row<ContentEntry>> entry =
+        latest
+            ? Blocking.await(metadata.row(Schema.CONTENTS, noteId))
+            : metadata.local().row(Schema.CONTENTS, noteId);
+    return entry
+        .map(
+            row ->
+                recent
+                    .get(noteId)
+                    .filter(text -> text.version() >= row.version())
+                    .orElseGet(
+                        () -> new CommittedNote(row.version(), row.value(), StoredText.NONE)))
+        .orElse(CommittedNote.NONE);
+  }
+
   /**
-   * @param last the pointer whose revisions stay; null if there is none
+   * Commits another pointer to the same text. The caller excludes saves meanwhile.
+   *
+   * @return false if the update has changed nothing
+   * @throws IOException if it is not certain that the pointer was saved; the message is a clause
    */
-  private static ContentEntry pointer(NewSegment segment, ContentEntry last) {
-    ContentEntry pointer = new ContentEntry(Pointers.to(segment.ref()));
-    return last != null && last.isSetRevisions()
-        ? pointer.setRevisions(last.getRevisions())
-        : pointer;
+  boolean update(String noteId, long claim, ListUpdate update) throws IOException {
+    try {
+      for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+        CommittedNote last = pointer(noteId, attempt > 0);
+        List<Command> with = new ArrayList<>();
+        ContentEntry next = last == CommittedNote.NONE ? null : update.apply(last, with);
+        if (Objects.equals(next, last.pointer())) {
+          // Only the latest pointer shows that there is nothing to do.
+          if (attempt > 0) {
+            return false;
+          }
+        } else if (NoteCommitter.isSaved(committer.patch(noteId, claim, last.with(next), with))) {
+          return true;
+        }
+      }
+    } catch (MetadataException e) {
+      recent.remove(noteId);
+      throw new IOException(e.getMessage(), e);
+    }
+    throw new IOException("other saves of the note came first");
   }
 
   /**
@@ -253,7 +308,10 @@ final class NoteTexts {
     if (segment.isEmpty()) {
       return savePointer(noteId, claim, with, Pointers.segments(last.pointer()), last);
     }
-    ContentEntry pointer = pointer(segment.get(), last.pointer());
+    ContentEntry pointer = Pointers.withLists(Pointers.to(segment.get().ref()), last.pointer());
+    if (pointer.isSetHistory()) {
+      Retention.charge(pointer.getHistory(), last.text().refs(), segment.get().text().refs());
+    }
     CommittedNote next = new CommittedNote(last.version(), pointer, segment.get().text());
     return committer.save(noteId, claim, next, segment.get(), with);
   }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.storage;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,6 +10,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.config.Config;
@@ -16,6 +18,7 @@ import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.content.ImportOrder;
 import org.apache.zeppelin.clustering.content.Pointers;
 import org.apache.zeppelin.clustering.content.Replicas;
+import org.apache.zeppelin.clustering.content.Retention;
 import org.apache.zeppelin.clustering.files.DurableFiles;
 import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.metadata.Blocking;
@@ -37,7 +40,9 @@ import org.apache.zeppelin.clustering.reconcile.Reconciler;
 import org.apache.zeppelin.clustering.reconcile.Task;
 import org.apache.zeppelin.clustering.rpc.SegmentCalls;
 import org.apache.zeppelin.clustering.segments.SegmentRef;
+import org.apache.zeppelin.clustering.segments.TextReader;
 import org.apache.zeppelin.clustering.servers.Peers;
+import org.apache.zeppelin.clustering.servers.ScheduleClock;
 import org.apache.zeppelin.clustering.servers.wire.NoteCopies;
 import org.apache.zeppelin.clustering.storage.remote.RemoteCopy;
 import org.apache.zeppelin.clustering.storage.transfer.BackupReport;
@@ -68,6 +73,15 @@ public final class OwnStorage implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(OwnStorage.class);
   private static final long PERIOD_MILLIS = 1_000;
   private static final int HEAP_PART = 8;
+  private static final long EXPIRY_MILLIS = 60_000;
+
+  /** The history makes room if saves have less than this, and less than this part of the disk. */
+  private static final long SHORT_BYTES = 256L << 20;
+
+  private static final int SHORT_PART = 20;
+
+  /** The time that the repair needs to delete the files. */
+  private static final long FREEING_MILLIS = 5_000;
 
   /** Calls that wait for the disk must fail before the timeout of the caller. */
   private static final int DISK_WAIT_PART = 4;
@@ -90,6 +104,10 @@ public final class OwnStorage implements AutoCloseable {
   private final NoteCommitter committer;
   private final NoteTexts texts;
   private final NoteRevisions revisions;
+  private final NoteVersions history;
+  private final RecycleBin bin;
+  private final HistorySpace space;
+  private final ScheduleClock clock;
   private final NotePaths paths;
   private final SegmentRepair repair;
   private final StorageDuties duties;
@@ -102,8 +120,9 @@ public final class OwnStorage implements AutoCloseable {
   private final Reconciler reconciler;
   private final Task repairing;
   private final Task scrubbing;
+  private final Task freeing;
 
-  /** The backups and the mirror. A stop does not wait for them. */
+  /** The backups, the mirror and the expiry of the history. A stop does not wait for them. */
   private final List<Task> exports = new CopyOnWriteArrayList<>();
 
   /** True while the notes that this server has to import are out of date. */
@@ -133,7 +152,9 @@ public final class OwnStorage implements AutoCloseable {
       Config settings,
       Path directory,
       Optional<Path> formerDirectory,
-      FileNames names) {
+      FileNames names,
+      ScheduleClock clock) {
+    this.clock = clock;
     this.directory = directory;
     this.formerDirectory = formerDirectory;
     this.metadata = metadata;
@@ -157,8 +178,20 @@ public final class OwnStorage implements AutoCloseable {
     NoteTextCache recent = new NoteTextCache(Runtime.getRuntime().maxMemory() / HEAP_PART);
     this.committer = new NoteCommitter(metadata, replication, recent);
     this.texts = new NoteTexts(metadata, disk, transfer, committer, recent);
-    this.revisions =
-        new NoteRevisions(metadata, disk, transfer, texts, committer, System::currentTimeMillis);
+    this.revisions = new NoteRevisions(metadata, transfer, texts, committer, clock::estimate);
+    this.history =
+        new NoteVersions(
+            metadata,
+            texts,
+            committer,
+            writes,
+            new Retention(settings),
+            clock::estimate,
+            System::nanoTime);
+    this.bin =
+        new RecycleBin(
+            metadata, texts, committer, history, settings.get(Settings.HISTORY_REMOVED_MS));
+    this.space = new HistorySpace(metadata, disk, bin);
     this.folding = new PatchFolding(metadata, texts, writes);
     this.paths = new NotePaths(metadata);
     this.duties =
@@ -169,6 +202,7 @@ public final class OwnStorage implements AutoCloseable {
     this.reconciler = reconciler;
     this.repairing = reconciler.single("note-repair", duties::run);
     this.scrubbing = reconciler.single("note-scrub", this::foldAndScrub);
+    this.freeing = reconciler.single("history-space", this::makeRoom);
     this.copies =
         settings
             .get(Settings.NOTES_COPY_DIR)
@@ -207,12 +241,51 @@ public final class OwnStorage implements AutoCloseable {
     repair.onRecheck(() -> repairing.wakeAfter(PERIOD_MILLIS));
     repairing.onLog(PERIOD_MILLIS).wake();
     scrubbing.onLog(PERIOD_MILLIS);
+    freeing.onLog(PERIOD_MILLIS).backOff(FREEING_MILLIS, FREEING_MILLIS);
     copies.ifPresent(each -> each.start(reconciler));
   }
 
   private boolean foldAndScrub() {
     boolean folded = folding.run();
     return scrub.run() && folded;
+  }
+
+  private boolean makeRoom() throws IOException {
+    if (!disk.isOpen()) {
+      return false;
+    }
+    space.count();
+    File files = directory.toFile();
+    return !space.makeRoom(
+        files.getUsableSpace() - settings.get(Settings.NOTES_FREE_MIN_BYTES),
+        Math.min(SHORT_BYTES, files.getTotalSpace() / SHORT_PART));
+  }
+
+  /** Starts to delete old versions and removed notes. One wrong clock deletes nothing. */
+  public void startExpiry(HistoryExpiry.Claims claims) {
+    HistoryExpiry expiry = new HistoryExpiry(metadata, history, bin, settings, claims);
+    export(
+        reconciler
+            .task("history-expiry", expiry::settle)
+            .keys(
+                () ->
+                    clock.now().isPresent()
+                        ? expiry.due(clock.estimate(), metadata.status().leading())
+                        : Set.of())
+            .every(EXPIRY_MILLIS));
+  }
+
+  public NoteVersions history() {
+    return history;
+  }
+
+  public RecycleBin recycleBin() {
+    return bin;
+  }
+
+  /** Does not block, and can be a second old. */
+  public HistorySpace.Share historyShare() {
+    return space.share();
   }
 
   /** Handles the calls of other servers. */
@@ -230,7 +303,13 @@ public final class OwnStorage implements AutoCloseable {
    */
   public void save(String noteId, long claim, Text text) throws IOException {
     synchronized (writes.of(noteId)) {
-      texts.save(noteId, claim, ofDraft(noteId), text.get(), folding.admits(noteId, claim));
+      try {
+        history.save(noteId, claim, ofDraft(noteId), text.get(), folding.admits(noteId, claim));
+      } catch (IOException e) {
+        // A refused save adds nothing to the log.
+        freeing.wake();
+        throw e;
+      }
     }
   }
 
@@ -248,7 +327,8 @@ public final class OwnStorage implements AutoCloseable {
    * @throws IOException if it is not certain that the note was saved; the message is a clause
    */
   public void importNote(String noteId, long claim, String path, Streamed text) throws IOException {
-    texts.saveImported(noteId, claim, ofImported(noteId, path), text);
+    texts.saveImported(
+        noteId, claim, ofImported(noteId, path), text, history.inherit(noteId, claim));
     texts.forget(noteId);
   }
 
@@ -372,7 +452,7 @@ public final class OwnStorage implements AutoCloseable {
   public void importRevision(String noteId, long claim, StoredRevision name, Streamed text)
       throws IOException {
     synchronized (writes.of(noteId)) {
-      texts.saveImported(noteId, claim, List.of(), text);
+      texts.saveImported(noteId, claim, List.of(), text, history.inherit(noteId, claim));
       revisions.add(noteId, claim, name, List.of());
     }
   }
@@ -387,9 +467,10 @@ public final class OwnStorage implements AutoCloseable {
     return stream(noteId, revision).whole();
   }
 
-  /** The text of a revision in UTF-8, which is read when it is used. */
+  /** The text of a revision or an automatic version in UTF-8, of any length. */
   public Streamed stream(String noteId, String revision) throws IOException {
-    return revisions.read(noteId, revision);
+    Optional<Streamed> named = revisions.read(noteId, revision);
+    return named.isPresent() ? named.get() : history.read(noteId, revision);
   }
 
   /** The last committed text of a note in UTF-8, of any length. */
@@ -537,18 +618,14 @@ public final class OwnStorage implements AutoCloseable {
     }
 
     @Override
-    public Streamed inParts(String noteId, SegmentPointer newest) throws IOException {
-      return texts.reader(noteId).inParts(Pointers.target(newest));
+    public TextReader reader(String noteId) throws IOException {
+      return texts.reader(noteId);
     }
 
     @Override
     public boolean isLost(IOException failure) {
       return failure instanceof NoCopyException
-          && metadata
-              .local()
-              .row(Schema.NOTE_STORE)
-              .filter(entry -> new Replicas(entry).isLost(((NoCopyException) failure).lacking()))
-              .isPresent();
+          && ((NoCopyException) failure).isLoss(metadata.local());
     }
 
     @Override
@@ -566,6 +643,7 @@ public final class OwnStorage implements AutoCloseable {
   public void close() {
     exports.forEach(Task::close);
     copies.ifPresent(NoteExport::close);
+    freeing.close();
     scrubbing.close();
     repairing.close();
     scrubbing.awaitEnd();

@@ -16,6 +16,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.content.Pointers;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.Schema;
@@ -106,7 +107,7 @@ final class SegmentRepair {
   /** True if all segments of the note's pointer in this view were found on the disk. */
   boolean wasComplete(MetadataView view, String noteId) {
     return scanned
-        && seen.version(Schema.CONTENTS, noteId) == view.version(Schema.CONTENTS, noteId)
+        && Pointers.keptVersion(seen, noteId) == Pointers.keptVersion(view, noteId)
         && !due.contains(noteId)
         && !incomplete.contains(noteId);
   }
@@ -122,7 +123,8 @@ final class SegmentRepair {
     if (seen == null) {
       findUnchecked(store, view);
     } else {
-      view.changedSince(seen, Schema.CONTENTS).stream()
+      Stream.of(Schema.CONTENTS, Schema.REMOVED_NOTES)
+          .flatMap(table -> view.changedSince(seen, table).stream())
           .filter(noteId -> !segments(view, noteId).equals(segments(seen, noteId)))
           .forEach(due::add);
     }
@@ -138,7 +140,7 @@ final class SegmentRepair {
         view,
         notes,
         noteId -> {
-          long version = view.version(Schema.CONTENTS, noteId);
+          long version = Pointers.keptVersion(view, noteId);
           try {
             if (check(store, view, noteId) == Outcome.LOST) {
               lost.put(noteId, version);
@@ -160,7 +162,7 @@ final class SegmentRepair {
 
   /** A patch changes nothing on the disk. */
   private static Optional<ContentEntry> segments(MetadataView view, String noteId) {
-    return view.value(Schema.CONTENTS, noteId).map(Pointers::segments);
+    return Pointers.kept(view, noteId).map(Pointers::segments);
   }
 
   /**
@@ -170,7 +172,7 @@ final class SegmentRepair {
   private void findUnchecked(SegmentStore store, MetadataView view) throws IOException {
     mark = store.checked();
     Predicate<String> changed = store.changedSinceChecked();
-    Map<String, Long> pointers = view.versions(Schema.CONTENTS);
+    Map<String, Long> pointers = Pointers.keptVersions(view);
     store.notes().stream().filter(noteId -> !pointers.containsKey(noteId)).forEach(due::add);
     pointers.forEach(
         (noteId, version) -> {
@@ -247,10 +249,10 @@ final class SegmentRepair {
   private void failed(MetadataView view, String noteId, long version) {
     recheck(noteId);
     incomplete.add(noteId);
-    // The segments below a patch are older than its version.
+    // The segments below a patch, and those of a removed note, are older than its version.
     boolean patched =
         view.value(Schema.CONTENTS, noteId).map(ContentEntry::isSetPatch).orElse(false);
-    if (patched || (version > 0 && version <= complete)) {
+    if (patched || view.has(Schema.REMOVED_NOTES, noteId) || (version > 0 && version <= complete)) {
       // A segment that was there is damaged.
       complete = 0;
     }

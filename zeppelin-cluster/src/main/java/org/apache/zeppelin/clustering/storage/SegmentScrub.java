@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.apache.zeppelin.clustering.content.Pointers;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.segments.SegmentMissingException;
 import org.apache.zeppelin.clustering.segments.SegmentRef;
 import org.apache.zeppelin.clustering.segments.SegmentStore;
@@ -113,7 +113,7 @@ final class SegmentScrub {
   private void next(SegmentStore store) throws IOException {
     MetadataView view = metadata.get();
     if (notes.isEmpty()) {
-      notes.addAll(view.versions(Schema.CONTENTS).keySet());
+      notes.addAll(Pointers.keptVersions(view).keySet());
       roundIndex = view.index();
       roundMillis = wallMillis.getAsLong();
     }

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.access.Right;
+import org.apache.zeppelin.clustering.content.VersionCause;
 import org.apache.zeppelin.clustering.notes.saves.Change;
 
 /**
@@ -169,6 +170,20 @@ public final class NoteRequests {
       default:
         return Change.NOTE;
     }
+  }
+
+  /** Returns why the note may need an automatic version before the call. */
+  public static Optional<VersionCause> cause(String method, String path) {
+    String[] parts = parts(path);
+    Change change = change(method, path);
+    if (change == Change.NOTE && method.equals("DELETE") && parts[2].equals("paragraph")) {
+      return Optional.of(VersionCause.DELETE_PARAGRAPH);
+    }
+    if (change == Change.NOTE && parts[2].equals("clear")) {
+      return Optional.of(VersionCause.CLEAR_OUTPUT);
+    }
+    // The run of a whole note keeps a version at its end.
+    return isJob(path) ? Optional.empty() : change.cause();
   }
 
   /** A call that names the note by its path in the tree; exists since Zeppelin 0.12. */

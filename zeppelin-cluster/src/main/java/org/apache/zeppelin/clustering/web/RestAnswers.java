@@ -51,6 +51,7 @@ public final class RestAnswers {
       TokenRequests tokens,
       HomeRequests homes,
       OutsideRequests outside,
+      HistoryRequests history,
       Rights rights,
       String warning) {
     this.actions = actions;
@@ -108,6 +109,12 @@ public final class RestAnswers {
     add("POST", "runs/{note}", USERS, r -> runs.start(r));
     add("GET", "runs/{note}/{run}", USERS, r -> runs.run(r));
     add("DELETE", "runs/{note}/{run}", USERS, r -> runs.cancel(r));
+
+    add("GET", "history/{note}", USERS, r -> history.versions(r));
+    add("DELETE", "history/{note}/{version}", USERS, r -> history.purge(r));
+    add("GET", "removed", USERS, r -> history.removed(r));
+    add("POST", "removed/{note}/restore", USERS, r -> history.restore(r));
+    add("DELETE", "removed/{note}", USERS, r -> history.purgeRemoved(r));
 
     add("GET", "tokens", USERS, r -> tokens.list(r));
     add("POST", "tokens", USERS, r -> tokens.create(r.body(), r.asker));
@@ -182,7 +189,7 @@ public final class RestAnswers {
             .filter(each -> each.method.equals(method) && each.match(path).isPresent())
             .findFirst();
     // Below these, a user has routes, and needs no role to learn that another one does not exist.
-    boolean ofUsers = path.matches("(runs|tokens)(/.*)?");
+    boolean ofUsers = path.matches("(runs|tokens|history|removed)(/.*)?");
     Optional<Outcome> refusal =
         rights.refusal(route.map(each -> each.access).orElse(ofUsers ? USERS : ADMINS), asker);
     if (refusal.isPresent()) {

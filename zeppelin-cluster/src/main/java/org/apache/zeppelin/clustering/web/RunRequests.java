@@ -112,7 +112,7 @@ public final class RunRequests {
     return body.object("params").map(JsonBody::values).orElse(Map.of());
   }
 
-  private static int limit(Request query) {
+  static int limit(Request query) {
     Optional<String> limit = query.parameter("limit");
     if (limit.isPresent() && !limit.get().matches("[0-9]{1,9}")) {
       throw new IllegalArgumentException(

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.access.Right;
@@ -27,6 +28,7 @@ import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
 import org.apache.zeppelin.clustering.servers.ClusterStatus;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.servers.wire.ProcessDetails;
+import org.apache.zeppelin.clustering.storage.HistorySpace;
 
 /**
  * Answers {@code GET /api/cluster/status}. Without a majority, the answer has the last state that
@@ -45,6 +47,7 @@ public final class StatusApi {
   private final Timeline timeline;
   private final Notices notices;
   private final HomeRequests homes;
+  private final Supplier<Optional<HistorySpace.Share>> history;
   private final BooleanSupplier stillLoggedIn;
   private final String adminRole;
 
@@ -55,6 +58,7 @@ public final class StatusApi {
    * @param paths returns the path of a note; must not block
    * @param timeline latest events of the cluster
    * @param notices has the message of the administrators
+   * @param history empty with a shared storage
    * @param stillLoggedIn returns whether the login of the present call has not ended meanwhile
    * @param adminRole name of the administrators' role
    * @param wallMillis wall clock
@@ -68,6 +72,7 @@ public final class StatusApi {
       Timeline timeline,
       Notices notices,
       HomeRequests homes,
+      Supplier<Optional<HistorySpace.Share>> history,
       BooleanSupplier stillLoggedIn,
       String adminRole,
       LongSupplier wallMillis) {
@@ -79,6 +84,7 @@ public final class StatusApi {
     this.timeline = timeline;
     this.notices = notices;
     this.homes = homes;
+    this.history = history;
     this.stillLoggedIn = stillLoggedIn;
     this.adminRole = adminRole;
 
@@ -133,6 +139,7 @@ public final class StatusApi {
       body.addProperty("server", servers.id());
       body.add("servers", lists.servers(raft.members(), unreachable, timeline, now));
       body.add("unused", lists.unused());
+      history.get().ifPresent(share -> body.add("history", GSON.toJsonTree(share)));
       body.add("events", GSON.toJsonTree(timeline.newest(NEWEST)));
     }
     body.add("processes", lists.processes());

@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.zeppelin;
 
 import java.util.Optional;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.drain.Draining;
 import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
@@ -74,6 +75,7 @@ final class ClusterMember {
   private final RequestContexts contexts;
   private final BackupSaves backupSaves;
   private final Optional<FileImport> imports;
+  private final Optional<MemberHistory> history;
   private final Warming warming;
   private final MessageRouter messages;
 
@@ -115,6 +117,11 @@ final class ClusterMember {
     contexts = new RequestContexts(openNotes.owners(), localNotes, saver, requests);
     backupSaves = make.backupSaves(saver);
     imports = make.imports();
+    history =
+        services
+            .storage()
+            .map(own -> new MemberHistory(own, services.servers().reconciler(), this));
+    history.ifPresent(own -> parts.add(own, MemberHistory::start, MemberHistory::close));
     parts.onStart(
         () -> openNotes.followPages(new MemberMoves(services, localNotes, saver, contexts)));
     make.remoteCopy(imports)
@@ -172,6 +179,15 @@ final class ClusterMember {
         () ->
             new ServerChangeException(
                 "The notes are in a shared storage. Put the files there, and reload the notes"));
+  }
+
+  MemberHistory history() {
+    return history.orElseThrow(
+        () ->
+            new ServerChangeException(
+                "The notes are in a shared storage, which keeps no automatic versions and no removed notes."
+                    + " They need own storage: see "
+                    + Settings.NOTES_STORAGE));
   }
 
   Optional<RemoteCopy> remoteCopy() {

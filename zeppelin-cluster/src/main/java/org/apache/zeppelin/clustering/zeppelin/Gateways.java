@@ -21,6 +21,7 @@ import org.apache.zeppelin.clustering.jobs.JobQueues;
 import org.apache.zeppelin.clustering.login.KnownRoles;
 import org.apache.zeppelin.clustering.notes.StorageFence;
 import org.apache.zeppelin.clustering.servers.Peers;
+import org.apache.zeppelin.clustering.storage.OwnStorage;
 import org.apache.zeppelin.clustering.storage.transfer.CredentialsFile;
 import org.apache.zeppelin.clustering.storage.transfer.SharedBackup;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
@@ -31,6 +32,7 @@ import org.apache.zeppelin.clustering.web.ClusterActions;
 import org.apache.zeppelin.clustering.web.ClusterApi;
 import org.apache.zeppelin.clustering.web.DepartedUsers;
 import org.apache.zeppelin.clustering.web.HealthReport;
+import org.apache.zeppelin.clustering.web.HistoryRequests;
 import org.apache.zeppelin.clustering.web.HomeRequests;
 import org.apache.zeppelin.clustering.web.LogRequests;
 import org.apache.zeppelin.clustering.web.Notices;
@@ -224,6 +226,7 @@ final class Gateways implements AutoCloseable {
                     services.timeline(),
                     notices,
                     homes,
+                    () -> services.storage().map(OwnStorage::historyShare),
                     () -> logins().stillLoggedIn(),
                     settings.config().get(Settings.ADMIN_ROLE),
                     System::currentTimeMillis),
@@ -235,6 +238,11 @@ final class Gateways implements AutoCloseable {
                 new TokenRequests(() -> logins().tokens(), audit::tokenCreated),
                 homes,
                 new OutsideRequests(services.metadata()),
+                new HistoryRequests(
+                    services.metadata(),
+                    () -> joined.await().history(),
+                    rights::allowed,
+                    names -> NoteRights.actorOf(settings.zeppelin(), names).isEmpty()),
                 new Rights(settings.config().get(Settings.ADMIN_ROLE)),
                 settings.securityWarning().orElse("")),
             clientSessions,

@@ -11,6 +11,8 @@ import org.apache.zeppelin.clustering.notes.forwarding.BackupSaves;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
 import org.apache.zeppelin.clustering.notes.saves.NoteSaver;
 import org.apache.zeppelin.clustering.notes.saves.RequestContexts;
+import org.apache.zeppelin.clustering.rpc.wire.RestAnswer;
+import org.apache.zeppelin.clustering.rpc.wire.RestCall;
 import org.apache.zeppelin.clustering.runs.report.Webhook;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.storage.OwnStorage;
@@ -177,10 +179,7 @@ final class MemberFactory {
         localNotes,
         gateways.fence,
         browsers,
-        call ->
-            call.getPath().equals(FileImport.CALL)
-                ? member().imports().handle(call)
-                : member().backupSaves().handle(call, gateways.rest::handle),
+        this::handleForwarded,
         services.retries()::submit,
         settings.config(),
         services.release(),
@@ -340,5 +339,16 @@ final class MemberFactory {
 
   Notices notices() {
     return gateways.notices;
+  }
+
+  private RestAnswer handleForwarded(RestCall call) {
+    switch (call.getPath()) {
+      case FileImport.CALL:
+        return member().imports().handle(call);
+      case MemberHistory.CALL:
+        return member().history().handle(call);
+      default:
+        return member().backupSaves().handle(call, gateways.rest::handle);
+    }
   }
 }

@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.zeppelin;
 import java.io.IOException;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.content.VersionCause;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.jobs.JobList;
 import org.apache.zeppelin.clustering.notes.saves.LoadedNote;
@@ -69,5 +70,13 @@ final class MemberRequests implements RequestContexts.Server {
     if (cron.needsSave(noteId)) {
       saver.changed(noteId);
     }
+  }
+
+  @Override
+  public Runnable announce(String noteId, VersionCause cause, String user) {
+    return services
+        .storage()
+        .map(own -> own.history().announce(noteId, cause, user))
+        .orElse(() -> {});
   }
 }

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
+import org.apache.zeppelin.clustering.metadata.records.Run;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
 import org.apache.zeppelin.clustering.notes.saves.NoteSaver;
 import org.apache.zeppelin.clustering.runs.Schedule;
@@ -74,5 +76,12 @@ final class MemberRuns implements ZeppelinRuns.Member {
   @Override
   public Optional<String> awaitedRun() {
     return gateways.rest.awaitedRun();
+  }
+
+  @Override
+  public Optional<String> keepVersion(Run ended) throws IOException {
+    return member.get().hasOwnStorage()
+        ? member.get().history().keepAfter(ended)
+        : Optional.empty();
   }
 }

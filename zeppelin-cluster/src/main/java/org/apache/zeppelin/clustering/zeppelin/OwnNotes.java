@@ -84,7 +84,8 @@ final class OwnNotes {
               zeppelin,
               storages.get(0),
               () -> member.get().openNotes().writer(),
-              () -> member.get().saver());
+              () -> member.get().saver(),
+              () -> member.get().contexts().current().requester());
       storages.clear();
       storages.add(repo.forZeppelin());
       if (services.settings().allowsRemoteCopy() && importsNothingYet()) {

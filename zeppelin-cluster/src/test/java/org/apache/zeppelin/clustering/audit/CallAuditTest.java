@@ -210,4 +210,15 @@ public class CallAuditTest {
         "ann token.revoke ok DELETE cluster/tokens/T T 200",
         "token.use refused GET admin");
   }
+
+  @Test
+  public void purgesAndRestoresNameTheirNote() throws IOException {
+    passed("DELETE", "cluster/history/N/all", "").answered(200, false);
+    passed("DELETE", "cluster/removed/R", "").answered(200, false);
+    passed("POST", "cluster/removed/R/restore", "").answered(200, false);
+    assertLines(
+        "ann history.purge ok DELETE cluster/history/N/all all N /a 200",
+        "ann note.purge ok DELETE cluster/removed/R R 200",
+        "ann note.restore ok POST cluster/removed/R/restore R 200");
+  }
 }

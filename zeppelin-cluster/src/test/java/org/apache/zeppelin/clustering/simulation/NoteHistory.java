@@ -29,7 +29,7 @@ import org.apache.zeppelin.clustering.simulation.schedule.Scheduler;
  * <ul>
  *   <li>A new text comes from the present owner, and has all changes of the former text, each once.
  *   <li>Whatever is acknowledged or read was committed before.
- *   <li>A revision keeps its text.
+ *   <li>A revision keeps its text. An automatic version is the text that its commit replaces.
  *   <li>What the text and the revisions need is flushed on a majority, and no server deletes it.
  * </ul>
  */
@@ -49,6 +49,8 @@ final class NoteHistory {
   private final Set<Path> ofText = new HashSet<>();
   private final Set<Path> ofList = new HashSet<>();
   private final Set<Path> ofRevisions = new HashSet<>();
+  private final Set<Path> ofAutomatic = new HashSet<>();
+  private final Map<String, Set<Path>> automatic = new HashMap<>();
   private ContentEntry pointer = new ContentEntry();
   private int revising;
   private byte[] base;
@@ -73,6 +75,9 @@ final class NoteHistory {
     ContentEntry former = pointer;
     pointer = view.get(Keys.content(id)).orElseThrow().getValue().getContent();
     long claim = view.version(Keys.note(id));
+    if (pointer.isSetHistory() && !pointer.getHistory().equals(former.getHistory())) {
+      versioned(former);
+    }
     boolean newSegment = !pointer.getNote().equals(former.getNote());
     if (newSegment) {
       base = disks.read(id, pointer.getNote(), ofText);
@@ -99,6 +104,20 @@ final class NoteHistory {
       revised();
     }
     return text;
+  }
+
+  private void versioned(ContentEntry former) throws IOException {
+    for (StoredRevision each :
+        Pointers.revisions(disks.read(id, pointer.getHistory().getVersions(), ofAutomatic))) {
+      if (automatic.putIfAbsent(each.getId(), Set.copyOf(ofText)) == null) {
+        require(
+            each.getNote().equals(former.getNote())
+                && Objects.equals(each.bufferForPatch(), former.bufferForPatch()),
+            "has a version that is not the replaced text");
+      }
+      ofAutomatic.addAll(automatic.get(each.getId()));
+    }
+    ofAutomatic.forEach(disks::requireMajority);
   }
 
   private void countFold(long claim, int patchBytes) {
@@ -170,13 +189,15 @@ final class NoteHistory {
   }
 
   void deleted(Path segment) {
-    require(!ofRevisions.contains(segment), "has a revision that needs the deleted " + segment);
+    require(
+        !ofRevisions.contains(segment) && !ofAutomatic.contains(segment),
+        "has a revision that needs the deleted " + segment);
     require(!needed().contains(segment), "needs the deleted " + segment);
     Covered.DELETED_SEGMENT.count();
   }
 
   Set<Path> needed() {
-    return Sets.union(ofRevisions, Sets.union(ofText, ofList));
+    return Sets.union(Sets.union(ofRevisions, ofAutomatic), Sets.union(ofText, ofList));
   }
 
   List<String> revisions() {

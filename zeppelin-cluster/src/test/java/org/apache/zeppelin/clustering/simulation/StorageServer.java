@@ -57,7 +57,8 @@ final class StorageServer extends Member {
                 .with(Settings.NOTES_COPY_DIR, Optional.empty()),
             ServerDisks.directory(machine().name()),
             Optional.empty(),
-            FileNames.PORTABLE);
+            FileNames.PORTABLE,
+            servers.scheduleClock());
     TreeFollower follower =
         new TreeFollower(metadata, new SimulatedTree(Map.of(), this::listChanged), false);
     zeppelin = new StorageZeppelin(this, follower, promises);

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.zeppelin.clustering.content.Patch;
+import org.apache.zeppelin.clustering.content.VersionCause;
 import org.apache.zeppelin.clustering.jobs.Code;
 import org.apache.zeppelin.clustering.jobs.JobLife;
 import org.apache.zeppelin.clustering.jobs.JobQueues;
@@ -34,7 +35,7 @@ final class StorageZeppelin extends FollowingNotes implements RequestContexts.Se
   /** A small change that is saved before the answer. */
   static final String EDIT = "edit";
 
-  /** As {@link #EDIT}. It can make the patch long, or be too large for one. */
+  /** As {@link #EDIT}. It keeps a version, and can make the patch long, or be too large for one. */
   static final String PASTE = "paste";
 
   /** A small change that only the end of the request saves. */
@@ -112,8 +113,10 @@ final class StorageZeppelin extends FollowingNotes implements RequestContexts.Se
     if (!request.turn().admit(noteId, call.getUser(), Optional.empty(), !action.equals(OPEN))) {
       return;
     }
-    request.admit(
-        new Requester(noteId, CHANGES.getOrDefault(action, Change.NOTE), call.getUser(), Set::of));
+    Change kind = CHANGES.getOrDefault(action, Change.NOTE);
+    Optional<VersionCause> cause =
+        action.equals(PASTE) ? Optional.of(VersionCause.CLEAR_OUTPUT) : kind.cause();
+    request.admit(new Requester(noteId, kind, call.getUser(), Set::of, cause, false));
     if (action.equals(COMMIT)) {
       request.afterSave(RequestContext.AfterSave.NOTHING);
     }
@@ -277,5 +280,10 @@ final class StorageZeppelin extends FollowingNotes implements RequestContexts.Se
   @Override
   public boolean idle(String noteId) {
     return !memory.containsKey(noteId) || memory.get(noteId).jobs.all().isEmpty();
+  }
+
+  @Override
+  public Runnable announce(String noteId, VersionCause cause, String user) {
+    return server.storage.history().announce(noteId, cause, user);
   }
 }

@@ -78,7 +78,13 @@ public class PatchFoldingTest {
 
   private void save(String text) throws IOException {
     long claim = metadata.local().version(Keys.note(NOTE));
-    texts.save(NOTE, claim, List.of(), text.getBytes(UTF_8), folding.admits(NOTE, claim));
+    texts.save(
+        NOTE,
+        claim,
+        List.of(),
+        text.getBytes(UTF_8),
+        folding.admits(NOTE, claim),
+        NoteTexts.ListUpdate.NONE);
     assertEquals(text, new String(texts.read(NOTE), UTF_8));
   }
 

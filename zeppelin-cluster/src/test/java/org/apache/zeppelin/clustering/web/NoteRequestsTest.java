@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.access.Right;
+import org.apache.zeppelin.clustering.content.VersionCause;
 import org.apache.zeppelin.clustering.notes.saves.Change;
 import org.junit.Test;
 
@@ -151,5 +152,20 @@ public class NoteRequestsTest {
         new String[] {"notebook/job/N/P", "notebook/run/N", "notebook/run/N/P?sessionId=s"}) {
       assertFalse(path, NoteRequests.awaitsParagraph("POST", path));
     }
+  }
+
+  @Test
+  public void callsThatDestroyMuchAlwaysKeepAVersion() {
+    assertEquals(
+        Optional.of(VersionCause.DELETE_PARAGRAPH),
+        NoteRequests.cause("DELETE", "notebook/N/paragraph/P"));
+    assertEquals(
+        Optional.of(VersionCause.CLEAR_OUTPUT), NoteRequests.cause("PUT", "notebook/N/clear"));
+    assertEquals(
+        Optional.of(VersionCause.SET_REVISION), NoteRequests.cause("PUT", "notebook/N/revision/R"));
+    assertEquals(
+        Optional.of(VersionCause.EDIT), NoteRequests.cause("PUT", "notebook/N/paragraph/P"));
+    assertEquals(Optional.empty(), NoteRequests.cause("POST", "notebook/job/N"));
+    assertEquals(Optional.empty(), NoteRequests.cause("DELETE", "notebook/N"));
   }
 }

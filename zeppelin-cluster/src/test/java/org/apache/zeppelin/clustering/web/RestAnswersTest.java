@@ -41,6 +41,7 @@ public class RestAnswersTest {
             null,
             null,
             null,
+            null,
             new Rights("admin"),
             "");
     Answer answer = answers.answer("POST", "processes/md/stop", "", new byte[0], mock(Asker.class));
@@ -133,6 +134,7 @@ public class RestAnswersTest {
         mock(TokenRequests.class, answer),
         mock(HomeRequests.class, answer),
         mock(OutsideRequests.class, answer),
+        mock(HistoryRequests.class, answer),
         new Rights("admin"),
         "");
   }

@@ -54,6 +54,7 @@ public class RunRequestsTest {
           null,
           null,
           null,
+          null,
           new Rights("admin"),
           "");
 

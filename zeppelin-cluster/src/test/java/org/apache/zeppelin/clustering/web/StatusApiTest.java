@@ -76,6 +76,7 @@ public class StatusApiTest {
           timeline,
           notices,
           new HomeRequests(metadata, () -> SERVERS, true),
+          Optional::empty,
           loggedIn::get,
           "chief",
           () -> NOW);

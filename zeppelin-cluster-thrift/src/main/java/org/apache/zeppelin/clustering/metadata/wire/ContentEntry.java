@@ -17,6 +17,7 @@ public class ContentEntry implements org.apache.thrift.TBase<ContentEntry, Conte
   private static final org.apache.thrift.protocol.TField NOTE_FIELD_DESC = new org.apache.thrift.protocol.TField("note", org.apache.thrift.protocol.TType.STRUCT, (short)1);
   private static final org.apache.thrift.protocol.TField REVISIONS_FIELD_DESC = new org.apache.thrift.protocol.TField("revisions", org.apache.thrift.protocol.TType.STRUCT, (short)2);
   private static final org.apache.thrift.protocol.TField PATCH_FIELD_DESC = new org.apache.thrift.protocol.TField("patch", org.apache.thrift.protocol.TType.STRING, (short)3);
+  private static final org.apache.thrift.protocol.TField HISTORY_FIELD_DESC = new org.apache.thrift.protocol.TField("history", org.apache.thrift.protocol.TType.STRUCT, (short)4);
 
   private static final org.apache.thrift.scheme.SchemeFactory STANDARD_SCHEME_FACTORY = new ContentEntryStandardSchemeFactory();
   private static final org.apache.thrift.scheme.SchemeFactory TUPLE_SCHEME_FACTORY = new ContentEntryTupleSchemeFactory();
@@ -24,6 +25,7 @@ public class ContentEntry implements org.apache.thrift.TBase<ContentEntry, Conte
   private @org.apache.thrift.annotation.Nullable SegmentPointer note; // required
   private @org.apache.thrift.annotation.Nullable SegmentPointer revisions; // optional
   private @org.apache.thrift.annotation.Nullable java.nio.ByteBuffer patch; // optional
+  private @org.apache.thrift.annotation.Nullable HistoryPointer history; // optional
 
   /** The set of fields this struct contains, along with convenience methods for finding and manipulating them. */
   public enum _Fields implements org.apache.thrift.TFieldIdEnum {
@@ -35,7 +37,11 @@ public class ContentEntry implements org.apache.thrift.TBase<ContentEntry, Conte
     /**
      * Turns the text of `note` into the present one, see Patch.java. Needs format 7.
      */
-    PATCH((short)3, "patch");
+    PATCH((short)3, "patch"),
+    /**
+     * Absent while there are no automatic versions. Needs format 13.
+     */
+    HISTORY((short)4, "history");
 
     private static final java.util.Map<java.lang.String, _Fields> byName = new java.util.HashMap<java.lang.String, _Fields>();
 
@@ -57,6 +63,8 @@ public class ContentEntry implements org.apache.thrift.TBase<ContentEntry, Conte
           return REVISIONS;
         case 3: // PATCH
           return PATCH;
+        case 4: // HISTORY
+          return HISTORY;
         default:
           return null;
       }
@@ -100,7 +108,7 @@ public class ContentEntry implements org.apache.thrift.TBase<ContentEntry, Conte
   }
 
   // isset id assignments
-  private static final _Fields[] optionals = {_Fields.REVISIONS,_Fields.PATCH};
+  private static final _Fields[] optionals = {_Fields.REVISIONS,_Fields.PATCH,_Fields.HISTORY};
   public static final java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> metaDataMap;
   static {
     java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> tmpMap = new java.util.EnumMap<_Fields, org.apache.thrift.meta_data.FieldMetaData>(_Fields.class);
@@ -110,6 +118,8 @@ public class ContentEntry implements org.apache.thrift.TBase<ContentEntry, Conte
         new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, SegmentPointer.class)));
     tmpMap.put(_Fields.PATCH, new org.apache.thrift.meta_data.FieldMetaData("patch", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
         new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.STRING        , true)));
+    tmpMap.put(_Fields.HISTORY, new org.apache.thrift.meta_data.FieldMetaData("history", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, HistoryPointer.class)));
     metaDataMap = java.util.Collections.unmodifiableMap(tmpMap);
     org.apache.thrift.meta_data.FieldMetaData.addStructMetaDataMap(ContentEntry.class, metaDataMap);
   }
@@ -137,6 +147,9 @@ public class ContentEntry implements org.apache.thrift.TBase<ContentEntry, Conte
     if (other.isSetPatch()) {
       this.patch = org.apache.thrift.TBaseHelper.copyBinary(other.patch);
     }
+    if (other.isSetHistory()) {
+      this.history = new HistoryPointer(other.history);
+    }
   }
 
   @Override
@@ -149,6 +162,7 @@ public class ContentEntry implements org.apache.thrift.TBase<ContentEntry, Conte
     this.note = null;
     this.revisions = null;
     this.patch = null;
+    this.history = null;
   }
 
   @org.apache.thrift.annotation.Nullable
@@ -247,6 +261,37 @@ public class ContentEntry implements org.apache.thrift.TBase<ContentEntry, Conte
     }
   }
 
+  /**
+   * Absent while there are no automatic versions. Needs format 13.
+   */
+  @org.apache.thrift.annotation.Nullable
+  public HistoryPointer getHistory() {
+    return this.history;
+  }
+
+  /**
+   * Absent while there are no automatic versions. Needs format 13.
+   */
+  public ContentEntry setHistory(@org.apache.thrift.annotation.Nullable HistoryPointer history) {
+    this.history = history;
+    return this;
+  }
+
+  public void unsetHistory() {
+    this.history = null;
+  }
+
+  /** Returns true if field history is set (has been assigned a value) and false otherwise */
+  public boolean isSetHistory() {
+    return this.history != null;
+  }
+
+  public void setHistoryIsSet(boolean value) {
+    if (!value) {
+      this.history = null;
+    }
+  }
+
   @Override
   public void setFieldValue(_Fields field, @org.apache.thrift.annotation.Nullable java.lang.Object value) {
     switch (field) {
@@ -278,6 +323,14 @@ public class ContentEntry implements org.apache.thrift.TBase<ContentEntry, Conte
       }
       break;
 
+    case HISTORY:
+      if (value == null) {
+        unsetHistory();
+      } else {
+        setHistory((HistoryPointer)value);
+      }
+      break;
+
     }
   }
 
@@ -293,6 +346,9 @@ public class ContentEntry implements org.apache.thrift.TBase<ContentEntry, Conte
 
     case PATCH:
       return getPatch();
+
+    case HISTORY:
+      return getHistory();
 
     }
     throw new java.lang.IllegalStateException();
@@ -312,6 +368,8 @@ public class ContentEntry implements org.apache.thrift.TBase<ContentEntry, Conte
       return isSetRevisions();
     case PATCH:
       return isSetPatch();
+    case HISTORY:
+      return isSetHistory();
     }
     throw new java.lang.IllegalStateException();
   }
@@ -356,6 +414,15 @@ public class ContentEntry implements org.apache.thrift.TBase<ContentEntry, Conte
         return false;
     }
 
+    boolean this_present_history = true && this.isSetHistory();
+    boolean that_present_history = true && that.isSetHistory();
+    if (this_present_history || that_present_history) {
+      if (!(this_present_history && that_present_history))
+        return false;
+      if (!this.history.equals(that.history))
+        return false;
+    }
+
     return true;
   }
 
@@ -374,6 +441,10 @@ public class ContentEntry implements org.apache.thrift.TBase<ContentEntry, Conte
     hashCode = hashCode * 8191 + ((isSetPatch()) ? 131071 : 524287);
     if (isSetPatch())
       hashCode = hashCode * 8191 + patch.hashCode();
+
+    hashCode = hashCode * 8191 + ((isSetHistory()) ? 131071 : 524287);
+    if (isSetHistory())
+      hashCode = hashCode * 8191 + history.hashCode();
 
     return hashCode;
   }
@@ -412,6 +483,16 @@ public class ContentEntry implements org.apache.thrift.TBase<ContentEntry, Conte
     }
     if (isSetPatch()) {
       lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.patch, other.patch);
+      if (lastComparison != 0) {
+        return lastComparison;
+      }
+    }
+    lastComparison = java.lang.Boolean.compare(isSetHistory(), other.isSetHistory());
+    if (lastComparison != 0) {
+      return lastComparison;
+    }
+    if (isSetHistory()) {
+      lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.history, other.history);
       if (lastComparison != 0) {
         return lastComparison;
       }
@@ -467,6 +548,16 @@ public class ContentEntry implements org.apache.thrift.TBase<ContentEntry, Conte
       }
       first = false;
     }
+    if (isSetHistory()) {
+      if (!first) sb.append(", ");
+      sb.append("history:");
+      if (this.history == null) {
+        sb.append("null");
+      } else {
+        sb.append(this.history);
+      }
+      first = false;
+    }
     sb.append(")");
     return sb.toString();
   }
@@ -482,6 +573,9 @@ public class ContentEntry implements org.apache.thrift.TBase<ContentEntry, Conte
     }
     if (revisions != null) {
       revisions.validate();
+    }
+    if (history != null) {
+      history.validate();
     }
   }
 
@@ -547,6 +641,15 @@ public class ContentEntry implements org.apache.thrift.TBase<ContentEntry, Conte
               org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
             }
             break;
+          case 4: // HISTORY
+            if (schemeField.type == org.apache.thrift.protocol.TType.STRUCT) {
+              struct.history = new HistoryPointer();
+              struct.history.read(iprot);
+              struct.setHistoryIsSet(true);
+            } else { 
+              org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+            }
+            break;
           default:
             org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
         }
@@ -582,6 +685,13 @@ public class ContentEntry implements org.apache.thrift.TBase<ContentEntry, Conte
           oprot.writeFieldEnd();
         }
       }
+      if (struct.history != null) {
+        if (struct.isSetHistory()) {
+          oprot.writeFieldBegin(HISTORY_FIELD_DESC);
+          struct.history.write(oprot);
+          oprot.writeFieldEnd();
+        }
+      }
       oprot.writeFieldStop();
       oprot.writeStructEnd();
     }
@@ -608,12 +718,18 @@ public class ContentEntry implements org.apache.thrift.TBase<ContentEntry, Conte
       if (struct.isSetPatch()) {
         optionals.set(1);
       }
-      oprot.writeBitSet(optionals, 2);
+      if (struct.isSetHistory()) {
+        optionals.set(2);
+      }
+      oprot.writeBitSet(optionals, 3);
       if (struct.isSetRevisions()) {
         struct.revisions.write(oprot);
       }
       if (struct.isSetPatch()) {
         oprot.writeBinary(struct.patch);
+      }
+      if (struct.isSetHistory()) {
+        struct.history.write(oprot);
       }
     }
 
@@ -623,7 +739,7 @@ public class ContentEntry implements org.apache.thrift.TBase<ContentEntry, Conte
       struct.note = new SegmentPointer();
       struct.note.read(iprot);
       struct.setNoteIsSet(true);
-      java.util.BitSet incoming = iprot.readBitSet(2);
+      java.util.BitSet incoming = iprot.readBitSet(3);
       if (incoming.get(0)) {
         struct.revisions = new SegmentPointer();
         struct.revisions.read(iprot);
@@ -632,6 +748,11 @@ public class ContentEntry implements org.apache.thrift.TBase<ContentEntry, Conte
       if (incoming.get(1)) {
         struct.patch = iprot.readBinary();
         struct.setPatchIsSet(true);
+      }
+      if (incoming.get(2)) {
+        struct.history = new HistoryPointer();
+        struct.history.read(iprot);
+        struct.setHistoryIsSet(true);
       }
     }
   }

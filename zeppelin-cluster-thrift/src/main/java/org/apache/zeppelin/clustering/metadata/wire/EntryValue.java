@@ -38,6 +38,7 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
   private static final org.apache.thrift.protocol.TField PARAGRAPH_USERS_FIELD_DESC = new org.apache.thrift.protocol.TField("paragraphUsers", org.apache.thrift.protocol.TType.STRUCT, (short)24);
   private static final org.apache.thrift.protocol.TField HOME_FIELD_DESC = new org.apache.thrift.protocol.TField("home", org.apache.thrift.protocol.TType.STRUCT, (short)25);
   private static final org.apache.thrift.protocol.TField TOKEN_FIELD_DESC = new org.apache.thrift.protocol.TField("token", org.apache.thrift.protocol.TType.STRUCT, (short)27);
+  private static final org.apache.thrift.protocol.TField REMOVED_FIELD_DESC = new org.apache.thrift.protocol.TField("removed", org.apache.thrift.protocol.TType.STRUCT, (short)36);
   private static final org.apache.thrift.protocol.TField CONF_FIELD_DESC = new org.apache.thrift.protocol.TField("conf", org.apache.thrift.protocol.TType.STRUCT, (short)30);
 
   /** The set of fields this struct contains, along with convenience methods for finding and manipulating them. */
@@ -68,6 +69,7 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
     PARAGRAPH_USERS((short)24, "paragraphUsers"),
     HOME((short)25, "home"),
     TOKEN((short)27, "token"),
+    REMOVED((short)36, "removed"),
     CONF((short)30, "conf");
 
     private static final java.util.Map<java.lang.String, _Fields> byName = new java.util.HashMap<java.lang.String, _Fields>();
@@ -136,6 +138,8 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
           return HOME;
         case 27: // TOKEN
           return TOKEN;
+        case 36: // REMOVED
+          return REMOVED;
         case 30: // CONF
           return CONF;
         default:
@@ -235,6 +239,8 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
         new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, HomeEntry.class)));
     tmpMap.put(_Fields.TOKEN, new org.apache.thrift.meta_data.FieldMetaData("token", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
         new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, TokenEntry.class)));
+    tmpMap.put(_Fields.REMOVED, new org.apache.thrift.meta_data.FieldMetaData("removed", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, RemovedEntry.class)));
     tmpMap.put(_Fields.CONF, new org.apache.thrift.meta_data.FieldMetaData("conf", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
         new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, ConfEntry.class)));
     metaDataMap = java.util.Collections.unmodifiableMap(tmpMap);
@@ -413,6 +419,12 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
     return x;
   }
 
+  public static EntryValue removed(RemovedEntry value) {
+    EntryValue x = new EntryValue();
+    x.setRemoved(value);
+    return x;
+  }
+
   public static EntryValue conf(ConfEntry value) {
     EntryValue x = new EntryValue();
     x.setConf(value);
@@ -553,6 +565,11 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
           break;
         }
         throw new java.lang.ClassCastException("Was expecting value of type TokenEntry for field 'token', but got " + value.getClass().getSimpleName());
+      case REMOVED:
+        if (value instanceof RemovedEntry) {
+          break;
+        }
+        throw new java.lang.ClassCastException("Was expecting value of type RemovedEntry for field 'removed', but got " + value.getClass().getSimpleName());
       case CONF:
         if (value instanceof ConfEntry) {
           break;
@@ -828,6 +845,16 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
             org.apache.thrift.protocol.TProtocolUtil.skip(iprot, field.type);
             return null;
           }
+        case REMOVED:
+          if (field.type == REMOVED_FIELD_DESC.type) {
+            RemovedEntry removed;
+            removed = new RemovedEntry();
+            removed.read(iprot);
+            return removed;
+          } else {
+            org.apache.thrift.protocol.TProtocolUtil.skip(iprot, field.type);
+            return null;
+          }
         case CONF:
           if (field.type == CONF_FIELD_DESC.type) {
             ConfEntry conf;
@@ -953,6 +980,10 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
       case TOKEN:
         TokenEntry token = (TokenEntry)value_;
         token.write(oprot);
+        return;
+      case REMOVED:
+        RemovedEntry removed = (RemovedEntry)value_;
+        removed.write(oprot);
         return;
       case CONF:
         ConfEntry conf = (ConfEntry)value_;
@@ -1098,6 +1129,11 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
           token = new TokenEntry();
           token.read(iprot);
           return token;
+        case REMOVED:
+          RemovedEntry removed;
+          removed = new RemovedEntry();
+          removed.read(iprot);
+          return removed;
         case CONF:
           ConfEntry conf;
           conf = new ConfEntry();
@@ -1218,6 +1254,10 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
         TokenEntry token = (TokenEntry)value_;
         token.write(oprot);
         return;
+      case REMOVED:
+        RemovedEntry removed = (RemovedEntry)value_;
+        removed.write(oprot);
+        return;
       case CONF:
         ConfEntry conf = (ConfEntry)value_;
         conf.write(oprot);
@@ -1282,6 +1322,8 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
         return HOME_FIELD_DESC;
       case TOKEN:
         return TOKEN_FIELD_DESC;
+      case REMOVED:
+        return REMOVED_FIELD_DESC;
       case CONF:
         return CONF_FIELD_DESC;
       default:
@@ -1644,6 +1686,19 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
     value_ = java.util.Objects.requireNonNull(value,"_Fields.TOKEN");
   }
 
+  public RemovedEntry getRemoved() {
+    if (getSetField() == _Fields.REMOVED) {
+      return (RemovedEntry)getFieldValue();
+    } else {
+      throw new java.lang.RuntimeException("Cannot get field 'removed' because union is currently set to " + getFieldDesc(getSetField()).name);
+    }
+  }
+
+  public void setRemoved(RemovedEntry value) {
+    setField_ = _Fields.REMOVED;
+    value_ = java.util.Objects.requireNonNull(value,"_Fields.REMOVED");
+  }
+
   public ConfEntry getConf() {
     if (getSetField() == _Fields.CONF) {
       return (ConfEntry)getFieldValue();
@@ -1784,6 +1839,11 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
 
   public boolean isSetToken() {
     return setField_ == _Fields.TOKEN;
+  }
+
+
+  public boolean isSetRemoved() {
+    return setField_ == _Fields.REMOVED;
   }
 
 

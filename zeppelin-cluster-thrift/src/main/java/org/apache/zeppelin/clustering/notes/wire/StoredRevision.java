@@ -7,7 +7,7 @@
 package org.apache.zeppelin.clustering.notes.wire;
 
 /**
- * A revision of a note that servers keep on their own disks.
+ * A revision or an automatic version of a note that servers keep on their own disks.
  */
 @SuppressWarnings({"cast", "rawtypes", "serial", "unchecked", "unused"})
 public class StoredRevision implements org.apache.thrift.TBase<StoredRevision, StoredRevision._Fields>, java.io.Serializable, Cloneable, Comparable<StoredRevision> {
@@ -18,6 +18,9 @@ public class StoredRevision implements org.apache.thrift.TBase<StoredRevision, S
   private static final org.apache.thrift.protocol.TField TIME_MILLIS_FIELD_DESC = new org.apache.thrift.protocol.TField("timeMillis", org.apache.thrift.protocol.TType.I64, (short)3);
   private static final org.apache.thrift.protocol.TField NOTE_FIELD_DESC = new org.apache.thrift.protocol.TField("note", org.apache.thrift.protocol.TType.STRUCT, (short)4);
   private static final org.apache.thrift.protocol.TField OLDER_FIELD_DESC = new org.apache.thrift.protocol.TField("older", org.apache.thrift.protocol.TType.LIST, (short)5);
+  private static final org.apache.thrift.protocol.TField KIND_FIELD_DESC = new org.apache.thrift.protocol.TField("kind", org.apache.thrift.protocol.TType.I32, (short)6);
+  private static final org.apache.thrift.protocol.TField USER_FIELD_DESC = new org.apache.thrift.protocol.TField("user", org.apache.thrift.protocol.TType.STRING, (short)7);
+  private static final org.apache.thrift.protocol.TField PATCH_FIELD_DESC = new org.apache.thrift.protocol.TField("patch", org.apache.thrift.protocol.TType.STRING, (short)8);
 
   private static final org.apache.thrift.scheme.SchemeFactory STANDARD_SCHEME_FACTORY = new StoredRevisionStandardSchemeFactory();
   private static final org.apache.thrift.scheme.SchemeFactory TUPLE_SCHEME_FACTORY = new StoredRevisionTupleSchemeFactory();
@@ -27,11 +30,14 @@ public class StoredRevision implements org.apache.thrift.TBase<StoredRevision, S
   private long timeMillis; // required
   private @org.apache.thrift.annotation.Nullable org.apache.zeppelin.clustering.metadata.wire.SegmentPointer note; // required
   private @org.apache.thrift.annotation.Nullable java.util.List<org.apache.zeppelin.clustering.metadata.wire.SegmentPointer> older; // required
+  private @org.apache.thrift.annotation.Nullable VersionKind kind; // optional
+  private @org.apache.thrift.annotation.Nullable java.lang.String user; // optional
+  private @org.apache.thrift.annotation.Nullable java.nio.ByteBuffer patch; // optional
 
   /** The set of fields this struct contains, along with convenience methods for finding and manipulating them. */
   public enum _Fields implements org.apache.thrift.TFieldIdEnum {
     /**
-     * 40 hex digits.
+     * 40 hex digits; for the version of a run, the id of the run.
      */
     ID((short)1, "id"),
     MESSAGE((short)2, "message"),
@@ -40,7 +46,18 @@ public class StoredRevision implements org.apache.thrift.TBase<StoredRevision, S
     /**
      * The older segments that the revision needs.
      */
-    OLDER((short)5, "older");
+    OLDER((short)5, "older"),
+    /**
+     * Only an automatic version has this field and the following ones.
+     * 
+     * @see VersionKind
+     */
+    KIND((short)6, "kind"),
+    USER((short)7, "user"),
+    /**
+     * As in ContentEntry.
+     */
+    PATCH((short)8, "patch");
 
     private static final java.util.Map<java.lang.String, _Fields> byName = new java.util.HashMap<java.lang.String, _Fields>();
 
@@ -66,6 +83,12 @@ public class StoredRevision implements org.apache.thrift.TBase<StoredRevision, S
           return NOTE;
         case 5: // OLDER
           return OLDER;
+        case 6: // KIND
+          return KIND;
+        case 7: // USER
+          return USER;
+        case 8: // PATCH
+          return PATCH;
         default:
           return null;
       }
@@ -111,6 +134,7 @@ public class StoredRevision implements org.apache.thrift.TBase<StoredRevision, S
   // isset id assignments
   private static final int __TIMEMILLIS_ISSET_ID = 0;
   private byte __isset_bitfield = 0;
+  private static final _Fields[] optionals = {_Fields.KIND,_Fields.USER,_Fields.PATCH};
   public static final java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> metaDataMap;
   static {
     java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> tmpMap = new java.util.EnumMap<_Fields, org.apache.thrift.meta_data.FieldMetaData>(_Fields.class);
@@ -125,6 +149,12 @@ public class StoredRevision implements org.apache.thrift.TBase<StoredRevision, S
     tmpMap.put(_Fields.OLDER, new org.apache.thrift.meta_data.FieldMetaData("older", org.apache.thrift.TFieldRequirementType.REQUIRED, 
         new org.apache.thrift.meta_data.ListMetaData(org.apache.thrift.protocol.TType.LIST, 
             new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, org.apache.zeppelin.clustering.metadata.wire.SegmentPointer.class))));
+    tmpMap.put(_Fields.KIND, new org.apache.thrift.meta_data.FieldMetaData("kind", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.EnumMetaData(org.apache.thrift.protocol.TType.ENUM, VersionKind.class)));
+    tmpMap.put(_Fields.USER, new org.apache.thrift.meta_data.FieldMetaData("user", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.STRING)));
+    tmpMap.put(_Fields.PATCH, new org.apache.thrift.meta_data.FieldMetaData("patch", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.STRING        , true)));
     metaDataMap = java.util.Collections.unmodifiableMap(tmpMap);
     org.apache.thrift.meta_data.FieldMetaData.addStructMetaDataMap(StoredRevision.class, metaDataMap);
   }
@@ -170,6 +200,15 @@ public class StoredRevision implements org.apache.thrift.TBase<StoredRevision, S
       }
       this.older = __this__older;
     }
+    if (other.isSetKind()) {
+      this.kind = other.kind;
+    }
+    if (other.isSetUser()) {
+      this.user = other.user;
+    }
+    if (other.isSetPatch()) {
+      this.patch = org.apache.thrift.TBaseHelper.copyBinary(other.patch);
+    }
   }
 
   @Override
@@ -185,10 +224,13 @@ public class StoredRevision implements org.apache.thrift.TBase<StoredRevision, S
     this.timeMillis = 0;
     this.note = null;
     this.older = null;
+    this.kind = null;
+    this.user = null;
+    this.patch = null;
   }
 
   /**
-   * 40 hex digits.
+   * 40 hex digits; for the version of a run, the id of the run.
    */
   @org.apache.thrift.annotation.Nullable
   public java.lang.String getId() {
@@ -196,7 +238,7 @@ public class StoredRevision implements org.apache.thrift.TBase<StoredRevision, S
   }
 
   /**
-   * 40 hex digits.
+   * 40 hex digits; for the version of a run, the id of the run.
    */
   public StoredRevision setId(@org.apache.thrift.annotation.Nullable java.lang.String id) {
     this.id = id;
@@ -338,6 +380,106 @@ public class StoredRevision implements org.apache.thrift.TBase<StoredRevision, S
     }
   }
 
+  /**
+   * Only an automatic version has this field and the following ones.
+   * 
+   * @see VersionKind
+   */
+  @org.apache.thrift.annotation.Nullable
+  public VersionKind getKind() {
+    return this.kind;
+  }
+
+  /**
+   * Only an automatic version has this field and the following ones.
+   * 
+   * @see VersionKind
+   */
+  public StoredRevision setKind(@org.apache.thrift.annotation.Nullable VersionKind kind) {
+    this.kind = kind;
+    return this;
+  }
+
+  public void unsetKind() {
+    this.kind = null;
+  }
+
+  /** Returns true if field kind is set (has been assigned a value) and false otherwise */
+  public boolean isSetKind() {
+    return this.kind != null;
+  }
+
+  public void setKindIsSet(boolean value) {
+    if (!value) {
+      this.kind = null;
+    }
+  }
+
+  @org.apache.thrift.annotation.Nullable
+  public java.lang.String getUser() {
+    return this.user;
+  }
+
+  public StoredRevision setUser(@org.apache.thrift.annotation.Nullable java.lang.String user) {
+    this.user = user;
+    return this;
+  }
+
+  public void unsetUser() {
+    this.user = null;
+  }
+
+  /** Returns true if field user is set (has been assigned a value) and false otherwise */
+  public boolean isSetUser() {
+    return this.user != null;
+  }
+
+  public void setUserIsSet(boolean value) {
+    if (!value) {
+      this.user = null;
+    }
+  }
+
+  /**
+   * As in ContentEntry.
+   */
+  public byte[] getPatch() {
+    setPatch(org.apache.thrift.TBaseHelper.rightSize(patch));
+    return patch == null ? null : patch.array();
+  }
+
+  public java.nio.ByteBuffer bufferForPatch() {
+    return org.apache.thrift.TBaseHelper.copyBinary(patch);
+  }
+
+  /**
+   * As in ContentEntry.
+   */
+  public StoredRevision setPatch(byte[] patch) {
+    this.patch = patch == null ? (java.nio.ByteBuffer)null   : java.nio.ByteBuffer.wrap(patch.clone());
+    return this;
+  }
+
+  public StoredRevision setPatch(@org.apache.thrift.annotation.Nullable java.nio.ByteBuffer patch) {
+    this.patch = org.apache.thrift.TBaseHelper.copyBinary(patch);
+    return this;
+  }
+
+  public void unsetPatch() {
+    this.patch = null;
+  }
+
+  /** Returns true if field patch is set (has been assigned a value) and false otherwise */
+  public boolean isSetPatch() {
+    return this.patch != null;
+  }
+
+  public void setPatchIsSet(boolean value) {
+    if (!value) {
+      this.patch = null;
+    }
+  }
+
   @Override
   public void setFieldValue(_Fields field, @org.apache.thrift.annotation.Nullable java.lang.Object value) {
     switch (field) {
@@ -381,6 +523,34 @@ public class StoredRevision implements org.apache.thrift.TBase<StoredRevision, S
       }
       break;
 
+    case KIND:
+      if (value == null) {
+        unsetKind();
+      } else {
+        setKind((VersionKind)value);
+      }
+      break;
+
+    case USER:
+      if (value == null) {
+        unsetUser();
+      } else {
+        setUser((java.lang.String)value);
+      }
+      break;
+
+    case PATCH:
+      if (value == null) {
+        unsetPatch();
+      } else {
+        if (value instanceof byte[]) {
+          setPatch((byte[])value);
+        } else {
+          setPatch((java.nio.ByteBuffer)value);
+        }
+      }
+      break;
+
     }
   }
 
@@ -402,6 +572,15 @@ public class StoredRevision implements org.apache.thrift.TBase<StoredRevision, S
 
     case OLDER:
       return getOlder();
+
+    case KIND:
+      return getKind();
+
+    case USER:
+      return getUser();
+
+    case PATCH:
+      return getPatch();
 
     }
     throw new java.lang.IllegalStateException();
@@ -425,6 +604,12 @@ public class StoredRevision implements org.apache.thrift.TBase<StoredRevision, S
       return isSetNote();
     case OLDER:
       return isSetOlder();
+    case KIND:
+      return isSetKind();
+    case USER:
+      return isSetUser();
+    case PATCH:
+      return isSetPatch();
     }
     throw new java.lang.IllegalStateException();
   }
@@ -487,6 +672,33 @@ public class StoredRevision implements org.apache.thrift.TBase<StoredRevision, S
         return false;
     }
 
+    boolean this_present_kind = true && this.isSetKind();
+    boolean that_present_kind = true && that.isSetKind();
+    if (this_present_kind || that_present_kind) {
+      if (!(this_present_kind && that_present_kind))
+        return false;
+      if (!this.kind.equals(that.kind))
+        return false;
+    }
+
+    boolean this_present_user = true && this.isSetUser();
+    boolean that_present_user = true && that.isSetUser();
+    if (this_present_user || that_present_user) {
+      if (!(this_present_user && that_present_user))
+        return false;
+      if (!this.user.equals(that.user))
+        return false;
+    }
+
+    boolean this_present_patch = true && this.isSetPatch();
+    boolean that_present_patch = true && that.isSetPatch();
+    if (this_present_patch || that_present_patch) {
+      if (!(this_present_patch && that_present_patch))
+        return false;
+      if (!this.patch.equals(that.patch))
+        return false;
+    }
+
     return true;
   }
 
@@ -511,6 +723,18 @@ public class StoredRevision implements org.apache.thrift.TBase<StoredRevision, S
     hashCode = hashCode * 8191 + ((isSetOlder()) ? 131071 : 524287);
     if (isSetOlder())
       hashCode = hashCode * 8191 + older.hashCode();
+
+    hashCode = hashCode * 8191 + ((isSetKind()) ? 131071 : 524287);
+    if (isSetKind())
+      hashCode = hashCode * 8191 + kind.getValue();
+
+    hashCode = hashCode * 8191 + ((isSetUser()) ? 131071 : 524287);
+    if (isSetUser())
+      hashCode = hashCode * 8191 + user.hashCode();
+
+    hashCode = hashCode * 8191 + ((isSetPatch()) ? 131071 : 524287);
+    if (isSetPatch())
+      hashCode = hashCode * 8191 + patch.hashCode();
 
     return hashCode;
   }
@@ -569,6 +793,36 @@ public class StoredRevision implements org.apache.thrift.TBase<StoredRevision, S
     }
     if (isSetOlder()) {
       lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.older, other.older);
+      if (lastComparison != 0) {
+        return lastComparison;
+      }
+    }
+    lastComparison = java.lang.Boolean.compare(isSetKind(), other.isSetKind());
+    if (lastComparison != 0) {
+      return lastComparison;
+    }
+    if (isSetKind()) {
+      lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.kind, other.kind);
+      if (lastComparison != 0) {
+        return lastComparison;
+      }
+    }
+    lastComparison = java.lang.Boolean.compare(isSetUser(), other.isSetUser());
+    if (lastComparison != 0) {
+      return lastComparison;
+    }
+    if (isSetUser()) {
+      lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.user, other.user);
+      if (lastComparison != 0) {
+        return lastComparison;
+      }
+    }
+    lastComparison = java.lang.Boolean.compare(isSetPatch(), other.isSetPatch());
+    if (lastComparison != 0) {
+      return lastComparison;
+    }
+    if (isSetPatch()) {
+      lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.patch, other.patch);
       if (lastComparison != 0) {
         return lastComparison;
       }
@@ -632,6 +886,36 @@ public class StoredRevision implements org.apache.thrift.TBase<StoredRevision, S
       sb.append(this.older);
     }
     first = false;
+    if (isSetKind()) {
+      if (!first) sb.append(", ");
+      sb.append("kind:");
+      if (this.kind == null) {
+        sb.append("null");
+      } else {
+        sb.append(this.kind);
+      }
+      first = false;
+    }
+    if (isSetUser()) {
+      if (!first) sb.append(", ");
+      sb.append("user:");
+      if (this.user == null) {
+        sb.append("null");
+      } else {
+        sb.append(this.user);
+      }
+      first = false;
+    }
+    if (isSetPatch()) {
+      if (!first) sb.append(", ");
+      sb.append("patch:");
+      if (this.patch == null) {
+        sb.append("null");
+      } else {
+        org.apache.thrift.TBaseHelper.toString(this.patch, sb);
+      }
+      first = false;
+    }
     sb.append(")");
     return sb.toString();
   }
@@ -747,6 +1031,30 @@ public class StoredRevision implements org.apache.thrift.TBase<StoredRevision, S
               org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
             }
             break;
+          case 6: // KIND
+            if (schemeField.type == org.apache.thrift.protocol.TType.I32) {
+              struct.kind = org.apache.zeppelin.clustering.notes.wire.VersionKind.findByValue(iprot.readI32());
+              struct.setKindIsSet(true);
+            } else { 
+              org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+            }
+            break;
+          case 7: // USER
+            if (schemeField.type == org.apache.thrift.protocol.TType.STRING) {
+              struct.user = iprot.readString();
+              struct.setUserIsSet(true);
+            } else { 
+              org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+            }
+            break;
+          case 8: // PATCH
+            if (schemeField.type == org.apache.thrift.protocol.TType.STRING) {
+              struct.patch = iprot.readBinary();
+              struct.setPatchIsSet(true);
+            } else { 
+              org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+            }
+            break;
           default:
             org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
         }
@@ -796,6 +1104,27 @@ public class StoredRevision implements org.apache.thrift.TBase<StoredRevision, S
         }
         oprot.writeFieldEnd();
       }
+      if (struct.kind != null) {
+        if (struct.isSetKind()) {
+          oprot.writeFieldBegin(KIND_FIELD_DESC);
+          oprot.writeI32(struct.kind.getValue());
+          oprot.writeFieldEnd();
+        }
+      }
+      if (struct.user != null) {
+        if (struct.isSetUser()) {
+          oprot.writeFieldBegin(USER_FIELD_DESC);
+          oprot.writeString(struct.user);
+          oprot.writeFieldEnd();
+        }
+      }
+      if (struct.patch != null) {
+        if (struct.isSetPatch()) {
+          oprot.writeFieldBegin(PATCH_FIELD_DESC);
+          oprot.writeBinary(struct.patch);
+          oprot.writeFieldEnd();
+        }
+      }
       oprot.writeFieldStop();
       oprot.writeStructEnd();
     }
@@ -825,6 +1154,26 @@ public class StoredRevision implements org.apache.thrift.TBase<StoredRevision, S
           _iter4.write(oprot);
         }
       }
+      java.util.BitSet optionals = new java.util.BitSet();
+      if (struct.isSetKind()) {
+        optionals.set(0);
+      }
+      if (struct.isSetUser()) {
+        optionals.set(1);
+      }
+      if (struct.isSetPatch()) {
+        optionals.set(2);
+      }
+      oprot.writeBitSet(optionals, 3);
+      if (struct.isSetKind()) {
+        oprot.writeI32(struct.kind.getValue());
+      }
+      if (struct.isSetUser()) {
+        oprot.writeString(struct.user);
+      }
+      if (struct.isSetPatch()) {
+        oprot.writeBinary(struct.patch);
+      }
     }
 
     @Override
@@ -851,6 +1200,19 @@ public class StoredRevision implements org.apache.thrift.TBase<StoredRevision, S
         }
       }
       struct.setOlderIsSet(true);
+      java.util.BitSet incoming = iprot.readBitSet(3);
+      if (incoming.get(0)) {
+        struct.kind = org.apache.zeppelin.clustering.notes.wire.VersionKind.findByValue(iprot.readI32());
+        struct.setKindIsSet(true);
+      }
+      if (incoming.get(1)) {
+        struct.user = iprot.readString();
+        struct.setUserIsSet(true);
+      }
+      if (incoming.get(2)) {
+        struct.patch = iprot.readBinary();
+        struct.setPatchIsSet(true);
+      }
     }
   }
 

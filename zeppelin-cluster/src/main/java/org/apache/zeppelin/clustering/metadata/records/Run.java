@@ -64,6 +64,7 @@ public final class Run implements Cloneable {
   private String error = "";
   private int attempt = 1;
   private String warning = "";
+  private String version = "";
 
   private Run(String id, String noteId) {
     this.id = id;
@@ -165,6 +166,14 @@ public final class Run implements Cloneable {
     return warning;
   }
 
+  /**
+   * The id of the automatic version with the note as the run has left it; empty if it has kept
+   * none.
+   */
+  public String version() {
+    return version;
+  }
+
   /** True if a paragraph was removed before its turn. Only this fails Zeppelin's request. */
   public boolean lacksParagraph() {
     return error.startsWith(NO_PARAGRAPH + failedParagraph);
@@ -257,6 +266,11 @@ public final class Run implements Cloneable {
 
     public Builder warning(String value) {
       run.warning = value;
+      return this;
+    }
+
+    public Builder version(String value) {
+      run.version = value;
       return this;
     }
 

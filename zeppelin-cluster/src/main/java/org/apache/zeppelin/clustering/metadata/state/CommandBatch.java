@@ -74,6 +74,10 @@ final class CommandBatch {
     }
   }
 
+  long timeMillis() {
+    return timeMillis;
+  }
+
   Format format() {
     return format;
   }

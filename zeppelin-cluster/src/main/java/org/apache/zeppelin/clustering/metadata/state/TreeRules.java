@@ -22,6 +22,7 @@ import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.FileEntry;
 import org.apache.zeppelin.clustering.metadata.wire.PathEntry;
+import org.apache.zeppelin.clustering.metadata.wire.RemovedEntry;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.metadata.wire.TreeCommand;
@@ -232,6 +233,7 @@ final class TreeRules {
     for (String noteId : new TreeSet<>(notes)) {
       batch.reportOwner(noteId);
       keepLastPermission(noteId);
+      keepRemoved(noteId);
       String path = tree().path(noteId).orElseThrow();
       leaveFile(noteId, path);
       int format = batch.format().number();
@@ -241,6 +243,26 @@ final class TreeRules {
       }
     }
     return null;
+  }
+
+  /** Settings can differ between replicas, so the row is also written if it expires at once. */
+  private void keepRemoved(String noteId) {
+    Entry path = batch.entries().get(Schema.PATHS.key(noteId));
+    Entry permission = batch.entries().get(Schema.PERMISSIONS.key(noteId));
+    Entry content = batch.entries().get(Schema.CONTENTS.key(noteId));
+
+    if (batch.format().number() >= Format.HISTORIES
+        && path != null
+        && permission != null
+        && content != null) {
+      RemovedEntry removed =
+          new RemovedEntry(
+              path.getValue().getPath().getPath(),
+              permission.getValue().getPermission(),
+              content.getValue().getContent(),
+              batch.timeMillis());
+      batch.put(Schema.REMOVED_NOTES.key(noteId), EntryValue.removed(removed), null);
+    }
   }
 
   /**

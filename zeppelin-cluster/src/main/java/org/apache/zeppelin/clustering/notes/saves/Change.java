@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.notes.saves;
 
+import java.util.Optional;
+import org.apache.zeppelin.clustering.content.VersionCause;
+
 /** What a request of a user may change. This decides when the owner saves the note. */
 public enum Change {
   /** The request only reads, or changes something other than notes. */
@@ -28,5 +31,20 @@ public enum Change {
   RUN,
 
   /** The request waits for the end of a run. The results are saved at the end of the request. */
-  RESULTS
+  RESULTS;
+
+  /** What such a request means for the history, unless it destroys much at once. */
+  public Optional<VersionCause> cause() {
+    switch (this) {
+      case NOTE:
+      case TYPING:
+      case RUN:
+      case RESULTS:
+        return Optional.of(VersionCause.EDIT);
+      case RESTORE:
+        return Optional.of(VersionCause.SET_REVISION);
+      default:
+        return Optional.empty();
+    }
+  }
 }

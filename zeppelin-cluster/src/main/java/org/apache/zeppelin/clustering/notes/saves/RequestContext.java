@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.apache.zeppelin.clustering.content.VersionCause;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,6 +52,9 @@ public final class RequestContext {
   /** Null if the request names no note. */
   private Requester requester;
 
+  /** Withdraws the change that the storage expects from this request. */
+  private Optional<Runnable> announced = Optional.empty();
+
   private Optional<Start> start = Optional.empty();
   private AfterSave afterSave = AfterSave.UNKNOWN;
   private Optional<RefusalException> refusal = Optional.empty();
@@ -77,13 +81,19 @@ public final class RequestContext {
    */
   public void admit(Requester admitted) throws IOException {
     all.notes.retryLoad(admitted.noteId());
-    if (admitted.change() == Change.REVISION || admitted.change() == Change.RESTORE) {
+    // The version before a loss must have the last typed keys.
+    boolean destroys = admitted.cause().filter(cause -> cause != VersionCause.EDIT).isPresent();
+    if (destroys || admitted.change() == Change.REVISION || admitted.change() == Change.RESTORE) {
       all.saver.flush(admitted.noteId());
     }
     if (admitted.change() == Change.RESTORE && !all.notes.idle(admitted.noteId())) {
       throw RefusalException.restoreDuringRun();
     }
     requester = admitted;
+    announced =
+        admitted
+            .cause()
+            .map(cause -> all.server.announce(admitted.noteId(), cause, admitted.user()));
     handling = true;
   }
 
@@ -93,6 +103,10 @@ public final class RequestContext {
 
   public Optional<Start> start() {
     return start;
+  }
+
+  void endAnnouncement() {
+    announced.ifPresent(withdraw -> all.saver.whenSaved(requester.noteId(), any -> withdraw.run()));
   }
 
   void endStart() {

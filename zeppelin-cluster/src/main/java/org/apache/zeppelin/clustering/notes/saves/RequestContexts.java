@@ -5,6 +5,7 @@ import com.google.common.collect.MapMaker;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.zeppelin.clustering.content.VersionCause;
 import org.apache.zeppelin.clustering.notes.LocalNotes;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
 
@@ -29,6 +30,9 @@ public final class RequestContexts {
     Optional<LoadedNote> loaded(String noteId) throws IOException;
 
     boolean hasSession();
+
+    /** Lets the storage keep a version before a change. Returns what withdraws the change. */
+    Runnable announce(String noteId, VersionCause cause, String user);
 
     /** See {@link RequestContexts#admitStarts}. */
     void admitStarts(String noteId, int count) throws IOException;
@@ -74,6 +78,7 @@ public final class RequestContexts {
   /** Ends the request of the calling thread, without a further save or receipt. */
   public void end() {
     current().endStart();
+    current().endAnnouncement();
     current().turn().discard();
     current.remove();
   }

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.notes.saves;
 
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.apache.zeppelin.clustering.content.VersionCause;
 
 /** The login that has sent a request about a note. */
 public final class Requester {
@@ -12,7 +14,23 @@ public final class Requester {
   private final String user;
   private final Supplier<Set<String>> roles;
 
+  private final Optional<VersionCause> cause;
+  private final boolean fromPage;
+
+  /** For a REST call that calls for no automatic version. */
   public Requester(String noteId, Change change, String user, Supplier<Set<String>> roles) {
+    this(noteId, change, user, roles, Optional.empty(), false);
+  }
+
+  public Requester(
+      String noteId,
+      Change change,
+      String user,
+      Supplier<Set<String>> roles,
+      Optional<VersionCause> cause,
+      boolean fromPage) {
+    this.cause = cause;
+    this.fromPage = fromPage;
     this.noteId = noteId;
     this.change = change;
     this.user = user;
@@ -26,6 +44,16 @@ public final class Requester {
 
   public Change change() {
     return change;
+  }
+
+  /** Why the note may need an automatic version before the request. */
+  public Optional<VersionCause> cause() {
+    return cause;
+  }
+
+  /** False for a REST call. */
+  public boolean isFromPage() {
+    return fromPage;
   }
 
   public String user() {

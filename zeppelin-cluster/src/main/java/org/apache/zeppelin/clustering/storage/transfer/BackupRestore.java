@@ -324,6 +324,14 @@ public final class BackupRestore {
     }
     NoteFiles.writePaths(to, paths);
     progress = "Copying revisions and settings";
+    if (places.imports()) {
+      for (Map.Entry<String, Path> file :
+          NoteFiles.files(top.resolve(HistoryBackup.FOLDER)).entrySet()) {
+        copy(
+            Streamed.of(file.getValue())::writeTo,
+            to.resolve(HistoryBackup.FOLDER).resolve(file.getKey()));
+      }
+    }
     Path git = to.resolve(".git");
     for (Map.Entry<String, Path> file : NoteFiles.files(top.resolve(".git")).entrySet()) {
       copy(Streamed.of(file.getValue())::writeTo, git.resolve(file.getKey()));

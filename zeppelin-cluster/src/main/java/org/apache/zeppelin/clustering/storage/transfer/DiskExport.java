@@ -10,7 +10,6 @@ import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.apache.zeppelin.clustering.content.Pointers;
-import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
@@ -86,14 +85,8 @@ public final class DiskExport implements NoteSource {
   }
 
   @Override
-  public Streamed inParts(String noteId, SegmentPointer newest) throws IOException {
-    return new TextReader(
-            store,
-            noteId,
-            missing -> {
-              throw missing;
-            })
-        .inParts(Pointers.target(newest));
+  public TextReader reader(String noteId) {
+    return TextReader.of(store, noteId);
   }
 
   @Override

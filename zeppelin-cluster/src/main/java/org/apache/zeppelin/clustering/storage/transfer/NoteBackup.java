@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.storage.transfer;
 
+import com.google.common.collect.Sets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,6 +39,7 @@ public final class NoteBackup {
 
   static final String NOTES = "notebook";
   static final String CONF = "conf";
+  private static final String HISTORY = NOTES + "/" + HistoryBackup.FOLDER + "/";
 
   /** A note that is saved during the backup may need another attempt. */
   private static final int ATTEMPTS = 5;
@@ -196,6 +198,7 @@ public final class NoteBackup {
       if (problems.isEmpty() || last) {
         writeConf(BackupMetadata.FILE, BackupMetadata.of(view, credentials));
         writeHistory(view, paths);
+        writeVersions(view, paths);
         progress = "Verifying the backup";
         verify();
       }
@@ -325,6 +328,32 @@ public final class NoteBackup {
       }
     }
 
+    private void writeVersions(MetadataView view, Map<String, String> paths) throws IOException {
+      progress = "Writing automatic versions and removed notes";
+      HistoryBackup.Writer history =
+          new HistoryBackup.Writer(source, directory.resolve(NOTES), freeMinBytes);
+      for (String noteId :
+          Sets.union(paths.keySet(), view.versions(Schema.REMOVED_NOTES).keySet())) {
+        forNote(
+            noteId,
+            () -> {
+              if (!history.add(view, noteId)) {
+                lacks.add(
+                    paths.containsKey(noteId)
+                        ? "Note "
+                            + paths.get(noteId)
+                            + " ("
+                            + noteId
+                            + "): its automatic versions are lost"
+                        : "The removed note " + noteId + ": a part of it is lost");
+              }
+            });
+      }
+      if (problems.isEmpty()) {
+        history.finish().forEach((name, sum) -> files.put(HISTORY + name, sum));
+      }
+    }
+
     private void addRevisions(GitExport git, MetadataView view, String noteId, String path)
         throws IOException {
       Row<ContentEntry> content = content(view, noteId);
@@ -356,6 +385,8 @@ public final class NoteBackup {
         if (NoteFiles.isNote(name)) {
           texts.remove(NoteFiles.noteId(name));
           damaged.add(NoteFiles.noteId(name));
+        } else if (name.startsWith(HISTORY)) {
+          Files.deleteIfExists(directory.resolve(name));
         }
       }
     }

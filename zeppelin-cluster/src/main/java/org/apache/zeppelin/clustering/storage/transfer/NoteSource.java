@@ -12,6 +12,7 @@ import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.metadata.wire.SegmentPointer;
 import org.apache.zeppelin.clustering.segments.SegmentRef;
+import org.apache.zeppelin.clustering.segments.TextReader;
 
 /** The notes of a running cluster, or those on the disk of a stopped server. */
 public interface NoteSource {
@@ -31,7 +32,11 @@ public interface NoteSource {
   byte[] read(String noteId, SegmentPointer newest) throws IOException;
 
   /** As {@link #read}, but the text is read each time that it is used. */
-  Streamed inParts(String noteId, SegmentPointer newest) throws IOException;
+  default Streamed inParts(String noteId, SegmentPointer newest) throws IOException {
+    return reader(noteId).inParts(Pointers.target(newest));
+  }
+
+  TextReader reader(String noteId) throws IOException;
 
   /**
    * As {@link #text}, for any length. A short text is read at once, because a save can delete its

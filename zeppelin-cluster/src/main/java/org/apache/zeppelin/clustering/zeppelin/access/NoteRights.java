@@ -85,11 +85,17 @@ public final class NoteRights {
   /** Returns the names that must own a note; empty if the user may change any note. */
   public static Optional<Set<String>> actor(
       ZeppelinConfiguration configuration, AuthenticationInfo user) {
+    return actorOf(configuration, names(user));
+  }
+
+  /** The same for the name and the roles of a user. */
+  public static Optional<Set<String>> actorOf(
+      ZeppelinConfiguration configuration, Set<String> names) {
     String role = configuration.getString(ZeppelinConfiguration.ConfVars.ZEPPELIN_OWNER_ROLE);
-    boolean ownsAll = role != null && !role.isBlank() && names(user).contains(role);
+    boolean ownsAll = role != null && !role.isBlank() && names.contains(role);
     return ownsAll || configuration.getShiroPath().isBlank()
         ? Optional.empty()
-        : Optional.of(names(user));
+        : Optional.of(names);
   }
 
   /**

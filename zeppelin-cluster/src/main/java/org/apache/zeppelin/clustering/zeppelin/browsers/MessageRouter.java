@@ -244,7 +244,12 @@ public final class MessageRouter {
       }
       request.admit(
           new Requester(
-              noteId, operation.change(), message.sender.getPrincipal(), message.sender::getRoles));
+              noteId,
+              operation.change(),
+              message.sender.getPrincipal(),
+              message.sender::getRoles,
+              operation.cause(),
+              true));
       request.afterSave(AFTER_SAVE.getOrDefault(operation.name(), AfterSave.UNKNOWN));
       if (operation.opensNote()) {
         browsers.opens(message.socket);

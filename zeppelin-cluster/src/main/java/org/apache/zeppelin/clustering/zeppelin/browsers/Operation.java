@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.apache.zeppelin.clustering.access.Right;
+import org.apache.zeppelin.clustering.content.VersionCause;
 import org.apache.zeppelin.clustering.notes.saves.Change;
 
 /**
@@ -24,6 +25,13 @@ final class Operation {
 
   /** After these operations the browser views the note. */
   private static final Set<String> OPENING = Set.of("GET_NOTE", "RELOAD_NOTE", "GET_HOME_NOTE");
+
+  private static final Map<String, VersionCause> LOSSES =
+      Map.of(
+          "PARAGRAPH_REMOVE",
+          VersionCause.DELETE_PARAGRAPH,
+          "PARAGRAPH_CLEAR_ALL_OUTPUT",
+          VersionCause.CLEAR_OUTPUT);
 
   private final String name;
   private final Routing routing;
@@ -57,6 +65,10 @@ final class Operation {
 
   Change change() {
     return change;
+  }
+
+  Optional<VersionCause> cause() {
+    return Optional.ofNullable(LOSSES.get(name)).or(change::cause);
   }
 
   boolean opensNote() {

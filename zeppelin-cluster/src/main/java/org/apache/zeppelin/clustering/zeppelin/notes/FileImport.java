@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.access.Permission;
+import org.apache.zeppelin.clustering.content.VersionCause;
 import org.apache.zeppelin.clustering.heap.HeapRoom;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.imports.ImportRequest;
@@ -35,6 +36,7 @@ import org.apache.zeppelin.clustering.rpc.wire.RestCall;
 import org.apache.zeppelin.clustering.servers.ServerChangeException;
 import org.apache.zeppelin.clustering.storage.remote.Stamp;
 import org.apache.zeppelin.clustering.storage.transfer.BackupPart;
+import org.apache.zeppelin.clustering.storage.transfer.HistoryBackup;
 import org.apache.zeppelin.clustering.threads.ThreadFlag;
 import org.apache.zeppelin.clustering.web.ClusterActions;
 import org.apache.zeppelin.clustering.words.Words;
@@ -136,12 +138,17 @@ public final class FileImport implements ClusterActions.Import {
       throws IOException {
     try (GitHistory none = new GitHistory(Optional.empty(), UTF_8)) {
       none.open();
-      return run(request, text, dryRun, none);
+      return run(request, text, dryRun, none, HistoryBackup.none());
     }
   }
 
   private Map<String, Object> run(
-      ImportRequest request, String text, boolean dryRun, GitHistory history) throws IOException {
+      ImportRequest request,
+      String text,
+      boolean dryRun,
+      GitHistory history,
+      HistoryBackup versions)
+      throws IOException {
     NoteText file = new NoteText(text);
     int revisions = history.versions(request.id).size();
     FileFacts facts =
@@ -158,7 +165,7 @@ public final class FileImport implements ClusterActions.Import {
       requireValid(plan.path());
     }
     if (!dryRun) {
-      execute(plan, request, file.json, history);
+      execute(plan, request, file.json, history, versions);
     }
     return plan.json();
   }
@@ -171,9 +178,11 @@ public final class FileImport implements ClusterActions.Import {
         Optional.of(part.notebook()).filter(top -> Files.exists(top.resolve(".git")));
     try (GitHistory history = new GitHistory(git, UTF_8)) {
       history.open();
+      HistoryBackup versions = HistoryBackup.read(part.notebook(), part.paths()::containsKey);
+      versions.damage().forEach(LOGGER::warn);
       for (ImportRequest each : requests) {
         try {
-          results.add(run(each, part.text(each.id), dryRun, history));
+          results.add(run(each, part.text(each.id), dryRun, history, versions));
         } catch (MetadataException e) {
           // Each further note would wait for the same timeout.
           throw e;
@@ -187,7 +196,12 @@ public final class FileImport implements ClusterActions.Import {
     return results;
   }
 
-  private void execute(NotePlan plan, ImportRequest request, JsonObject json, GitHistory history)
+  private void execute(
+      NotePlan plan,
+      ImportRequest request,
+      JsonObject json,
+      GitHistory history,
+      HistoryBackup versions)
       throws IOException {
     AuthenticationInfo user = new AuthenticationInfo(request.user);
     for (Map.Entry<String, String> move : plan.moves().entrySet()) {
@@ -198,7 +212,11 @@ public final class FileImport implements ClusterActions.Import {
     if (added && request.source.isBackup()) {
       // The note comes back with the origin that it had.
       addRestored(
-          parse(plan.id(), plan.path(), json.toString()), plan.permission(), history, request.user);
+          parse(plan.id(), plan.path(), json.toString()),
+          plan.permission(),
+          history,
+          versions,
+          request.user);
       return;
     }
     if (!json.has(Stamp.FIELD)) {
@@ -219,7 +237,8 @@ public final class FileImport implements ClusterActions.Import {
   }
 
   /** The note is a draft until its save, so a crash leaves no note with the text of a revision. */
-  private void addRestored(Note note, Permission permission, GitHistory history, String user)
+  private void addRestored(
+      Note note, Permission permission, GitHistory history, HistoryBackup versions, String user)
       throws IOException {
     String noteId = note.getId();
     member.add(note, new AuthenticationInfo(user), permission);
@@ -231,6 +250,7 @@ public final class FileImport implements ClusterActions.Import {
           storage.importRevision(noteId, history.revision(version), history.text(version));
         }
       }
+      storage.importVersions(noteId, versions);
     } catch (IOException e) {
       throw new IOException(
           "The note is back, but lacks revisions ("
@@ -336,7 +356,7 @@ public final class FileImport implements ClusterActions.Import {
               && storage.digest(noteId).equals(words[0])) {
             began.set(true);
             Note note = parseAsItIs(noteId, path, words[1]);
-            store(note, member.localNotes().inMemory(noteId), "Before reload");
+            store(note, member.localNotes().inMemory(noteId), VersionCause.RELOAD, "");
             member.imported(noteId, false);
           }
         };
@@ -385,18 +405,23 @@ public final class FileImport implements ClusterActions.Import {
     if (call.getMethod().equals(LOCKING)) {
       member.lock(noteId);
     }
-    store(note, former, "Before import");
+    store(note, former, VersionCause.IMPORT, call.getUser());
     imported(note, call.getUser(), false);
   }
 
-  private void store(Note note, Optional<Note> former, String revision) throws IOException {
+  private void store(Note note, Optional<Note> former, VersionCause cause, String user)
+      throws IOException {
+    // Unlike the automatic version, this never expires, and reaches the Git mirror.
+    String revision = cause == VersionCause.RELOAD ? "Before reload" : "Before import";
     String noteId = note.getId();
     storage.checkpoint(noteId, note.getPath(), revision, AuthenticationInfo.ANONYMOUS);
     // Nothing may save the former object over the new text.
     former.ifPresent(old -> old.setRemoved(true));
+    Runnable withdraw = storage.announce(noteId, cause, user);
     try {
       member.saver().save(noteId, note, () -> storage.save(note, AuthenticationInfo.ANONYMOUS));
     } finally {
+      withdraw.run();
       reload(noteId);
     }
   }

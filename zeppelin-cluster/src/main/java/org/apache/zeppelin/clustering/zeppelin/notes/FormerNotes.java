@@ -132,6 +132,11 @@ public final class FormerNotes {
     this.encoding = encoding;
   }
 
+  /** Empty if the storage is not on this machine. */
+  Optional<Path> folder() {
+    return folder;
+  }
+
   /** Call this before the first use if the settings allow a copy in the remote storage. */
   public void with(RemoteImport copy) {
     remote = Optional.of(copy);

@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.zeppelin.notes;
 
 import com.google.common.base.Throwables;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -30,6 +31,7 @@ import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.notes.NoteClaimer;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
+import org.apache.zeppelin.clustering.storage.transfer.HistoryBackup;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.zeppelin.release.UnloadableNoteException;
 import org.apache.zeppelin.notebook.NoteInfo;
@@ -80,6 +82,7 @@ final class NoteCopier {
 
   private final ExecutorService threads = DaemonThreads.pool("cluster-import-notes", THREADS);
 
+  private volatile HistoryBackup savedHistory = HistoryBackup.none();
   private int together = COPIED_TOGETHER;
   private Set<String> required = Set.of();
 
@@ -96,6 +99,26 @@ final class NoteCopier {
     this.claimer = claimer;
     this.former = former;
     this.conflicts = conflicts;
+  }
+
+  /**
+   * If the former storage is a backup, copies its removed notes. Later copies get their automatic
+   * versions.
+   */
+  void copyHistory() throws IOException {
+    savedHistory =
+        former.folder().map(folder -> HistoryBackup.read(folder, any -> true)).orElse(savedHistory);
+    report.add(savedHistory.damage());
+    for (List<String> some :
+        Iterables.partition(savedHistory.removed().keySet(), COPIED_AFTER_FAILURE)) {
+      claimer.whileUnused(
+          some,
+          claimed -> {
+            for (String noteId : claimed) {
+              storage.importRemoved(noteId, savedHistory);
+            }
+          });
+    }
   }
 
   /** These notes are tried again, whatever has failed. */
@@ -167,7 +190,10 @@ final class NoteCopier {
       if (isNew(noteId)) {
         FormerNotes.Content content = read.get(noteId);
         changedPath(noteId).ifPresent(path -> content.setPath(path.get(0)));
-        boolean plain = content.note.isPresent() && former.versions(noteId).isEmpty();
+        boolean plain =
+            content.note.isPresent()
+                && former.versions(noteId).isEmpty()
+                && !savedHistory.hasVersions(noteId);
         (plain && content.bytes <= SMALL_BYTES ? small : single).add(content);
       }
     }
@@ -227,6 +253,7 @@ final class NoteCopier {
   private void copy(FormerNotes.Content content) {
     try {
       copyRevisions(content.noteId);
+      storage.importVersions(content.noteId, savedHistory);
       if (content.note.isPresent()) {
         storage.importNote(content.note.get());
       } else {

@@ -279,6 +279,7 @@ public final class NoteImport {
     permissions.adopt(paths);
     // Also before the notes, whose paragraphs keep only committed users.
     restored.commit();
+    copier.copyHistory();
     List<NoteInfo> toImport = missing(notes);
     if (left == NOT_TRIED && toImport.size() < notes.size()) {
       LOGGER.info(

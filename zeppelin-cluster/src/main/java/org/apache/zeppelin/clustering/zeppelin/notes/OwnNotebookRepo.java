@@ -23,13 +23,17 @@ import net.bytebuddy.ClassFileVersion;
 import net.bytebuddy.dynamic.loading.ClassLoadingStrategy;
 import net.bytebuddy.implementation.InvocationHandlerAdapter;
 import net.bytebuddy.matcher.ElementMatchers;
+import org.apache.zeppelin.clustering.content.VersionCause;
 import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.NoteWriter;
 import org.apache.zeppelin.clustering.notes.saves.NoteSaver;
+import org.apache.zeppelin.clustering.notes.saves.Requester;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
+import org.apache.zeppelin.clustering.storage.NoteVersions;
 import org.apache.zeppelin.clustering.storage.OwnStorage;
 import org.apache.zeppelin.clustering.storage.remote.Stamp;
+import org.apache.zeppelin.clustering.storage.transfer.HistoryBackup;
 import org.apache.zeppelin.clustering.zeppelin.release.NoteBytes;
 import org.apache.zeppelin.clustering.zeppelin.release.NoteLoads;
 import org.apache.zeppelin.clustering.zeppelin.release.UnloadableNoteException;
@@ -55,18 +59,22 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
   private final NotebookRepo former;
   private final Supplier<NoteWriter> writer;
   private final Supplier<NoteSaver> saver;
+  private final Supplier<Optional<Requester>> requester;
   private volatile BiConsumer<Note, String> afterRead = (note, json) -> {};
 
   /**
    * @param former the storage that Zeppelin's settings name
    * @param writer waits until this server has joined the cluster
+   * @param requester of the calling thread
    */
   public OwnNotebookRepo(
       OwnStorage storage,
       ZeppelinRelease zeppelin,
       NotebookRepo former,
       Supplier<NoteWriter> writer,
-      Supplier<NoteSaver> saver) {
+      Supplier<NoteSaver> saver,
+      Supplier<Optional<Requester>> requester) {
+    this.requester = requester;
     this.storage = storage;
     this.zeppelin = zeppelin;
     this.former = former;
@@ -182,10 +190,40 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
       return NoteLoads.load(
           noteId,
           text.length(),
-          () -> parse(noteId, notePath, new String(NoteLoads.compact(text.whole(), UTF_8), UTF_8)));
+          () ->
+              withoutRun(
+                  parse(
+                      noteId,
+                      notePath,
+                      new String(NoteLoads.compact(text.whole(), UTF_8), UTF_8))));
     } catch (UnloadableNoteException e) {
       throw new IOException("The revision cannot be opened: " + e.reason(), e);
     }
+  }
+
+  /** A version from a run must not tie the restored note to the processes of that run. */
+  private static Note withoutRun(Note note) {
+    if (note.isIsolatedMode()) {
+      note.setIsolatedMode(false);
+    }
+    note.getInfo().remove("startTime");
+    return note;
+  }
+
+  /** See {@link NoteVersions#announce}. The user of a present request goes before this one. */
+  Runnable announce(String noteId, VersionCause cause, String user) {
+    return storage
+        .history()
+        .announce(noteId, cause, requester.get().map(Requester::user).orElse(user));
+  }
+
+  /** Adds the automatic versions in a backup to a note that is not saved yet. */
+  void importVersions(String noteId, HistoryBackup backup) throws IOException {
+    write(noteId, (session, claim) -> storage.history().importFrom(backup, noteId, claim));
+  }
+
+  void importRemoved(String noteId, HistoryBackup backup) throws IOException {
+    write(noteId, (session, claim) -> storage.recycleBin().importFrom(backup, noteId, claim));
   }
 
   @Override
@@ -241,8 +279,15 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
   @Override
   public List<Revision> revisionHistory(String noteId, String notePath, AuthenticationInfo subject)
       throws IOException {
+    // Programs that use Zeppelin's REST API expect only the revisions that somebody has named.
+    boolean all = requester.get().filter(Requester::isFromPage).isPresent();
+    return newestFirst(all ? storage.history().list(noteId) : storage.revisions(noteId));
+  }
+
+  /** Converts a list that has the newest revision last. */
+  public static List<Revision> newestFirst(List<StoredRevision> stored) {
     List<Revision> newestFirst = new ArrayList<>();
-    storage.revisions(noteId).forEach(revision -> newestFirst.add(0, revision(revision)));
+    stored.forEach(revision -> newestFirst.add(0, revision(revision)));
     return newestFirst;
   }
 

@@ -250,7 +250,14 @@ public final class RestGateway implements ClusterRest {
     try {
       Change change = NoteRequests.change(call.method(), call.path());
       RequestContext request = present.get().begin();
-      request.admit(new Requester(noteId.get(), change, call.user(), asker::roles));
+      request.admit(
+          new Requester(
+              noteId.get(),
+              change,
+              call.user(),
+              asker::roles,
+              NoteRequests.cause(call.method(), call.path()),
+              false));
       if (NoteRequests.exports(call.method(), call.path())) {
         return exports
             .body(noteId.get())

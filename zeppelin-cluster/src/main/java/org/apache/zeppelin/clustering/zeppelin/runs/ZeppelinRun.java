@@ -548,8 +548,22 @@ public final class ZeppelinRun implements LocalRun {
     // Otherwise a former driver has done this.
     if (begun) {
       runs.recovery().showEnd(note, ended, List.copyOf(paragraphIds), code);
-      awaitSaved(control);
+      if (awaitSaved(control)) {
+        keepVersion(ended, control);
+      }
     }
+  }
+
+  /** A full disk must not keep the run from its end. A lost lease is worth another attempt. */
+  private void keepVersion(Run ended, RunDriver control) {
+    do {
+      try {
+        runs.keepVersion(ended).ifPresent(control::kept);
+        return;
+      } catch (IOException e) {
+        LOGGER.warn("Version of a run not kept {} reason={}", ended, e.getMessage());
+      }
+    } while (!runs.owns(note.getId()) && awaitLease(control));
   }
 
   /**

@@ -86,6 +86,11 @@ public final class ZeppelinRuns implements LocalRuns {
 
     NoteSaver saver();
 
+    /**
+     * Keeps the saved note as a run has left it. Returns the id of the version, if it keeps one.
+     */
+    Optional<String> keepVersion(Run ended) throws IOException;
+
     Jobs paragraphJobs();
 
     Recovery recovery();
@@ -652,6 +657,10 @@ public final class ZeppelinRuns implements LocalRuns {
         .ifPresent(
             server ->
                 server.getConnectionManager().broadcast(paragraph.getNote().getId(), message));
+  }
+
+  Optional<String> keepVersion(Run ended) throws IOException {
+    return member.keepVersion(ended);
   }
 
   /** Saves the note a moment later. */

@@ -174,7 +174,8 @@ public final class ClusterServices {
                     config,
                     settings.notesDirectory(),
                     settings.formerDirectory(),
-                    Releases.present().fileNames()))
+                    Releases.present().fileNames(),
+                    servers.scheduleClock()))
             : Optional.empty();
     storage.ifPresent(
         own -> {

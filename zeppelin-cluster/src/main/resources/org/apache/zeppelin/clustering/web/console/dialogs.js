@@ -4,7 +4,7 @@ import {h} from './dom.js';
 import {LoggedOut, Refused} from './api.js';
 
 /**
- * @param question title, lines, and optionally: content (elements), yes and no (texts of the buttons), harm (true if
+ * @param {Record<string, any>} question title, lines, and optionally: content (elements), yes and no (texts of the buttons), harm (true if
  *   it takes something from users), send (gets the fields of the form, does the action)
  * @param done called after the action
  * @return the dialog

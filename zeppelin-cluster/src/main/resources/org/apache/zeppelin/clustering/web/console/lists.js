@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-// The tabs with processes, notes, runs and events, their filter, and their length.
+// The tabs with processes, notes, runs, removed notes and events, their filter, and their length.
 import {h} from './dom.js';
 import {events} from './events.js';
 import {icon} from './icons.js';
 import {notes} from './notes.js';
 import {processes, withoutWaiting} from './processes.js';
+import {removed} from './removed.js';
 import {runs} from './runs.js';
 
 const FIRST = 50;
@@ -15,7 +16,9 @@ export function lists(changed) {
   // An alert or a bookmark can link to a tab, as in #runs.
   const state = {tab: location.hash.slice(1) || 'processes', filter: '', open: null, length: FIRST};
   const runList = runs(changed);
-  const refresh = () => runList.follow(state.tab === 'runs' ? {filter: state.filter, limit: state.length} : null);
+  const removedList = removed(changed);
+  const refresh = () => Object.entries({runs: runList, removed: removedList})
+    .forEach(([id, list]) => list.follow(state.tab === id ? {filter: state.filter, limit: state.length} : null));
   const set = change => {
     Object.assign(state, change);
     changed();
@@ -49,6 +52,7 @@ export function lists(changed) {
         waiting > 0 && [icon('wait', 'warning'), h('span', {class: 'sr'}, `, waiting starts: ${waiting}`)]],
       notes: ['Open notes ', h('b', null, status.notes.length)],
       runs: runList.label(),
+      removed: ['Removed', h('span', {class: 'wide-only'}, ' notes')],
       ...status.events && {events: 'Events'}
     };
     const all = Object.keys(labels);
@@ -72,7 +76,7 @@ export function lists(changed) {
         h('input', {class: 'field', type: 'search', placeholder: 'Filter', 'aria-label': 'Filter this list',
           oninput: event => set({filter: event.target.value, length: FIRST})})),
       h('div', {id: 'list', role: 'tabpanel', 'aria-labelledby': `tab-${current}`},
-        h('div', {id: `list-${current}`}, {processes, notes, runs: runList.show, events}[current](details))));
+        h('div', {id: `list-${current}`}, {processes, notes, runs: runList.show, removed: removedList.show, events}[current](details))));
   }
 
   return {show, refresh, open: () => state.tab === 'processes' && state.open};

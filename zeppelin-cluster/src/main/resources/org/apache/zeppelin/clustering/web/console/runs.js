@@ -6,6 +6,7 @@ import {ROOT, folder, name, noteLink} from './bar.js';
 import {ask} from './dialogs.js';
 import {icon} from './icons.js';
 import {action, cell, head, isSorted, row, sorted, table, valued} from './table.js';
+import {versionLink} from './versions.js';
 import {age, ago, count, duration, list, since, untilThen} from './words.js';
 
 const COLUMNS = ['Note', 'Next run', 'Last runs', 'State', ''];
@@ -33,7 +34,7 @@ function outcome(run) {
   const place = `paragraph ${Math.min(run.done + 1, run.paragraphs)} of ${run.paragraphs}`;
   const link = `${ROOT}#/notebook/${encodeURIComponent(run.noteId)}?paragraph=${encodeURIComponent(run.failedParagraph)}`;
   return [
-    h('b', null, OUTCOMES[run.outcome][0]),
+    h('b', null, run.version ? versionLink(run.noteId, run.version, OUTCOMES[run.outcome][0]) : OUTCOMES[run.outcome][0]),
     run.outcome === 'running' && run.paragraphs > 0 && ` ${place}`,
     // Some runs go on after an error.
     run.failedParagraph && (run.outcome === 'failed' && run.done < run.paragraphs

@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import org.apache.zeppelin.clustering.content.VersionCause;
 import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.metadata.Format;
@@ -40,6 +41,7 @@ import org.apache.zeppelin.clustering.notes.NoteWriter;
 import org.apache.zeppelin.clustering.notes.OwnerAction;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
 import org.apache.zeppelin.clustering.rpc.wire.RestCall;
+import org.apache.zeppelin.clustering.storage.NoteVersions;
 import org.apache.zeppelin.clustering.storage.OwnStorage;
 import org.apache.zeppelin.clustering.zeppelin.notes.FileImport;
 import org.apache.zeppelin.clustering.zeppelin.notes.OwnNotebookRepo;
@@ -52,6 +54,7 @@ import org.apache.zeppelin.user.AuthenticationInfo;
 import org.junit.After;
 import org.junit.Before;
 import org.junit.Test;
+import org.mockito.Mockito;
 
 /** Requests with the saves that follow them, at once or at a tick of {@link NoteSaver}. */
 public class RequestContextTest {
@@ -407,7 +410,8 @@ public class RequestContextTest {
     Note parsed = new Note();
     ZeppelinRelease zeppelin = mock(ZeppelinRelease.class);
     when(zeppelin.parse(null, NOTE, "{}")).thenReturn(parsed);
-    return new OwnNotebookRepo(storage, zeppelin, null, () -> writer, () -> saver);
+    when(storage.history()).thenReturn(mock(NoteVersions.class, Mockito.RETURNS_MOCKS));
+    return new OwnNotebookRepo(storage, zeppelin, null, () -> writer, () -> saver, Optional::empty);
   }
 
   /** A write that has failed may be durable, so the storage can differ from the memory. */
@@ -415,5 +419,33 @@ public class RequestContextTest {
     assertEquals(List.of(), stored);
     ticks(MINUTE_TICKS);
     assertEquals(List.of(text), stored);
+  }
+
+  @Test
+  public void aLossIsAnnouncedAfterTheTypedTextIsSavedAndUntilItIsSavedItself() throws IOException {
+    when(server.announce(NOTE, VersionCause.DELETE_PARAGRAPH, "ann"))
+        .thenAnswer(
+            call -> {
+              stored.add("announced");
+              return (Runnable) () -> stored.add("withdrawn");
+            });
+    type("typed");
+    contexts
+        .begin()
+        .admit(
+            new Requester(
+                NOTE,
+                Change.NOTE,
+                "ann",
+                Set::of,
+                Optional.of(VersionCause.DELETE_PARAGRAPH),
+                true));
+    text = "rest";
+    failSaves();
+    assertThrows(IOException.class, () -> contexts.current().complete(errors::add));
+    contexts.end();
+    duringSave = () -> {};
+    ticks(MINUTE_TICKS);
+    assertEquals(List.of("typed", "announced", "rest", "withdrawn"), stored);
   }
 }

@@ -101,7 +101,7 @@ public class BackupMetadataTest {
   public void eachStoredPartOfANoteIsInTheBackup() {
     assertEquals(
         "NoteBackup must write a new part",
-        "[NOTE, REVISIONS, PATCH]",
+        "[NOTE, REVISIONS, PATCH, HISTORY]",
         Arrays.toString(ContentEntry._Fields.values()));
   }
 

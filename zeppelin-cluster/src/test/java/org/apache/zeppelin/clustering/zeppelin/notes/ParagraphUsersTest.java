@@ -15,6 +15,7 @@ import java.util.Date;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.apache.zeppelin.clustering.metadata.Commands;
@@ -137,7 +138,8 @@ public class ParagraphUsersTest {
     when(storage.read(ID)).thenReturn(file.getBytes(StandardCharsets.UTF_8));
     ZeppelinRelease zeppelin = mock(ZeppelinRelease.class);
     when(zeppelin.parse(null, ID, file)).thenReturn(parsed);
-    OwnNotebookRepo repo = new OwnNotebookRepo(storage, zeppelin, null, () -> null, () -> null);
+    OwnNotebookRepo repo =
+        new OwnNotebookRepo(storage, zeppelin, null, () -> null, () -> null, Optional::empty);
     repo.afterRead(users::parsed);
     return repo.get(ID, "/name", AuthenticationInfo.ANONYMOUS).getParagraph(0);
   }

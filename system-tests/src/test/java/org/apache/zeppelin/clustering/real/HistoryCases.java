@@ -1,0 +1,232 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.real;
+
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertTrue;
+
+import com.google.gson.JsonObject;
+import java.io.StringWriter;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.Before;
+import org.junit.ClassRule;
+import org.junit.Rule;
+import org.junit.Test;
+import org.junit.rules.TemporaryFolder;
+
+/**
+ * Automatic versions and removed notes. Bob owns the notes on server 2, and Ann is an
+ * administrator.
+ */
+public class HistoryCases {
+  @ClassRule public static final SharedServers SHARED = AskedChangesIT.SHARED;
+
+  private static final String LIST = "LIST_REVISION_HISTORY";
+
+  @Rule public final TemporaryFolder folder = new TemporaryFolder();
+
+  private RealCluster ann;
+  private RealCluster bob;
+
+  @Before
+  public void logIn() throws Exception {
+    ann = SHARED.cluster().as(3, "ann", "spring");
+    bob = SHARED.cluster().as(3, "bob", "autumn");
+  }
+
+  private String command(String... words) throws Exception {
+    List<String> all = new ArrayList<>(List.of(words));
+    all.addAll(
+        List.of("--login", Secrets.write(folder.newFile().toPath(), "bob:autumn").toString()));
+    return CommandLine.run(bob, 3, all.toArray(new String[0]));
+  }
+
+  /** A field of each version, the newest first. */
+  private List<String> versions(String note, String field) throws Exception {
+    return RealCluster.objects(
+            bob.get(1, "/cluster/history/" + note).getAsJsonObject().get("versions"))
+        .stream()
+        .map(version -> version.get(field).getAsString())
+        .collect(Collectors.toList());
+  }
+
+  private static String view(Browser page, String note, String version) throws Exception {
+    return page.ask("NOTE_REVISION", Map.of("noteId", note, "revisionId", version), "NOTE_REVISION")
+        .toString();
+  }
+
+  private static void assertHas(Object text, String part) {
+    assertTrue(text.toString(), text.toString().contains(part));
+  }
+
+  private static void assertLacks(Object text, String part) {
+    assertFalse(text.toString(), text.toString().contains(part));
+  }
+
+  private static Set<String> files(int server, String note) {
+    String[] names = SHARED.dir().resolve("n" + server + "/raft/notes/" + note).toFile().list();
+    return names == null ? Set.of() : Set.of(names);
+  }
+
+  @Test
+  public void aDeletedParagraphComesBackWithItsLastKeys() throws Exception {
+    String note = bob.note(2, "slips/paragraph", "%sample echo first", "%sample echo second");
+    String second = bob.paragraphIds(2, note).get(1);
+    try (Browser page = Browser.open(bob, 3, note);
+        Browser other = Browser.open(bob, 1, note)) {
+      page.ask("CHECKPOINT_NOTE", Map.of("noteId", note, "commitMessage", "named"), LIST);
+      page.say(
+          "PATCH_PARAGRAPH",
+          Map.of("id", second, "noteId", note, "patch", "@@ -0,0 +1,9 @@\n+%25md typed\n"));
+      page.ask("PARAGRAPH_REMOVE", Map.of("id", second), "PARAGRAPH_REMOVED");
+      JsonObject newest =
+          RealCluster.objects(other.ask(LIST, Map.of("noteId", note), LIST).get("revisionList"))
+              .get(0);
+      assertEquals("Before bob deleted a paragraph", newest.get("message").getAsString());
+      String id = newest.get("id").getAsString();
+      String compare = "NOTE_REVISION_FOR_COMPARE";
+      assertHas(
+          page.ask(compare, Map.of("noteId", note, "revisionId", id, "position", "first"), compare),
+          "typed%sample echo second");
+      page.ask("SET_NOTE_REVISION", Map.of("noteId", note, "revisionId", id), "SET_NOTE_REVISION");
+    }
+    assertHas(bob.get(1, "/notebook/" + note), "typed%sample echo second");
+    assertEquals(
+        List.of("Before bob restored a revision", "Before bob deleted a paragraph", "named"),
+        versions(note, "message"));
+    assertHas(command("history", "/slips/paragraph"), "automatic  Before bob deleted a paragraph");
+    assertLacks(bob.raw(1, "/notebook/" + note + "/revision"), "Before bob");
+    ann.await(
+        "the share",
+        () -> ann.get(1, "/cluster/status").getAsJsonObject().getAsJsonObject("history"),
+        share -> share.get("versions").getAsInt() >= 2);
+    StringWriter status = new StringWriter();
+    String login = Secrets.write(folder.newFile().toPath(), "ann:spring").toString();
+    CommandLine.runHere(List.of("status", "--url", ann.url(1), "--login", login), status, status);
+    assertHas(status, "  HISTORY\n");
+  }
+
+  @Test
+  public void eachRunNamesTheNoteAsItLeftIt() throws Exception {
+    String note = bob.note(2, "slips/run", "%sample echo on-${day}");
+    for (String day : List.of("monday", "tuesday")) {
+      command("runs", note, "--start", "--wait", "--param", "day=" + day);
+    }
+    List<String> ids =
+        RealCluster.objects(bob.get(1, "/cluster/runs/" + note).getAsJsonObject().get("history"))
+            .stream()
+            .map(run -> run.get("version").getAsString())
+            .collect(Collectors.toList());
+    assertEquals(ids, versions(note, "id"));
+    assertHas(command("runs", note), "succeeded  " + ids.get(1));
+    try (Browser page = Browser.connect(bob, 3)) {
+      assertHas(view(page, note, ids.get(0)), "on-tuesday");
+      assertHas(view(page, note, ids.get(1)), "on-monday");
+      bob.post(2, "/notebook/cron/" + note, Map.of("cron", "0/2 * * * * ?"));
+      bob.awaitBody(1, "/cluster/history/" + note, "After a scheduled run as bob");
+      bob.delete(2, "/notebook/cron/" + note);
+      assertHas(view(page, note, versions(note, "id").get(0)), "\"inIsolatedMode\":false");
+    }
+    bob.delete(2, "/notebook/" + note);
+  }
+
+  @Test
+  public void aVersionShowsNoPersonalCopy() throws Exception {
+    String note = bob.note(2, "slips/personal", "%sample echo ${v}", "%sample echo other");
+    List<String> ids = bob.paragraphIds(2, note);
+    try (Browser own = Browser.open(bob, 2, note);
+        Browser other = Browser.connect(ann, 1)) {
+      own.ask("UPDATE_PERSONALIZED_MODE", Map.of("id", note, "personalized", "true"), "NOTE");
+      own.open(note);
+      own.say(
+          "RUN_PARAGRAPH",
+          Map.of(
+              "id",
+              ids.get(0),
+              "title",
+              "",
+              "config",
+              Map.of(),
+              "paragraph",
+              "%sample echo ${v}",
+              "params",
+              Map.of("v", "of-bob")));
+      own.awaitStatus(ids.get(0), "FINISHED");
+      own.awaitHeard("PARAGRAPH", "\"data\":\"of-bob");
+      bob.delete(3, "/notebook/" + note + "/paragraph/" + ids.get(1));
+      String shown = view(other, note, versions(note, "id").get(0));
+      assertHas(shown, "echo other");
+      assertLacks(shown, "of-bob");
+    }
+  }
+
+  @Test
+  public void onlyAnOwnerPurgesAndAllDisksFollow() throws Exception {
+    String note = bob.note(2, "slips/secret", "%sample echo stays", "%md password", "%md other");
+    bob.permit(2, note, List.of("bob"), List.of("bob"), List.of("ann"));
+    for (String id : bob.paragraphIds(2, note).subList(1, 3)) {
+      bob.delete(1, "/notebook/" + note + "/paragraph/" + id);
+    }
+    String path = "/cluster/history/" + note;
+    List<String> ids = versions(note, "id");
+    assertEquals(
+        404, SHARED.cluster().as(1, "eve", "winter").call(1, "GET", path, null).statusCode());
+    assertHas(ann.get(1, path), ids.get(1));
+    assertEquals(403, ann.call(1, "DELETE", path + "/all", null).statusCode());
+    assertEquals(404, bob.call(1, "DELETE", path + "/", null).statusCode());
+    assertEquals(404, bob.call(1, "DELETE", path + "/unknown", null).statusCode());
+    Set<String> former = files(2, note);
+    assertFalse(former.isEmpty());
+
+    command("history", note, "--purge", ids.get(1));
+    assertEquals(ids.subList(0, 1), versions(note, "id"));
+    bob.awaitOnEach(
+        3,
+        "only new files",
+        server -> files(server, note),
+        names -> Collections.disjoint(names, former));
+    bob.delete(2, path + "/all");
+    assertEquals(List.of(), versions(note, "id"));
+    bob.paragraph(1, note, "%md later");
+    assertHas(bob.get(3, "/notebook/" + note), "echo stays");
+
+    bob.delete(2, "/notebook/" + note);
+    assertEquals(404, ann.call(1, "DELETE", "/cluster/removed/" + note, null).statusCode());
+    command("removed", "--purge", note);
+    bob.awaitOnEach(3, "no files", server -> files(server, note), Set::isEmpty);
+  }
+
+  @Test
+  public void aRemovedNoteComesBackForItsOwnerWithoutItsSchedule() throws Exception {
+    String note = bob.note(2, "slips/removed", "%sample echo albatross", "%md other");
+    bob.permit(2, note, List.of("bob"));
+    bob.post(2, "/notebook/cron/" + note, Map.of("cron", "0 0 0 1 1 ? 2090"));
+    bob.delete(2, "/notebook/" + note + "/paragraph/" + bob.paragraphIds(2, note).get(1));
+    String restore = "/cluster/removed/" + note + "/restore";
+    bob.delete(1, "/notebook/" + note);
+    // On the former owner, at once.
+    bob.post(2, restore, null);
+    assertEquals("/slips/removed", bob.notePaths(1).get(note));
+    bob.paragraph(2, note, "%md edited");
+    bob.delete(1, "/notebook/" + note);
+
+    assertLacks(ann.get(1, "/cluster/removed"), note);
+    assertEquals(404, ann.call(1, "POST", restore, null).statusCode());
+    assertEquals(404, bob.call(1, "GET", "/cluster/history/" + note, null).statusCode());
+    assertHas(command("removed"), note);
+    bob.note(1, "slips/removed");
+    assertHas(command("removed", "--restore", note), "back as /slips/removed_" + note);
+    bob.awaitBody(1, "/notebook/search?q=albatross", note);
+    assertHas(bob.get(1, "/notebook/" + note), "edited");
+    assertLacks(bob.get(1, "/notebook/" + note), "? 2090");
+    assertLacks(bob.get(2, "/cluster/runs/" + note), "? 2090");
+    assertHas(versions(note, "message"), "Before bob deleted a paragraph");
+    assertEquals(403, ann.call(1, "GET", "/notebook/" + note, null).statusCode());
+    assertEquals(404, bob.call(1, "POST", restore, null).statusCode());
+  }
+}

@@ -1,0 +1,395 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.storage;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import org.apache.zeppelin.clustering.content.PendingChanges;
+import org.apache.zeppelin.clustering.content.PendingChanges.Announcement;
+import org.apache.zeppelin.clustering.content.Pointers;
+import org.apache.zeppelin.clustering.content.Retention;
+import org.apache.zeppelin.clustering.content.VersionCause;
+import org.apache.zeppelin.clustering.heap.Streamed;
+import org.apache.zeppelin.clustering.metadata.Blocking;
+import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.records.Run;
+import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
+import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
+import org.apache.zeppelin.clustering.metadata.wire.RemovedEntry;
+import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
+import org.apache.zeppelin.clustering.notes.wire.VersionKind;
+import org.apache.zeppelin.clustering.segments.SegmentRef;
+import org.apache.zeppelin.clustering.segments.StoredText;
+import org.apache.zeppelin.clustering.segments.TextReader;
+import org.apache.zeppelin.clustering.storage.transfer.HistoryBackup;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps, reads and deletes the automatic versions of notes. A version is a former pointer with its
+ * patch, so it copies no content. It is in the same commit as the text that replaces it.
+ *
+ * <p>Any thread may call. A parameter {@code claim} is the log index of this server's claim on the
+ * note. The messages of errors are clauses.
+ */
+public final class NoteVersions {
+  private static final Logger LOG = LoggerFactory.getLogger(NoteVersions.class);
+
+  private final Metadata metadata;
+  private final NoteTexts texts;
+  private final NoteCommitter committer;
+  private final NoteMonitors writes;
+  private final Retention retention;
+  private final LongSupplier clusterMillis;
+  private final LongSupplier nanoTicker;
+  private final Map<String, PendingChanges> pending = new ConcurrentHashMap<>();
+  private volatile Consumer<String> listener = noteId -> {};
+
+  /**
+   * @param clusterMillis the time on which the servers have agreed
+   */
+  NoteVersions(
+      Metadata metadata,
+      NoteTexts texts,
+      NoteCommitter committer,
+      NoteMonitors writes,
+      Retention retention,
+      LongSupplier clusterMillis,
+      LongSupplier nanoTicker) {
+    this.metadata = metadata;
+    this.texts = texts;
+    this.committer = committer;
+    this.writes = writes;
+    this.retention = retention;
+    this.clusterMillis = clusterMillis;
+    this.nanoTicker = nanoTicker;
+  }
+
+  /** False until all servers have a release with automatic versions. */
+  public boolean isSupported() {
+    return metadata.local().supports(Schema.REMOVED_NOTES);
+  }
+
+  /**
+   * The listener gets the id of a note whose versions this server has changed. It must not block.
+   */
+  public void onChange(Consumer<String> changed) {
+    listener = changed;
+  }
+
+  /**
+   * Call this on the owner before a user's change reaches the note in memory. Does not block.
+   *
+   * @param user empty if unknown
+   * @return withdraws the change; run it when the change is saved, or will not be
+   */
+  public Runnable announce(String noteId, VersionCause cause, String user) {
+    if (!retention.keepsChanges() || !isSupported()) {
+      return () -> {};
+    }
+    PendingChanges changes = pendingOf(noteId);
+    Announcement change = new Announcement(cause, user);
+    changes.add(change);
+    return () -> changes.withdraw(change);
+  }
+
+  private PendingChanges pendingOf(String noteId) {
+    return pending.computeIfAbsent(noteId, id -> new PendingChanges());
+  }
+
+  /** Frees the memory for the notes that this server does not own any more. */
+  void retain(Predicate<String> owned) {
+    pending.keySet().removeIf(owned.negate());
+  }
+
+  /**
+   * As {@link NoteTexts#save}, with a version of the former text if one is due. The caller excludes
+   * other saves.
+   */
+  void save(String noteId, long claim, List<Command> commands, byte[] text, boolean mayPatch)
+      throws IOException {
+    PendingChanges changes = pendingOf(noteId);
+    List<Announcement> announced = changes.all();
+    Optional<Announcement> due = changes.due(announced, claim, nanoTicker.getAsLong());
+    AtomicBoolean kept = new AtomicBoolean();
+    texts.save(
+        noteId,
+        claim,
+        commands,
+        text,
+        mayPatch,
+        (last, with) -> {
+          if (last.text() == StoredText.NONE) {
+            // The note is new, or its former text cannot be read.
+            kept.set(true);
+            return inherit(noteId, claim).apply(last, with);
+          }
+          kept.set(due.isPresent() && !Arrays.equals(last.bytes(), text));
+          return kept.get()
+              ? tryToAdd(noteId, claim, last.pointer(), due.get().version(), with)
+              : last.pointer();
+        });
+    // Otherwise this save has come between an announcement and its change.
+    if (due.isEmpty() || kept.get()) {
+      changes.saved(announced, kept.get(), claim, nanoTicker.getAsLong());
+    }
+    if (due.isPresent() && kept.get()) {
+      listener.accept(noteId);
+    }
+  }
+
+  /**
+   * The first save of a note that was removed takes over its history, wherever the text comes from.
+   */
+  NoteTexts.ListUpdate inherit(String noteId, long claim) {
+    return (last, with) -> {
+      Optional<Row<RemovedEntry>> removed = metadata.local().row(Schema.REMOVED_NOTES, noteId);
+      if (last.pointer() != null || removed.isEmpty()) {
+        return last.pointer();
+      }
+      with.add(Schema.REMOVED_NOTES.remove(noteId, removed.get().version()));
+      PermissionEntry rights = removed.get().value().getPermission();
+      if (!with.contains(Schema.PERMISSIONS.put(noteId, rights))
+          && !metadata.local().value(Schema.PERMISSIONS, noteId).equals(Optional.of(rights))) {
+        // Other users would get the history.
+        return null;
+      }
+      ContentEntry former = removed.get().value().getContent();
+      return isWhole(noteId, former)
+          ? tryToAdd(noteId, claim, former, VersionCause.REMOVE.describe(""), with)
+          : null;
+    };
+  }
+
+  /** A note that was removed because of a loss must come back from its backup without that loss. */
+  private boolean isWhole(String noteId, ContentEntry pointer) throws IOException {
+    TextReader reader = texts.reader(noteId);
+    try {
+      for (SegmentRef segment : Pointers.needed(reader, pointer)) {
+        reader.segments(segment);
+      }
+      return true;
+    } catch (NoCopyException e) {
+      if (!e.isLoss(metadata.local())) {
+        throw e;
+      }
+      LOG.warn("History of a removed note dropped, a part is on no server note={}", noteId);
+      return false;
+    }
+  }
+
+  /** A patch needs no disk space, so the save must go on if only the version fails. */
+  private ContentEntry tryToAdd(
+      String noteId, long claim, ContentEntry pointer, StoredRevision name, List<Command> with) {
+    for (boolean again = false; ; again = true) {
+      try {
+        return revised(
+            noteId, claim, pointer, Optional.of(name.setId(NoteRevisions.newId())), with);
+      } catch (IOException e) {
+        if (again) {
+          LOG.warn("Note saved without a version note={} reason={}", noteId, e.getMessage());
+          return pointer;
+        }
+        // Fails the save if the cause is a missing majority.
+        metadata.latest();
+      }
+    }
+  }
+
+  /**
+   * Keeps the saved note as a run has left it.
+   *
+   * @return the id of the version; empty if such runs keep none
+   */
+  public Optional<String> keepAfter(Run run, long claim) throws IOException {
+    if (!run.isUnattended() || !retention.keepsRuns() || !isSupported()) {
+      return Optional.empty();
+    }
+    String outcome =
+        run.outcome() == Run.Outcome.SUCCEEDED
+            ? ""
+            : run.outcome().name().toLowerCase(Locale.ROOT) + " ";
+    String trigger = run.trigger() == Run.Trigger.SCHEDULE ? "scheduled run as " : "run by ";
+    StoredRevision version =
+        new StoredRevision()
+            .setId(run.id())
+            .setUser(run.user())
+            .setKind(run.outcome() == Run.Outcome.FAILED ? VersionKind.FAILED_RUN : VersionKind.RUN)
+            .setMessage("After a " + outcome + trigger + run.user());
+    update(
+        run.noteId(),
+        claim,
+        (last, with) -> revised(run.noteId(), claim, last.pointer(), Optional.of(version), with));
+    return Optional.of(run.id());
+  }
+
+  /** Deletes the versions that are beyond a limit. */
+  void thin(String noteId, long claim) throws IOException {
+    update(
+        noteId,
+        claim,
+        (last, with) -> revised(noteId, claim, last.pointer(), Optional.empty(), with));
+  }
+
+  private boolean update(String noteId, long claim, NoteTexts.ListUpdate update)
+      throws IOException {
+    synchronized (writes.of(noteId)) {
+      boolean changed = texts.update(noteId, claim, update);
+      if (changed) {
+        listener.accept(noteId);
+      }
+      return changed;
+    }
+  }
+
+  /**
+   * Stores a list of the versions that stay, and returns a pointer with it.
+   *
+   * @param name of a new version with the text of the pointer; ignored if the list has its id
+   */
+  private ContentEntry revised(
+      String noteId,
+      long claim,
+      ContentEntry pointer,
+      Optional<StoredRevision> name,
+      List<Command> with)
+      throws IOException {
+    long now = clusterMillis.getAsLong();
+    StoredText list = storedList(noteId, pointer);
+    List<StoredRevision> versions = new ArrayList<>(Pointers.revisions(list.bytes()));
+    List<SegmentRef> present = texts.reader(noteId).segments(Pointers.target(pointer.getNote()));
+    if (name.isPresent()
+        && versions.stream().noneMatch(each -> each.getId().equals(name.get().getId()))) {
+      versions.add(
+          Pointers.withText(name.get(), present)
+              .setPatch(pointer.bufferForPatch())
+              .setTimeMillis(now));
+    }
+    List<StoredRevision> kept = retention.kept(versions, present, now);
+    TextChain chain = new TextChain(committer, noteId, claim, with);
+    return pointer
+        .deepCopy()
+        .setHistory(
+            kept.isEmpty() ? null : Retention.pointer(chain.addList(list, kept), kept, present));
+  }
+
+  /** A list that no disk has counts as empty, or the note would never get a version again. */
+  private StoredText storedList(String noteId, ContentEntry pointer) throws IOException {
+    try {
+      return pointer.isSetHistory()
+          ? texts.read(noteId, Pointers.target(pointer.getHistory().getVersions()))
+          : StoredText.NONE;
+    } catch (NoCopyException e) {
+      if (!e.isLoss(metadata.local())) {
+        throw e;
+      }
+      LOG.warn("Automatic versions are on no server note={}", noteId);
+      return StoredText.NONE;
+    }
+  }
+
+  /** The revisions and the automatic versions of a note, the newest last. */
+  public List<StoredRevision> list(String noteId) throws IOException {
+    Optional<ContentEntry> pointer = latest(noteId);
+    while (true) {
+      try {
+        return pointer.isEmpty()
+            ? List.of()
+            : Pointers.readLists(texts.reader(noteId), pointer.get());
+      } catch (IOException e) {
+        // The servers delete a list that was replaced.
+        Optional<ContentEntry> next = latest(noteId);
+        if (next.map(Pointers::lists).equals(pointer.map(Pointers::lists))) {
+          throw e;
+        }
+        pointer = next;
+      }
+    }
+  }
+
+  private Optional<ContentEntry> latest(String noteId) throws IOException {
+    try {
+      return Blocking.await(metadata.row(Schema.CONTENTS, noteId)).map(Row::value);
+    } catch (MetadataException e) {
+      throw new IOException("The revisions cannot be read now: " + e.getMessage(), e);
+    }
+  }
+
+  /** The text of a revision or version in UTF-8. */
+  Streamed read(String noteId, String id) throws IOException {
+    for (StoredRevision each : list(noteId)) {
+      if (each.getId().equals(id)) {
+        return Pointers.read(texts.reader(noteId), each);
+      }
+    }
+    throw new IOException(
+        "Note "
+            + noteId
+            + " has no revision "
+            + id
+            + ". It may have expired, or an owner may have deleted it");
+  }
+
+  /**
+   * Deletes a revision or version. Segments and the bases of patches also have parts of former
+   * texts, so all that stays is copied to new segments. Saves of the note wait meanwhile.
+   *
+   * @param id empty for all revisions and versions
+   * @return false if the note has none with this id
+   */
+  public boolean purge(String noteId, long claim, Optional<String> id) throws IOException {
+    TextReader reader = texts.reader(noteId);
+    return update(
+        noteId,
+        claim,
+        (last, with) -> {
+          List<StoredRevision> staying = new ArrayList<>();
+          if (id.isPresent()) {
+            staying.addAll(Pointers.readLists(reader, last.pointer()));
+            if (!staying.removeIf(each -> each.getId().equals(id.get()))) {
+              return last.pointer();
+            }
+          }
+          return new TextChain(committer, noteId, claim, with)
+              .copy(reader, staying, Pointers.read(reader, last.pointer()));
+        });
+  }
+
+  /**
+   * Gives a note the versions that a backup has of it, unless it has some. This replaces the stored
+   * text, so the caller saves the note afterwards.
+   */
+  public void importFrom(HistoryBackup backup, String noteId, long claim) throws IOException {
+    List<StoredRevision> versions = backup.versions(noteId);
+    if (versions.isEmpty() || !isSupported()) {
+      return;
+    }
+    TextReader reader = backup.reader(noteId);
+    Streamed newest = Pointers.read(reader, versions.get(versions.size() - 1));
+    synchronized (writes.of(noteId)) {
+      texts.saveImported(noteId, claim, List.of(), newest, inherit(noteId, claim));
+      texts.update(
+          noteId,
+          claim,
+          (last, with) ->
+              last.pointer().isSetHistory()
+                  ? last.pointer()
+                  : new TextChain(committer, noteId, claim, with)
+                      .copy(reader, versions, newest)
+                      .setRevisions(last.pointer().getRevisions()));
+    }
+  }
+}

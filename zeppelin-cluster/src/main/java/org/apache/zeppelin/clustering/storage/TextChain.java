@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.storage;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.apache.zeppelin.clustering.content.Pointers;
+import org.apache.zeppelin.clustering.content.Retention;
+import org.apache.zeppelin.clustering.heap.HeapRoom;
+import org.apache.zeppelin.clustering.heap.NoRoomException;
+import org.apache.zeppelin.clustering.heap.Streamed;
+import org.apache.zeppelin.clustering.heap.TooLargeException;
+import org.apache.zeppelin.clustering.metadata.state.Codec;
+import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
+import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
+import org.apache.zeppelin.clustering.notes.wire.StoredRevisions;
+import org.apache.zeppelin.clustering.segments.NewSegment;
+import org.apache.zeppelin.clustering.segments.SegmentRef;
+import org.apache.zeppelin.clustering.segments.SegmentSeries;
+import org.apache.zeppelin.clustering.segments.StoredText;
+import org.apache.zeppelin.clustering.segments.TextReader;
+
+/**
+ * Stores several texts of a note in new segments, for one later commit. They share chunks with each
+ * other, but with no stored text, so the segments contain nothing else. For one thread.
+ */
+final class TextChain {
+  private final NoteCommitter committer;
+  private final String noteId;
+  private final long claim;
+  private final List<Command> with;
+  private StoredText last = StoredText.NONE;
+
+  /**
+   * @param with as for {@link NoteCommitter#stage}
+   */
+  TextChain(NoteCommitter committer, String noteId, long claim, List<Command> with) {
+    this.committer = committer;
+    this.noteId = noteId;
+    this.claim = claim;
+    this.with = with;
+  }
+
+  /**
+   * Returns a pointer to copies of a text and of its revisions and versions.
+   *
+   * @param earlier the newest last
+   */
+  ContentEntry copy(TextReader source, List<StoredRevision> earlier, Streamed text)
+      throws IOException {
+    List<StoredRevision> revisions = new ArrayList<>();
+    List<StoredRevision> versions = new ArrayList<>();
+    for (StoredRevision each : earlier) {
+      (each.isSetKind() ? versions : revisions)
+          .add(Pointers.withText(each, add(Pointers.read(source, each))));
+    }
+    List<SegmentRef> present = add(text);
+    ContentEntry pointer = new ContentEntry(Pointers.to(present.get(0)));
+    if (!revisions.isEmpty()) {
+      pointer.setRevisions(Pointers.to(addList(StoredText.NONE, revisions)));
+    }
+    if (!versions.isEmpty()) {
+      pointer.setHistory(Retention.pointer(addList(StoredText.NONE, versions), versions, present));
+    }
+    return pointer;
+  }
+
+  /** Returns the segments of the text, the newest first. */
+  private List<SegmentRef> add(Streamed text) throws IOException {
+    try {
+      // The text before is in memory too.
+      last = HeapRoom.OWN.load(2 * text.length(), () -> addTo(last, text.whole()));
+      return last.refs();
+    } catch (TooLargeException | NoRoomException e) {
+      return addInParts(text);
+    }
+  }
+
+  /** Like {@link #add}, for any length. Shares no chunks. */
+  List<SegmentRef> addInParts(Streamed text) throws IOException {
+    List<SegmentRef> segments = new ArrayList<>();
+    SegmentSeries.save(
+        noteId,
+        text,
+        () -> committer.next(claim),
+        (segment, isLast) -> {
+          committer.stage(noteId, claim, segment, with);
+          if (isLast) {
+            segments.addAll(segment.text().refs());
+          }
+        });
+    return segments;
+  }
+
+  /**
+   * Stores a list of revisions or versions as {@link #addTo} does, and returns its newest segment.
+   */
+  SegmentRef addList(StoredText base, List<StoredRevision> list) throws IOException {
+    return addTo(base, Codec.encode(new StoredRevisions(list))).refs().get(0);
+  }
+
+  /** Stores a text that shares chunks with this base instead. */
+  StoredText addTo(StoredText base, byte[] text) throws IOException {
+    Optional<NewSegment> segment = NewSegment.of(noteId, committer.next(claim), base, text);
+    if (segment.isPresent()) {
+      committer.stage(noteId, claim, segment.get(), with);
+    }
+    return segment.map(NewSegment::text).orElse(base);
+  }
+}

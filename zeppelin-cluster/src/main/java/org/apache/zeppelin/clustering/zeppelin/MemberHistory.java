@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.zeppelin;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.records.Run;
+import org.apache.zeppelin.clustering.metadata.wire.RemovedEntry;
+import org.apache.zeppelin.clustering.notes.OwnerAction;
+import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
+import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
+import org.apache.zeppelin.clustering.reconcile.Reconciler;
+import org.apache.zeppelin.clustering.reconcile.Task;
+import org.apache.zeppelin.clustering.rpc.wire.RestAnswer;
+import org.apache.zeppelin.clustering.rpc.wire.RestCall;
+import org.apache.zeppelin.clustering.storage.HistoryExpiry;
+import org.apache.zeppelin.clustering.storage.OwnStorage;
+import org.apache.zeppelin.clustering.storage.RecycleBin;
+import org.apache.zeppelin.clustering.web.HistoryRequests;
+import org.apache.zeppelin.clustering.zeppelin.notes.OwnNotebookRepo;
+import org.apache.zeppelin.clustering.zeppelin.pages.PageLinks;
+import org.apache.zeppelin.common.Message;
+
+/**
+ * Connects automatic versions and removed notes with the owners of notes, and with their pages. Any
+ * thread may call.
+ */
+@TouchesZeppelin("put the module together from what Zeppelin has made")
+final class MemberHistory implements HistoryRequests.Notes {
+  /** The path of a forwarded purge. Its body is the id of the version, or empty. */
+  static final String CALL = "cluster-purge";
+
+  private static final int OK = 200;
+  private static final int NOT_FOUND = 404;
+  private static final int FAILED = 503;
+
+  private final OwnStorage storage;
+  private final ClusterMember member;
+  private final Task lists;
+
+  MemberHistory(OwnStorage storage, Reconciler reconciler, ClusterMember member) {
+    this.storage = storage;
+    this.member = member;
+    this.lists = reconciler.task("revision-list", this::showList);
+  }
+
+  void start() {
+    storage.history().onChange(lists::wake);
+    storage.startExpiry(this::write);
+  }
+
+  void close() {
+    lists.close();
+  }
+
+  /** Zeppelin's pages ask for the list only when they open a note. */
+  private boolean showList(String noteId) throws IOException {
+    if (member.openNotes().owners().owns(noteId) && !member.browsers().unwatched(noteId)) {
+      Message list =
+          new Message(Message.OP.LIST_REVISION_HISTORY)
+              .withMsgId(PageLinks.FOR_SCRIPT)
+              .put("revisionList", OwnNotebookRepo.newestFirst(versions(noteId)));
+      member
+          .notebookServer()
+          .ifPresent(server -> server.getConnectionManager().broadcast(noteId, list));
+    }
+    return true;
+  }
+
+  /** See {@link HistoryExpiry.Claims}. */
+  private boolean write(String noteId, HistoryExpiry.Write write) throws IOException {
+    OpenNotes notes = member.openNotes();
+    OwnerAction claimed = () -> notes.writer().write(noteId, (session, claim) -> write.run(claim));
+    if (notes.owners().owns(noteId)) {
+      claimed.run();
+      return true;
+    }
+    return !notes.claimer().whileUnused(List.of(noteId), any -> claimed.run()).isEmpty();
+  }
+
+  Optional<String> keepAfter(Run run) throws IOException {
+    AtomicReference<Optional<String>> version = new AtomicReference<>();
+    member
+        .openNotes()
+        .writer()
+        .write(
+            run.noteId(), (session, claim) -> version.set(storage.history().keepAfter(run, claim)));
+    return version.get();
+  }
+
+  @Override
+  public List<StoredRevision> versions(String noteId) throws IOException {
+    return storage.history().list(noteId);
+  }
+
+  @Override
+  public boolean purge(String noteId, Optional<String> id, String user) throws IOException {
+    RestCall call =
+        new RestCall(
+            noteId, user, "DELETE", CALL, ByteBuffer.wrap(id.orElse("").getBytes(UTF_8)), "");
+    try {
+      RestAnswer answer = member.openNotes().requests().forward(call).orElseGet(() -> handle(call));
+      if (answer.getStatus() != OK && answer.getStatus() != NOT_FOUND) {
+        throw new IOException(new String(answer.getBody(), UTF_8));
+      }
+      return answer.getStatus() == OK;
+    } finally {
+      member.openNotes().requests().handled();
+    }
+  }
+
+  /** Purges on the owner of the note. */
+  RestAnswer handle(RestCall call) {
+    String noteId = call.getNoteId();
+    Optional<String> id =
+        Optional.of(new String(call.getBody(), UTF_8)).filter(text -> !text.isEmpty());
+    RestAnswer answer = new RestAnswer(OK, ByteBuffer.allocate(0));
+    try {
+      // The user may have deleted the secret from the note a moment ago.
+      member.saver().flush(noteId);
+      member
+          .openNotes()
+          .writer()
+          .write(
+              noteId,
+              (session, claim) ->
+                  answer.setStatus(storage.history().purge(noteId, claim, id) ? OK : NOT_FOUND));
+      return answer;
+    } catch (IOException e) {
+      return answer
+          .setStatus(FAILED)
+          .setBody(("The history may not be deleted yet: " + e.getMessage()).getBytes(UTF_8));
+    }
+  }
+
+  @Override
+  public RecycleBin recycleBin() {
+    return storage.recycleBin();
+  }
+
+  @Override
+  public void restore(Row<RemovedEntry> note) throws IOException {
+    // This server can still have the removed note in its list, and its former claim.
+    member.tree().follower().catchUp();
+    member.openNotes().releaser().releaseGone();
+    if (!write(note.id(), claim -> storage.recycleBin().restore(note, claim))) {
+      throw new IOException("another server is using it. Try again");
+    }
+    member.tree().follower().catchUp();
+  }
+}

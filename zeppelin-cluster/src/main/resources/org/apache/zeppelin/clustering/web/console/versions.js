@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+// Links to the versions of a note, and the dialog in which an owner deletes them.
+import {h} from './dom.js';
+import {Refused, call, path} from './api.js';
+import {ROOT, name} from './bar.js';
+import {ask} from './dialogs.js';
+
+/** @type {(noteId: string, version: string, text: string) => Element} */
+export const versionLink = (noteId, version, text) =>
+  h('a', {href: `${ROOT}#/notebook/${encodeURIComponent(noteId)}/revision/${encodeURIComponent(version)}`}, text);
+
+/** @param {{id: string, path: string}} note */
+export async function purgeHistory(note) {
+  const title = `Delete history of ${name(note)}`;
+  /** @type {{mayPurge: boolean, versions: {id: string, time: string, message: string}[]}} */
+  let history;
+  try {
+    history = (await call('GET', path('history', note.id))).body;
+  } catch (error) {
+    return ask({title, lines: [error instanceof Refused ? error.message : 'The server does not answer.']});
+  }
+  return ask(!history.mayPurge ? {title, lines: ['Only an owner of the note may do this.']} : {
+    title,
+    lines: ['Take a secret out of the note and its results first. Several versions can have it.',
+      'You cannot undo this. Backups and other copies can still have the text.'],
+    content: h('label', null, 'What to delete',
+      h('select', {class: 'field', name: 'version', required: true},
+        h('option', {value: ''}, 'Choose'),
+        h('option', {value: 'all'}, 'All versions and all named revisions'),
+        history.versions.map(({id, time, message}) => h('option', {value: id}, `${new Date(time).toLocaleString()}: ${message}`)))),
+    yes: 'Delete for good', harm: true,
+    send: (/** @type {FormData} */ form) => call('DELETE', path('history', note.id, String(form.get('version'))))
+  });
+}

@@ -1,0 +1,359 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.storage;
+
+import static org.apache.zeppelin.clustering.content.VersionCause.DELETE_PARAGRAPH;
+import static org.apache.zeppelin.clustering.content.VersionCause.EDIT;
+import static org.apache.zeppelin.clustering.storage.VersionedNote.ID;
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertTrue;
+
+import com.google.gson.JsonParser;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.apache.zeppelin.clustering.access.Permission;
+import org.apache.zeppelin.clustering.access.ReturnedNotes;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.content.Pointers;
+import org.apache.zeppelin.clustering.metadata.Format;
+import org.apache.zeppelin.clustering.metadata.records.Run;
+import org.apache.zeppelin.clustering.storage.transfer.BackupRestore;
+import org.apache.zeppelin.clustering.storage.transfer.CredentialsFile;
+import org.apache.zeppelin.clustering.storage.transfer.HistoryBackup;
+import org.junit.After;
+import org.junit.Before;
+import org.junit.Rule;
+import org.junit.Test;
+import org.junit.rules.TemporaryFolder;
+import org.mockito.Mockito;
+
+/** When versions and removed notes are kept, and when they go. */
+public class NoteVersionsTest {
+  private static final String CHANGED = "Before ann changed the note: ";
+  private static final String DELETED = "Before ann deleted a paragraph: ";
+
+  @Rule public final TemporaryFolder folder = new TemporaryFolder();
+
+  private final Random random = new Random(1);
+  private Path directory;
+  private VersionedNote note;
+
+  @Before
+  public void create() throws IOException {
+    directory = folder.newFolder().toPath();
+    note = new VersionedNote(directory, Format.UNDERSTOOD);
+    note.create("/~Trash/team/plan", "0");
+  }
+
+  @After
+  public void close() {
+    note.close();
+  }
+
+  private String scheduled(String results) throws IOException {
+    return note.run(Run.Trigger.SCHEDULE, Run.Outcome.SUCCEEDED, results).orElse("");
+  }
+
+  @Test
+  public void anEditKeepsAVersionAfterAPauseAFailoverOrTenMinutesOfWork() throws IOException {
+    for (int minute = 1; minute <= 21; minute++) {
+      note.pass(Duration.ofMinutes(1));
+      note.change(EDIT, "" + minute);
+    }
+    note.pass(Duration.ofMinutes(2));
+    note.change(EDIT, "21");
+    note.change(EDIT, "22");
+    note.change(EDIT, "23");
+    note.failOver();
+    note.change(EDIT, "24");
+    note.pass(Duration.ofHours(1));
+    note.save("output");
+    assertEquals(List.of(CHANGED + 9, CHANGED + 19, CHANGED + 21, CHANGED + 23), note.shown());
+  }
+
+  @Test
+  public void aLossAndItsVersionAreOneCommit() throws IOException {
+    note.change(EDIT, "typed");
+    note.versions.announce(ID, EDIT, "bob");
+    note.versions.announce(ID, DELETE_PARAGRAPH, "ann");
+    note.save("typed");
+    long index = note.metadata.local().index();
+    note.save("rest");
+    assertEquals(index + 1, note.metadata.local().index());
+    assertEquals(List.of(DELETED + "typed"), note.shown());
+    assertEquals(List.of(), note.revisions.list(ID));
+  }
+
+  @Test
+  public void aChangeThatDidNotHappenLeavesNoVersion() throws IOException {
+    note.versions.announce(ID, DELETE_PARAGRAPH, "ann").run();
+    note.change(EDIT, "1");
+    assertEquals(List.of(), note.shown());
+  }
+
+  @Test
+  public void onlyUnattendedRunsKeepAVersion() throws IOException {
+    scheduled("1");
+    note.run(Run.Trigger.REST, Run.Outcome.FAILED, "2");
+    assertEquals(Optional.empty(), note.run(Run.Trigger.BROWSER, Run.Outcome.FAILED, "3"));
+    assertEquals(
+        List.of("After a scheduled run as bob: 1", "After a failed run by bob: 2"), note.shown());
+  }
+
+  @Test
+  public void versionsThinOutAndExpireButRevisionsStay() throws IOException {
+    note.name("named");
+    for (int hour = 0; hour < 96; hour++) {
+      note.run(
+          Run.Trigger.SCHEDULE, hour == 5 ? Run.Outcome.FAILED : Run.Outcome.SUCCEEDED, "h" + hour);
+      note.pass(Duration.ofHours(1));
+    }
+    List<String> kept = new ArrayList<>(List.of("0", "h0", "h5", "h24", "h48"));
+    IntStream.range(72, 96).forEach(hour -> kept.add("h" + hour));
+    assertEquals(kept, List.copyOf(note.history().values()));
+    assertFalse(note.expire());
+    note.pass(Duration.ofDays(30));
+    assertTrue(note.expire());
+    assertEquals(List.of("named: 0"), note.shown());
+    assertFalse(note.expire());
+  }
+
+  @Test
+  public void resultsStayWithinTheLimitAndDisplaceNoDeletedParagraph() throws IOException {
+    note.restartWith(Config.DEFAULTS.with(Settings.HISTORY_NOTE_MAX_BYTES, 100_000L));
+    note.change(DELETE_PARAGRAPH, "1");
+    for (int run = 0; run < 10; run++) {
+      scheduled(VersionedNote.letters(random, 40_000));
+      assertTrue(note.collect() < 100_000 + 32_000);
+    }
+    assertEquals(5, note.shown().size());
+    note.save("small");
+    note.fold(0);
+    assertTrue("the last results now count", note.expire());
+    assertTrue(note.collect() < 100_000);
+    assertEquals(note.collect(), note.pointer().getHistory().getBytes(), 2_000);
+    assertEquals(DELETED + 0, note.shown().get(0));
+  }
+
+  @Test
+  public void zeroSwitchesEachUseOff() throws IOException {
+    note.change(DELETE_PARAGRAPH, "1");
+    note.restartWith(Config.DEFAULTS.with(Settings.HISTORY_CHANGES_MS, 0L));
+    note.change(DELETE_PARAGRAPH, "2");
+    scheduled("3");
+    assertEquals(List.of("3"), List.copyOf(note.history().values()));
+    note.restartWith(Config.DEFAULTS.with(Settings.HISTORY_RUNS_MS, 0L));
+    assertEquals("", scheduled("4"));
+    note.change(DELETE_PARAGRAPH, "5");
+    assertEquals(List.of(DELETED + 4), note.shown());
+    note.restartWith(
+        Config.DEFAULTS
+            .with(Settings.HISTORY_NOTE_MAX_BYTES, 0L)
+            .with(Settings.HISTORY_REMOVED_MS, 0L));
+    note.expire();
+    assertEquals(List.of(), note.shown());
+    note.remove();
+    note.expire();
+    assertEquals(0, note.collect());
+  }
+
+  @Test
+  public void aClusterWithAnEarlierReleaseGetsNothingNew() throws IOException {
+    try (VersionedNote old = new VersionedNote(folder.newFolder().toPath(), Format.HISTORIES - 1)) {
+      old.create("/n", "0");
+      old.change(DELETE_PARAGRAPH, "1");
+      assertEquals(Optional.empty(), old.run(Run.Trigger.SCHEDULE, Run.Outcome.FAILED, "2"));
+      assertFalse(old.pointer().isSetHistory());
+      old.remove();
+      assertEquals(0, old.collect());
+    }
+  }
+
+  @Test
+  public void aRemovedNoteComesBackOutsideTheTrashAndRunsNothing() throws IOException {
+    note.change(
+        DELETE_PARAGRAPH,
+        "{'paragraphs':[{'text':'ä','status':'RUNNING'}],'config':{'cron':'x','a':1.0},'clusterJobs':{},'clusterPersonal':[1]}"
+            .replace('\'', '"'));
+
+    note.remove();
+    note.metadata.addNote("other", "/team/plan");
+    note.expire();
+    assertFalse(note.pointer().isSetPatch());
+    note.collect();
+    note.restore();
+    assertEquals(Map.of("other", "/team/plan", ID, "/team/plan_" + ID), note.metadata.paths());
+    assertEquals(
+        JsonParser.parseString(
+            "{'paragraphs':[{'text':'ä','status':'ABORT'}],'config':{'a':1.0},'clusterPersonal':[1]}"),
+        JsonParser.parseString(note.text()));
+    assertEquals(DELETED + 0, note.shown().get(0));
+
+    assertEquals(Optional.empty(), note.removed());
+  }
+
+  @Test
+  public void aFileOfARemovedNoteGetsItsPermissionsAndItsHistory() throws IOException {
+    note.name("named");
+    note.save("last");
+    note.remove();
+    assertEquals(
+        Set.of("ann"),
+        new ReturnedNotes(note.metadata.local(), true)
+            .byImport(ID, true, Permission.PUBLIC)
+            .names(Permission.Kind.OWNERS));
+    note.create("/file", "older");
+    assertEquals(List.of("named: 0", "Before somebody removed the note: last"), note.shown());
+  }
+
+  @Test
+  public void aNoteWithTheSameIdAndOtherPermissionsGetsNoHistory() throws IOException {
+    note.name("named");
+    note.metadata.setOwners(ID, "bob");
+    note.remove();
+    note.create("/file", "of ann");
+    assertEquals(List.of(), note.shown());
+  }
+
+  @Test
+  public void aRemovedNoteGoesAfterThirtyDays() throws IOException {
+    note.remove();
+    note.pass(Duration.ofDays(30).minusSeconds(1));
+    assertFalse(note.expire());
+    note.pass(Duration.ofSeconds(1));
+    note.expire();
+    assertEquals(0, note.collect());
+  }
+
+  @Test
+  public void aRemovedNoteMakesRoomAtTheLimitOfNotes() throws IOException {
+    note.restartWith(Config.DEFAULTS.with(Settings.NOTES_MAX, 1));
+    note.remove();
+    assertFalse(note.expire());
+    note.metadata.addNote("other", "/other");
+    note.expire();
+    assertEquals(Optional.empty(), note.removed());
+  }
+
+  @Test
+  public void aShortDiskCostsTheHistoryUnlessThatWouldNotHelp() throws IOException {
+    note.name("named");
+    scheduled(VersionedNote.letters(random, 40_000));
+    scheduled(VersionedNote.letters(random, 40_000));
+    HistorySpace space = new HistorySpace(note.metadata, note.disk, note.bin);
+    space.count();
+    assertEquals(2, space.share().versions);
+    assertFalse(space.makeRoom(1_000, 1_000));
+    assertFalse(space.makeRoom(-100_000, 1_000));
+    long before = note.collect();
+    assertTrue(space.makeRoom(999, 1_000));
+    assertEquals(space.share().versionBytes, before - note.collect(), 2_000);
+    note.change(EDIT, "the owner goes on");
+    assertEquals(List.of("named: 0"), note.shown());
+
+    note.remove();
+    long removed = note.collect();
+    space.count();
+    assertEquals(
+        List.of(0L, 0L, 1L, removed),
+        List.of(
+            space.share().versions,
+            space.share().versionBytes,
+            space.share().removedNotes,
+            space.share().removedBytes));
+    space.makeRoom(999, 1_000);
+    assertEquals(0, note.collect());
+  }
+
+  @Test
+  public void aVersionThatCannotBeWrittenRefusesNoSave() throws IOException {
+    Files.delete(directory.resolve(".unfinished"));
+    note.change(DELETE_PARAGRAPH, "1");
+    assertEquals("1", note.text());
+    assertEquals(List.of(), note.shown());
+  }
+
+  @Test
+  public void lostVersionsAreNoLostNoteAndBlockNoNewOnes() throws IOException {
+    note.change(DELETE_PARAGRAPH, "1");
+    note.disk.store().delete(ID, Pointers.lists(note.pointer()).get(0).id());
+    assertEquals(0, note.lostNotes());
+    note.change(DELETE_PARAGRAPH, "2");
+    assertEquals(List.of(DELETED + 1), note.shown());
+    note.disk.store().delete(ID, Pointers.heads(note.pointer()).get(0).id());
+    assertEquals(1, note.lostNotes());
+  }
+
+  private HistoryBackup backUp(Path target) throws IOException {
+    CredentialsFile clear = Mockito.mock(CredentialsFile.class, call -> call.getArgument(0));
+    assertEquals(List.of(), note.export().write(target, clear, List.of()));
+    assertEquals(List.of(), BackupRestore.faults(target));
+    return HistoryBackup.read(target.resolve("notebook"), any -> true);
+  }
+
+  @Test
+  public void aBackupCarriesVersionsAndRemovedNotesUntilTheirPurge() throws IOException {
+    Path target = folder.newFolder().toPath();
+    note.change(DELETE_PARAGRAPH, "1");
+    scheduled("2");
+    try (VersionedNote restored =
+        new VersionedNote(folder.newFolder().toPath(), Format.UNDERSTOOD)) {
+      HistoryBackup backup = backUp(target);
+      for (int attempt = 0; attempt < 2; attempt++) {
+        restored.versions.importFrom(backup, ID, restored.claim());
+      }
+      restored.create("/n", "2");
+      restored.collect();
+      assertEquals(note.history(), restored.history());
+
+      restored.remove();
+      restored.bin.purge(restored.removed().orElseThrow());
+      note.name("named");
+      note.save("last");
+      note.remove();
+      restored.bin.importFrom(backUp(target), ID, restored.claim());
+      restored.collect();
+      assertEquals(note.history(), restored.history());
+      restored.restore();
+      assertEquals("last", restored.text());
+    }
+    note.bin.purge(note.removed().orElseThrow());
+    assertEquals(Map.of(), backUp(target).removed());
+    assertFalse(Files.exists(target.resolve("notebook/.history/" + ID)));
+  }
+
+  @Test
+  public void aDamagedHistoryInABackupIsReportedAndWrittenAgain() throws IOException {
+    Path target = folder.newFolder().toPath();
+    note.change(DELETE_PARAGRAPH, "1");
+    backUp(target);
+    Path file =
+        target.resolve("notebook/.history/" + ID + "/" + Pointers.heads(note.pointer()).get(0));
+    Files.write(file, new byte[(int) Files.size(file)]);
+    assertEquals(1, BackupRestore.faults(target).size());
+    HistoryBackup damaged = HistoryBackup.read(target.resolve("notebook"), any -> true);
+    assertEquals(1, damaged.damage().size());
+    assertEquals(List.of(), damaged.versions(ID));
+    assertEquals(1, backUp(target).versions(ID).size());
+  }
+
+  @Test
+  public void aLossDoesNotComeBackWithTheFileOfARemovedNote() throws IOException {
+    note.name("named");
+    note.disk.store().delete(ID, Pointers.heads(note.pointer()).get(0).id());
+    note.remove();
+    assertEquals(0, note.lostNotes());
+    note.create("/file", "from a backup");
+    assertEquals(0, note.lostNotes());
+  }
+}

@@ -1,0 +1,255 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.storage;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import org.apache.zeppelin.clustering.config.Config;
+import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.content.Pointers;
+import org.apache.zeppelin.clustering.content.Retention;
+import org.apache.zeppelin.clustering.content.VersionCause;
+import org.apache.zeppelin.clustering.metadata.EntryCommands;
+import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.records.Run;
+import org.apache.zeppelin.clustering.metadata.state.Codec;
+import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
+import org.apache.zeppelin.clustering.metadata.wire.NoteEntry;
+import org.apache.zeppelin.clustering.metadata.wire.RemovedEntry;
+import org.apache.zeppelin.clustering.metadata.wire.StoreEntry;
+import org.apache.zeppelin.clustering.metadata.wire.TreeCommand;
+import org.apache.zeppelin.clustering.metadata.wire.TreeStep;
+import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
+import org.apache.zeppelin.clustering.segments.AllChunks;
+import org.apache.zeppelin.clustering.servers.Peers;
+import org.apache.zeppelin.clustering.storage.transfer.DiskExport;
+import org.apache.zeppelin.clustering.storage.transfer.FileNames;
+
+/**
+ * One note in the real storage and state machine, with one replica and a clock that the test sets.
+ */
+public final class VersionedNote implements AutoCloseable {
+  public static final String ID = "2AAAAAAAA";
+
+  public final InMemoryMetadata metadata;
+  final NoteDisk disk;
+  NoteTexts texts;
+  NoteVersions versions;
+  NoteRevisions revisions;
+  RecycleBin bin;
+
+  private final Path directory;
+  private final SegmentTransfer transfer;
+  private final SegmentReplication replication;
+  private final SegmentRepair repair;
+  private Config settings = Config.DEFAULTS;
+  private long nowMillis;
+
+  public VersionedNote(Path directory, int format) throws IOException {
+    this.directory = directory;
+    metadata = new InMemoryMetadata(format);
+    metadata.apply(Schema.NOTE_STORE.put(new StoreEntry("id", List.of(InMemoryMetadata.SERVER))));
+    disk = new NoteDisk(directory, 0, () -> 0);
+    disk.open(metadata);
+    transfer =
+        new SegmentTransfer(InMemoryMetadata.SERVER, disk, new Peers(metadata, null), 60_000);
+    replication = new SegmentReplication(InMemoryMetadata.SERVER, disk, transfer, System::nanoTime);
+    repair = new SegmentRepair(disk, transfer);
+    failOver();
+  }
+
+  /** Ann owns the note. */
+  public void create(String path, String text) throws IOException {
+    metadata.setOwners(ID, "ann");
+    versions.save(
+        ID, claim(), List.of(EntryCommands.found(ID, 0, path)), text.getBytes(UTF_8), true);
+  }
+
+  /** Another owner continues, with nothing in its memory. */
+  void failOver() {
+    metadata.apply(Schema.NOTE_CLAIMS.remove(ID));
+    NoteTextCache recent = new NoteTextCache(1 << 24);
+    NoteCommitter committer = new NoteCommitter(metadata, replication, recent);
+    texts = new NoteTexts(metadata, disk, transfer, committer, recent);
+    revisions = new NoteRevisions(metadata, transfer, texts, committer, () -> nowMillis);
+    versions =
+        new NoteVersions(
+            metadata,
+            texts,
+            committer,
+            new NoteMonitors(),
+            new Retention(settings),
+            () -> nowMillis,
+            () -> nowMillis * 1_000_000);
+    bin =
+        new RecycleBin(
+            metadata, texts, committer, versions, settings.get(Settings.HISTORY_REMOVED_MS));
+  }
+
+  void restartWith(Config other) {
+    settings = other;
+    failOver();
+  }
+
+  long claim() {
+    if (!metadata.local().has(Schema.NOTE_CLAIMS, ID)) {
+      metadata.apply(
+          Schema.NOTE_CLAIMS.put(
+              ID,
+              new NoteEntry(InMemoryMetadata.SERVER, InMemoryMetadata.SESSION),
+              InMemoryMetadata.SESSION));
+    }
+    return metadata.local().version(Schema.NOTE_CLAIMS, ID);
+  }
+
+  public void pass(Duration time) {
+    nowMillis += time.toMillis();
+  }
+
+  /** Ann's request. */
+  public void change(VersionCause cause, String text) throws IOException {
+    Runnable withdraw = versions.announce(ID, cause, "ann");
+    try {
+      save(text);
+    } finally {
+      withdraw.run();
+    }
+  }
+
+  /** A save without a request. */
+  void save(String text) throws IOException {
+    versions.save(ID, claim(), List.of(), text.getBytes(UTF_8), true);
+  }
+
+  /** Returns the id of the version. */
+  public Optional<String> run(Run.Trigger trigger, Run.Outcome outcome, String results)
+      throws IOException {
+    save(results);
+    return versions.keepAfter(
+        Run.builder(Run.newId(), ID).user("bob").trigger(trigger).outcome(outcome).build(),
+        claim());
+  }
+
+  Optional<String> name(String message) throws IOException {
+    return revisions
+        .add(ID, claim(), revisions.name(message), List.of())
+        .map(StoredRevision::getId);
+  }
+
+  /** Folds a patch that is longer than this, as {@link PatchFolding} does. */
+  public void fold(int bytes) throws IOException {
+    CommittedNote last = texts.last(ID, true);
+    if (last.hasPatch() && last.pointer().bufferForPatch().remaining() > bytes) {
+      texts.fold(ID, claim(), last);
+    }
+  }
+
+  void remove() {
+    metadata.apply(new TreeCommand(TreeStep.REMOVE_NOTE, ID));
+  }
+
+  Optional<Row<RemovedEntry>> removed() {
+    return metadata.local().row(Schema.REMOVED_NOTES, ID);
+  }
+
+  void restore() throws IOException {
+    bin.restore(removed().orElseThrow(), claim());
+  }
+
+  /** One round of the leader. Returns whether there was work. */
+  boolean expire() throws IOException {
+    HistoryExpiry expiry =
+        new HistoryExpiry(
+            metadata,
+            versions,
+            bin,
+            settings,
+            (noteId, write) -> {
+              write.run(claim());
+              return true;
+            });
+    Set<String> due = expiry.due(nowMillis, true);
+    for (String noteId : due) {
+      expiry.settle(noteId);
+    }
+    return !due.isEmpty();
+  }
+
+  /** Deletes the garbage, and returns the size of the rest. */
+  public long collect() throws IOException {
+    repair.recheck(ID);
+    repair.run(metadata.local());
+    return disk.store().bytes(ID);
+  }
+
+  int lostNotes() throws IOException {
+    collect();
+    collect();
+    return repair.state().getLostNotes();
+  }
+
+  ContentEntry pointer() {
+    return Pointers.kept(metadata.local(), ID).orElseThrow();
+  }
+
+  /** From the disk, also of a removed note. */
+  String text() throws IOException {
+    return new String(Pointers.read(texts.reader(ID), pointer()).whole(), UTF_8);
+  }
+
+  /** The texts of all revisions and versions by id, the newest last. */
+  Map<String, String> history() throws IOException {
+    Map<String, String> all = new LinkedHashMap<>();
+    for (StoredRevision each : Pointers.readLists(texts.reader(ID), pointer())) {
+      all.put(each.getId(), new String(Pointers.read(texts.reader(ID), each).whole(), UTF_8));
+    }
+    return all;
+  }
+
+  /** The messages with their texts, as users get them. */
+  List<String> shown() throws IOException {
+    List<String> all = new ArrayList<>();
+    for (StoredRevision each : versions.list(ID)) {
+      all.add(
+          each.getMessage() + ": " + new String(versions.read(ID, each.getId()).whole(), UTF_8));
+    }
+    return all;
+  }
+
+  /** All that the files and the pointer contain. */
+  String raw() throws IOException {
+    return AllChunks.of(disk.store(), ID)
+        + Pointers.kept(metadata.local(), ID)
+            .map(pointer -> new String(Codec.encode(pointer), StandardCharsets.ISO_8859_1))
+            .orElse("");
+  }
+
+  DiskExport export() {
+    return new DiskExport(metadata.local(), directory, Optional.empty(), FileNames.PORTABLE);
+  }
+
+  /** Letters that compress little. */
+  public static String letters(Random random, int count) {
+    byte[] bytes = new byte[count * 3 / 4];
+    random.nextBytes(bytes);
+    return Base64.getEncoder().encodeToString(bytes);
+  }
+
+  @Override
+  public void close() {
+    replication.close();
+  }
+}
