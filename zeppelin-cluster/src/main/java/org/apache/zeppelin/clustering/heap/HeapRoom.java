@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.heap;
 
+import com.google.common.base.Throwables;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.lang.ref.WeakReference;
@@ -23,6 +24,12 @@ public final class HeapRoom {
   /** A load holds the bytes and their string, and then the string and the note. */
   private static final int COPIES = 2;
 
+  /** The most that a load needs: for one long result, the parser also has a buffer that doubles. */
+  private static final int MOST_COPIES = 4;
+
+  /** A load that has exhausted the heap is refused for this part of the longest wait. */
+  private static final int PAUSE_PART = 4;
+
   private static final int LOADED_PART = 5;
   private static final int ACCEPTED_PART = 6;
   private static final int RESERVED_PART = 16;
@@ -44,6 +51,10 @@ public final class HeapRoom {
 
   private long endsAtCollection = -1;
   private long collectedNanos;
+
+  // The length of the last text that has exhausted the heap, and when. Guarded by this.
+  private long exhaustingBytes;
+  private long exhaustedNanos;
 
   /** Measures a heap. */
   interface Usage {
@@ -86,6 +97,7 @@ public final class HeapRoom {
    *
    * @param bytes the length of its text
    * @throws TooLargeException if there will never be room
+   * @throws NoRoomException if a text of this length has just exhausted the heap
    * @throws IOException if there is no room in time, with a message for the user
    */
   public <T> T load(long bytes, Load<T> load) throws IOException {
@@ -98,6 +110,11 @@ public final class HeapRoom {
     enter(bytes);
     try {
       return load.run();
+    } catch (IOException | RuntimeException | OutOfMemoryError e) {
+      if (Throwables.getRootCause(e) instanceof OutOfMemoryError) {
+        exhausted(bytes);
+      }
+      throw e;
     } finally {
       leave(bytes);
     }
@@ -131,11 +148,24 @@ public final class HeapRoom {
         throw new InterruptedIOException("The wait for memory was interrupted");
       }
     }
-    promised += COPIES * bytes;
+    // Each attempt would stall the server for seconds, and one request can make three.
+    if (bytes == exhaustingBytes
+        && System.nanoTime() - exhaustedNanos
+            < TimeUnit.MILLISECONDS.toNanos(waitMillis / PAUSE_PART)) {
+      throw new NoRoomException(bytes);
+    }
+    promised += MOST_COPIES * bytes;
   }
 
+  private synchronized void exhausted(long bytes) {
+    exhaustingBytes = bytes;
+    exhaustedNanos = System.nanoTime();
+  }
+
+  /** A single load tries with the usual room. Loads that overlap must not make each other fail. */
   private boolean hasRoom(long bytes) {
-    return usage.bytes() + promised + COPIES * bytes <= heapBytes - heapBytes / RESERVED_PART;
+    long needed = (promised == 0 ? COPIES : MOST_COPIES) * bytes;
+    return usage.bytes() + promised + needed <= heapBytes - heapBytes / RESERVED_PART;
   }
 
   /** A collection pauses the server, so waiting loads share one. */
@@ -151,7 +181,7 @@ public final class HeapRoom {
   }
 
   private synchronized void leave(long bytes) {
-    promised -= COPIES * bytes;
+    promised -= MOST_COPIES * bytes;
     ends++;
     notifyAll();
   }

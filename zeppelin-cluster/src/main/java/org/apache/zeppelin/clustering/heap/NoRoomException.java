@@ -4,7 +4,7 @@ package org.apache.zeppelin.clustering.heap;
 import java.io.IOException;
 import org.apache.zeppelin.clustering.words.Words;
 
-/** A load that must not wait was left out, because the heap is full. The message is a clause. */
+/** A load was left out without a wait, because the heap is full. The message is a clause. */
 public final class NoRoomException extends IOException {
 
   private static final long serialVersionUID = 1;

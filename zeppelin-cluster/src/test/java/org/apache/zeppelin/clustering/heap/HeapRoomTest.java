@@ -65,6 +65,30 @@ public class HeapRoomTest {
         NoRoomException.class, () -> room.withoutWaiting(() -> room.load(100 * MB, () -> true)));
   }
 
+  /** One request can load a note without a claim, with its claim, and at its admission. */
+  @Test
+  public void aLoadThatHasJustExhaustedTheHeapIsNotRepeated() throws IOException {
+    HeapRoom.Load<Void> exhausting =
+        () -> {
+          throw new IOException(new OutOfMemoryError("of the test"));
+        };
+    HeapRoom room = new HeapRoom(1_000 * MB, usage, 600_000);
+    assertThrows(IOException.class, () -> room.load(200 * MB, exhausting));
+    assertThrows(NoRoomException.class, () -> room.load(200 * MB, () -> true));
+    assertTrue("another text", room.load(199 * MB, () -> true));
+
+    assertThrows(IOException.class, () -> impatient.load(200 * MB, exhausting));
+    assertTrue("after the pause", impatient.load(200 * MB, () -> true));
+  }
+
+  @Test
+  public void loadsOverlapOnlyIfEachHasRoomForOneLongString() throws IOException {
+    assertTrue(impatient.load(100 * MB, () -> impatient.load(100 * MB, () -> true)));
+    assertThrows(
+        IOException.class,
+        () -> impatient.load(200 * MB, () -> impatient.load(200 * MB, () -> true)));
+  }
+
   @Test
   public void garbageRefusesNoLoad() throws IOException {
     for (boolean collects : List.of(true, false, false)) {
@@ -88,7 +112,7 @@ public class HeapRoomTest {
           }
           throw new OutOfMemoryError("of the test");
         };
-    assertThrows(OutOfMemoryError.class, () -> room.load(150 * MB, first));
+    assertThrows(OutOfMemoryError.class, () -> room.load(160 * MB, first));
     assertTrue(second.get());
   }
 }

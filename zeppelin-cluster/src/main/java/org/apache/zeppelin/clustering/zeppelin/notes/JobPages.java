@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.apache.zeppelin.clustering.access.Right;
 import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.heap.HeapRoom;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
@@ -174,7 +175,9 @@ public final class JobPages implements JobCalls, AutoCloseable {
     List<JsonObject> jobs = new ArrayList<>();
     for (String noteId : rights.allowed(Right.OWN, missing, names)) {
       try {
-        storage.storedWithJobs(noteId).ifPresent(note -> jobs.add(json(new NoteJobInfo(note))));
+        HeapRoom.OWN
+            .withoutWaiting(() -> storage.storedWithJobs(noteId))
+            .ifPresent(note -> jobs.add(json(new NoteJobInfo(note))));
       } catch (IOException | RuntimeException | Error e) {
         LOGGER.warn("Job of a note not listed note={}: {}", noteId, e.toString());
       }

@@ -215,7 +215,8 @@ public final class ZeppelinNotes implements LocalNotes {
   public boolean readUnowned(String noteId) {
     forget(noteId);
     try {
-      Note note = read(noteId);
+      // Without room, the request claims the note, and waits then.
+      Note note = HeapRoom.OWN.withoutWaiting(() -> read(noteId));
       // A claim or a newer text can replace this object during the request. Zeppelin could then
       // read the note again, without the copies of its users.
       return !note.isPersonalizedMode() && !Recovery.isUnfinished(note) && !recovery.hasRun(note);

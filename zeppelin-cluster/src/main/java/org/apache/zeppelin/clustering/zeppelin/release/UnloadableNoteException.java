@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.zeppelin.release;
 
 import java.io.IOException;
+import org.apache.zeppelin.clustering.heap.TooLargeException;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.notebook.exception.CorruptedNoteException;
 
@@ -27,7 +28,10 @@ public final class UnloadableNoteException extends CorruptedNoteException {
             + reason
             + ". You can download it from /api/notebook/export/"
             + noteId
-            + ", or remove it. An administrator can replace it",
+            + ", or remove it. An administrator can replace it"
+            + (!lasting || cause instanceof TooLargeException
+                ? ", or raise -Xmx in ZEPPELIN_MEM"
+                : ""),
         new IOException(cause));
     this.reason = reason;
     this.lasting = lasting;

@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.zeppelin.notes;
 
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertThrows;
+import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyBoolean;
 import static org.mockito.Mockito.mock;
@@ -50,8 +51,10 @@ public class FailedLoadsTest {
             });
 
     notes.reload("n");
-    assertFalse(
-        assertThrows(UnloadableNoteException.class, () -> notes.requireLoadable("n")).isLasting());
+    UnloadableNoteException refusal =
+        assertThrows(UnloadableNoteException.class, () -> notes.requireLoadable("n"));
+    assertFalse(refusal.isLasting());
+    assertTrue(refusal.getMessage(), refusal.getMessage().contains("raise -Xmx"));
     notes.retryLoad("n");
 
     notes.requireLoadable("n");
