@@ -91,6 +91,7 @@ final class ReturningFiles {
       ann.get(1, "/notebook-repositories/reload");
       expect(cluster, "bob", newer, 403);
       expect(cluster, "bob", "2PLAIN001", 200);
+      expect("the log", cluster.log(1), "ignored file=notebook_old/newer_");
     }
   }
 

@@ -37,7 +37,7 @@ public final class PluginFiles implements RemoteFiles {
   /** Has a value while the thread is in {@link #text}. */
   private static final ThreadLocal<List<String>> READ = new ThreadLocal<>();
 
-  /** Has a value while the thread is in {@link #list}. A plugin returns one file for each id. */
+  /** Has a value while the thread is in {@link #places}. A plugin returns one file for each id. */
   private static final ThreadLocal<List<NoteInfo>> LISTED = new ThreadLocal<>();
 
   private final NotebookRepo plugin;
@@ -91,11 +91,16 @@ public final class PluginFiles implements RemoteFiles {
 
   @Override
   public SetMultimap<String, String> list() throws IOException {
+    return places(opened());
+  }
+
+  /** The places of all files by note id. Zeppelin shows the last one. */
+  static SetMultimap<String, String> places(NotebookRepo plugin) throws IOException {
     List<NoteInfo> found = new ArrayList<>();
     Map<String, NoteInfo> shown;
     LISTED.set(found);
     try {
-      shown = opened().list(AuthenticationInfo.ANONYMOUS);
+      shown = plugin.list(AuthenticationInfo.ANONYMOUS);
     } finally {
       LISTED.remove();
     }

@@ -48,6 +48,7 @@ public final class RepoFiles implements FileStore {
   private final Map<NotebookRepo, FileObject> directories = new ConcurrentHashMap<>();
   private final Map<NotebookRepo, Path> roots = new ConcurrentHashMap<>();
   private final Map<NotebookRepo, Git> histories = new ConcurrentHashMap<>();
+  private final Set<String> ignored = ConcurrentHashMap.newKeySet();
   private volatile List<NotebookRepo> storages = List.of();
 
   private volatile boolean marked;
@@ -145,10 +146,16 @@ public final class RepoFiles implements FileStore {
   @Override
   public Map<String, String> list() throws IOException {
     Map<String, String> paths = new HashMap<>();
-    storages
-        .get(0)
-        .list(AuthenticationInfo.ANONYMOUS)
-        .forEach((id, n) -> paths.put(id, n.getPath()));
+    for (Map.Entry<String, String> file : PluginFiles.places(storages.get(0)).entries()) {
+      if (file.getValue().startsWith("/") || !isRemote()) {
+        paths.put(file.getKey(), file.getValue());
+      } else if (ignored.add(file.toString())) {
+        // The plugin for S3 lists each key that begins with "notebook", and cannot read these.
+        LOGGER.warn(
+            "File in the storage is ignored file={} reason=it is not in the folder of the notes",
+            Words.printable("notebook" + file.getValue() + "_" + file.getKey() + ".zpln"));
+      }
+    }
     marked = paths.remove(CopyMark.NOTE_ID) != null;
     // For example "draft_.zpln". The metadata has no key for such an id.
     if (paths.keySet().removeIf(id -> id.isEmpty() || id.length() > MAX_NAME_BYTES)) {

@@ -306,4 +306,18 @@ public class RepoFilesTest {
     assertFalse(files.mayHaveStamp("2", "/quoting"));
     assertTrue(files.mayHaveStamp("3", "/moved meanwhile"));
   }
+
+  @Test
+  public void aFileBesideTheFolderOfTheNotesIsNoNoteAndHidesNone() throws IOException {
+    NoteInfo hiding = new NoteInfo("1", "_old/a");
+    when(remote.list(USER))
+        .thenAnswer(
+            call -> {
+              PluginFiles.lists(new NoteInfo("1", "/a"));
+              PluginFiles.lists(hiding);
+              return Map.of("1", hiding, "2", new NoteInfo("2", "_old/b"));
+            });
+    files.opened(List.of(remote));
+    assertEquals(Map.of("1", "/a"), files.list());
+  }
 }
