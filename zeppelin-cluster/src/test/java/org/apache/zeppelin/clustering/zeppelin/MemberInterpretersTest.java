@@ -9,9 +9,9 @@ import static org.mockito.Mockito.when;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
-import org.apache.zeppelin.clustering.metadata.wire.Entry;
-import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.SampleRows;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ServerState;
 import org.junit.Test;
@@ -19,13 +19,13 @@ import org.junit.Test;
 /** Tests when a server that stops without a drain can leave its processes to another. */
 public class MemberInterpretersTest {
 
-  private final List<Entry> servers = new ArrayList<>();
+  private final List<Row<ServerEntry>> servers = new ArrayList<>();
 
   private boolean hasSuccessorAfter(String id, ServerState state) {
     ServerEntry server = new ServerEntry().setId(id).setState(state);
-    servers.add(new Entry(Keys.server(id), EntryValue.server(server), 1, 1, 0));
+    servers.add(SampleRows.row(Schema.SERVERS, id, server, 1, 1));
     MetadataView view = mock(MetadataView.class);
-    when(view.list(Keys.SERVER_PREFIX)).thenReturn(servers);
+    when(view.rows(Schema.SERVERS)).thenReturn(servers);
     return MemberInterpreters.hasSuccessor(view, "a:1");
   }
 
