@@ -18,7 +18,6 @@ import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
@@ -149,10 +148,6 @@ public final class PlaceGuard {
     MetadataView view = metadata.local();
     if (Rehearsal.isOn(view) || (place == Place.MIRROR && mayBeAClone(view))) {
       return false;
-    }
-    if (!view.supports(Schema.PLACES)) {
-      // Servers of earlier releases would neither keep nor respect a mark.
-      return store.readMark().isEmpty();
     }
     long begin = now();
     if (begin >= nextLookMillis && !Standings.identity(view).isEmpty()) {

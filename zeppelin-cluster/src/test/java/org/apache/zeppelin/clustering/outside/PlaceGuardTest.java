@@ -233,7 +233,6 @@ public class PlaceGuardTest {
     Cluster restored = new Cluster(Notes.OTHERS);
     assertFalse(restored.takeOver(Place.MIRROR));
     assertKeptOutForDays(restored);
-    assertTrue(new Cluster(Notes.OURS, Format.JOBS + 1).writes(Place.MIRROR));
     assertEquals(Map.of(), marks);
     for (String damaged : List.of("", "null", "[]", "{\"cluster\":{}}", "<<<<<<< HEAD")) {
       marks.putAll(Map.of(Place.MIRROR, damaged, Place.COPY, damaged));

@@ -44,6 +44,8 @@ import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.records.MirrorState;
 import org.apache.zeppelin.clustering.metadata.state.Codec;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
@@ -69,6 +71,8 @@ import org.junit.rules.TemporaryFolder;
 /** Pushes to a bare repository, and reads it with the program git. */
 @Category(Slow.class)
 public class GitMirrorTest {
+
+  private static final String MARK = "Zeppelin: Name the cluster that owns this branch; ";
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
 
@@ -110,6 +114,7 @@ public class GitMirrorTest {
             });
     commit(Commands.open("a", "a:1"));
     commit(Commands.open("b", "b:1"));
+    upgrade("production");
     mirror = mirror(remote.toString(), Optional.empty());
   }
 
@@ -247,9 +252,9 @@ public class GitMirrorTest {
     save("A", "/Über/C++", "two");
     push();
     assertEquals(
-        "ann@example.org: first; bob  parent x: second; Zeppelin: Update notes", history());
+        MARK + "ann@example.org: first; bob  parent x: second; Zeppelin: Update notes", history());
     assertEquals(
-        "(dot)git~4d0a4dff1f76_B.zpln\n.note-paths.json\nÜber/C(plus)(plus)~f1deb75fa21d_A.zpln",
+        "(dot)git~4d0a4dff1f76_B.zpln\n.cluster-owner.json\n.note-paths.json\nÜber/C(plus)(plus)~f1deb75fa21d_A.zpln",
         git("ls-tree", "-r", "--name-only", "HEAD"));
     assertTrue(git("show").contains("-one\n"));
     assertTrue(git("show", "HEAD:.note-paths.json").contains("C++"));
@@ -294,7 +299,9 @@ public class GitMirrorTest {
     save("A", "/team/new", "two");
     notes.remove("B");
     push();
-    assertEquals(".note-paths.json\nteam/new_A.zpln", git("ls-tree", "-r", "--name-only", "HEAD"));
+    assertEquals(
+        ".cluster-owner.json\n.note-paths.json\nteam/new_A.zpln",
+        git("ls-tree", "-r", "--name-only", "HEAD"));
     assertEquals(before, git("rev-parse", "HEAD~2"));
     assertTrue(git("log", "--follow", "--", "team/new_A.zpln").contains("first"));
   }
@@ -412,7 +419,7 @@ public class GitMirrorTest {
     assertTrue(mirror.state().failure, mirror.state().failure.contains("refused"));
     afterFetch = () -> null;
     push();
-    assertEquals("Zeppelin: Update notes; Eve: mine; bob: second", history());
+    assertEquals(MARK + "Zeppelin: Update notes; Eve: mine; bob: second", history());
   }
 
   @Test
@@ -438,7 +445,7 @@ public class GitMirrorTest {
     push();
     git("update-ref", "-d", "refs/heads/notes");
     push();
-    assertEquals("Zeppelin: first; Zeppelin: Update notes", history());
+    assertEquals(MARK + "Zeppelin: first; Zeppelin: Update notes", history());
   }
 
   @Test
@@ -467,8 +474,10 @@ public class GitMirrorTest {
     checkpoint("A", "first", "ann@example.org");
     checkpoint("A", "second", "bob");
     push();
-    assertEquals("bot@example.org\n".repeat(3).strip(), git("log", "--format=%ce"));
-    assertEquals("bot@example.org\n".repeat(2) + "ann@example.org", git("log", "--format=%ae"));
+    assertEquals("bot@example.org\n".repeat(4).strip(), git("log", "--format=%ce"));
+    assertEquals(
+        "bot@example.org\n".repeat(2) + "ann@example.org\nbot@example.org",
+        git("log", "--format=%ae"));
   }
 
   @Test
@@ -483,7 +492,8 @@ public class GitMirrorTest {
     mirror = mirror(url, Optional.empty());
     push();
     assertEquals(
-        "ann: one; Zeppelin: Skip a revision that the remote has refused; ann: three;"
+        MARK
+            + "ann: one; Zeppelin: Skip a revision that the remote has refused; ann: three;"
             + " Zeppelin: Update notes",
         history());
     git("fsck", "--strict");
@@ -508,6 +518,8 @@ public class GitMirrorTest {
   @Test
   public void aRemoteThatRefusesEverythingGetsFewPushesAndLosesNoRevision() throws Exception {
     serve();
+    push();
+    String before = history();
     refuse(".");
     for (int note = 0; note < 50; note++) {
       save("N" + note, "/n" + note, "text");
@@ -518,7 +530,7 @@ public class GitMirrorTest {
     assertFails("rule 7");
     refuse("secret");
     push();
-    assertEquals("ann: first; Zeppelin: Update notes", history());
+    assertEquals(before + "; ann: first; Zeppelin: Update notes", history());
   }
 
   @Test
@@ -537,7 +549,7 @@ public class GitMirrorTest {
     notes.move("B", "/other/b");
     push();
     assertTrue(branch.size() < 2 << 20);
-    assertEquals("14", git("rev-list", "--count", "HEAD"));
+    assertEquals("15", git("rev-list", "--count", "HEAD"));
     git("fsck", "--strict");
   }
 
@@ -609,6 +621,21 @@ public class GitMirrorTest {
     mirror = mirror(url, Optional.empty());
   }
 
+  /** Leaves the branch and the state of a release before 0.4.0. */
+  private void pushWithoutMark() throws IOException {
+    save("A", "/a", "one");
+    branch.fetch();
+    branch.commit(
+        Map.of(
+            "a_A.zpln",
+            branch.store("one".getBytes(UTF_8)),
+            NoteFiles.PATHS,
+            branch.store("{}".getBytes(UTF_8))),
+        "Update notes");
+    branch.push();
+    commit(Schema.MIRROR.put(new MirrorState("a", "a:1", nowMillis, 0, "")));
+  }
+
   private void assertKeptOut() throws Exception {
     String before = history();
     push();
@@ -618,8 +645,7 @@ public class GitMirrorTest {
 
   @Test
   public void aBranchOfAnEarlierReleaseGetsTheMarkOfItsWriterOnly() throws Exception {
-    save("A", "/a", "one");
-    push();
+    pushWithoutMark();
     FakeNotes production = notes;
     GitMirror writer = mirror;
     anotherCluster(remote.toString());
@@ -628,7 +654,6 @@ public class GitMirrorTest {
 
     notes = production;
     mirror = writer;
-    upgrade("production");
     save("A", "/a", "two");
     push();
     push();
@@ -639,8 +664,7 @@ public class GitMirrorTest {
 
   @Test
   public void aRecoveryFromTheDiskOfAnEarlierReleaseLeavesItsBranchAlone() throws Exception {
-    save("A", "/a", "one");
-    push();
+    pushWithoutMark();
     commit(GitMirror.forget());
     upgrade("recovered");
     notes.remove("A");
@@ -649,7 +673,6 @@ public class GitMirrorTest {
 
   @Test
   public void rolledBackDisksLeaveTheBranchAloneUntilTheCommand() throws Exception {
-    upgrade("production");
     save("A", "/a", "old");
     push();
     notes.startFrom(notes.metadata.local());
@@ -675,7 +698,6 @@ public class GitMirrorTest {
   @Test
   public void aRevertOfATakeOverGivesTheBranchBack() throws Exception {
     String url = serve();
-    upgrade("production");
     save("A", "/a", "one");
     push();
     FakeNotes production = notes;
