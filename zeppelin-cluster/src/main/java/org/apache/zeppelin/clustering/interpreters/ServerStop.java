@@ -95,7 +95,7 @@ final class ServerStop {
     tellOthers();
     if (hasWorkElsewhere()) {
       await(() -> !isNeededByOthers());
-      if (staying(metadata.local()).isEmpty()) {
+      if (servers.session().isEmpty() || staying(metadata.local()).isEmpty()) {
         Proof.fromNow(metadata, servers::session)
             .ifPresentOrElse(this::endTheRest, this::nameTheRest);
       }
@@ -196,8 +196,17 @@ final class ServerStop {
     MetadataView view = metadata.local();
     return view.rows(Schema.PROCESSES).stream()
         .filter(entry -> !supervisor.isStopping(ProcessCommands.ref(entry).getInterpreterGroupId()))
-        .filter(entry -> outlivesManager(view, entry))
+        .filter(entry -> outlivesManager(view, entry) || isSparedHere(entry))
         .collect(Collectors.toList());
+  }
+
+  /** Without a lease, this includes a container that has no record. */
+  private boolean isSparedHere(Row<ProcessEntry> entry) {
+    ProcessEntry process = entry.value();
+    return process.getManager().equals(serverId)
+        && process.getState() == ProcessState.RUNNING
+        && !process.isExisting()
+        && supervisor.isOfAnotherMachine(entry);
   }
 
   /** Another server ends or keeps the processes of its own machine, with their applications. */

@@ -7,11 +7,15 @@ import static org.junit.Assert.assertNotEquals;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 
+import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.log4j.Logger;
+import org.apache.log4j.SimpleLayout;
+import org.apache.log4j.WriterAppender;
 import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.interpreters.NodesOfCase.OnRaft;
 import org.apache.zeppelin.clustering.interpreters.applications.LaunchMark;
@@ -252,6 +256,27 @@ public class DrainedProcessesTest extends ProcessServers {
     processWithoutAPid("127.0.0.2");
     nodes.get(0).cluster.stopAll();
     assertEquals(List.of(), world.alive());
+  }
+
+  @Test
+  public void aStopWithoutAMajorityNamesAContainerThatItLeaves() throws Exception {
+    RunningProcess process = processWithoutAPid("127.0.0.2");
+    TestNode last = nodes.get(0);
+    TestNodes.crash(nodes.subList(1, 3));
+    last.cutOff();
+    TestNodes.await("the end of the lease", () -> last.servers.session().isEmpty());
+    StringWriter log = new StringWriter();
+    WriterAppender appender = new WriterAppender(new SimpleLayout(), log);
+
+    Logger.getLogger(ServerStop.class).addAppender(appender);
+    try {
+      last.cluster.stopAll();
+    } finally {
+      Logger.getLogger(ServerStop.class).removeAppender(appender);
+    }
+
+    assertEquals(1, world.alive().size());
+    assertTrue(log.toString(), log.toString().contains("127.0.0.2:" + process.port()));
   }
 
   @Test
