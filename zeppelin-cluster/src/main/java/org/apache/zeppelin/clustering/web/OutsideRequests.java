@@ -14,6 +14,7 @@ import org.apache.zeppelin.clustering.outside.Place;
 import org.apache.zeppelin.clustering.outside.Rehearsal;
 import org.apache.zeppelin.clustering.outside.Standings;
 import org.apache.zeppelin.clustering.servers.StorageChange;
+import org.apache.zeppelin.clustering.storage.remote.RemoteCopy;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,7 +37,9 @@ public final class OutsideRequests {
       return Outcome.conflict(
           "This cluster is a rehearsal. Run 'zeppelin-cluster end-rehearsal' first");
     }
-    if (!Standings.takeOver(metadata, place)) {
+    boolean allowed =
+        place == Place.COPY ? RemoteCopy.takeOver(metadata) : Standings.takeOver(metadata, place);
+    if (!allowed) {
       return Outcome.conflict(
           "This cluster has not read "
               + place.phrase()

@@ -204,7 +204,7 @@ public final class CopyScenario implements LongConsumer, Faults.Target<CopyServe
         scheduler.broken("The cluster has taken its own mark for that of another history");
       }
       scheduler.count("take-over");
-      Standings.takeOver(server.metadata, Place.COPY);
+      RemoteCopy.takeOver(server.metadata);
     }
   }
 

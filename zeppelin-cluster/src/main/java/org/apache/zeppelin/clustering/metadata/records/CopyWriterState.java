@@ -25,7 +25,7 @@ public final class CopyWriterState {
   /** Where the copy is; empty until a majority of the voters has named the same location. */
   public String location = "";
 
-  /** The log index of its last move, or 0. Records up to it say nothing about this location. */
+  /** The log index of its last move or take-over, or 0. Records up to it are void. */
   public long movedIndex;
 
   /** The other locations that servers have in their settings, by server. */

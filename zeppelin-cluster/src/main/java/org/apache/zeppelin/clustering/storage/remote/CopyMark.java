@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.outside.PlaceGuard;
 import org.apache.zeppelin.clustering.storage.transfer.NoteFiles;
 
@@ -69,7 +70,8 @@ public final class CopyMark implements PlaceGuard.Store {
 
   @Override
   public PlaceGuard.Notes notes() throws IOException {
-    if (RemoteCopy.isImported(metadata.local())) {
+    MetadataView view = metadata.local();
+    if (RemoteCopy.isImported(view) && CopyWriter.state(view).movedIndex == 0) {
       return PlaceGuard.Notes.OURS;
     }
     return listing.recent().isEmpty() ? PlaceGuard.Notes.NONE : PlaceGuard.Notes.OTHERS;

@@ -35,7 +35,7 @@ public final class CopyRecords {
                     : last);
   }
 
-  /** Whether the note has a record from before the copy moved to its present location. */
+  /** Whether the note has a record from before the last move or take-over of the copy. */
   static boolean isVoid(MetadataView view, String noteId) {
     long version = view.version(Schema.COPIED, noteId);
     return version != 0 && version <= CopyWriter.state(view).movedIndex;

@@ -10,6 +10,7 @@ import org.apache.zeppelin.clustering.content.Replicas;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.records.CopyWriterState;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
@@ -158,6 +159,18 @@ final class CopyWriter {
     state.session = "";
     state.failed.clear();
     return Schema.COPY_WRITER.put(state);
+  }
+
+  /** Makes the records of this state say nothing about their files, as after a move. Blocks. */
+  static void voidRecords(Metadata metadata, MetadataView view) {
+    metadata.update(
+        Schema.COPY_WRITER,
+        view.row(Schema.COPY_WRITER),
+        row -> {
+          CopyWriterState state = row.map(Row::value).orElseGet(CopyWriterState::new);
+          state.movedIndex = Math.max(state.movedIndex, view.index());
+          return List.of(Schema.COPY_WRITER.set(Row.versionOf(row), state));
+        });
   }
 
   static Set<String> voters(MetadataView view) {

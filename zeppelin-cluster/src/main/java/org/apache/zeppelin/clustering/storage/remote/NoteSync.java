@@ -330,7 +330,7 @@ final class NoteSync {
         return hasMajority
             && !Stamp.moment(read).orElseThrow().seenFrom(sides.metadata.latest()).isOurs();
       case OURS:
-        return isWriter && isUnexplained(file, read);
+        return isUnexplained(file, read);
       case OUTSIDE:
         return isOfFormerCluster(read);
       default:
@@ -339,13 +339,16 @@ final class NoteSync {
   }
 
   /**
-   * Each write of this history is older than the record of its note, or is in doubt. A snapshot
-   * with memory continues its life, so only this tells it from the history that it has lost.
+   * Each write of this history is older than the record of its note, or is in doubt. If it has
+   * another text than the note, it is also older than the last save. A snapshot with memory
+   * continues its life, so only this tells it from the history that it has lost.
    */
   private boolean isUnexplained(CopyRule.File file, String read) {
+    long index = Stamp.moment(read).orElseThrow().index();
+    boolean afterSave = content.filter(saved -> index > saved.version()).isPresent();
     return record.filter(last -> !last.text.equals(file.digest)).isPresent()
         && wanted.filter(note -> note.digest.equals(file.digest)).isEmpty()
-        && Stamp.moment(read).orElseThrow().index() > Math.max(recordVersion, lateIndex);
+        && (afterSave || (isWriter && index > Math.max(recordVersion, lateIndex)));
   }
 
   /** After a restore or a recovery, this includes edited files, and those of release 0.4.0. */

@@ -160,6 +160,15 @@ public final class RemoteCopy {
                 : List.of(Schema.COPY.set(Row.versionOf(row), source)));
   }
 
+  /** Like {@link Standings#takeOver}. The writer then compares every file with its note. */
+  public static boolean takeOver(Metadata metadata) {
+    MetadataView view = metadata.latest();
+    if (Standings.otherOwner(view, Place.COPY).isPresent()) {
+      CopyWriter.voidRecords(metadata, view);
+    }
+    return Standings.takeOver(metadata, Place.COPY);
+  }
+
   /** Whether the cluster takes its first notes from the storage, not from a backup. */
   public static boolean isImported(MetadataView view) {
     return view.value(Schema.COPY).equals(Optional.of(CopySource.STORAGE));

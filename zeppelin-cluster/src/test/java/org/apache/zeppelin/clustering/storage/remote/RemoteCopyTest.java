@@ -603,7 +603,7 @@ public class RemoteCopyTest {
       assertEquals(before, files.toString());
       assertTrue(isKeptOut(server));
 
-      assertTrue(Standings.takeOver(server.metadata, Place.COPY));
+      assertTrue(RemoteCopy.takeOver(server.metadata));
       assertBothTextsAreKept(server.settle().settle());
       assertFalse(isKeptOut(server));
     }
@@ -654,7 +654,7 @@ public class RemoteCopyTest {
     IntStream.range(0, 300).forEach(n -> server.save("A", TEXT));
     Server next = startOn(server.settle().metadata.local()).settle();
     assertEquals(before, files.toString());
-    assertTrue(isKeptOut(next) && Standings.takeOver(next.metadata, Place.COPY));
+    assertTrue(isKeptOut(next) && RemoteCopy.takeOver(next.metadata));
     assertBothTextsAreKept(next.settle());
   }
 
@@ -699,9 +699,55 @@ public class RemoteCopyTest {
     assertTrue(files.containsRow("B"));
     clone.settle();
     assertTrue(isKeptOut(production.settle()));
-    assertTrue(Standings.takeOver(production.metadata, Place.COPY));
+    assertTrue(RemoteCopy.takeOver(production.metadata));
     assertBothTextsAreKept(production.settle());
     assertTrue(files.containsRow("B") && isKeptOut(clone.settle()));
+  }
+
+  /** The round over all files would take hours, and a stop would not wait for it. */
+  @Test
+  public void aTakeOverUndoesAllChangesOfACloneAtOnce() {
+    Server production = new Server(true).settle();
+    List<String> ids = IntStream.range(0, 60).mapToObj(n -> "N" + n).collect(Collectors.toList());
+    ids.forEach(id -> production.create(id, "/" + id));
+    production.create("A", "/a");
+    Server clone = startOn(production.settle().metadata.local());
+    ids.forEach(id -> clone.save(id, text("test")));
+    clone.metadata.apply(new TreeCommand(TreeStep.MOVE_NOTE, "A").setPath("/~Trash/a"));
+    clone.clock.pass(LEASE_MILLIS + LISTINGS_MILLIS);
+    IntStream.range(0, 300).forEach(n -> production.save("N0", TEXT));
+    assertTrue(isKeptOut(production.settle()));
+
+    assertTrue(RemoteCopy.takeOver(production.metadata));
+    production.settle().stop();
+
+    assertTrue(isReleased());
+    ids.forEach(id -> assertEquals(id, Stamp.digest(TEXT), Stamp.digest(files.get(id, "/" + id))));
+    assertEquals(ids.size(), production.kept.size());
+    assertEquals(Set.of("/a"), files.row("A").keySet());
+  }
+
+  /** Health gives this advice. */
+  @Test
+  public void aClusterThatIsKeptOutNeedsNoCommandForAnEmptyBucket() {
+    Server barred = rollBack(1, true).settle();
+    assertTrue(isKeptOut(barred));
+
+    Cluster restarted = new Cluster(barred.metadata.local());
+    Server moved = new Server(restarted, "a", new Bucket("other", otherFiles)).settle();
+
+    assertFalse(isKeptOut(moved));
+    assertTrue(otherFiles.containsRow("A"));
+  }
+
+  /** A new writer doubts each note that waits for its comparison. */
+  @Test
+  public void aResumedSnapshotKeepsTheNewerTextAlthoughItRestartsAfterTheCommand() {
+    Server server = resume(150).settle();
+    IntStream.range(0, 300).forEach(n -> server.save("B", text("other")));
+    assertTrue(isKeptOut(server) && RemoteCopy.takeOver(server.metadata));
+
+    assertBothTextsAreKept(startOn(server.metadata.local()).settle().settle().settle());
   }
 
   /** The log of each night begins again, and the clock of the first one was ahead. */
@@ -806,7 +852,7 @@ public class RemoteCopyTest {
     restored.create(CopyMark.NOTE_ID, place);
     restored.save(CopyMark.NOTE_ID, files.get(CopyMark.NOTE_ID, place));
     assertTrue(isKeptOut(restored.settle()));
-    assertTrue(Standings.takeOver(restored.metadata, Place.COPY));
+    assertTrue(RemoteCopy.takeOver(restored.metadata));
     assertFalse(isKeptOut(restored.settle()));
     assertEquals(0, restored.copy.status().orElseThrow().waiting);
     assertEquals(List.of(), restored.kept);
