@@ -404,6 +404,17 @@ struct HomeEntry {
   1: required list<string> machines
 }
 
+struct ChosenServer {
+  /** Of the claim to start the process. */
+  1: required i64 epoch,
+  2: required string server
+}
+
+/** Where the processes that do not run yet are being started. */
+struct ChosenServersEntry {
+  1: required map<string, ChosenServer> byGroup
+}
+
 /** Exactly one field is set; the key's prefix says which. */
 union EntryValue {
   1: ServerEntry server,
@@ -433,7 +444,8 @@ union EntryValue {
   25: HomeEntry home,
   27: TokenEntry token,
   36: RemovedEntry removed,
-  30: ConfEntry conf
+  30: ConfEntry conf,
+  44: ChosenServersEntry chosenServers
 }
 
 /** A value with its place in history. */

@@ -64,6 +64,8 @@ final class Candidates {
     Map<String, String> machines = new HashMap<>();
     now.servers()
         .forEach(server -> server.guests().forEach(group -> machines.put(group, server.id())));
+    ChosenServers.of(now.metadata())
+        .forEach((group, chosen) -> machines.put(group, chosen.getServer()));
     // The claim for this start does not count as a process.
     machines.put(request.interpreterGroupId(), "");
     List<ProcessEntry> later = laterClaims(now.metadata(), request);
@@ -147,10 +149,10 @@ final class Candidates {
       all += change;
       ofUser += process.getUserName().equals(user) ? change : 0;
     }
-    // Later claims do not count either, so that starts at the same time do not refuse each other.
+    // Later claims without a chosen server do not count, so that starts do not refuse each other.
     // Those of other servers may have gone ahead here, so they count for the limit of the server.
     for (ProcessEntry claim : later) {
-      if (claim.getManager().equals(server.id())) {
+      if (!moved.containsKey(claim) && claim.getManager().equals(server.id())) {
         all -= server.id().equals(servers.id()) ? 1 : 0;
         ofUser -= claim.getUserName().equals(user) ? 1 : 0;
       }

@@ -149,7 +149,14 @@ public final class InterpreterCluster implements AutoCloseable {
     this.hints = new HomeHints(metadata, homes);
     this.choice =
         new ServerChoice(
-            new Candidates(servers), homes, placement, settings, nanoTicker, metrics, waiting);
+            new Candidates(servers),
+            homes,
+            new ChosenServers(metadata),
+            placement,
+            settings,
+            nanoTicker,
+            metrics,
+            waiting);
     this.starts =
         new ProcessStarts(
             metadata,

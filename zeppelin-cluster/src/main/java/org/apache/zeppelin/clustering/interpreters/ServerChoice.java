@@ -30,6 +30,7 @@ final class ServerChoice {
 
   private final Candidates candidates;
   private final Homes homes;
+  private final ChosenServers chosen;
   private final Placement placement;
   private final Config settings;
   private final LongSupplier nanoTicker;
@@ -41,6 +42,7 @@ final class ServerChoice {
   ServerChoice(
       Candidates candidates,
       Homes homes,
+      ChosenServers chosen,
       Placement placement,
       Config settings,
       LongSupplier nanoTicker,
@@ -48,6 +50,7 @@ final class ServerChoice {
       WaitingStarts waiting) {
     this.candidates = candidates;
     this.homes = homes;
+    this.chosen = chosen;
     this.placement = placement;
     this.settings = settings;
     this.nanoTicker = nanoTicker;
@@ -128,6 +131,7 @@ final class ServerChoice {
     boolean confirmed = false;
     try {
       while (true) {
+        long choices = chosen.version();
         List<String> machines = homes.machines(request.scopes());
         List<Candidate> all = candidates.present(request, machines);
         List<Candidate> present = new ArrayList<>(all);
@@ -144,6 +148,8 @@ final class ServerChoice {
           String server = decision.servers().get(0);
           if (makesRoomAtHome(request, decision, begin)) {
             pause();
+          } else if (!chosen.record(request.interpreterGroupId(), server, choices)) {
+            continue;
           } else if (settle(request, server)) {
             return Optional.of(server);
           } else if (machines.equals(homes.machines(request.scopes()))) {

@@ -31,6 +31,7 @@ import org.apache.zeppelin.clustering.metadata.records.Run;
 import org.apache.zeppelin.clustering.metadata.records.RunPlan;
 import org.apache.zeppelin.clustering.metadata.records.RunState;
 import org.apache.zeppelin.clustering.metadata.records.TokenRefusal;
+import org.apache.zeppelin.clustering.metadata.wire.ChosenServersEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ClientSessionEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ConfEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
@@ -446,6 +447,13 @@ public final class Schema {
           .onRename(RenameRule.moved("Homes", "home"))
           .writtenBy("interpreters")
           .about("the machines that may have the files of a user or a note");
+
+  public static final Table<ChosenServersEntry> CHOSEN_SERVERS =
+      table("placement/chosen", struct(ChosenServersEntry.class))
+          .since(Format.HISTORIES)
+          .backup(DROPPED)
+          .writtenBy("interpreters")
+          .about("the servers on which the claimed processes are being started");
 
   public static final Table<ProcessUsersEntry> PROCESS_USERS =
       table("process-users/<group>", struct(ProcessUsersEntry.class))

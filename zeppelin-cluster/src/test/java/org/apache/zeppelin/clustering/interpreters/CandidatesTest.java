@@ -20,6 +20,8 @@ import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.fixtures.Sample;
 import org.apache.zeppelin.clustering.interpreters.placement.Candidate;
 import org.apache.zeppelin.clustering.interpreters.placement.Placement;
+import org.apache.zeppelin.clustering.metadata.Format;
+import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.SampleRows;
@@ -210,6 +212,7 @@ public class CandidatesTest {
     return new ServerChoice(
             candidates,
             mock(Homes.class),
+            new ChosenServers(new InMemoryMetadata(Format.UNDERSTOOD)),
             new Placement(settings),
             settings,
             () -> 0,

@@ -20,6 +20,8 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.interpreters.placement.Placement;
@@ -28,6 +30,7 @@ import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
 import org.apache.zeppelin.clustering.metadata.Membership;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
@@ -65,20 +68,30 @@ public class HomesTest {
   private final HomeEntries entries = new HomeEntries(metadata);
   private final HomeHints hints = new HomeHints(metadata, homes);
   private ServerChoice choice;
+  private Callable<?> afterView = () -> null;
 
   @Before
   public void threeMachines() {
     ClusterView view = mock(ClusterView.class);
     when(view.servers()).thenAnswer(call -> List.copyOf(views.values()));
-    when(view.metadata()).thenAnswer(call -> metadata.local());
+    AtomicReference<MetadataView> seen = new AtomicReference<>();
+    when(view.metadata()).thenAnswer(call -> seen.get());
     Servers servers = mock(Servers.class);
     when(servers.id()).thenReturn("a:1");
-    when(servers.view()).thenReturn(view);
+    when(servers.view())
+        .thenAnswer(
+            call -> {
+              MetadataView state = metadata.local();
+              afterView.call();
+              seen.set(state);
+              return view;
+            });
     ProcessMetrics metrics = new ProcessMetrics(() -> 0);
     choice =
         new ServerChoice(
             new Candidates(servers),
             homes,
+            new ChosenServers(metadata),
             new Placement(
                 new TestPlacement().with("weight.processes", 0.0).with("max", SLOTS).build()),
             Config.DEFAULTS
@@ -130,7 +143,7 @@ public class HomesTest {
 
   /** Starts or restarts the process, and returns its machine. */
   private String start(GroupRequest request) throws IOException {
-    String server = choice.next(request, Set.of(), List.of(), reason -> {}).orElseThrow();
+    String server = choose(request);
     putProcess(request, server, ProcessState.RUNNING);
     return Membership.host(server);
   }
@@ -151,6 +164,34 @@ public class HomesTest {
                     server,
                     "s")
                 .setLauncher(server)));
+  }
+
+  /** Each start can be overtaken by others between its view of the cluster and its decision. */
+  @Test
+  public void startsAtTheSameTimeSpread() throws IOException {
+    MACHINES.forEach(each -> server(each, ServerState.ONLINE, 0, 0));
+    for (int seed = 0; seed < 50; seed++) {
+      Random random = new Random(seed);
+      List<GroupRequest> waiting = new ArrayList<>();
+      entries.release(any -> true);
+      for (int user = 0; user < 6; user++) {
+        waiting.add(byHand("u" + user, "N" + user, PER_USER));
+        putProcess(waiting.get(user), members.get(random.nextInt(3)), ProcessState.STARTING);
+      }
+      Collections.shuffle(waiting, random);
+      List<String> chosen = new ArrayList<>();
+      afterView =
+          () -> random.nextBoolean() && !waiting.isEmpty() && chosen.add(choose(waiting.remove(0)));
+      while (!waiting.isEmpty()) {
+        chosen.add(choose(waiting.remove(0)));
+      }
+      Collections.sort(chosen);
+      assertEquals("seed " + seed, List.of("a:1", "a:1", "b:1", "b:1", "c:1", "c:1"), chosen);
+    }
+  }
+
+  private String choose(GroupRequest request) throws IOException {
+    return choice.next(request, Set.of(), List.of(), reason -> {}).orElseThrow();
   }
 
   private String notice(GroupRequest request) {

@@ -19,6 +19,8 @@ import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.interpreters.placement.Placement;
 import org.apache.zeppelin.clustering.interpreters.placement.PlacementDecision;
 import org.apache.zeppelin.clustering.interpreters.placement.Shortage;
+import org.apache.zeppelin.clustering.metadata.Format;
+import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
 import org.junit.Test;
 
 public class ServerChoiceTest {
@@ -35,6 +37,7 @@ public class ServerChoiceTest {
       new ServerChoice(
           mock(Candidates.class),
           mock(Homes.class),
+          new ChosenServers(new InMemoryMetadata(Format.UNDERSTOOD)),
           placement,
           Config.DEFAULTS
               .with(Settings.PLACEMENT_WAIT_MS, WAIT_MILLIS)

@@ -603,16 +603,16 @@ public class ClientResults implements org.apache.thrift.TBase<ClientResults, Cli
           case 3: // RESULTS
             if (schemeField.type == org.apache.thrift.protocol.TType.MAP) {
               {
-                org.apache.thrift.protocol.TMap _map288 = iprot.readMapBegin();
-                struct.results = new java.util.HashMap<java.lang.Long,Result>(2*_map288.size);
-                long _key289;
-                @org.apache.thrift.annotation.Nullable Result _val290;
-                for (int _i291 = 0; _i291 < _map288.size; ++_i291)
+                org.apache.thrift.protocol.TMap _map298 = iprot.readMapBegin();
+                struct.results = new java.util.HashMap<java.lang.Long,Result>(2*_map298.size);
+                long _key299;
+                @org.apache.thrift.annotation.Nullable Result _val300;
+                for (int _i301 = 0; _i301 < _map298.size; ++_i301)
                 {
-                  _key289 = iprot.readI64();
-                  _val290 = new Result();
-                  _val290.read(iprot);
-                  struct.results.put(_key289, _val290);
+                  _key299 = iprot.readI64();
+                  _val300 = new Result();
+                  _val300.read(iprot);
+                  struct.results.put(_key299, _val300);
                 }
                 iprot.readMapEnd();
               }
@@ -663,10 +663,10 @@ public class ClientResults implements org.apache.thrift.TBase<ClientResults, Cli
         oprot.writeFieldBegin(RESULTS_FIELD_DESC);
         {
           oprot.writeMapBegin(new org.apache.thrift.protocol.TMap(org.apache.thrift.protocol.TType.I64, org.apache.thrift.protocol.TType.STRUCT, struct.results.size()));
-          for (java.util.Map.Entry<java.lang.Long, Result> _iter292 : struct.results.entrySet())
+          for (java.util.Map.Entry<java.lang.Long, Result> _iter302 : struct.results.entrySet())
           {
-            oprot.writeI64(_iter292.getKey());
-            _iter292.getValue().write(oprot);
+            oprot.writeI64(_iter302.getKey());
+            _iter302.getValue().write(oprot);
           }
           oprot.writeMapEnd();
         }
@@ -697,10 +697,10 @@ public class ClientResults implements org.apache.thrift.TBase<ClientResults, Cli
       oprot.writeI64(struct.answeredBelow);
       {
         oprot.writeI32(struct.results.size());
-        for (java.util.Map.Entry<java.lang.Long, Result> _iter293 : struct.results.entrySet())
+        for (java.util.Map.Entry<java.lang.Long, Result> _iter303 : struct.results.entrySet())
         {
-          oprot.writeI64(_iter293.getKey());
-          _iter293.getValue().write(oprot);
+          oprot.writeI64(_iter303.getKey());
+          _iter303.getValue().write(oprot);
         }
       }
       oprot.writeI64(struct.lastIndex);
@@ -714,16 +714,16 @@ public class ClientResults implements org.apache.thrift.TBase<ClientResults, Cli
       struct.answeredBelow = iprot.readI64();
       struct.setAnsweredBelowIsSet(true);
       {
-        org.apache.thrift.protocol.TMap _map294 = iprot.readMapBegin(org.apache.thrift.protocol.TType.I64, org.apache.thrift.protocol.TType.STRUCT); 
-        struct.results = new java.util.HashMap<java.lang.Long,Result>(2*_map294.size);
-        long _key295;
-        @org.apache.thrift.annotation.Nullable Result _val296;
-        for (int _i297 = 0; _i297 < _map294.size; ++_i297)
+        org.apache.thrift.protocol.TMap _map304 = iprot.readMapBegin(org.apache.thrift.protocol.TType.I64, org.apache.thrift.protocol.TType.STRUCT); 
+        struct.results = new java.util.HashMap<java.lang.Long,Result>(2*_map304.size);
+        long _key305;
+        @org.apache.thrift.annotation.Nullable Result _val306;
+        for (int _i307 = 0; _i307 < _map304.size; ++_i307)
         {
-          _key295 = iprot.readI64();
-          _val296 = new Result();
-          _val296.read(iprot);
-          struct.results.put(_key295, _val296);
+          _key305 = iprot.readI64();
+          _val306 = new Result();
+          _val306.read(iprot);
+          struct.results.put(_key305, _val306);
         }
       }
       struct.setResultsIsSet(true);

@@ -40,6 +40,7 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
   private static final org.apache.thrift.protocol.TField TOKEN_FIELD_DESC = new org.apache.thrift.protocol.TField("token", org.apache.thrift.protocol.TType.STRUCT, (short)27);
   private static final org.apache.thrift.protocol.TField REMOVED_FIELD_DESC = new org.apache.thrift.protocol.TField("removed", org.apache.thrift.protocol.TType.STRUCT, (short)36);
   private static final org.apache.thrift.protocol.TField CONF_FIELD_DESC = new org.apache.thrift.protocol.TField("conf", org.apache.thrift.protocol.TType.STRUCT, (short)30);
+  private static final org.apache.thrift.protocol.TField CHOSEN_SERVERS_FIELD_DESC = new org.apache.thrift.protocol.TField("chosenServers", org.apache.thrift.protocol.TType.STRUCT, (short)44);
 
   /** The set of fields this struct contains, along with convenience methods for finding and manipulating them. */
   public enum _Fields implements org.apache.thrift.TFieldIdEnum {
@@ -70,7 +71,8 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
     HOME((short)25, "home"),
     TOKEN((short)27, "token"),
     REMOVED((short)36, "removed"),
-    CONF((short)30, "conf");
+    CONF((short)30, "conf"),
+    CHOSEN_SERVERS((short)44, "chosenServers");
 
     private static final java.util.Map<java.lang.String, _Fields> byName = new java.util.HashMap<java.lang.String, _Fields>();
 
@@ -142,6 +144,8 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
           return REMOVED;
         case 30: // CONF
           return CONF;
+        case 44: // CHOSEN_SERVERS
+          return CHOSEN_SERVERS;
         default:
           return null;
       }
@@ -243,6 +247,8 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
         new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, RemovedEntry.class)));
     tmpMap.put(_Fields.CONF, new org.apache.thrift.meta_data.FieldMetaData("conf", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
         new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, ConfEntry.class)));
+    tmpMap.put(_Fields.CHOSEN_SERVERS, new org.apache.thrift.meta_data.FieldMetaData("chosenServers", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, ChosenServersEntry.class)));
     metaDataMap = java.util.Collections.unmodifiableMap(tmpMap);
     org.apache.thrift.meta_data.FieldMetaData.addStructMetaDataMap(EntryValue.class, metaDataMap);
   }
@@ -431,6 +437,12 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
     return x;
   }
 
+  public static EntryValue chosenServers(ChosenServersEntry value) {
+    EntryValue x = new EntryValue();
+    x.setChosenServers(value);
+    return x;
+  }
+
 
   @Override
   protected void checkType(_Fields setField, java.lang.Object value) throws java.lang.ClassCastException {
@@ -575,6 +587,11 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
           break;
         }
         throw new java.lang.ClassCastException("Was expecting value of type ConfEntry for field 'conf', but got " + value.getClass().getSimpleName());
+      case CHOSEN_SERVERS:
+        if (value instanceof ChosenServersEntry) {
+          break;
+        }
+        throw new java.lang.ClassCastException("Was expecting value of type ChosenServersEntry for field 'chosenServers', but got " + value.getClass().getSimpleName());
       default:
         throw new java.lang.IllegalArgumentException("Unknown field id " + setField);
     }
@@ -865,6 +882,16 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
             org.apache.thrift.protocol.TProtocolUtil.skip(iprot, field.type);
             return null;
           }
+        case CHOSEN_SERVERS:
+          if (field.type == CHOSEN_SERVERS_FIELD_DESC.type) {
+            ChosenServersEntry chosenServers;
+            chosenServers = new ChosenServersEntry();
+            chosenServers.read(iprot);
+            return chosenServers;
+          } else {
+            org.apache.thrift.protocol.TProtocolUtil.skip(iprot, field.type);
+            return null;
+          }
         default:
           throw new java.lang.IllegalStateException("setField wasn't null, but didn't match any of the case statements!");
       }
@@ -988,6 +1015,10 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
       case CONF:
         ConfEntry conf = (ConfEntry)value_;
         conf.write(oprot);
+        return;
+      case CHOSEN_SERVERS:
+        ChosenServersEntry chosenServers = (ChosenServersEntry)value_;
+        chosenServers.write(oprot);
         return;
       default:
         throw new java.lang.IllegalStateException("Cannot write union with unknown field " + setField_);
@@ -1139,6 +1170,11 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
           conf = new ConfEntry();
           conf.read(iprot);
           return conf;
+        case CHOSEN_SERVERS:
+          ChosenServersEntry chosenServers;
+          chosenServers = new ChosenServersEntry();
+          chosenServers.read(iprot);
+          return chosenServers;
         default:
           throw new java.lang.IllegalStateException("setField wasn't null, but didn't match any of the case statements!");
       }
@@ -1262,6 +1298,10 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
         ConfEntry conf = (ConfEntry)value_;
         conf.write(oprot);
         return;
+      case CHOSEN_SERVERS:
+        ChosenServersEntry chosenServers = (ChosenServersEntry)value_;
+        chosenServers.write(oprot);
+        return;
       default:
         throw new java.lang.IllegalStateException("Cannot write union with unknown field " + setField_);
     }
@@ -1326,6 +1366,8 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
         return REMOVED_FIELD_DESC;
       case CONF:
         return CONF_FIELD_DESC;
+      case CHOSEN_SERVERS:
+        return CHOSEN_SERVERS_FIELD_DESC;
       default:
         throw new java.lang.IllegalArgumentException("Unknown field id " + setField);
     }
@@ -1712,6 +1754,19 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
     value_ = java.util.Objects.requireNonNull(value,"_Fields.CONF");
   }
 
+  public ChosenServersEntry getChosenServers() {
+    if (getSetField() == _Fields.CHOSEN_SERVERS) {
+      return (ChosenServersEntry)getFieldValue();
+    } else {
+      throw new java.lang.RuntimeException("Cannot get field 'chosenServers' because union is currently set to " + getFieldDesc(getSetField()).name);
+    }
+  }
+
+  public void setChosenServers(ChosenServersEntry value) {
+    setField_ = _Fields.CHOSEN_SERVERS;
+    value_ = java.util.Objects.requireNonNull(value,"_Fields.CHOSEN_SERVERS");
+  }
+
   public boolean isSetServer() {
     return setField_ == _Fields.SERVER;
   }
@@ -1849,6 +1904,11 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
 
   public boolean isSetConf() {
     return setField_ == _Fields.CONF;
+  }
+
+
+  public boolean isSetChosenServers() {
+    return setField_ == _Fields.CHOSEN_SERVERS;
   }
 
 

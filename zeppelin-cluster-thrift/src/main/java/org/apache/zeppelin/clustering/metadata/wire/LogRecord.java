@@ -540,14 +540,14 @@ public class LogRecord implements org.apache.thrift.TBase<LogRecord, LogRecord._
           case 3: // OTHERS
             if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
               {
-                org.apache.thrift.protocol.TList _list256 = iprot.readListBegin();
-                struct.others = new java.util.ArrayList<Request>(_list256.size);
-                @org.apache.thrift.annotation.Nullable Request _elem257;
-                for (int _i258 = 0; _i258 < _list256.size; ++_i258)
+                org.apache.thrift.protocol.TList _list266 = iprot.readListBegin();
+                struct.others = new java.util.ArrayList<Request>(_list266.size);
+                @org.apache.thrift.annotation.Nullable Request _elem267;
+                for (int _i268 = 0; _i268 < _list266.size; ++_i268)
                 {
-                  _elem257 = new Request();
-                  _elem257.read(iprot);
-                  struct.others.add(_elem257);
+                  _elem267 = new Request();
+                  _elem267.read(iprot);
+                  struct.others.add(_elem267);
                 }
                 iprot.readListEnd();
               }
@@ -588,9 +588,9 @@ public class LogRecord implements org.apache.thrift.TBase<LogRecord, LogRecord._
           oprot.writeFieldBegin(OTHERS_FIELD_DESC);
           {
             oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.others.size()));
-            for (Request _iter259 : struct.others)
+            for (Request _iter269 : struct.others)
             {
-              _iter259.write(oprot);
+              _iter269.write(oprot);
             }
             oprot.writeListEnd();
           }
@@ -625,9 +625,9 @@ public class LogRecord implements org.apache.thrift.TBase<LogRecord, LogRecord._
       if (struct.isSetOthers()) {
         {
           oprot.writeI32(struct.others.size());
-          for (Request _iter260 : struct.others)
+          for (Request _iter270 : struct.others)
           {
-            _iter260.write(oprot);
+            _iter270.write(oprot);
           }
         }
       }
@@ -644,14 +644,14 @@ public class LogRecord implements org.apache.thrift.TBase<LogRecord, LogRecord._
       java.util.BitSet incoming = iprot.readBitSet(1);
       if (incoming.get(0)) {
         {
-          org.apache.thrift.protocol.TList _list261 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-          struct.others = new java.util.ArrayList<Request>(_list261.size);
-          @org.apache.thrift.annotation.Nullable Request _elem262;
-          for (int _i263 = 0; _i263 < _list261.size; ++_i263)
+          org.apache.thrift.protocol.TList _list271 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+          struct.others = new java.util.ArrayList<Request>(_list271.size);
+          @org.apache.thrift.annotation.Nullable Request _elem272;
+          for (int _i273 = 0; _i273 < _list271.size; ++_i273)
           {
-            _elem262 = new Request();
-            _elem262.read(iprot);
-            struct.others.add(_elem262);
+            _elem272 = new Request();
+            _elem272.read(iprot);
+            struct.others.add(_elem272);
           }
         }
         struct.setOthersIsSet(true);

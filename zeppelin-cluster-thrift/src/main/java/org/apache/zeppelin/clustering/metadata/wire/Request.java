@@ -439,14 +439,14 @@ public class Request implements org.apache.thrift.TBase<Request, Request._Fields
           case 2: // COMMANDS
             if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
               {
-                org.apache.thrift.protocol.TList _list240 = iprot.readListBegin();
-                struct.commands = new java.util.ArrayList<Command>(_list240.size);
-                @org.apache.thrift.annotation.Nullable Command _elem241;
-                for (int _i242 = 0; _i242 < _list240.size; ++_i242)
+                org.apache.thrift.protocol.TList _list250 = iprot.readListBegin();
+                struct.commands = new java.util.ArrayList<Command>(_list250.size);
+                @org.apache.thrift.annotation.Nullable Command _elem251;
+                for (int _i252 = 0; _i252 < _list250.size; ++_i252)
                 {
-                  _elem241 = new Command();
-                  _elem241.read(iprot);
-                  struct.commands.add(_elem241);
+                  _elem251 = new Command();
+                  _elem251.read(iprot);
+                  struct.commands.add(_elem251);
                 }
                 iprot.readListEnd();
               }
@@ -480,9 +480,9 @@ public class Request implements org.apache.thrift.TBase<Request, Request._Fields
         oprot.writeFieldBegin(COMMANDS_FIELD_DESC);
         {
           oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.commands.size()));
-          for (Command _iter243 : struct.commands)
+          for (Command _iter253 : struct.commands)
           {
-            _iter243.write(oprot);
+            _iter253.write(oprot);
           }
           oprot.writeListEnd();
         }
@@ -509,9 +509,9 @@ public class Request implements org.apache.thrift.TBase<Request, Request._Fields
       struct.id.write(oprot);
       {
         oprot.writeI32(struct.commands.size());
-        for (Command _iter244 : struct.commands)
+        for (Command _iter254 : struct.commands)
         {
-          _iter244.write(oprot);
+          _iter254.write(oprot);
         }
       }
     }
@@ -523,14 +523,14 @@ public class Request implements org.apache.thrift.TBase<Request, Request._Fields
       struct.id.read(iprot);
       struct.setIdIsSet(true);
       {
-        org.apache.thrift.protocol.TList _list245 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-        struct.commands = new java.util.ArrayList<Command>(_list245.size);
-        @org.apache.thrift.annotation.Nullable Command _elem246;
-        for (int _i247 = 0; _i247 < _list245.size; ++_i247)
+        org.apache.thrift.protocol.TList _list255 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+        struct.commands = new java.util.ArrayList<Command>(_list255.size);
+        @org.apache.thrift.annotation.Nullable Command _elem256;
+        for (int _i257 = 0; _i257 < _list255.size; ++_i257)
         {
-          _elem246 = new Command();
-          _elem246.read(iprot);
-          struct.commands.add(_elem246);
+          _elem256 = new Command();
+          _elem256.read(iprot);
+          struct.commands.add(_elem256);
         }
       }
       struct.setCommandsIsSet(true);

@@ -924,13 +924,13 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
           case 7: // OWNERS
             if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
               {
-                org.apache.thrift.protocol.TList _list264 = iprot.readListBegin();
-                struct.owners = new java.util.ArrayList<java.lang.String>(_list264.size);
-                @org.apache.thrift.annotation.Nullable java.lang.String _elem265;
-                for (int _i266 = 0; _i266 < _list264.size; ++_i266)
+                org.apache.thrift.protocol.TList _list274 = iprot.readListBegin();
+                struct.owners = new java.util.ArrayList<java.lang.String>(_list274.size);
+                @org.apache.thrift.annotation.Nullable java.lang.String _elem275;
+                for (int _i276 = 0; _i276 < _list274.size; ++_i276)
                 {
-                  _elem265 = iprot.readString();
-                  struct.owners.add(_elem265);
+                  _elem275 = iprot.readString();
+                  struct.owners.add(_elem275);
                 }
                 iprot.readListEnd();
               }
@@ -997,9 +997,9 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
           oprot.writeFieldBegin(OWNERS_FIELD_DESC);
           {
             oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRING, struct.owners.size()));
-            for (java.lang.String _iter267 : struct.owners)
+            for (java.lang.String _iter277 : struct.owners)
             {
-              oprot.writeString(_iter267);
+              oprot.writeString(_iter277);
             }
             oprot.writeListEnd();
           }
@@ -1058,9 +1058,9 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
       if (struct.isSetOwners()) {
         {
           oprot.writeI32(struct.owners.size());
-          for (java.lang.String _iter268 : struct.owners)
+          for (java.lang.String _iter278 : struct.owners)
           {
-            oprot.writeString(_iter268);
+            oprot.writeString(_iter278);
           }
         }
       }
@@ -1093,13 +1093,13 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
       }
       if (incoming.get(4)) {
         {
-          org.apache.thrift.protocol.TList _list269 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRING);
-          struct.owners = new java.util.ArrayList<java.lang.String>(_list269.size);
-          @org.apache.thrift.annotation.Nullable java.lang.String _elem270;
-          for (int _i271 = 0; _i271 < _list269.size; ++_i271)
+          org.apache.thrift.protocol.TList _list279 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRING);
+          struct.owners = new java.util.ArrayList<java.lang.String>(_list279.size);
+          @org.apache.thrift.annotation.Nullable java.lang.String _elem280;
+          for (int _i281 = 0; _i281 < _list279.size; ++_i281)
           {
-            _elem270 = iprot.readString();
-            struct.owners.add(_elem270);
+            _elem280 = iprot.readString();
+            struct.owners.add(_elem280);
           }
         }
         struct.setOwnersIsSet(true);

@@ -965,14 +965,14 @@ public class SnapshotHeader implements org.apache.thrift.TBase<SnapshotHeader, S
           case 8: // LIVES
             if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
               {
-                org.apache.thrift.protocol.TList _list280 = iprot.readListBegin();
-                struct.lives = new java.util.ArrayList<Life>(_list280.size);
-                @org.apache.thrift.annotation.Nullable Life _elem281;
-                for (int _i282 = 0; _i282 < _list280.size; ++_i282)
+                org.apache.thrift.protocol.TList _list290 = iprot.readListBegin();
+                struct.lives = new java.util.ArrayList<Life>(_list290.size);
+                @org.apache.thrift.annotation.Nullable Life _elem291;
+                for (int _i292 = 0; _i292 < _list290.size; ++_i292)
                 {
-                  _elem281 = new Life();
-                  _elem281.read(iprot);
-                  struct.lives.add(_elem281);
+                  _elem291 = new Life();
+                  _elem291.read(iprot);
+                  struct.lives.add(_elem291);
                 }
                 iprot.readListEnd();
               }
@@ -1045,9 +1045,9 @@ public class SnapshotHeader implements org.apache.thrift.TBase<SnapshotHeader, S
           oprot.writeFieldBegin(LIVES_FIELD_DESC);
           {
             oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.lives.size()));
-            for (Life _iter283 : struct.lives)
+            for (Life _iter293 : struct.lives)
             {
-              _iter283.write(oprot);
+              _iter293.write(oprot);
             }
             oprot.writeListEnd();
           }
@@ -1092,9 +1092,9 @@ public class SnapshotHeader implements org.apache.thrift.TBase<SnapshotHeader, S
       if (struct.isSetLives()) {
         {
           oprot.writeI32(struct.lives.size());
-          for (Life _iter284 : struct.lives)
+          for (Life _iter294 : struct.lives)
           {
-            _iter284.write(oprot);
+            _iter294.write(oprot);
           }
         }
       }
@@ -1122,14 +1122,14 @@ public class SnapshotHeader implements org.apache.thrift.TBase<SnapshotHeader, S
       }
       if (incoming.get(1)) {
         {
-          org.apache.thrift.protocol.TList _list285 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-          struct.lives = new java.util.ArrayList<Life>(_list285.size);
-          @org.apache.thrift.annotation.Nullable Life _elem286;
-          for (int _i287 = 0; _i287 < _list285.size; ++_i287)
+          org.apache.thrift.protocol.TList _list295 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+          struct.lives = new java.util.ArrayList<Life>(_list295.size);
+          @org.apache.thrift.annotation.Nullable Life _elem296;
+          for (int _i297 = 0; _i297 < _list295.size; ++_i297)
           {
-            _elem286 = new Life();
-            _elem286.read(iprot);
-            struct.lives.add(_elem286);
+            _elem296 = new Life();
+            _elem296.read(iprot);
+            struct.lives.add(_elem296);
           }
         }
         struct.setLivesIsSet(true);

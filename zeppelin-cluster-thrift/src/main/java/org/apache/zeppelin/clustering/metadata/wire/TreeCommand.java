@@ -848,13 +848,13 @@ public class TreeCommand implements org.apache.thrift.TBase<TreeCommand, TreeCom
           case 6: // ACTOR
             if (schemeField.type == org.apache.thrift.protocol.TType.SET) {
               {
-                org.apache.thrift.protocol.TSet _set232 = iprot.readSetBegin();
-                struct.actor = new java.util.HashSet<java.lang.String>(2*_set232.size);
-                @org.apache.thrift.annotation.Nullable java.lang.String _elem233;
-                for (int _i234 = 0; _i234 < _set232.size; ++_i234)
+                org.apache.thrift.protocol.TSet _set242 = iprot.readSetBegin();
+                struct.actor = new java.util.HashSet<java.lang.String>(2*_set242.size);
+                @org.apache.thrift.annotation.Nullable java.lang.String _elem243;
+                for (int _i244 = 0; _i244 < _set242.size; ++_i244)
                 {
-                  _elem233 = iprot.readString();
-                  struct.actor.add(_elem233);
+                  _elem243 = iprot.readString();
+                  struct.actor.add(_elem243);
                 }
                 iprot.readSetEnd();
               }
@@ -913,9 +913,9 @@ public class TreeCommand implements org.apache.thrift.TBase<TreeCommand, TreeCom
           oprot.writeFieldBegin(ACTOR_FIELD_DESC);
           {
             oprot.writeSetBegin(new org.apache.thrift.protocol.TSet(org.apache.thrift.protocol.TType.STRING, struct.actor.size()));
-            for (java.lang.String _iter235 : struct.actor)
+            for (java.lang.String _iter245 : struct.actor)
             {
-              oprot.writeString(_iter235);
+              oprot.writeString(_iter245);
             }
             oprot.writeSetEnd();
           }
@@ -968,9 +968,9 @@ public class TreeCommand implements org.apache.thrift.TBase<TreeCommand, TreeCom
       if (struct.isSetActor()) {
         {
           oprot.writeI32(struct.actor.size());
-          for (java.lang.String _iter236 : struct.actor)
+          for (java.lang.String _iter246 : struct.actor)
           {
-            oprot.writeString(_iter236);
+            oprot.writeString(_iter246);
           }
         }
       }
@@ -998,13 +998,13 @@ public class TreeCommand implements org.apache.thrift.TBase<TreeCommand, TreeCom
       }
       if (incoming.get(3)) {
         {
-          org.apache.thrift.protocol.TSet _set237 = iprot.readSetBegin(org.apache.thrift.protocol.TType.STRING);
-          struct.actor = new java.util.HashSet<java.lang.String>(2*_set237.size);
-          @org.apache.thrift.annotation.Nullable java.lang.String _elem238;
-          for (int _i239 = 0; _i239 < _set237.size; ++_i239)
+          org.apache.thrift.protocol.TSet _set247 = iprot.readSetBegin(org.apache.thrift.protocol.TType.STRING);
+          struct.actor = new java.util.HashSet<java.lang.String>(2*_set247.size);
+          @org.apache.thrift.annotation.Nullable java.lang.String _elem248;
+          for (int _i249 = 0; _i249 < _set247.size; ++_i249)
           {
-            _elem238 = iprot.readString();
-            struct.actor.add(_elem238);
+            _elem248 = iprot.readString();
+            struct.actor.add(_elem248);
           }
         }
         struct.setActorIsSet(true);
