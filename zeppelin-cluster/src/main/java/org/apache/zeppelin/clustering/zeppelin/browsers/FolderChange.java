@@ -63,12 +63,9 @@ final class FolderChange {
     return part.isBlank() || part.equals(".") || part.equals("..");
   }
 
-  /**
-   * Splits a path as the storage does. Zeppelin and the storage decode percent-encoded characters,
-   * and the storage treats a backslash as a slash.
-   */
+  /** Splits a path as the list of notes does. Zeppelin decodes percent-encoded characters. */
   private static List<String> parts(String path) {
-    return Stream.of(decoded(path).replace('\\', '/').split("/"))
+    return Stream.of(decoded(path).split("/"))
         .filter(part -> !part.isEmpty())
         .collect(Collectors.toList());
   }

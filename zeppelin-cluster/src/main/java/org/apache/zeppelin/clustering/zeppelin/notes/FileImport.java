@@ -289,7 +289,7 @@ public final class FileImport implements ClusterActions.Import {
       throw new IllegalArgumentException("Invalid path '" + path + "': use /folder/name");
     }
     try {
-      StoragePath.requireNote(path);
+      StoragePath.OWN.requireNote(path);
     } catch (IOException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
     }

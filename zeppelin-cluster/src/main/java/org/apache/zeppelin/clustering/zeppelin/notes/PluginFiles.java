@@ -19,6 +19,7 @@ import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.NoteInfo;
 import org.apache.zeppelin.notebook.repo.NotebookRepo;
+import org.apache.zeppelin.notebook.repo.VFSNotebookRepo;
 import org.apache.zeppelin.user.AuthenticationInfo;
 
 /**
@@ -173,10 +174,17 @@ public final class PluginFiles implements RemoteFiles {
     opened().remove(noteId, place, AuthenticationInfo.ANONYMOUS);
   }
 
-  /** Zeppelin itself puts colons into the names of folders in the trash. */
+  /**
+   * Zeppelin itself puts colons into the names of folders in the trash. HDFS reserves ".snapshot".
+   */
   @Override
   public String place(String path) {
-    return isHadoop(plugin) ? path.replace(":", "(colon)") : path;
+    if (isHadoop(plugin)) {
+      return path.replace(":", "(colon)").replaceAll("(?i)/\\.(?=snapshot/)", "/(dot)");
+    }
+    // A directory behind a URL lists no hidden files. It and some S3 servers take \ for a slash.
+    String listed = plugin instanceof VFSNotebookRepo ? path.replace("/.", "/(dot)") : path;
+    return listed.replace("\\", "(backslash)");
   }
 
   @Override

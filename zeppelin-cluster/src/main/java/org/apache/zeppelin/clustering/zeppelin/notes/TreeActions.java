@@ -48,6 +48,7 @@ public final class TreeActions {
   private final ZeppelinTree local;
   private final ClusterTree tree;
   private final Optional<SharedFiles> files;
+  private final StoragePath names;
   private final NotebookRepo storage;
   private final NoteSaver saver;
   private final Member member;
@@ -83,6 +84,7 @@ public final class TreeActions {
     this.local = local;
     this.tree = tree;
     this.files = files;
+    this.names = files.isPresent() ? StoragePath.SHARED : StoragePath.OWN;
     this.storage = storage;
     this.saver = saver;
     this.member = member;
@@ -101,7 +103,7 @@ public final class TreeActions {
   public void add(Note note, AuthenticationInfo user, Function<String, List<Command>> permissions)
       throws IOException {
     String path = NoteTree.normal(note.getPath());
-    StoragePath.requireNote(path);
+    names.requireNote(path);
     requireFileName(note.getId(), path);
     try {
       tree.add(note.getId(), path, permissions, () -> local.add(note, user));
@@ -176,7 +178,7 @@ public final class TreeActions {
 
   private void move(String noteId, String to) throws IOException {
     String path = NoteTree.normal(to);
-    StoragePath.requireMove(local.path(noteId).orElse(path), path);
+    names.requireMove(local.path(noteId).orElse(path), path);
     requireFileName(noteId, path);
     try {
       withFiles(Set.of(noteId), () -> tree.moveNote(noteId, path));
@@ -248,7 +250,7 @@ public final class TreeActions {
           .filter(path -> path.startsWith(source))
           .ifPresent(path -> paths.put(node.getNoteId(), target + path.substring(source.length())));
     }
-    StoragePath.requireFolderMove(withoutSlash(source), withoutSlash(target), paths.values());
+    names.requireFolderMove(withoutSlash(source), withoutSlash(target), paths.values());
     // Only the folder is new. The notes keep the names that their files have.
     if (!paths.isEmpty()) {
       requireFileName(paths.keySet().iterator().next(), target + "note");

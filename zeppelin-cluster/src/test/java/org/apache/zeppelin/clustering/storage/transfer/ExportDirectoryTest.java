@@ -12,6 +12,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.files.DurableFiles;
 import org.apache.zeppelin.clustering.heap.Streamed;
 import org.junit.Rule;
@@ -63,6 +66,25 @@ public class ExportDirectoryTest {
     copy.write("n", "/b/c/note", Streamed.of(new byte[1]), 1_000);
     for (String parent : List.of("", "a", "a/copy", "a/copy/b")) {
       verify(disk).flushNames(top.resolve(parent));
+    }
+  }
+
+  @Test
+  public void aNameWithADotOrABackslashGetsAFileThatZeppelinLists() throws IOException {
+    Path directory = folder.getRoot().toPath().resolve("copy");
+    ExportDirectory copy =
+        new ExportDirectory(directory, 0, FileNames.PORTABLE, new DurableFiles());
+    copy.open("store");
+    copy.write("a", "/.NET usage", Streamed.of(new byte[1]), 1_000);
+    copy.write("b", "/CORP\\sales", Streamed.of(new byte[1]), 1_000);
+    try (Stream<Path> files = Files.list(directory)) {
+      assertEquals(
+          Set.of("(dot)NET usage", "CORP(backslash)sales"),
+          files
+              .map(file -> file.getFileName().toString())
+              .filter(name -> name.endsWith(".zpln"))
+              .map(name -> name.replaceFirst("~.*", ""))
+              .collect(Collectors.toSet()));
     }
   }
 }

@@ -22,6 +22,7 @@ public class FolderChangeTest {
           "escaped", "/%61/four",
           "around", "/x/../a/five",
           "trashed", "/~Trash/a/six",
+          "domain", "/a\\b/eight",
           "other", "/other/seven");
 
   private static Set<String> touched(String operation, String folder, String destination) {
@@ -40,10 +41,10 @@ public class FolderChangeTest {
     assertEquals(inA, touched("REMOVE_FOLDER", "a", null));
     assertEquals(inA, touched("REMOVE_FOLDER", "/a/", null));
     assertEquals(inA, touched("REMOVE_FOLDER", "//%61", null));
-    assertEquals(inA, touched("REMOVE_FOLDER", "a\\", null));
+    assertEquals(Set.of(), touched("REMOVE_FOLDER", "a\\", null));
     assertEquals(inA, touched("REMOVE_FOLDER", "%2561", null));
     assertEquals(Set.of("deep"), touched("REMOVE_FOLDER", "a/b", null));
-    assertEquals(Set.of("deep"), touched("REMOVE_FOLDER", "a\\b", null));
+    assertEquals(Set.of("domain"), touched("REMOVE_FOLDER", "a\\b", null));
   }
 
   @Test
