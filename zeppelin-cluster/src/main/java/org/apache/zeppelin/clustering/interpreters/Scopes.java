@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  */
 public final class Scopes {
 
-  static final String SHARED = "shared_process";
+  public static final String SHARED = "shared_process";
   static final String NOTE = "note/";
 
   /** For a process without a home. */

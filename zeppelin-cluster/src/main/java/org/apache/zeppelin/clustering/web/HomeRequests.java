@@ -6,17 +6,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.config.ServerIds;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.interpreters.HomeEntries;
+import org.apache.zeppelin.clustering.interpreters.Scopes;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.wire.ServerState;
+import org.apache.zeppelin.clustering.servers.ClusterStatus;
+import org.apache.zeppelin.clustering.servers.ServerView;
+import org.apache.zeppelin.clustering.servers.wire.ServerLoad;
 import org.apache.zeppelin.clustering.words.Words;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,6 +33,12 @@ public final class HomeRequests {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(HomeRequests.class);
   private static final String STAY = ". Running processes stay until they are restarted";
+
+  /** Five minutes of {@link ServerLoad#getCpuSamples}. */
+  private static final int SAMPLES = 20;
+
+  private static final int BUSY_THOUSANDTHS = 800;
+  private static final int IDLE_THOUSANDTHS = 250;
 
   private final Metadata metadata;
   private final Supplier<List<String>> members;
@@ -58,9 +71,7 @@ public final class HomeRequests {
     Set<String> machines = machines();
     List<Map<String, String>> homes = new ArrayList<>();
     for (String name : new TreeSet<>(view.versions(Schema.HOMES).keySet())) {
-      HomeEntries.machines(view, name).stream()
-          .filter(machines::contains)
-          .findFirst()
+      home(view, name, machines)
           .ifPresent(
               home ->
                   homes.add(
@@ -112,6 +123,82 @@ public final class HomeRequests {
     LOGGER.info("Homes released by=\"{}\" homes={}", who, released);
     return Outcome.done(
         "Released " + Words.count(released, "home") + STAY, Map.of("released", released));
+  }
+
+  private static Optional<String> home(MetadataView view, String name, Set<String> machines) {
+    return HomeEntries.machines(view, name).stream().filter(machines::contains).findFirst();
+  }
+
+  /**
+   * The home of the user and that of the shared processes, if they exist and apply. Does not block.
+   */
+  Map<String, String> of(MetadataView view, String user) {
+    Map<String, String> homes = new TreeMap<>();
+    if (binding) {
+      Set<String> machines = machines();
+      home(view, user, machines).ifPresent(machine -> homes.put("own", machine));
+      home(view, Scopes.SHARED, machines).ifPresent(machine -> homes.put("shared", machine));
+    }
+    return homes;
+  }
+
+  /** Says that homes keep work on a busy machine while another one is idle. Does not block. */
+  Optional<Statement> busy(ClusterStatus status) {
+    Set<String> busy = machinesWithCpu(status, mean -> mean >= BUSY_THOUSANDTHS);
+    Set<String> idle = machinesWithCpu(status, mean -> mean <= IDLE_THOUSANDTHS);
+    idle.removeAll(busy);
+    if (!binding || !status.majority() || idle.isEmpty()) {
+      return Optional.empty();
+    }
+    busy.removeIf(machine -> !isHome(status.metadata(), machine));
+    if (busy.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Statement.of(
+            Statement.Level.INFO,
+            "The processors of "
+                + Words.names(List.copyOf(busy), "and")
+                + " have been busy for 5 minutes, and those of "
+                + Words.names(List.copyOf(idle), "and")
+                + " idle.",
+            "Interpreters start at their home, however busy it is. On another machine, notes do not"
+                + " find the local files and packages of that home"
+                + STAY
+                + ".",
+            "To move one user, copy that user's files. Notes with a shared interpreter stay. Run:"
+                + " zeppelin-cluster homes --set USER="
+                + idle.iterator().next(),
+            "If notes need no local files, and all machines have the same packages, spread all work."
+                + " Run this on each server, and restart it: bin/install.sh --set "
+                + Settings.PLACEMENT_POLICY.key()
+                + "=least-loaded \"$ZEPPELIN_HOME\""));
+  }
+
+  private boolean isHome(MetadataView view, String machine) {
+    Set<String> machines = machines();
+    return view.rows(Schema.HOMES).stream()
+        .anyMatch(row -> home(view, row.id(), machines).equals(Optional.of(machine)));
+  }
+
+  /** Selects among the machines that accept processes, by the mean of their last samples. */
+  private static Set<String> machinesWithCpu(ClusterStatus status, IntPredicate thousandths) {
+    Set<String> online =
+        status.servers().stream()
+            .filter(server -> server.state() == ServerState.ONLINE)
+            .map(ServerView::id)
+            .collect(Collectors.toSet());
+    Set<String> machines = new TreeSet<>();
+    for (ServerLoad load : status.loads()) {
+      int older = load.getCpuSamplesSize() - SAMPLES;
+      if (older >= 0 && online.contains(load.getServer())) {
+        int sum = load.getCpuSamples().stream().skip(older).mapToInt(Short::intValue).sum();
+        if (thousandths.test(sum / SAMPLES)) {
+          machines.add(Membership.host(load.getServer()));
+        }
+      }
+    }
+    return machines;
   }
 
   /** Says why added machines get little work. Does not block. */

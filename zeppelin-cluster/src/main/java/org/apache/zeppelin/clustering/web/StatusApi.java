@@ -134,7 +134,8 @@ public final class StatusApi {
     if (admin) {
       // Last, because the first statement is the verdict.
       homes
-          .held(status.metadata())
+          .busy(status)
+          .or(() -> homes.held(status.metadata()))
           .ifPresent(held -> body.getAsJsonArray("health").add(GSON.toJsonTree(held)));
       body.addProperty("server", servers.id());
       body.add("servers", lists.servers(raft.members(), unreachable, timeline, now));
@@ -142,6 +143,7 @@ public final class StatusApi {
       history.get().ifPresent(share -> body.add("history", GSON.toJsonTree(share)));
       body.add("events", GSON.toJsonTree(timeline.newest(NEWEST)));
     }
+    body.add("homes", GSON.toJsonTree(homes.of(status.metadata(), asker.name())));
     body.add("processes", lists.processes());
     body.add("waiting", lists.waiting());
     body.add("notes", lists.notes(paths));

@@ -43,7 +43,7 @@ final class StatusLists {
   private static final double THOUSANDTHS = 1_000;
   private static final NoteDetails UNUSED = new NoteDetails(0, 0);
 
-  /** Fields that name servers and machines. */
+  /** Fields that only administrators get. */
   private static final List<String> ADDRESSES =
       List.of("server", "machine", "host", "port", "pid", "attached");
 
@@ -130,6 +130,7 @@ final class StatusLists {
         GSON.toJsonTree(new ProcessJson(entry, status.metadata(), status.loads()))
             .getAsJsonObject();
     reports.machine(entry).ifPresent(server -> json.addProperty("machine", server));
+    reports.machine(entry).ifPresent(server -> json.addProperty("runsOn", Membership.host(server)));
     if (!viewer.admin()) {
       ADDRESSES.forEach(json::remove);
     }

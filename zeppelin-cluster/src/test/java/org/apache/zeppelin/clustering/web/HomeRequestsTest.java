@@ -7,12 +7,19 @@ import static org.junit.Assert.assertTrue;
 
 import com.google.gson.Gson;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.interpreters.HomeEntries;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
+import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
+import org.apache.zeppelin.clustering.metadata.wire.ServerState;
+import org.apache.zeppelin.clustering.servers.ClusterStatus;
+import org.apache.zeppelin.clustering.servers.ServerView;
+import org.apache.zeppelin.clustering.servers.wire.ServerLoad;
 import org.junit.Before;
 import org.junit.Test;
 
@@ -88,5 +95,55 @@ public class HomeRequestsTest {
   @Test
   public void theAnswerNamesAUserWhoDiffersOnlyInCase() {
     assertTrue(post("homes", "Ann", "b.").message.contains("'ann' is another name"));
+  }
+
+  @Test
+  public void aHomeThatIsBusyForMinutesBesideAnIdleMachineIsShown() {
+    ClusterStatus uneven = status(20, 950, 50, ServerState.ONLINE);
+    Statement shown = homes.busy(uneven).orElseThrow();
+    assertEquals(
+        "The processors of a have been busy for 5 minutes, and those of b idle.", shown.title);
+    assertTrue(shown.steps.get(0).endsWith("homes --set USER=b"));
+
+    assertEquals(
+        "too short", Optional.empty(), homes.busy(status(10, 950, 50, ServerState.ONLINE)));
+    assertEquals(
+        "none is idle", Optional.empty(), homes.busy(status(20, 950, 600, ServerState.ONLINE)));
+    assertEquals(
+        "b is no home", Optional.empty(), homes.busy(status(20, 50, 950, ServerState.ONLINE)));
+    assertEquals(Optional.empty(), homes.busy(status(20, 950, 50, ServerState.DRAINING)));
+    assertEquals(Optional.empty(), withoutHomes().busy(uneven));
+  }
+
+  @Test
+  public void aUserGetsOnlyTheHomesThatApplyToHer() {
+    post("homes", "ann", "b");
+    assertEquals(Map.of("own", "b", "shared", "a"), homes.of(metadata.local(), "ann"));
+    assertEquals(Map.of("shared", "a"), homes.of(metadata.local(), "bob"));
+    assertEquals(Map.of(), withoutHomes().of(metadata.local(), "ann"));
+  }
+
+  private HomeRequests withoutHomes() {
+    return new HomeRequests(metadata, () -> List.of("a:1", "b:1"), false);
+  }
+
+  /** Both machines were idle before their last samples. */
+  private ClusterStatus status(int samples, int cpuOfA, int cpuOfB, ServerState stateOfB) {
+    return new ClusterStatus(
+        List.of(server("a:1", ServerState.ONLINE), server("b:1", stateOfB)),
+        metadata.local(),
+        List.of(load("a:1", samples, cpuOfA), load("b:1", samples, cpuOfB)),
+        true,
+        Optional.empty());
+  }
+
+  private static ServerView server(String id, ServerState state) {
+    return ServerView.present(new ServerEntry().setId(id).setState(state), Optional.empty(), false);
+  }
+
+  private static ServerLoad load(String server, int samples, int thousandths) {
+    List<Short> all = new ArrayList<>(Collections.nCopies(20, (short) 0));
+    all.addAll(Collections.nCopies(samples, (short) thousandths));
+    return new ServerLoad().setServer(server).setCpuSamples(all);
   }
 }

@@ -29,6 +29,9 @@ function usedBy(process, notes) {
 }
 
 export function place(process, names) {
+  if (!process.server) {
+    return process.runsOn ?? '';
+  }
   const manager = names(process.server);
   const atManager = process.machine
     ? process.machine === process.server
@@ -43,7 +46,10 @@ function processor(process, servers) {
   if (process.cpuUsed === undefined || process.cpuUsed === null) {
     return '';
   }
-  return server?.cpuCapacity ? percent(process.cpuUsed, server.cpuCapacity) : `${(process.cpuUsed / 1000).toFixed(1)} cores`;
+  if (server?.cpuCapacity) {
+    return percent(process.cpuUsed, server.cpuCapacity);
+  }
+  return process.cpuUsed <= 1000 ? `${percent(process.cpuUsed, 1000)} of a core` : `${(process.cpuUsed / 1000).toFixed(1)} cores`;
 }
 
 function application({id, queue, namespace, link}) {
@@ -143,6 +149,14 @@ function sums({warm, warmMemory, idle, idleMemory, warmStarts, warmUses}) {
   return parts.length > 0 && h('p', {class: 'more', id: 'unused'}, parts.join(' '));
 }
 
+/** @param {{own?: string, shared?: string}} machines */
+function homes({own, shared}) {
+  return (own || shared) && h('p', {class: 'more', id: 'homes'},
+    own && `Your own interpreters start on ${own}. `,
+    shared && `Shared interpreters, and all those of notes that use them, start on ${shared}. `,
+    'Local files stay on their machine.');
+}
+
 export function processes(view) {
   const {status, names, matches, limit} = view;
   const usual = withoutWaiting(status).sort((a, b) =>
@@ -151,6 +165,7 @@ export function processes(view) {
   return [
     table('processes', COLUMNS, [(status.waiting || []).map(start => waitingRow(start, view)).filter(matches), limit(rows)]),
     view.rest(rows, 'No interpreter process runs.'),
+    status.homes && homes(status.homes),
     status.unused && sums(status.unused)
   ];
 }
