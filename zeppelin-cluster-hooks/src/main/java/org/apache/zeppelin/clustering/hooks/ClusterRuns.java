@@ -70,6 +70,11 @@ public interface ClusterRuns {
   boolean isSilent(Paragraph paragraph);
 
   /**
+   * The calling thread asks for a completion, which can start a process. Run the result after it.
+   */
+  Runnable completes(Paragraph paragraph);
+
+  /**
    * Called when a user's request to run a paragraph begins.
    *
    * @param session the interpreter group of a client session; null for any other request

@@ -535,6 +535,11 @@ public final class Hooks {
             .method("completion", STRING, STRING, "int", SUBJECT)
             .advice("NotebookHooks$Complete"));
     hooks.add(
+        Hook.forPurpose("start the process of a completion with the files of its note")
+            .in("notebook.Paragraph")
+            .method("completion", STRING, "int")
+            .advice("NotebookHooks$CompleteInProcess"));
+    hooks.add(
         Hook.forPurpose("queue the jobs of a note in their order")
             .in("notebook.Paragraph")
             .method("execute", STRING, "boolean")

@@ -132,6 +132,22 @@ final class NotebookHooks {
     }
   }
 
+  /** See {@link ClusterRuns#completes}. */
+  static final class CompleteInProcess {
+    @Advice.OnMethodEnter
+    static Runnable enter(@Advice.This Paragraph paragraph) {
+      Cluster cluster = ClusterHooks.cluster();
+      return cluster == null ? null : cluster.runs().completes(paragraph);
+    }
+
+    @Advice.OnMethodExit(onThrowable = Throwable.class)
+    static void exit(@Advice.Enter Runnable end) {
+      if (end != null) {
+        end.run();
+      }
+    }
+  }
+
   /** See {@link BrokenHeader}. */
   static final class Header {
     @Advice.OnMethodExit(onThrowable = Throwable.class)

@@ -16,9 +16,11 @@ import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.heap.HeapRoom;
 import org.apache.zeppelin.clustering.hooks.ClusterRest;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.interpreters.placement.Policies;
 import org.apache.zeppelin.clustering.jobs.JobQueues;
 import org.apache.zeppelin.clustering.login.KnownRoles;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.notes.StorageFence;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.storage.OwnStorage;
@@ -202,7 +204,7 @@ final class Gateways implements AutoCloseable {
                     services.config().get(Settings.IMPORT_MAX_BYTES)),
                 new ProcessActions(
                     () -> joined.await().interpreters().cluster().control(),
-                    former -> joined.await().interpreters().next().start(former),
+                    this::startNext,
                     () -> joined.await().interpreters().idle(),
                     RESTART_WAIT_MILLIS),
                 notices,
@@ -378,5 +380,10 @@ final class Gateways implements AutoCloseable {
   @Override
   public void close() {
     parts.close();
+  }
+
+  private RunningProcess startNext(ProcessEntry former) throws IOException {
+    ClusterMember member = joined.await();
+    return member.interpreters().next().start(former, member.warming().neighbours(former));
   }
 }

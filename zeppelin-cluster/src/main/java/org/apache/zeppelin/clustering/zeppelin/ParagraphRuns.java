@@ -209,6 +209,11 @@ final class ParagraphRuns implements ClusterRuns {
   }
 
   @Override
+  public Runnable completes(Paragraph typed) {
+    return paragraph.completes(typed);
+  }
+
+  @Override
   public Closeable requests(
       String paragraphId,
       String text,

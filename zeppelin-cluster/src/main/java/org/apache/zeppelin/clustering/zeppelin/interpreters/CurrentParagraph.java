@@ -30,6 +30,7 @@ public final class CurrentParagraph {
   private static final Logger LOGGER = LoggerFactory.getLogger(CurrentParagraph.class);
 
   private final ThreadLocal<Attempt> current = new ThreadLocal<>();
+  private final ThreadLocal<Paragraph> completing = new ThreadLocal<>();
   private final Function<String, RemoteInterpreterProcessListener> listener;
 
   /** What one thread has learnt in one attempt to execute a job. */
@@ -76,6 +77,17 @@ public final class CurrentParagraph {
 
   public void end() {
     current.remove();
+  }
+
+  /** Begins a completion on the calling thread, and returns the action that ends it. */
+  public Runnable completes(Paragraph typed) {
+    completing.set(typed);
+    return completing::remove;
+  }
+
+  /** The paragraph for which the calling thread needs a process, to run or to complete its code. */
+  Optional<Paragraph> needingProcess() {
+    return Optional.ofNullable(running()).or(() -> Optional.ofNullable(completing.get()));
   }
 
   Optional<Attempt> attempt() {

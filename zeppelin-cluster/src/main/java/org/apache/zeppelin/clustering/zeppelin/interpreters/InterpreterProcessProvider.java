@@ -183,25 +183,28 @@ public final class InterpreterProcessProvider {
     InterpreterSetting setting = group.getInterpreterSetting();
     String user = userName == null ? "" : userName;
     String runner =
-        Optional.ofNullable(paragraph.running())
+        paragraph
+            .needingProcess()
             .map(Paragraph::getAuthenticationInfo)
             .map(AuthenticationInfo::getUser)
             // A process of one user is never started for another one.
             .filter(any -> !setting.getOption().perUserIsolated())
             .orElse(user);
+    Optional<Note> note = paragraph.needingProcess().map(Paragraph::getNote);
+    String noteId = note.map(Note::getId).orElse("");
     Map<String, String> others =
-        paragraph.note().map(note -> neighbours.of(note, runner, group)).orElse(Map.of());
+        note.map(present -> neighbours.of(present, runner, group)).orElse(Map.of());
     return new GroupRequest(
             group.getId(),
             setting.getId(),
             setting.getName(),
             user,
-            paragraph.noteId(),
+            noteId,
             strings(properties),
             labels(properties),
             groups.settingVersion(group))
         .runBy(runner)
-        .within(SettingScopes.of(setting, group.getId(), runner, paragraph.noteId(), others));
+        .within(SettingScopes.of(setting, group.getId(), runner, noteId, others));
   }
 
   static Set<String> labels(Properties properties) {

@@ -39,9 +39,11 @@ public final class NextProcess {
    * until it runs.
    *
    * @param former the process that has ended
+   * @param neighbours see {@link SettingScopes#of}
    * @throws IOException with a message for people if it does not start
    */
-  public RunningProcess start(ProcessEntry former) throws IOException {
+  public RunningProcess start(ProcessEntry former, Map<String, String> neighbours)
+      throws IOException {
     String group = former.getInterpreterGroupId();
     if (metadata.local().has(Schema.CLIENT_SESSIONS, group)) {
       throw new IOException("the process belonged to a client session, which has ended with it");
@@ -56,7 +58,7 @@ public final class NextProcess {
           "the process is older than the cluster, so its user is not known. The next run starts it");
     }
     GroupRequest request =
-        request(setting, group, former.getUserName(), former.getNoteId(), Map.of());
+        request(setting, group, former.getUserName(), former.getNoteId(), neighbours);
     return cluster.find(request, obstacle -> {});
   }
 

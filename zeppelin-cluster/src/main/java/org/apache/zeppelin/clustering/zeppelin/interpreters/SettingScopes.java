@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.zeppelin.interpreters;
 
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.Scopes;
 import org.apache.zeppelin.interpreter.InterpreterOption;
@@ -20,17 +21,30 @@ public final class SettingScopes {
           "cassandra",
           "elasticsearch",
           "influxdb",
-          "jdbc",
           "livy",
           "md",
           "neo4j",
           "sparql");
 
+  /** A JDBC URL that names a host, or whose driver always connects to one. */
+  private static final Pattern DATABASE_SERVER =
+      Pattern.compile("(?i)(?!jdbc:(sqlite|duckdb):)[^/;?]*//[^/]|jdbc:(oracle|phoenix)");
+
   private SettingScopes() {}
 
   /** False if the paragraphs of the setting neither read nor change the files of their machine. */
   public static boolean usesFiles(InterpreterSetting setting) {
-    return !WITHOUT_FILES.contains(setting.getGroup());
+    return setting.getGroup().equals("jdbc")
+        ? hasEmbeddedDatabase(NextProcess.properties(setting))
+        : !WITHOUT_FILES.contains(setting.getGroup());
+  }
+
+  /** Such a database runs inside the process. Even one in memory can read local files. */
+  static boolean hasEmbeddedDatabase(Map<String, String> properties) {
+    return properties.entrySet().stream()
+        .filter(property -> property.getKey().endsWith(".url"))
+        .map(property -> property.getValue().strip())
+        .anyMatch(url -> url.startsWith("jdbc:") && !DATABASE_SERVER.matcher(url).lookingAt());
   }
 
   /** The scope of an interactive run. */
@@ -40,7 +54,7 @@ public final class SettingScopes {
   }
 
   /**
-   * @param noteId empty if no paragraph runs, as for a completion
+   * @param noteId empty if unknown
    * @param neighbours the scope of each group that the note uses, by its id
    */
   public static Scopes of(

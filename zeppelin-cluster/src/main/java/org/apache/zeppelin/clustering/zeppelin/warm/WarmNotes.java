@@ -55,11 +55,15 @@ public final class WarmNotes {
 
   /** Returns a copy from the storage; empty if the note may not run on a schedule. */
   Optional<Note> scheduled(String noteId) throws IOException {
+    return stored(noteId).filter(copy -> copy.isCronSupported(configuration));
+  }
+
+  /** Returns a copy from the storage; empty if there is no such note. */
+  Optional<Note> stored(String noteId) throws IOException {
     String path = known.getNotesInfo().get(noteId);
     if (path == null) {
       return Optional.empty();
     }
-    Note note = storage.get(noteId, path, AuthenticationInfo.ANONYMOUS);
-    return Optional.of(note).filter(copy -> copy.isCronSupported(configuration));
+    return Optional.of(storage.get(noteId, path, AuthenticationInfo.ANONYMOUS));
   }
 }

@@ -148,6 +148,19 @@ public final class Warming implements MetadataListener, AutoCloseable {
     }
   }
 
+  /** The {@link Forecast#neighbours} in the note for which the process was started. Blocks. */
+  public Map<String, String> neighbours(ProcessEntry process) {
+    try {
+      return notes
+          .stored(process.getNoteId())
+          .map(note -> forecast.groups(note, process.getUserName(), ""))
+          .orElse(Map.of());
+    } catch (IOException | RuntimeException e) {
+      LOGGER.info("Interpreters of a note not read note={}: {}", process.getNoteId(), e.toString());
+      return Map.of();
+    }
+  }
+
   /** Called when a browser has received a note. */
   public void opened(NotebookSocket browser) {
     Optional<String> noteId = notes.viewedBy(browser);

@@ -21,6 +21,7 @@ import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
 
+/** The files of the plain copy and of backups. */
 public class ExportDirectoryTest {
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
