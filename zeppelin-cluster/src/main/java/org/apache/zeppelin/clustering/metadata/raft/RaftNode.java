@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.metadata.raft;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -48,6 +49,7 @@ final class RaftNode {
 
   private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
   private static final long CLOSE_MILLIS = 10_000;
+  private static final long TERM_WRITE_MILLIS = 5_000;
   private static final long PAUSE_MILLIS = 10;
 
   /** Checks in a row with entries that wait for a working disk. */
@@ -319,13 +321,18 @@ final class RaftNode {
   void flushVote() {
     try {
       RaftServer.Division division = server.getDivision(group);
-      if (!flushTerm(division)) {
-        // Ratis holds this lock from the change of the term until it has written the file.
+      for (long left = TERM_WRITE_MILLIS; !flushTerm(division); left -= PAUSE_MILLIS) {
+        // A follower holds this lock from the change of the term until it has written the file. A
+        // candidate holds a private one, so only the time shows that its write has failed.
         synchronized (division) {
-          if (!flushTerm(division)) {
+          boolean mayBeWriting = division.getInfo().isCandidate() && left > 0;
+          if (flushTerm(division)) {
+            return;
+          } else if (!mayBeWriting) {
             throw new IOException("The term was not written to " + home.logDir());
           }
         }
+        Uninterruptibles.sleepUninterruptibly(PAUSE_MILLIS, TimeUnit.MILLISECONDS);
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
