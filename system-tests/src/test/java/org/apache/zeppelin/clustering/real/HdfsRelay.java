@@ -48,7 +48,7 @@ final class HdfsRelay extends StorageRelay {
   @Override
   void serve(Socket client) throws IOException {
     List<CompletableFuture<Void>> open = new ArrayList<>();
-    try (Socket storage = new Socket(host, port)) {
+    try (Socket storage = connect()) {
       storage.setTcpNoDelay(true);
       storage.getOutputStream().write(client.getInputStream().readNBytes(GREETING_BYTES));
       byte[] context = read(client);
@@ -65,6 +65,16 @@ final class HdfsRelay extends StorageRelay {
         // A held call outlives its client.
         open.forEach(call -> call.exceptionally(broken -> null).join());
       }
+    }
+  }
+
+  /** The client sees only the end of its connection, so the output must have the cause. */
+  private Socket connect() throws IOException {
+    try {
+      return new Socket(host, port);
+    } catch (IOException e) {
+      System.out.println("The relay cannot reach the NameNode: " + e);
+      throw e;
     }
   }
 
@@ -92,6 +102,11 @@ final class HdfsRelay extends StorageRelay {
             answer.complete(frame);
           }
         }
+      } catch (IOException e) {
+        if (!storage.isClosed()) {
+          System.out.println("The NameNode has closed a connection of the relay: " + e);
+        }
+        throw e;
       }
     }
 
