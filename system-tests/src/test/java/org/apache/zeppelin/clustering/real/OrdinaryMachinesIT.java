@@ -14,7 +14,7 @@ import org.junit.runners.Suite.SuiteClasses;
 
 /** Machines with Debian's /etc/hosts and Docker's bridge, and servers with a heap of 512 MB. */
 @RunWith(SuiteOfCases.class)
-@SuiteClasses({OrdinaryMachineCases.class, HiddenSecretCases.class})
+@SuiteClasses({HomeCases.class, OrdinaryMachineCases.class, HiddenSecretCases.class})
 public class OrdinaryMachinesIT {
 
   @ClassRule
