@@ -412,6 +412,13 @@
       and loses the text that it has not sent.</description>
   </property>
   <property>
+    <name>zeppelin.cluster.page.backlog.max.bytes</name>
+    <value>32MB</value>
+    <description>Per server. Size of the messages that may wait for one page, besides the largest
+      one. Beyond it, the server closes a connection that is more than 5 s behind. The page connects
+      again and catches up.</description>
+  </property>
+  <property>
     <name>zeppelin.cluster.note.idle.ms</name>
     <value>5min</value>
     <description>How long a server owns a note that no browser shows, no request uses, and in

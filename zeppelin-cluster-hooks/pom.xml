@@ -35,13 +35,6 @@
       <version>${zeppelin.version}</version>
       <scope>provided</scope>
     </dependency>
-    <dependency>
-      <!-- Zeppelin 0.11 uses this API for websockets. -->
-      <groupId>javax.websocket</groupId>
-      <artifactId>javax.websocket-api</artifactId>
-      <version>1.0</version>
-      <scope>provided</scope>
-    </dependency>
   </dependencies>
 
   <build>

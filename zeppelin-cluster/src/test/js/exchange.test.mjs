@@ -4,18 +4,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import {ModelStage} from './stage.mjs';
-import {World} from './tab.mjs';
-
-/**
- * @param {string} name
- * @param {(world: World, ...tabs: any[]) => void} body gets as many tabs as it has parameters for
- */
-function scenario(name, body) {
-  test(name, () => {
-    const world = new World(body.length - 1);
-    body(world, ...world.tabs);
-  });
-}
+import {scenario, World} from './tab.mjs';
 
 scenario('a new owner causes no redraw, and unsent text stays', (world, tab) => {
   tab.type('n1', 'x draft');
@@ -451,10 +440,13 @@ scenario('a run is not repeated if the number of its page has left the note', (w
 
 scenario('the page gets no receipts that it could export', (world, tab) => {
   const shown = [];
-  tab.show = ({data}) => shown.push(data.note.info);
-  world.owner.broadcast('NOTE', {note: {...world.owner.note, info: {clusterReceipts: 'a:1', isRunning: false}}});
+  tab.show = ({op, data}) => op.startsWith('NOTE') && shown.push((data.note ?? data).info);
+  world.owner.note.info = {clusterReceipts: 'a:1', isRunning: false};
+  world.owner.broadcast('NOTE', {note: {...world.owner.note, name: 'other'}});
   tab.receive();
-  assert.deepEqual(shown, [{isRunning: false}]);
+  tab.send('GET_NOTE', {id: 'n'});
+  world.settle();
+  assert.deepEqual(shown, [{isRunning: false}, {isRunning: false}]);
 });
 
 /** Ann renames a personalised note during an outage and works on. Zeppelin answers a rename with the shared note. */
@@ -528,7 +520,7 @@ for (const [theirs, mine, expected] of [
 test('a shared paragraph that differs from the personal copy causes no round', () => {
   const [stage, act] = personalised('bob');
   const {round} = stage.a.exchange;
-  for (const mine of [['title'], ['rename', 'form'], ['type', 'run']]) {
+  for (const mine of [['title'], ['form'], ['type', 'run']]) {
     act('b', 'type', 'title', 'form');
     act('a', ...mine);
   }

@@ -90,7 +90,7 @@ export class Owner {
    * @param {Connection} connection
    * @param {{op: string, data: any, ticket: string, cluster: string, clusterSeen?: string}} message
    */
-  handle(connection, {op, data, ticket, cluster, clusterSeen}) {
+  handle(connection, {op, data, ticket, cluster, clusterSeen, msgId}) {
     const [kind, page, ...rest] = cluster.split(' ');
     const [round, number] = rest.map(Number);
     const send = (name, content) => connection.down.push(JSON.stringify({op: name, data: content}));
@@ -163,7 +163,7 @@ export class Owner {
     if (op === 'RUN_PARAGRAPH') {
       this.execute(paragraph, data);
     }
-    finish();
+    finish(op === 'COMMIT_PARAGRAPH' ? msgId : undefined);
     tell('done');
     return op === 'PATCH_PARAGRAPH' || op === 'RUN_PARAGRAPH' ? this.unsaved.push(tell) : tell('saved');
   }
@@ -174,7 +174,7 @@ export class Owner {
    * @param {any} data
    * @param {any} paragraph
    * @param {Connection} author
-   * @returns {() => void} what Zeppelin does after a successful save
+   * @returns {(msgId?: number) => void} what Zeppelin does after a successful save
    */
   change(op, data, paragraph, author) {
     const {paragraphs} = this.note;
@@ -209,8 +209,8 @@ export class Owner {
           const config = {...each.config, ...data.config};
           Object.assign(each, {text: data.paragraph, title: data.title, config, settings: {params: data.params}});
         }
-        return () => this.viewers.forEach(({down, user}) =>
-          down.push(JSON.stringify({op: 'PARAGRAPH', data: {paragraph: this.copyOf(paragraph, user)}})));
+        return (msgId) => this.viewers.forEach(({down, user}) =>
+          down.push(JSON.stringify({op: 'PARAGRAPH', msgId, data: {paragraph: this.copyOf(paragraph, user)}})));
       case 'RUN_ALL_PARAGRAPHS':
         /* ZeppelinRun.savePage, which tells no page. The run has not reached a paragraph yet. */
         for (const sent of JSON.parse(data.paragraphs)) {

@@ -2,6 +2,7 @@
 /* Models of Zeppelin's page and of the network, around the real Exchange. */
 
 import assert from 'node:assert/strict';
+import test from 'node:test';
 import {Owner} from './owner.mjs';
 import {applyPatch, Exchange, makePatch} from './script.mjs';
 
@@ -41,6 +42,12 @@ export class Tab {
     this.told = [];
     this.handedBack = [];
     this.closers = [];
+    this.messages = 0;
+    /** As the interfaces do up to Zeppelin 0.12.1. */
+    this.filtersEchoes = false;
+    this.focusKept = 0;
+    this.markedAsSent = [];
+    this.typedAt = {};
     this.afterStep = [];
     this.exchange = new (world.plain ? Direct : Exchange)(name, {
       show: (message) => this.show(structuredClone(message)),
@@ -52,8 +59,11 @@ export class Tab {
           this.afterStep.push(() => this.changed(id));
         },
       },
+      inUse: () => this.inUse,
       shows: () => true,
-      keepFocus() {},
+      keepFocus: () => this.focusKept++,
+      markAsSent: (id) => this.markedAsSent.push(id),
+      typedAt: (id) => this.typedAt[id ?? 'anywhere'] ?? 0,
       tell: (sentence, unsaved, closed) => {
         this.closers.push(closed);
         this.told.push(sentence);
@@ -78,7 +88,10 @@ export class Tab {
   }
 
   /** @param {{op: string, data: any}} message */
-  show({op, data}) {
+  show({op, data, msgId}) {
+    if (this.filtersEchoes && op === 'PARAGRAPH' && msgId < this.messages) {
+      return;
+    }
     const loaded = (paragraph) => ({...paragraph, sent: paragraph.text, history: []});
     const editor = this.editor(data.paragraph?.id ?? data.paragraphId ?? data.id);
     if (op === 'COLLABORATIVE_MODE_STATUS') {
@@ -114,7 +127,7 @@ export class Tab {
    * @param {object} [data]
    */
   send(op, data) {
-    this.exchange.fromPage({op, data, ticket: this.ticket});
+    this.exchange.fromPage({op, data, ticket: this.ticket, msgId: ++this.messages});
   }
 
   /**
@@ -230,4 +243,15 @@ export class World {
   texts() {
     return JSON.parse(this.owner.disk)[0].paragraphs.map(({text}) => text);
   }
+}
+
+/**
+ * @param {string} name
+ * @param {(world: World, ...tabs: any[]) => void} body gets as many tabs as it has parameters for
+ */
+export function scenario(name, body) {
+  test(name, () => {
+    const world = new World(body.length - 1);
+    body(world, ...world.tabs);
+  });
 }

@@ -39,6 +39,8 @@ class Trial {
         form,
         /* In personalised mode, a plain Zeppelin answers a title with the old text for the other person. */
         title: paragraph.title && (form || !this.personal || this.second !== 'bob'),
+        /* It also answers a rename, and an insertion by REST, with the shared note. */
+        rename: !form && !this.personal,
         remove: !form && present.filter(({value}) => value === undefined).length > 1,
       }[kind] ?? !form;
       if (fits) {
@@ -92,16 +94,19 @@ class Trial {
 
   /** Without faults and concurrent changes, the note and the pages equal those on a plain server. */
   async withoutFaults(steps) {
+    let redrawn = false;
     for (let step = 0; step < steps; step++) {
-      const actor = this.random.pick([...this.pages, ...this.pages, ...this.pages, 'rest']);
+      const actor = this.random.pick([...this.pages, ...this.pages, ...this.pages, ...this.personal ? [] : ['rest']]);
       /* On a plain server, two pages answer a text from REST with patches that double it. */
-      const kinds = actor === 'rest' ? ['insert', 'remove', ...this.second || this.personal ? [] : ['append']]
+      const kinds = actor === 'rest' ? ['insert', 'remove', ...this.second ? [] : ['append']]
         : ['type', 'type', 'paste', 'undo', 'undo', 'form', 'form', 'title', 'insert', 'up', 'down', 'remove', 'rename'];
       if (actor === 'rest') {
         await this.both((stage) => this.rest(stage));
       }
       const views = await this.both((stage) => stage.view('a'));
-      const action = this.choose(kinds, views[0]);
+      /* A plain page loses its undo history when it draws the note anew. */
+      const action = this.choose(kinds.map((kind) => kind === 'undo' && redrawn ? 'regret' : kind), views[0]);
+      redrawn ||= actor === 'rest' || action.kind === 'rename';
       await this.both(async (stage, i) => {
         await this.play(stage, actor, action, views[i]);
         await stage.settle();

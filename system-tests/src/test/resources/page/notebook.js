@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* A notebook page for a Zeppelin without a web interface. It has the habits of Zeppelin's pages that
- * endanger typed text: it sends late, a NOTE replaces all editors, and a new paragraph takes the focus. */
+ * endanger typed text: it sends late, a NOTE replaces all editors, a run locks its editor, and a new
+ * paragraph takes the focus. */
 (async () => {
   const login = (await (await fetch('/api/security/ticket')).json()).body;
+  const heading = document.body.appendChild(document.createElement('h1'));
   const list = document.body.appendChild(document.createElement('main'));
   const areaOf = (id) => document.getElementById(`${id}_editor`);
   let socket;
@@ -59,7 +61,8 @@
       replace: ({start, end}, text) => area.setRangeText(text, start, end, 'preserve'),
     };
     const session = {getDocument: () => lines, markUndoGroup() {}, getUndoManager: () => ({reset() {}})};
-    area.env = {editor: {getSession: () => session, _signal() {}}};
+    const setReadOnly = (readOnly) => Object.assign(area, {readOnly});
+    area.env = {editor: {getSession: () => session, _signal() {}, getReadOnly: () => area.readOnly, setReadOnly}};
     area.oninput = () => typed(area);
     area.onblur = () => setTimeout(() => commit(area));
     area.onkeydown = ({ctrlKey, altKey, shiftKey, key}) => {
@@ -69,9 +72,11 @@
         send('COMPLETION', {id: area.name, buf: area.value, cursor: area.selectionStart});
       } else if (shiftKey && key === 'Enter') {
         button.click();
+        return false;
       }
+      return true;
     };
-    button.onclick = () => sendText('RUN_PARAGRAPH', area);
+    button.onclick = () => /PENDING|RUNNING/.test(status.value) || sendText('RUN_PARAGRAPH', area);
     return box;
   }
 
@@ -82,14 +87,23 @@
   const handlers = {
     NOTE({note}) {
       list.replaceChildren(...note.paragraphs.map(draw));
-      areaOf(note.paragraphs[0].id).focus();
+      handlers.NOTE_UPDATED(note);
+    },
+    NOTE_UPDATED({name}) {
+      heading.textContent = document.title = name;
+      list.firstChild.firstChild.focus();
     },
     PARAGRAPH({paragraph}) {
       setText(areaOf(paragraph.id), paragraph.text);
       areaOf(paragraph.id).parentNode.lastChild.value = paragraph.status;
+      areaOf(paragraph.id).readOnly = /PENDING|RUNNING/.test(paragraph.status);
     },
     PARAGRAPH_ADDED({paragraph, index}) {
       list.insertBefore(draw(paragraph), list.children[index] ?? null).firstChild.focus();
+    },
+    PARAGRAPH_MOVED({id, index}) {
+      const box = list.removeChild(areaOf(id).parentNode);
+      list.insertBefore(box, list.children[index] ?? null).firstChild.focus();
     },
     PARAGRAPH_REMOVED: ({id}) => areaOf(id).parentNode.remove(),
     PATCH_PARAGRAPH({paragraphId, patch}) {

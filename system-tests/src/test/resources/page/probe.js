@@ -2,7 +2,7 @@
 /* Runs before all code of a page. Lets a test watch the real websockets and the editors. */
 (() => {
   const listen = EventTarget.prototype.addEventListener;
-  const every = setInterval;
+  const [every, later] = [setInterval, setTimeout];
   const probe = {
     connections: 0,
     chars: 0,
@@ -13,6 +13,10 @@
     /** The last messages, for the report of a failed test. */
     log: [],
     throttled: false,
+    /** The milliseconds that each message takes, in both directions. */
+    latency: 0,
+    /** What the editors are told in place of their language. */
+    language: undefined,
 
     /** The connection on which the page has sent its last message. */
     wire: undefined,
@@ -21,11 +25,12 @@
     port() {
       const {wire} = probe;
       if (wire?.readyState === WebSocket.OPEN && !wire.port) {
-        wire.send(JSON.stringify({...wire.login, op: 'LIST_CONFIGURATIONS'}));
+        probe.say('LIST_CONFIGURATIONS');
       }
       return (wire?.readyState === WebSocket.OPEN && wire.port) || 0;
     },
 
+    say: (op, data) => probe.wire.send(JSON.stringify({...probe.wire.login, op, data})),
     box: (id) => document.querySelector(`[data-testid="${id}"], [id="${id}_container"]`),
     editor: (id) => probe.box(id)?.querySelector('.monaco-editor[data-uri], .ace_editor'),
     input: (id) => probe.editor(id).querySelector('textarea') ?? probe.editor(id),
@@ -55,7 +60,20 @@
       probe.connections++;
       record('connect', url);
       listen.call(this, 'close', ({code}) => record('close', String(code)));
-      listen.call(this, 'message', (event) => this.deaf ? event.stopImmediatePropagation() : this.watch(event.data));
+      listen.call(this, 'message', (event) => this.deaf ? event.stopImmediatePropagation() : this.receive(event));
+    }
+
+    receive(event) {
+      const {data} = event;
+      if (probe.latency && event.isTrusted) {
+        event.stopImmediatePropagation();
+        later(() => this.dispatchEvent(new MessageEvent('message', {data})), probe.latency);
+        return;
+      }
+      if (probe.language && data.includes('"EDITOR_SETTING"')) {
+        Object.defineProperty(event, 'data', {value: data.replace(/("language": ?")\w+/, `$1${probe.language}`)});
+      }
+      this.watch(data);
     }
 
     watch(text) {
@@ -66,6 +84,7 @@
       }
       record('<', text);
       this.port ||= /"zeppelin.server.port": ?"(\d+)"/.exec(text)?.[1];
+      probe.together = /COLLABORATIVE_MODE_STATUS.*"status": ?(\w+)/s.exec(text)?.[1] ?? probe.together;
       probe.openings += Number(text.includes('"outcome":"opening"'));
       if (text.includes('"outcome":"saved"')) {
         probe.saves.push(performance.now());
@@ -79,7 +98,9 @@
         probe.wire = this;
         record('>', `${op} ${cluster} ${JSON.stringify(data)}`);
       }
-      if (!this.mute) {
+      if (probe.latency) {
+        later(() => super.send(text), probe.latency);
+      } else if (!this.mute) {
         /* A test that loses the answer needs the change to be executed, however long the page has been deaf. */
         super.send(this.deaf ? text.replace(/,"clusterBeats":\d+/, '') : text);
       }

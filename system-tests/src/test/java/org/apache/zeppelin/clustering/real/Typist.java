@@ -95,6 +95,11 @@ final class Typist implements AutoCloseable {
   }
 
   void show(String noteId, List<String> paragraphIds) throws Exception {
+    show(noteId, paragraphIds, String.format(FORM, "", ""));
+  }
+
+  /** Opens a note, and waits until the first of these paragraphs has the text. */
+  void show(String noteId, List<String> paragraphIds, String text) throws Exception {
     note = noteId;
     paragraphs = paragraphIds;
     typed.setLength(0);
@@ -103,12 +108,18 @@ final class Typist implements AutoCloseable {
     await(
         "the start page", () -> ask("document.querySelector('zeppelin-notebook')"), "null"::equals);
     ask("location.hash = '#/notebook/" + noteId + "'");
-    awaitText(String.format(FORM, "", ""));
+    awaitText(text);
   }
 
   /** Puts the cursor between the first or the second brackets. */
   void moveToLine(int line) throws Exception {
-    browser.run("probe.input(arguments[0]).focus(); return ''", paragraphs.get(0));
+    ask("dispatchEvent(new Event('pointerdown'))");
+    String input = "probe.input('" + paragraphs.get(0) + "')";
+    // The new interface takes the focus back when another editor loses it.
+    await(
+        "the focus",
+        () -> ask("document.activeElement === " + input + " || " + input + ".focus()"),
+        "true"::equals);
     browser.press(CONTROL + HOME);
     browser.type(DOWN.repeat(line) + END + LEFT);
   }
@@ -144,6 +155,7 @@ final class Typist implements AutoCloseable {
 
   /** Zeppelin's page then sends the text. */
   void leaveEditor() throws Exception {
+    ask("dispatchEvent(new Event('pointerdown'))");
     await(
         "the blur",
         () -> ask("(document.activeElement.blur(), document.activeElement.tagName)"),

@@ -31,7 +31,6 @@ public final class Hook {
   private final boolean required;
   private final String type;
   private final String superType;
-  private final String fieldType;
   private final String method;
   private final List<String> parameters;
   private final boolean exact;
@@ -44,7 +43,6 @@ public final class Hook {
     this.required = builder.required;
     this.type = builder.type;
     this.superType = builder.superType;
-    this.fieldType = builder.fieldType;
     this.method = builder.method;
     this.parameters = builder.parameters;
     this.exact = builder.exact;
@@ -86,19 +84,14 @@ public final class Hook {
     return text.append(exact ? ")" : ", ...)").toString();
   }
 
-  /** True if this hook is for the given class. Its name, superclass and fields are compared. */
+  /** True if this hook is for the given class. Its name and superclass are compared. */
   public boolean fits(TypeDescription candidate) {
     if (!candidate.getName().equals(type)) {
       return false;
     }
-    boolean extending =
-        superType == null
-            || (candidate.getSuperClass() != null
-                && candidate.getSuperClass().asErasure().getName().equals(superType));
-    return extending
-        && (fieldType == null
-            || candidate.getDeclaredFields().stream()
-                .anyMatch(field -> field.getType().asErasure().getName().equals(fieldType)));
+    return superType == null
+        || (candidate.getSuperClass() != null
+            && candidate.getSuperClass().asErasure().getName().equals(superType));
   }
 
   /** Matches the methods into which the advice is inserted. */
@@ -135,7 +128,6 @@ public final class Hook {
     private boolean required = true;
     private String type;
     private String superType;
-    private String fieldType;
     private String method;
     private List<String> parameters;
     private boolean exact = true;
@@ -160,12 +152,6 @@ public final class Hook {
     /** Only if the class directly extends the given class. */
     Builder extending(String name) {
       superType = name;
-      return this;
-    }
-
-    /** Only if the class has a field of the given type. */
-    Builder havingField(String typeName) {
-      fieldType = typeName;
       return this;
     }
 

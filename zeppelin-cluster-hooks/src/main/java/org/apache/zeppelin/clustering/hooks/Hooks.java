@@ -234,14 +234,6 @@ public final class Hooks {
             .in("socket.NotebookSocket")
             .method("onWebSocketClose", "int", STRING)
             .advice("SocketHooks$Broken"));
-    // Zeppelin 0.11 waits until the browser has received the message. All other browsers wait too.
-    hooks.add(
-        Hook.forPurpose("send to other browsers while one takes nothing")
-            .whereThere()
-            .in("socket.NotebookSocket")
-            .havingField("javax.websocket.Session")
-            .method("send", STRING)
-            .advice("SocketHooks$Send"));
   }
 
   private static void logins(List<Hook> hooks) {
@@ -280,6 +272,11 @@ public final class Hooks {
             .in("server.ZeppelinServer")
             .methodFrom("setupRestApiContextHandler", "org.eclipse.jetty.webapp.WebAppContext")
             .advice("ServerHooks$RestEagerly"));
+    hooks.add(
+        Hook.forPurpose("compress the files and the messages of the web interfaces")
+            .in("server.ZeppelinServer")
+            .methodFrom("setupRestApiContextHandler", "org.eclipse.jetty.webapp.WebAppContext")
+            .advice("ServerHooks$Compression"));
     for (String kind : List.of("Shiro", "No")) {
       String service = "service." + kind + "AuthenticationService";
       String purpose = "know who makes a REST call that another server passes on (" + kind + ")";

@@ -2,7 +2,10 @@
 package org.apache.zeppelin.clustering.hooks;
 
 import java.util.Set;
+import java.util.zip.Deflater;
 import net.bytebuddy.asm.Advice;
+import org.eclipse.jetty.server.handler.gzip.GzipHandler;
+import org.eclipse.jetty.util.compression.DeflaterPool;
 import org.eclipse.jetty.webapp.WebAppContext;
 import org.glassfish.jersey.server.ResourceConfig;
 
@@ -43,6 +46,25 @@ final class ServerHooks {
     static void exit(@Advice.Argument(0) WebAppContext webApp) {
       if (ClusterHooks.cluster() != null) {
         webApp.getServletHandler().getServlet("rest").setInitOrder(1);
+      }
+    }
+  }
+
+  /**
+   * Of the answers over HTTP, only static files are compressed: they have no secret that their size
+   * could reveal. Jetty compresses a message once for each page, so that level is the fastest.
+   */
+  static final class Compression {
+    @Advice.OnMethodExit
+    static void exit(@Advice.Argument(0) WebAppContext webApp) {
+      if (ClusterHooks.cluster() != null) {
+        GzipHandler files = new GzipHandler();
+        files.setIncludedPaths("*.js", "*.css", "*.svg", "*.ttf");
+        files.setExcludedPaths("/api/*");
+        webApp.insertHandler(files);
+        // Jetty 9 ignores this. A connection keeps its deflater, so the pool holds none.
+        webApp.setAttribute(
+            "jetty.websocket.deflater", new DeflaterPool(0, Deflater.BEST_SPEED, true));
       }
     }
   }

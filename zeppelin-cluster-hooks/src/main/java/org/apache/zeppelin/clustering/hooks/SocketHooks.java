@@ -2,7 +2,7 @@
 package org.apache.zeppelin.clustering.hooks;
 
 import java.util.Map;
-import javax.websocket.Session;
+import java.util.Objects;
 import net.bytebuddy.asm.Advice;
 import org.apache.zeppelin.interpreter.InterpreterGroup;
 import org.apache.zeppelin.notebook.Note;
@@ -91,8 +91,20 @@ final class SocketHooks {
    */
   static final class Changed {
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
-    static boolean enter(@Advice.Argument(0) Note note) {
+    @SuppressWarnings("ReferenceEquality") // A user's copy is equal to the shared paragraph.
+    static boolean enter(@Advice.Argument(0) Note note, @Advice.Argument(1) Paragraph paragraph) {
       Cluster cluster = ClusterHooks.cluster();
+      if (cluster != null && note.isPersonalizedMode() && paragraph.getUser() != null) {
+        // For a user's copy, Zeppelin sends a copy of it, with the text from the start of the run.
+        Paragraph shared = note.getParagraph(paragraph.getId());
+        Paragraph sent = paragraph.getUserParagraphMap().get(paragraph.getUser());
+        if (shared != null
+            && shared != paragraph
+            && sent != null
+            && !Objects.equals(sent.getText(), paragraph.getText())) {
+          sent.setText(paragraph.getText());
+        }
+      }
       // A server that claims the note again marks its former copy as removed.
       return cluster != null && (note.isRemoved() || !cluster.notes().keepsLoaded(note.getId()));
     }
@@ -118,25 +130,6 @@ final class SocketHooks {
     static boolean enter(@Advice.This Object socket, @Advice.Argument(0) String text) {
       Cluster cluster = ClusterHooks.cluster();
       return cluster != null && cluster.holds(socket, text);
-    }
-  }
-
-  static final class Send {
-    @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
-    static boolean enter(
-        @Advice.This Object socket,
-        @Advice.FieldValue("session") Session session,
-        @Advice.Argument(0) String text) {
-      Cluster cluster = ClusterHooks.cluster();
-      if (cluster == null) {
-        return false;
-      }
-      // This advice can come before Held.
-      if (!cluster.holds(socket, text)) {
-        // Later releases of Zeppelin do the same.
-        session.getAsyncRemote().sendText(text);
-      }
-      return true;
     }
   }
 

@@ -469,6 +469,14 @@ public final class Settings {
                   + " another server after a failure. With false, a page loads its note again when"
                   + " a server stops, and loses the text that it has not sent.");
 
+  public static final Setting<Long> PAGE_BACKLOG_MAX_BYTES =
+      NOTES
+          .perServer("zeppelin.cluster.page.backlog.max.bytes", Types.bytes(65_536), "32MB")
+          .text(
+              "Size of the messages that may wait for one page, besides the largest one. Beyond"
+                  + " it, the server closes a connection that is more than 5 s behind. The page"
+                  + " connects again and catches up.");
+
   public static final Setting<Long> NOTE_IDLE_MS =
       NOTES
           .same("zeppelin.cluster.note.idle.ms", Types.millis(1_000), "5min")

@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.zeppelin;
 
 import java.util.List;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.web.Notices;
 import org.apache.zeppelin.clustering.zeppelin.browsers.Browsers;
@@ -46,7 +47,8 @@ final class MemberPages {
                     .map(NotebookServer::getConnectionManager)
                     .map(Websockets::all)
                     .orElse(List.of()),
-            Websockets::pong);
+            new Websockets(),
+            services.config().get(Settings.PAGE_BACKLOG_MAX_BYTES));
     this.browsers =
         new Browsers(
             zeppelin,

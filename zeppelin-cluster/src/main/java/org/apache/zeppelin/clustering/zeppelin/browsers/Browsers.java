@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.browsers;
 
+import com.google.common.collect.MapMaker;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -48,7 +49,10 @@ public final class Browsers implements RemoteBrowser.Factory {
   private final PageLinks links;
   private final MessageAudit audit;
   private final Map<NotebookSocket, ZeppelinBrowser> browsers = new ConcurrentHashMap<>();
-  private final Set<NotebookSocket> remoteBrowsers = ConcurrentHashMap.newKeySet();
+
+  /** Also closed ones, which can still get the error of their last request. */
+  private final Set<NotebookSocket> remoteBrowsers =
+      Collections.newSetFromMap(new MapMaker().weakKeys().makeMap());
 
   /** The connections for which this server is opening a note. */
   private final Set<NotebookSocket> opening = Collections.synchronizedSet(new HashSet<>());
@@ -205,21 +209,21 @@ public final class Browsers implements RemoteBrowser.Factory {
     connections(noteId).forEach(socket -> ZeppelinBrowser.send(socket, PageLinks.REOPEN));
   }
 
-  /** Called before each message to a browser. Returns true if it is sent in parts, or never. */
+  /** Called before each message to a browser. Returns false if Zeppelin must send it. */
   public boolean holds(NotebookSocket socket, String text) {
-    if (links.isSending()) {
+    if (opening.contains(socket)
+        && BrowserMessage.operationOf(text).equals("PARAGRAPH_APPEND_OUTPUT")) {
+      return true;
+    }
+    if (isRemote(socket)) {
       return false;
     }
-    if (text.equals(PageLinks.REOPEN) && !isRemote(socket)) {
+    if (text.equals(PageLinks.REOPEN)) {
       links.reopens(socket);
-      return true;
+    } else if (!links.withholds(socket, text)) {
+      links.send(socket, text);
     }
-    if (!isRemote(socket) && links.withholds(socket, text)) {
-      return true;
-    }
-    return (opening.contains(socket)
-            && BrowserMessage.operationOf(text).equals("PARAGRAPH_APPEND_OUTPUT"))
-        || links.rewrites(socket, text);
+    return true;
   }
 
   private List<NotebookSocket> connections(String noteId) {
@@ -327,7 +331,6 @@ public final class Browsers implements RemoteBrowser.Factory {
 
     @Override
     public void close() {
-      remoteBrowsers.remove(socket);
       subscriptions.left(socket);
       ConnectionManager connections = receiver.getConnectionManager();
       connections.removeConnectionFromAllNote(socket);

@@ -25,7 +25,7 @@ final class RunnersText {
   private RunnersText() {}
 
   /**
-   * Replaces titles and configurations in the message by the saved ones.
+   * Replaces texts, titles and configurations in the message by the saved ones.
    *
    * @param all true if the message contains a list of paragraphs, which is a JSON text inside the
    *     JSON
@@ -71,12 +71,19 @@ final class RunnersText {
       // Zeppelin reports the missing paragraph.
       return true;
     }
-    if (!text(wanted).equals(saved.getText() == null ? "" : saved.getText())) {
+    String code = saved.getText() == null ? "" : saved.getText();
+    if (!lines(text(wanted)).equals(lines(code))) {
       return false;
     }
+    wanted.addProperty("paragraph", code);
     wanted.addProperty("title", saved.getTitle());
     wanted.add("config", GSON.toJsonTree(saved.getConfig()));
     return true;
+  }
+
+  /** Editors unify the ends of lines, and drop a byte order mark. */
+  private static String lines(String text) {
+    return text.replaceFirst("^\\uFEFF", "").replaceAll("\r\n?", "\n");
   }
 
   private static String text(JsonObject wanted) {

@@ -16,6 +16,7 @@ import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.login.DirectoryException;
 import org.apache.zeppelin.clustering.zeppelin.access.NotPermittedException;
 import org.apache.zeppelin.clustering.zeppelin.access.NoteRights;
+import org.apache.zeppelin.clustering.zeppelin.pages.PageLinks;
 import org.apache.zeppelin.clustering.zeppelin.release.NoteConnections;
 import org.apache.zeppelin.socket.ConnectionManager;
 import org.apache.zeppelin.socket.NotebookServer;
@@ -157,11 +158,16 @@ public final class Subscriptions {
 
   /**
    * Called when the note's permissions have changed. Ends subscriptions of users who may not read
-   * it.
+   * it, and tells the other pages.
    */
   public void check(String noteId) {
     connections()
         .ifPresent(c -> NoteConnections.of(c, noteId).forEach(socket -> check(c, socket, noteId)));
+    connections()
+        .ifPresent(
+            c ->
+                NoteConnections.of(c, noteId)
+                    .forEach(socket -> ZeppelinBrowser.send(socket, PageLinks.PERMISSIONS)));
   }
 
   /** Called regularly, because users can lose roles. */

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -14,10 +15,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.saves.Mark;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
-import org.apache.zeppelin.clustering.threads.ThreadFlag;
+import org.apache.zeppelin.clustering.zeppelin.release.Websockets;
 import org.apache.zeppelin.socket.NotebookSocket;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,7 +27,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Shows pages and load balancers that this server lives, and sends pages away while it is not
  * ready. The server speaks first, because a connection handles no message while an earlier one
- * takes long.
+ * takes long. All messages to browsers pass here, so it also closes those that do not read.
  *
  * <p>Life cycle: new, {@link #start started}, {@link #close closed}. Any thread may call. No lock
  * is held while a message is sent, because Zeppelin sends under locks of its own.
@@ -44,6 +46,12 @@ public final class PageLinks implements AutoCloseable {
    */
   public static final String FOR_SCRIPT = "cluster-script";
 
+  /**
+   * Zeppelin reports new permissions with the whole note, in which the script finds no difference.
+   */
+  public static final String PERMISSIONS =
+      "{\"op\":\"CLUSTER_PERMISSIONS\",\"msgId\":\"" + FOR_SCRIPT + "\"}";
+
   private static final Pattern SCRIPT_ONLY =
       Pattern.compile("\"msgId\":\\s*\"" + FOR_SCRIPT + "\"");
 
@@ -60,10 +68,10 @@ public final class PageLinks implements AutoCloseable {
 
   private final Supplier<State> state;
   private final Supplier<List<NotebookSocket>> connected;
-  private final Pong pong;
+  private final Websockets wires;
+  private final long maxBacklog;
   private final Map<NotebookSocket, Link> links = new MapMaker().weakKeys().makeMap();
   private final AtomicLong longMessages = new AtomicLong();
-  private final ThreadFlag sending = new ThreadFlag();
 
   /** Its own thread: all other timers can wait for the disk or for a majority. */
   private final ScheduledExecutorService timer = DaemonThreads.scheduler("cluster-page-heartbeats");
@@ -79,17 +87,12 @@ public final class PageLinks implements AutoCloseable {
     CUT
   }
 
-  /** Sends a frame that websocket libraries ignore. Blocks while the client does not read. */
-  @FunctionalInterface
-  public interface Pong {
-    void send(NotebookSocket socket) throws IOException;
-  }
-
   private static final class Link {
     private final AtomicInteger silentSeconds = new AtomicInteger();
     private final AtomicLong beats = new AtomicLong();
     private final AtomicBoolean ponging = new AtomicBoolean();
     private final AtomicBoolean toldToReopen = new AtomicBoolean();
+    private final SendBacklog backlog = new SendBacklog();
     private volatile boolean scripted;
 
     /** False after the script has stepped aside. */
@@ -102,11 +105,17 @@ public final class PageLinks implements AutoCloseable {
   /**
    * @param state must not block
    * @param connected all websockets of this server
+   * @param maxBacklog characters that may wait for one connection
    */
-  public PageLinks(Supplier<State> state, Supplier<List<NotebookSocket>> connected, Pong pong) {
+  public PageLinks(
+      Supplier<State> state,
+      Supplier<List<NotebookSocket>> connected,
+      Websockets wires,
+      long maxBacklog) {
     this.state = state;
     this.connected = connected;
-    this.pong = pong;
+    this.wires = wires;
+    this.maxBacklog = maxBacklog;
   }
 
   public void start() {
@@ -130,6 +139,26 @@ public final class PageLinks implements AutoCloseable {
         DaemonThreads.offer(pongs, () -> pong(socket, link));
       }
     }
+    links.forEach(
+        (socket, link) -> {
+          if (link.backlog.overflows(maxBacklog)) {
+            DaemonThreads.offer(pongs, () -> abort(socket));
+          }
+        });
+  }
+
+  private void abort(NotebookSocket socket) {
+    LOGGER.warn(
+        "Closing a connection that has stopped reading browser={} user={} {}={}",
+        socket,
+        socket.getUser(),
+        Settings.PAGE_BACKLOG_MAX_BYTES.key(),
+        maxBacklog);
+    try {
+      wires.abort(socket);
+    } catch (IOException e) {
+      LOGGER.warn("Connection not closed browser={}", socket, e);
+    }
   }
 
   private String heartbeat() {
@@ -138,7 +167,7 @@ public final class PageLinks implements AutoCloseable {
 
   private void pong(NotebookSocket socket, Link link) {
     try {
-      pong.send(socket);
+      wires.pong(socket);
     } catch (IOException e) {
       LOGGER.debug("Heartbeat not sent browser={}", socket, e);
     } finally {
@@ -205,51 +234,47 @@ public final class PageLinks implements AutoCloseable {
     return link.opensItself;
   }
 
-  /** True while the calling thread sends a message of this class, which nothing may hold back. */
-  public boolean isSending() {
-    return sending.isSet();
+  /**
+   * Sends a message to a connection of this server, in place of Zeppelin. Does not wait for the
+   * client.
+   */
+  public void send(NotebookSocket socket, String text) {
+    Link link = link(socket);
+    String sent = link.scripted ? withoutKnownTexts(link, text) : text;
+    try {
+      boolean whole = !link.scripted || sent.length() <= PART_CHARS;
+      link.backlog.add(whole ? wires.send(socket, sent) : sendInParts(socket, sent), sent.length());
+    } catch (IOException | RuntimeException e) {
+      LOGGER.debug("Message not sent browser={}", socket, e);
+    }
   }
 
-  /** Call this before each message to a browser. Returns true if it was sent in another form. */
-  public boolean rewrites(NotebookSocket socket, String text) {
-    Link link = links.get(socket);
-    if (link == null || !link.scripted) {
-      return false;
-    }
+  private static String withoutKnownTexts(Link link, String text) {
     if (Mark.announcesNote(text)) {
       link.noteFollows = true;
     } else if (link.noteFollows && NOTE.matcher(text).lookingAt()) {
       link.noteFollows = false;
-      if (!link.known.isEmpty()) {
-        sendInParts(socket, KnownTexts.leaveOut(text, link.known));
-        return true;
-      }
+      return link.known.isEmpty() ? text : KnownTexts.leaveOut(text, link.known);
     }
-    if (text.length() > PART_CHARS) {
-      sendInParts(socket, text);
-    }
-    return text.length() > PART_CHARS;
+    return text;
   }
 
-  private void sendInParts(NotebookSocket socket, String text) {
+  /** Returns the result for the last part. */
+  private Future<?> sendInParts(NotebookSocket socket, String text) throws IOException {
     long id = longMessages.incrementAndGet();
     int from = 0;
-    while (from < text.length()) {
+    Future<?> last;
+    do {
       int to = Math.min(text.length(), from + PART_CHARS);
       if (to < text.length() && Character.isLowSurrogate(text.charAt(to))) {
         to--;
       }
-      send(socket, (to < text.length() ? "+" : ".") + id + " " + text.substring(from, to));
+      last =
+          wires.send(
+              socket, (to < text.length() ? "+" : ".") + id + " " + text.substring(from, to));
       from = to;
-    }
-  }
-
-  private void send(NotebookSocket socket, String text) {
-    try {
-      sending.run(() -> socket.send(text));
-    } catch (IOException | RuntimeException e) {
-      LOGGER.debug("Message not sent browser={}", socket, e);
-    }
+    } while (from < text.length());
+    return last;
   }
 
   @Override

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.socket.ConnectionManager;
@@ -23,8 +24,6 @@ public final class Websockets {
   static final NamedMember ALL =
       NamedMember.field(
           PURPOSE, "org.apache.zeppelin.socket.ConnectionManager", "connectedSockets");
-
-  private Websockets() {}
 
   /** The constructor of a connection, where Zeppelin uses the standard API and not Jetty's. */
   private static NamedMember standard() {
@@ -76,18 +75,45 @@ public final class Websockets {
     return new ArrayList<>((Collection<NotebookSocket>) ALL.read(connections));
   }
 
+  /** Queues a message. The result is done when the message has left the heap. */
+  public Future<?> send(NotebookSocket socket, String text) throws IOException {
+    return (Future<?>)
+        write(socket, standard().exists() ? "sendText" : "sendStringByFuture", String.class, text);
+  }
+
   /** Sends a Pong frame, the heartbeat of RFC 6455 that needs no answer. May block. */
-  public static void pong(NotebookSocket socket) throws IOException {
-    boolean standard = standard().exists();
-    Object session = (standard ? Adaptations.SESSION : Adaptations.JETTY_SESSION).read(socket);
+  public void pong(NotebookSocket socket) throws IOException {
+    write(socket, "sendPong", ByteBuffer.class, ByteBuffer.allocate(0));
+  }
+
+  /** Ends a connection without a Close frame, which would wait behind all queued messages. */
+  public void abort(NotebookSocket socket) throws IOException {
+    Object session = session(socket);
     try {
-      Method remote = session.getClass().getMethod(standard ? "getAsyncRemote" : "getRemote");
-      remote
-          .getReturnType()
-          .getMethod("sendPong", ByteBuffer.class)
-          .invoke(remote.invoke(session), ByteBuffer.allocate(0));
+      if (Adaptations.JAKARTA_SOCKET.exists()) {
+        Method core = session.getClass().getMethod("getCoreSession");
+        core.getReturnType().getMethod("abort").invoke(core.invoke(session));
+      } else {
+        session.getClass().getMethod("disconnect").invoke(session);
+      }
     } catch (ReflectiveOperationException e) {
-      throw new IOException("The heartbeat was not sent", e);
+      throw new IOException("The connection was not closed", e);
+    }
+  }
+
+  private static Object session(NotebookSocket socket) {
+    return (standard().exists() ? Adaptations.SESSION : Adaptations.JETTY_SESSION).read(socket);
+  }
+
+  private static <T> Object write(NotebookSocket socket, String method, Class<T> type, T content)
+      throws IOException {
+    Object session = session(socket);
+    try {
+      Method remote =
+          session.getClass().getMethod(standard().exists() ? "getAsyncRemote" : "getRemote");
+      return remote.getReturnType().getMethod(method, type).invoke(remote.invoke(session), content);
+    } catch (ReflectiveOperationException e) {
+      throw new IOException("The message was not sent", e);
     }
   }
 }

@@ -36,6 +36,7 @@ public class BrowsersTest {
   private final Subscriptions subscriptions = mock(Subscriptions.class);
   private Optional<String> notice = Optional.empty();
   private int comparisons;
+  private final PageLinks links = mock(PageLinks.class);
   private final Browsers browsers =
       new Browsers(
           release,
@@ -43,7 +44,7 @@ public class BrowsersTest {
           () -> Optional.of(server),
           subscriptions,
           () -> notice,
-          mock(PageLinks.class),
+          links,
           mock(MessageAudit.class));
 
   @Test
@@ -51,9 +52,13 @@ public class BrowsersTest {
     String append = "{\"op\":\"PARAGRAPH_APPEND_OUTPUT\"}";
     browsers.opens(socket);
     assertTrue(browsers.holds(socket, append));
-    assertFalse(browsers.holds(socket, "{\"op\":\"NOTE\"}"));
+    String note = "{\"op\":\"NOTE\"}";
+    browsers.holds(socket, note);
+    verify(links).send(socket, note);
+    verify(links, never()).send(socket, append);
     browsers.handled(requests, socket);
-    assertFalse(browsers.holds(socket, append));
+    browsers.holds(socket, append);
+    verify(links).send(socket, append);
   }
 
   /** Jetty reports the end of a connection on another thread than the last message. */

@@ -61,6 +61,15 @@ public class RunnersTextTest {
   }
 
   @Test
+  public void whatAnEditorChangesByItselfIsNoEdit() {
+    String saved = "\uFEFFa\r\nb\rc\n";
+    when(note.getParagraph("p").getText()).thenReturn(saved);
+    JsonObject run = GSON.fromJson(one("p", "a\nb\nc\n").orElseThrow(), JsonObject.class);
+    assertEquals(saved, run.getAsJsonObject("data").get("paragraph").getAsString());
+    assertEquals(Optional.empty(), one("p", "a\nbc\n"));
+  }
+
+  @Test
   public void savedTextRunsWithFormValuesOfTheUser() {
     JsonObject data = GSON.fromJson(one("p", "%md saved").get(), JsonObject.class);
     data = data.getAsJsonObject("data");

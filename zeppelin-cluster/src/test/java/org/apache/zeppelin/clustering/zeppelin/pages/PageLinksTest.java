@@ -6,9 +6,11 @@ import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertSame;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.anyString;
+import static org.mockito.ArgumentMatchers.eq;
 import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
+import static org.mockito.Mockito.timeout;
 import static org.mockito.Mockito.verify;
 
 import java.io.IOException;
@@ -18,6 +20,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.apache.zeppelin.clustering.notes.saves.Mark;
 import org.apache.zeppelin.clustering.notes.saves.TextDigest;
+import org.apache.zeppelin.clustering.zeppelin.release.Websockets;
 import org.apache.zeppelin.socket.NotebookSocket;
 import org.junit.After;
 import org.junit.Before;
@@ -29,13 +32,17 @@ public class PageLinksTest {
   private final NotebookSocket other = mock(NotebookSocket.class);
   private final List<String> sent = new ArrayList<>();
   private final CompletableFuture<NotebookSocket> ponged = new CompletableFuture<>();
+  private final Websockets wires = mock(Websockets.class);
   private PageLinks.State state = PageLinks.State.READY;
   private final PageLinks links =
-      new PageLinks(() -> state, () -> List.of(page, other), ponged::complete);
+      new PageLinks(() -> state, () -> List.of(page, other), wires, 100_000);
 
   @Before
   public void greet() throws IOException {
-    doAnswer(call -> sent.add(call.getArgument(0))).when(page).send(anyString());
+    doAnswer(call -> CompletableFuture.completedFuture(sent.add(call.getArgument(1))))
+        .when(wires)
+        .send(eq(page), anyString());
+    doAnswer(call -> ponged.complete(call.getArgument(0))).when(wires).pong(other);
     assertTrue(links.greets(page, "zeppelin-cluster page 1"));
     assertEquals("!ready", sent.remove(0));
   }
@@ -51,8 +58,36 @@ public class PageLinksTest {
     links.beat();
     assertEquals(List.of("!leaving"), sent);
     assertSame(other, ponged.get());
-    assertFalse(links.rewrites(other, "x".repeat(100_000)));
-    verify(other, never()).send(anyString());
+    verify(wires, never()).send(eq(other), anyString());
+  }
+
+  @Test
+  public void onlyTheConnectionThatDoesNotReadIsClosed() throws IOException {
+    String text = "x".repeat(100_001);
+    doAnswer(call -> new CompletableFuture<Void>()).when(wires).send(other, text);
+    for (int i = 0; i <= SendBacklog.GRACE_BEATS; i++) {
+      links.send(page, text);
+      links.send(other, text);
+      links.beat();
+    }
+    verify(wires, timeout(10_000)).abort(other);
+    verify(wires, never()).abort(page);
+  }
+
+  @Test
+  public void neitherABurstNorOneLargeMessageIsTooMuch() {
+    SendBacklog backlog = new SendBacklog();
+    CompletableFuture<Void> first = new CompletableFuture<>();
+    backlog.add(first, 1_000);
+    backlog.add(new CompletableFuture<>(), 1_000);
+    for (int i = 0; i < SendBacklog.GRACE_BEATS; i++) {
+      assertFalse(backlog.overflows(10));
+    }
+    first.complete(null);
+    backlog.add(new CompletableFuture<>(), 10);
+    assertFalse(backlog.overflows(10));
+    backlog.add(new CompletableFuture<>(), 1);
+    assertTrue(backlog.overflows(10));
   }
 
   @Test
@@ -69,7 +104,7 @@ public class PageLinksTest {
   @Test
   public void partsHaveWholeCharacters() {
     String start = "x".repeat(PageLinks.PART_CHARS - 1);
-    assertTrue(links.rewrites(page, start + "\ud83d\ude00"));
+    links.send(page, start + "\ud83d\ude00");
     assertEquals(List.of("+1 " + start, ".1 \ud83d\ude00"), sent);
   }
 
@@ -78,12 +113,14 @@ public class PageLinksTest {
     String known = "k".repeat(200);
     String note = "{\"op\":\"NOTE\",\"data\":[\"" + known + "\",\"" + "n".repeat(200) + "\",1.0]}";
     links.opens(page, true, TextDigest.of(known));
-    assertFalse(links.rewrites(page, note));
-    links.rewrites(
+    links.send(page, note);
+    assertEquals(List.of(note), sent);
+    links.send(
         page, Mark.parse("open p 1 1").orElseThrow().receipt(Mark.Outcome.OPENING, Map.of()));
-    assertTrue(links.rewrites(page, note));
+    sent.clear();
+    links.send(page, note);
     String reference = "{\"clusterKnown\":\"" + TextDigest.of(known) + "\"}";
-    assertEquals(List.of(".1 " + note.replace('"' + known + '"', reference)), sent);
+    assertEquals(List.of(note.replace('"' + known + '"', reference)), sent);
   }
 
   @Test

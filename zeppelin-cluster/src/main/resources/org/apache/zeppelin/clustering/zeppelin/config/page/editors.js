@@ -71,27 +71,85 @@ export class Editors {
     this.boxes = new Map();
     /** @type {(() => void) | undefined} ends `keepFocus` */
     this.release = undefined;
+    /** @type {WeakMap<Element, any>} by their containers; the API of Monaco 0.30 does not list them */
+    this.monacos = new WeakMap();
+    /** @type {unknown} the subscription that fills `monacos` */
+    this.creations = undefined;
+    /** @type {Element | undefined} the editor that has had the focus since it last took a key */
+    this.writable = undefined;
+    /** @type {{at: number, target?: Element}} the last input */
+    this.typed = {at: 0};
     for (const type of ['keydown', 'input', 'paste', 'cut', 'drop']) {
-      addEventListener(type, ({target}) => {
-        const editor = target instanceof Element && target.closest(EDITORS);
-        if (editor) {
-          this.used.add(editor);
-        }
-      }, true);
+      addEventListener(type, (event) => event.target instanceof Element && this.takeInput(event, event.target), true);
     }
+    addEventListener('focusin', ({target}) => {
+      this.writable = target instanceof Element && this.writable?.contains(target) ? this.writable : undefined;
+    }, true);
     for (const type of ['pointerdown', 'wheel']) {
       addEventListener(type, () => this.release?.(), {capture: true, passive: true});
     }
-    addEventListener('keydown', ({key, ctrlKey, metaKey, shiftKey}) => {
-      if (ctrlKey || metaKey || /^(Arrow[UD]|Page|Escape)/.test(key) || (shiftKey && key === 'Enter')) {
+    addEventListener('keydown', ({key, ctrlKey, metaKey, target}) => {
+      const leaving = target instanceof Element && target.closest(EDITORS) ? /^(Arrow[UD]|Page|Escape)/ : /^(Arrow[UD]|Page|Escape|Tab|Enter)/;
+      if (ctrlKey || metaKey || leaving.test(key)) {
         this.release?.();
       }
     }, true);
   }
 
+  /**
+   * @param {Event} event Zeppelin's code gets it next
+   * @param {Element} target
+   */
+  takeInput(event, target) {
+    if (!(event instanceof KeyboardEvent) || (/^(.|Backspace|Delete)$/u.test(event.key) && !event.ctrlKey && !event.metaKey)) {
+      this.typed = {at: Date.now(), target};
+    }
+    const element = target.closest(EDITORS);
+    if (element) {
+      this.used.add(element);
+      this.keepWritable(element);
+    }
+  }
+
+  /**
+   * Zeppelin locks an editor when the status of a run arrives, and so drops keys in the middle of a word. The run has
+   * its own copy of the code.
+   * @param {any} element
+   */
+  keepWritable(element) {
+    const ace = element.env?.editor;
+    const monaco = this.monacos.get(element.parentElement);
+    if (!(ace?.getReadOnly() ?? monaco?.getRawOptions().readOnly)) {
+      this.writable = element;
+    } else if (element === this.writable) {
+      ace?.setReadOnly(false);
+      monaco?.updateOptions({readOnly: false});
+    }
+  }
+
+  /**
+   * When the user has last typed, in milliseconds.
+   * @param {string} [paragraphId] counts only the title and the forms of this paragraph
+   */
+  typedAt(paragraphId) {
+    const {at, target} = this.typed;
+    if (paragraphId === undefined) {
+      return at;
+    }
+    const box = document.getElementById(`${paragraphId}_container`) ?? this.boxes.get(paragraphId);
+    return target?.matches('input') && box?.contains(target) ? at : 0;
+  }
+
+  /** Zeppelin puts the cursor into an editor also for a user who only reads. */
+  inUse() {
+    return Boolean(document.querySelector(':active') || (this.typed.target && document.activeElement?.closest(`${EDITORS}, input`)));
+  }
+
   /** @param {Message} message Zeppelin's code gets it next */
   expect(message) {
     const {op, data} = message;
+    this.creations ??= /** @type {any} */ (window).monaco?.editor.onDidCreateEditor?.(
+      (/** @type {any} */ editor) => this.monacos.set(editor.getContainerDomNode(), editor));
     if (/^NOTE(_REVISION)?$|^PARAGRAPH_(ADDED|REMOVED|MOVED)$/.test(op)) {
       this.findBoxes();
       follow(this.note, message);
@@ -130,24 +188,32 @@ export class Editors {
     return editor && {...editor, used: this.used.has(element), focused: element.contains(document.activeElement)};
   }
 
-  /** For a moment, only the user can move the focus or the view away from the present editor or field. */
+  /** For a moment, only the user can move the focus, or move the view away from the present editor or field. */
   keepFocus() {
     const active = document.activeElement;
     const editor = active?.closest(`${EDITORS}, input`);
-    if (!(active instanceof HTMLElement) || !editor) {
+    if (!(active instanceof HTMLElement)) {
       return;
     }
     this.release?.();
     const {focus, blur} = HTMLElement.prototype;
-    const {top} = editor.getBoundingClientRect();
+    const top = editor?.getBoundingClientRect().top ?? 0;
     const stay = () => {
-      if (active.isConnected) {
+      if (editor?.isConnected) {
         focus.call(active, {preventScroll: true});
         scrollBy(0, Math.trunc(editor.getBoundingClientRect().top - top));
       }
-      frame = requestAnimationFrame(stay);
     };
-    let frame = requestAnimationFrame(stay);
+    const stayAlways = () => {
+      stay();
+      frame = requestAnimationFrame(stayAlways);
+    };
+    let frame = requestAnimationFrame(stayAlways);
+    /* An element loses the focus when its paragraph moves, and a key can come before the next frame. */
+    const moves = new MutationObserver(() => active === document.activeElement || stay());
+    moves.observe(document.body, {childList: true, subtree: true});
+    /* The classic interface also puts the cursor at the start of that paragraph. */
+    const ace = Object.assign(/** @type {any} */ (editor)?.env?.editor ?? {}, {gotoLine() {}});
     const timer = setTimeout(() => this.release?.(), FOCUS_MILLIS);
     HTMLElement.prototype.focus = function (/** @type {FocusOptions | undefined} */ options) {
       if (!active.isConnected) {
@@ -155,13 +221,15 @@ export class Editors {
       }
     };
     HTMLElement.prototype.blur = function () {
-      if (this === active) {
+      if (editor && this === active) {
         /* The classic interface has also chosen another paragraph for its shortcuts. A click takes that back. */
         queueMicrotask(() => active.click());
       }
     };
     this.release = () => {
       Object.assign(HTMLElement.prototype, {focus, blur});
+      delete ace.gotoLine;
+      moves.disconnect();
       cancelAnimationFrame(frame);
       clearTimeout(timer);
       this.release = undefined;

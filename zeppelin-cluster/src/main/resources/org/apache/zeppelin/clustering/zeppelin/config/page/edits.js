@@ -3,10 +3,10 @@
 
 import {CONFLICT, Conflicts, signsIn} from './conflicts.js';
 import {WHOLE_NOTE, WITH_TEXT, carrying, contents, digestsOf, fieldsOf, joinFields} from './fields.js';
-import {differences, equal, follow, looksSame} from './note.js';
+import {differences, equal, follow, isInTrash, looksSame} from './note.js';
 import {PersonalCopies} from './personal.js';
 import {placeOf, premiseOf, refuseBehind} from './premises.js';
-import {applyPatch, digest, makePatch, merge, sameLines} from './text.js';
+import {applyPatch, digest, forEditors, makePatch, merge, sameLines} from './text.js';
 
 /**
  * @import {Fields} from './fields.js'
@@ -22,6 +22,9 @@ import {applyPatch, digest, makePatch, merge, sameLines} from './text.js';
  * @typedef {object} Page
  * @property {(message: Message) => void} show passes a message to Zeppelin's code
  * @property {(paragraphId: string) => Editor | undefined} editor
+ * @property {(paragraphId: string) => void} markAsSent Zeppelin must not take its present text for a change of the user
+ * @property {(paragraphId?: string) => number} typedAt when the user last typed; with an id, in its title or forms
+ * @property {() => boolean} inUse whether a redraw would take a key or a click from the user
  * @property {(noteId: string) => boolean} shows
  * @property {() => void} keepFocus the next messages must not move the cursor to another paragraph
  * @property {(sentence: string, unsaved?: {id: string, text: string}, closed?: () => void) => void} tell
@@ -33,7 +36,8 @@ import {applyPatch, digest, makePatch, merge, sameLines} from './text.js';
  * @property {number} number of its last transmission
  * @property {number} attempts
  * @property {number} [since] when the user made it, in milliseconds; absent if this script did
- * @property {boolean} [late] it has waited through an interruption
+ * @property {boolean} [late] it has waited while the page may have missed changes
+ * @property {boolean} [outage] it has waited while no server could take it
  * @property {{id: string, before: string, after: string, base?: string, sent?: string, conflict?: string}} [edit]
  *   its change of a text; base and sent are before and after at its last transmission; conflict: its signs
  * @property {Premise} [premise]
@@ -44,10 +48,13 @@ import {applyPatch, digest, makePatch, merge, sameLines} from './text.js';
  * @property {Message} [answer] the page gets it with the receipt
  */
 
-const MOVE_FOCUS = new Set(['PARAGRAPH_ADDED', 'PARAGRAPH_REMOVED', 'PARAGRAPH_MOVED', 'NOTE_UPDATED']);
-
-/** For so many ticks after an interruption, the delayed changes of all users arrive. */
-const UNSETTLED_TICKS = 120;
+/** Zeppelin moves the cursor at these messages. The user expects that only as the answer to these requests. */
+const MOVE_FOCUS = new Map([
+  ['PARAGRAPH_ADDED', ['INSERT_PARAGRAPH', 'COPY_PARAGRAPH', 'RUN_PARAGRAPH']],
+  ['PARAGRAPH_REMOVED', ['PARAGRAPH_REMOVE']],
+  ['PARAGRAPH_MOVED', ['MOVE_PARAGRAPH']],
+  ['NOTE_UPDATED', []],
+]);
 
 /**
  * @param {Paragraph} paragraph
@@ -68,16 +75,15 @@ export class Edits {
     this.note = note;
     this.page = page;
     this.requests = requests;
-    /** The page shows an old revision, whose paragraphs have the same ids. */
-    this.hidden = false;
+    /** The page shows another note or an old revision, whose paragraphs can have the same ids. */
+    this.hidden = true;
+    this.redrawDue = false;
     /** @type {Map<string, string>} by id: the texts of the paragraphs that the user has removed */
     this.discarded = new Map();
     /** @type {Map<string, string>} by paragraph id: the text that Zeppelin's code takes for saved despite a draft */
     this.beforeDraft = new Map();
     /** @type {Map<string, string[]>} by id: digests of the fields that "Run all" has sent, and the owner has not reported */
     this.unreached = new Map();
-    /** While positive, the owner's messages leave the user in the present editor. */
-    this.unsettledTicks = 0;
     this.conflicts = new Conflicts(page, (paragraph) => this.name(paragraph));
     this.copies = new PersonalCopies(this.personal() ? note.paragraphs : [], this.conflicts);
     note.paragraphs.forEach((paragraph) => this.conflicts.read(paragraph));
@@ -174,11 +180,13 @@ export class Edits {
    * @param {number} now
    */
   fromPage(message, now) {
+    const unchanged = contents(message).filter(({id, paragraph}) => sameLines(paragraph, this.wanted(id)));
+    message.data = carrying(message, new Map(unchanged.map(({id}) => [id, {paragraph: this.wanted(id)}])));
     const {op, data} = message;
     let text;
     if (op === 'PATCH_PARAGRAPH' && this.paragraph(data.id)) {
       /* The patch of the page starts from a text that may be older than the last merge. */
-      text = this.page.editor(data.id)?.read() ?? applyPatch(this.wanted(data.id), data.patch);
+      text = this.page.editor(data.id)?.read() ?? applyPatch(forEditors(this.wanted(data.id)), data.patch);
       if (text === undefined) {
         throw new Error('The patch of the page does not fit the text of the paragraph');
       }
@@ -193,25 +201,37 @@ export class Edits {
       this.beforeDraft.delete(data.id);
     }
     this.add(message, now, text);
+    if (op === 'PARAGRAPH_CLEAR_ALL_OUTPUT' && this.personal()) {
+      /* Zeppelin clears only the shared paragraphs, which this page does not show. */
+      this.note.paragraphs.filter(({results}) => results).forEach(({id}) => this.add({op: 'PARAGRAPH_CLEAR_OUTPUT', data: {id}}, now));
+    }
   }
 
   /** Queues typed text that the page has not sent yet. */
   addDrafts(paragraphs = this.note.paragraphs) {
     for (const {id} of paragraphs) {
       const editor = this.usedEditor(id);
-      if (editor && editor.read() !== this.wanted(id)) {
+      if (editor && !sameLines(editor.read(), this.wanted(id))) {
         this.beforeDraft.set(id, this.beforeDraft.get(id) ?? this.wanted(id));
         this.add({op: 'PATCH_PARAGRAPH', data: {id}}, undefined, editor.read());
       }
     }
   }
 
+  /** Zeppelin reads the permissions, and whether the note is in the trash, only when it gets a whole note. */
+  redrawLater() {
+    this.redrawDue = true;
+  }
+
   tick() {
-    this.unsettledTicks--;
+    if (this.redrawDue && !this.hidden && this.requests.length === 0 && this.page.shows(this.note.id) && !this.page.inUse()) {
+      this.addDrafts();
+      this.showWhole();
+    }
     this.conflicts.review((id) => this.shown(id));
     /* Zeppelin sends nothing if the user takes a draft back, although this script has saved that draft. */
     for (const [id, text] of this.beforeDraft) {
-      if (this.paragraph(id) && this.usedEditor(id)?.read() === text) {
+      if (this.paragraph(id) && this.usedEditor(id)?.read() === forEditors(text)) {
         this.beforeDraft.delete(id);
         this.add({op: 'PATCH_PARAGRAPH', data: {id}}, undefined, text);
       }
@@ -338,6 +358,7 @@ export class Edits {
     }
     if (this.takeText(paragraph, text ?? edit?.sent ?? '')) {
       this.show({op: 'PARAGRAPH', data: {paragraph}});
+      this.page.markAsSent(paragraph.id);
     }
   }
 
@@ -379,7 +400,6 @@ export class Edits {
       }
     }
     if (signs) {
-      this.unsettledTicks = UNSETTLED_TICKS;
       this.conflicts.found(paragraph, result.text, signs);
     }
     paragraph.text = text;
@@ -387,7 +407,7 @@ export class Edits {
       return false;
     }
     const editor = this.usedEditor(paragraph.id);
-    editor?.write(result.text);
+    editor?.write(forEditors(result.text));
     return !editor;
   }
 
@@ -403,15 +423,21 @@ export class Edits {
    */
   withOwnChanges(paragraph) {
     const {id} = paragraph;
-    const text = this.shown(id);
     const fields = this.fields(id);
     const own = equal(fields, fieldsOf(this.note, id)) ? {...paragraph} : withFields(paragraph, fields);
-    if (this.unsettledTicks > 0 && own.config?.editorHide && own.config.editorSetting?.editOnDblClick
-        && this.page.editor(id)?.focused) {
+    if (own.config?.editorHide && own.config.editorSetting?.editOnDblClick && !this.hidden && this.page.editor(id)?.focused) {
       /* The new interface sends nothing when a double click opens an editor. */
       own.config = {...own.config, editorHide: false, tableHide: true};
     }
-    return {...own, ...text !== (paragraph.text ?? '') && {text}};
+    return {...own, text: this.usedEditor(id)?.read() ?? forEditors(this.wanted(id))};
+  }
+
+  /** Lets the page draw the note anew, which replaces all editors and takes seconds. */
+  showWhole() {
+    const paragraphs = this.note.paragraphs.map((each) => this.withOwnChanges(each));
+    this.hidden = false;
+    this.redrawDue = false;
+    this.page.show({op: 'NOTE', data: {note: {...this.note, paragraphs}}});
   }
 
   /** @param {Message} message */
@@ -420,16 +446,16 @@ export class Edits {
     if (this.hidden) {
       return;
     }
-    const expected = this.requests.some((each) => each.kind === 'change' && each.state === 'sent'
-      && !each.late && each.since !== undefined && each.message.op !== 'PATCH_PARAGRAPH');
-    if (MOVE_FOCUS.has(op) && !expected && this.unsettledTicks > 0) {
+    const causes = MOVE_FOCUS.get(op);
+    if (causes && !this.requests.some(({message: asked, state, late, since = -1}) =>
+      causes.includes(asked.op) && state === 'sent' && !late && since >= this.page.typedAt())) {
       this.page.keepFocus();
     }
     const note = this.fields(WHOLE_NOTE);
     const changed = !equal(note, fieldsOf(this.note, WHOLE_NOTE));
     this.page.show({...message, data: {
       ...data,
-      ...op === 'PARAGRAPH' && {paragraph: this.withOwnChanges(data.paragraph)},
+      ...data.paragraph && {paragraph: this.withOwnChanges(data.paragraph)},
       ...op === 'NOTE_UPDATED' && changed && {name: note.title, config: note.config},
       ...op === 'SAVE_NOTE_FORMS' && changed && {formsData: {...data.formsData, params: note.params}},
     }});
@@ -445,7 +471,6 @@ export class Edits {
     if (op === 'PARAGRAPH_REMOVE') {
       this.discarded.delete(data.id);
     } else if (/^NOTE_|_MODE$/.test(op) && data?.id === id) {
-      this.page.keepFocus();
       this.show({op: 'NOTE_UPDATED', data: {name, config, info}});
     } else if (op === 'RUN_PARAGRAPH' && paragraph
         && !this.requests.some(({message}) => message.op === op && message.data.id === data.id)) {
@@ -469,7 +494,7 @@ export class Edits {
         this.copies.patched(paragraph, false);
       }
       if (paragraph && text !== undefined && this.takeText(paragraph, text)) {
-        this.show({op, data: {...data, patch: makePatch(shown, this.wanted(paragraph.id))}});
+        this.show({op, data: {...data, patch: makePatch(forEditors(shown), forEditors(this.wanted(paragraph.id)))}});
       }
       return text !== undefined || this.personal();
     }
@@ -506,19 +531,29 @@ export class Edits {
     const {paragraph} = message.data;
     const own = this.requests.find(({edit, state}) => state === 'sent' && edit?.id === former.id);
     const otherText = this.takeText(former, paragraph.text ?? '');
-    const shown = this.withOwnChanges(former);
+    const shown = withFields(former, this.fields(former.id));
     follow(this.note, message);
     this.conflicts.read(paragraph, former);
     /* A personal copy in a message can be outdated. */
     if (!this.personal()) {
       this.unreached.delete(former.id);
     }
-    /* An echo that the user does not expect would reset a form or a title under the cursor. */
-    const unexpected = own && own.message.op !== 'RUN_PARAGRAPH' && (own.late || own.since === undefined);
-    if (otherText || !unexpected || !looksSame(shown, this.withOwnChanges(paragraph))) {
-      /* The classic interface takes the id of another page for its own, and may drop the message. */
-      this.show({...message, msgId: !otherText && own?.message.msgId === message.msgId ? message.msgId : undefined});
+    if (otherText || !own || !this.isSuperseded(own) || !looksSame(shown, withFields(paragraph, this.fields(former.id)))) {
+      /* Up to Zeppelin 0.12.1, a page drops a paragraph with a msgId if it has sent any message since. */
+      this.show({...message, msgId: undefined});
     }
+    if (otherText) {
+      this.page.markAsSent(former.id);
+    }
+  }
+
+  /**
+   * Whether the echo of a change would take back what the user has done since: a title, a form value, a start.
+   * @param {Request} request
+   */
+  isSuperseded({message: {op, data}, late, since}) {
+    return op !== 'RUN_PARAGRAPH' && (late || since === undefined || since < this.page.typedAt(data.id)
+      || this.requests.some(({message, state}) => state === 'new' && message.op === 'RUN_PARAGRAPH' && message.data.id === data.id));
   }
 
   /**
@@ -601,42 +636,18 @@ export class Edits {
   }
 
   /**
-   * In personalised mode, the values of the shared note are no reason against a change of the user's copy. A late
-   * change takes those that the user has left alone, as the page would have. A run keeps what it relies on.
+   * Whether a note that was sent to all pages can replace this copy. Another text in it may be older than the user's
+   * last change. In personalised mode, it has the shared paragraphs in place of the user's.
    * @param {Note} note
    */
-  rebaseOnShared(note) {
-    const chain = new Map();
-    for (const request of this.requests.filter(({state}) => state !== 'done')) {
-      const {message, premise, late, state} = request;
-      const others = new Map();
-      for (const [id, change] of premise?.fields ?? []) {
-        if (note.paragraphs.some((each) => each.id === id)) {
-          const waits = late && state === 'new';
-          const shared = fieldsOf(note, id);
-          /* What another tab has changed in the copy remains a reason. */
-          const base = chain.get(id) ?? (waits ? joinFields(fieldsOf(this.note, id), shared, change.base) : shared);
-          let mine = waits ? joinFields(change.base, base, change.mine) : change.mine;
-          if (message.op.startsWith('RUN_')) {
-            mine = {...mine, params: change.mine.params, config: {...mine.config, enabled: change.mine.config.enabled}};
-          }
-          if (!equal(mine, change.mine)) {
-            others.set(id, mine);
-          }
-          Object.assign(change, {base, mine});
-          chain.set(id, mine);
-        }
-      }
-      if (others.size > 0) {
-        request.message = {...message, data: carrying(message, others)};
-      }
-    }
+  fits(note) {
+    return !this.personal(note) && note.paragraphs.every((each) => ((this.paragraph(each.id) ?? each).text ?? '') === (each.text ?? ''));
   }
 
   /**
    * Goes over to another version of the note.
    * @param {Note} note
-   * @param {number | undefined} saved as for `settle`; absent if the owner still answers all requests
+   * @param {number | undefined} saved as for `settle`; absent for a note that `fits`
    * @param {boolean} whole whether the page gets the whole note, which replaces its editors
    */
   replace(note, saved, whole) {
@@ -647,12 +658,10 @@ export class Edits {
     const shown = old.paragraphs.map(({id}) => this.wanted(id));
     /* The note also records a patch for a paragraph that it had lost already. */
     const orphans = old.paragraphs.map(({id}) => texts.has(id) ? undefined : this.unconfirmed(id));
-    const doubtful = saved === undefined ? new Set() : this.settle(note, saved);
+    const started = saved === undefined ? [] : this.settle(note, saved);
     if (!this.personal(note)) {
       this.copies = new PersonalCopies([], this.conflicts);
       this.unreached.clear();
-    } else if (saved === undefined) {
-      this.rebaseOnShared(note);
     } else {
       for (const copy of note.paragraphs) {
         const at = old.paragraphs.findIndex(({id}) => id === copy.id);
@@ -663,23 +672,26 @@ export class Edits {
       /* Zeppelin leaves the forms of the note out of a user's copy. */
       Object.assign(note, !whole && {noteForms: old.noteForms, noteParams: old.noteParams});
     }
+    /** @type {string[]} */
+    const otherTexts = [];
     old.paragraphs.forEach((paragraph, index) => {
       const text = texts.get(paragraph.id);
       if (text === undefined) {
         this.removed(paragraph, shown[index], orphans[index]);
-      } else if (saved === undefined ? this.takeText(paragraph, text) : this.rebase(paragraph, text, shown[index])) {
-        doubtful.add(paragraph.id);
+      } else if (saved !== undefined && this.rebase(paragraph, text, shown[index])) {
+        otherTexts.push(paragraph.id);
       }
     });
     this.note = note;
+    if (isInTrash(old) !== isInTrash(note)) {
+      this.redrawLater();
+    }
     note.paragraphs.forEach((each) => this.conflicts.read(each, old.paragraphs.find(({id}) => id === each.id)));
     if (whole) {
-      const paragraphs = note.paragraphs.map((each) => this.withOwnChanges(each));
-      this.hidden = false;
-      this.page.show({op: 'NOTE', data: {note: {...note, paragraphs}}});
-    } else {
-      this.unsettledTicks = UNSETTLED_TICKS;
-      differences(old, note, doubtful).forEach((message) => this.show(message));
+      this.showWhole();
+    } else if (!this.hidden) {
+      differences(old, note, new Set([...started, ...otherTexts])).forEach((message) => this.show(message));
+      otherTexts.forEach((id) => this.page.markAsSent(id));
     }
   }
 }

@@ -85,6 +85,8 @@ export class Exchange {
     this.pages = [];
     /** The page may show an outdated note. */
     this.interrupted = false;
+    /** Since the last opening, there was a time without a connection, an owner or a majority. */
+    this.outage = false;
     this.patches = false;
     this.number = 0;
     /** The number of the last opening. The owner refuses the changes of other rounds. */
@@ -95,7 +97,8 @@ export class Exchange {
     this.ticks = 0;
     this.patience = ANSWER_TICKS;
     this.failures = 0;
-    this.unannounced = 0;
+    /** A note has arrived in this round that is not the answer to its opening. */
+    this.unannounced = false;
     /** Why the server cannot execute requests. */
     this.reason = '';
   }
@@ -176,7 +179,7 @@ export class Exchange {
   /** Sends what may be sent. A change waits for the outcome of the one before it. */
   proceed() {
     for (const request of this.unsaved().filter(({state}) => state === 'new')) {
-      const waits = this.interrupted || request.late || (request.message.op.startsWith('RUN_') && this.isDelayed(request));
+      const waits = this.outage || request.outage || (request.message.op.startsWith('RUN_') && this.isDelayed(request));
       const reason = request.refusal ?? (waits ? cannotWait(request) : undefined);
       if (reason !== undefined) {
         this.withdraw(request, reason);
@@ -275,22 +278,25 @@ export class Exchange {
     this.edits?.takeBack(message);
   }
 
+  /** A code completion waits for the start of its process, or for a running paragraph. All later messages wait behind it. */
+  awaitsCompletion() {
+    return this.requests.some(({message, since = 0}) => message.op === 'COMPLETION' && this.now() - since <= MAX_AGE_MILLIS);
+  }
+
   /** @param {Request} request */
   submit(request) {
     const change = request.kind === 'change' && this.edits?.prepare(request, this.patches);
     const {message, digests} = change || {message: request.message, digests: []};
-    /* The page drops the answer to a message of its own once it has sent a later one. */
-    const msgId = request.late ? undefined : message.msgId;
     if (request.late) {
       request.binds?.forEach((bind) => this.transmit(bind.message, 'other'));
     }
     request.state = 'sent';
     request.attempts++;
-    /* A slow line delays each transmission, so only the first one is perishable. A completion can take long, too. */
+    /* A slow line delays each transmission, so only the first one is perishable. */
     const perishable = Boolean(change) && request.number === 0 && JSON.stringify(message).length < LARGE_CHARS
-      && !this.requests.some((each) => each.message.op === 'COMPLETION');
+      && !this.awaitsCompletion();
     const clusterSeen = change ? this.edits?.seen(request) : undefined;
-    request.number = this.transmit({...message, msgId, clusterSeen}, change ? 'change' : 'other', digests, perishable);
+    request.number = this.transmit({...message, clusterSeen}, change ? 'change' : 'other', digests, perishable);
     this.probe = 0;
   }
 
@@ -314,11 +320,13 @@ export class Exchange {
     if (!this.login) {
       this.phase = 'open';
       this.interrupted = false;
+      this.outage = false;
       return;
     }
     this.phase = 'opening';
     this.round = this.number + 1;
     this.roundAnswered = false;
+    this.unannounced = false;
     this.ticks = 0;
     this.probe = 0;
     const id = this.noteId();
@@ -335,6 +343,7 @@ export class Exchange {
   opened() {
     for (const request of [...this.requests]) {
       request.late ||= this.interrupted;
+      request.outage ||= this.outage;
       if (request.state === 'sent' && request.kind === 'read') {
         request.state = 'new';
       } else if (request.state === 'sent') {
@@ -344,6 +353,7 @@ export class Exchange {
     }
     this.phase = 'open';
     this.interrupted = false;
+    this.outage = false;
     this.asked = false;
     this.former = undefined;
     this.failures = 0;
@@ -389,6 +399,7 @@ export class Exchange {
     }
     this.phase = 'offline';
     this.interrupted = true;
+    this.outage = true;
     this.announced = undefined;
     this.errors = [];
     this.reason = '';
@@ -396,7 +407,7 @@ export class Exchange {
 
   /** @param {boolean} transferring whether a long message is on its way, which delays answers */
   tick(transferring) {
-    const waits = this.phase !== 'open' || !this.roundAnswered || this.requests.length > 0;
+    const waits = this.phase !== 'open' || !this.roundAnswered || (this.requests.length > 0 && !this.awaitsCompletion());
     this.ticks = waits && !transferring ? this.ticks + 1 : 0;
     if (this.phase === 'pausing' && this.ticks >= Math.min(MAX_PAUSE_TICKS, this.failures)) {
       this.open();
@@ -424,7 +435,10 @@ export class Exchange {
       this.receive(data);
     } else if (op === 'CLUSTER_REOPEN') {
       this.errors = [];
+      this.outage = true;
       this.open();
+    } else if (op === 'CLUSTER_PERMISSIONS') {
+      this.edits?.redrawLater();
     } else if (op === 'NOTICE' && data.lasting) {
       this.page.tell(data.notice);
     } else if (op === 'ERROR_INFO' || op === 'AUTH_INFO') {
@@ -467,23 +481,19 @@ export class Exchange {
         this.edits.replace(note, announced.receipt.saved ?? 0, this.asked);
       } else {
         this.edits = new Edits(note, this.page, this.requests);
-        this.page.show(message);
+        this.edits.showWhole();
       }
       this.opened();
       /* A run can end between the reading of the note and its sending. */
       for (const paragraph of announced.overtaking) {
         this.edits.takeStatus(paragraph);
       }
+    } else if (!announced && this.phase === 'open' && this.edits?.fits(note)) {
+      this.edits.replace(note, undefined, false);
     } else if (!announced && this.phase === 'open') {
-      /* A delayed answer, as to a rename, must not replace the editor in which the user has gone on typing. */
-      const delayed = this.unsaved().some((each) => each.state === 'sent' && this.isDelayed(each));
-      this.edits?.replace(note, undefined, !delayed || this.edits.hidden);
-    } else if (!announced && this.phase === 'opening') {
-      /* A former owner may have sent it, but only the present one answers each time. */
-      if (++this.unannounced > MAX_ATTEMPTS) {
-        throw new Error('The owner of the note has an older release of zeppelin-cluster');
-      }
-      this.open();
+      this.open(false);
+    } else if (!announced) {
+      this.unannounced = true;
     }
   }
 
@@ -495,7 +505,6 @@ export class Exchange {
     }
     const request = this.requests.find((each) => each.number === number && each.state !== 'new');
     this.ticks = 0;
-    this.unannounced = 0;
     if (outcome === 'opening') {
       this.announced = {receipt, overtaking: []};
       return;
@@ -508,7 +517,8 @@ export class Exchange {
       this.errors = [];
     }
     if (number === this.round) {
-      this.endOpening(receipt, interrupted);
+      /* A former owner answers without beginning the round. */
+      this.endOpening(receipt, interrupted || (this.phase === 'opening' && this.unannounced));
     } else if (number === this.probe && !interrupted) {
       this.probe = -1;
     } else if (request && (this.phase === 'open' || request.kind !== 'change' || outcome === 'again')) {
@@ -516,6 +526,8 @@ export class Exchange {
     }
     if (interrupted && number > this.round && this.phase === 'open') {
       this.reason = receipt.reason ?? '';
+      /* Without a reason, the owner only asks the page to check a change that was slow, or has crossed another. */
+      this.outage ||= outcome === 'failed' || this.reason !== '';
       this.phase = 'pausing';
     }
   }
@@ -530,6 +542,7 @@ export class Exchange {
     this.failures += Number(outcome === 'failed');
     if (interrupted && (this.edits || this.failures < MAX_ATTEMPTS)) {
       this.reason = reason;
+      this.outage = true;
       this.phase = 'pausing';
       return;
     }
@@ -570,6 +583,9 @@ export class Exchange {
       this.remove(request);
       if (request.answer) {
         this.page.show(request.answer);
+      } else if (request.message.op === 'NOTE_RENAME' && (outcome === 'refused' || this.phase === 'open')) {
+        /* The page shows what the user has typed, which need not be the name. */
+        this.edits?.takeBack(request.message);
       }
     } else if (outcome === 'saved') {
       this.remove(request);

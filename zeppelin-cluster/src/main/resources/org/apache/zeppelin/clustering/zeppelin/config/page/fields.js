@@ -87,7 +87,7 @@ export function carried(message, shown) {
 /**
  * The data of a message with other fields.
  * @param {Message} message
- * @param {Map<string, Fields>} others
+ * @param {Map<string, Partial<Fields> & {paragraph?: string}>} others
  */
 export function carrying(message, others) {
   const {op, data} = message;

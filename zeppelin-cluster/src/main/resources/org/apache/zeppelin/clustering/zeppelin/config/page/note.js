@@ -36,6 +36,11 @@ export function looksSame(a, b) {
   return SHOWN.every((field) => equal(a[field], b[field]));
 }
 
+/** @param {Note} note */
+export function isInTrash({path}) {
+  return String(path).startsWith('/~Trash/');
+}
+
 /**
  * The long texts of a note by their digests. The server need not send them again.
  * @param {unknown} value

@@ -104,7 +104,7 @@ export function overtakes({data}, {note, requests}) {
 }
 
 /**
- * Why a request cannot wait for the end of an interruption.
+ * Why a request cannot wait for the end of an outage.
  * @param {Request} request
  * @returns {string | undefined} empty if the user need not know
  */
@@ -172,9 +172,9 @@ function samePlace(order, {id, index}, note) {
  * @param {Note} note
  * @returns {string | undefined} empty if the user need not know
  */
-export function objection({message, kind, premise, edit, late, since, early}, note) {
+export function objection({message, kind, premise, edit, late, outage, since, early}, note) {
   const {op, data} = message;
-  if (late && early) {
+  if (outage && early) {
     return `The connection was interrupted, and a run that you had started before would get the new value of "${data.name}"`;
   }
   /* The paragraph has gone while the request was under way. What the user had typed is in a new one. */
@@ -208,7 +208,7 @@ export function objection({message, kind, premise, edit, late, since, early}, no
   if (op === 'NOTE_RENAME' && otherTitle(WHOLE_NOTE)) {
     return 'Somebody else has renamed the note meanwhile';
   }
-  if (PLACES.test(op) && late && !samePlace(premise.order, data, note)) {
+  if (PLACES.test(op) && late && !premise.blind && !samePlace(premise.order, data, note)) {
     return 'Somebody else has moved or removed a paragraph at that place meanwhile';
   }
   if (premise.cancels.length > 0 && premise.cancels.every(({withdrawn}) => withdrawn)

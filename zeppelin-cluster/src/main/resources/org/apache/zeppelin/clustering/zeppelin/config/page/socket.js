@@ -85,6 +85,9 @@ class LastingSocket extends EventTarget {
       {
         show: (message) => this.show(message),
         editor: (id) => editors.of(id, () => this.markAsSent(id)),
+        markAsSent: (id) => this.markAsSent(id),
+        typedAt: (id) => editors.typedAt(id),
+        inUse: () => editors.inUse(),
         shows: (noteId) => location.hash.includes(noteId),
         keepFocus: () => editors.keepFocus(),
         tell: (sentence, unsaved, closed) => banner.tell(sentence, unsaved, closed),
@@ -159,11 +162,33 @@ class LastingSocket extends EventTarget {
       this.together = message.data.status;
     }
     editors.expect(message);
-    this.deliver(JSON.stringify(message));
+    if (message.op === 'NOTE_UPDATED') {
+      this.showUpdate(message);
+    } else {
+      this.deliver(JSON.stringify(message));
+    }
   }
 
   /**
-   * Zeppelin would take a merged text for an unsent change of the user. An empty patch ends that. The
+   * Shows the name and the settings of the note, as both interfaces do only for a whole note.
+   * @param {import('./note.js').Message} message
+   */
+  showUpdate({op, data}) {
+    /* The classic interface hides the code from a user who cannot write, by this setting. */
+    const {isOwner, isWriter} = /** @type {any} */ (window).angular?.element(document.querySelector('[ng-view]')).scope() ?? {};
+    const config = {...data.config, ...isOwner === false && isWriter === false && {looknfeel: 'report'}};
+    this.deliver(JSON.stringify({op, data: {...data, config}}));
+    if (document.querySelector('zeppelin-notebook')) {
+      /* The new interface draws the name only with the next paragraph. It focuses the first editor when it next
+       * draws that, which must be while the focus is kept. These messages change nothing else. */
+      document.title = `${data.name} - Zeppelin`;
+      this.show({op: 'PARAGRAPH', data: {paragraph: {id: ''}}});
+      this.show({op: 'NOTE_RUNNING_STATUS', data: {status: Boolean(data.info?.isRunning)}});
+    }
+  }
+
+  /**
+   * Zeppelin would take the text of others for an unsent change of the user. An empty patch ends that. The
    * status before it lets the classic interface read its editor; the one after it keeps the mode.
    * @param {string} paragraphId
    */

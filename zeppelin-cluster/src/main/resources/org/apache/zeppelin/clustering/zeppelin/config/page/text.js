@@ -31,12 +31,27 @@ export function digest(text) {
 }
 
 /**
- * Editors change the ends of lines by themselves.
+ * A text without what editors change by themselves: the ends of lines, and a byte order mark.
+ * @param {string | undefined} text
+ */
+function unified(text) {
+  return (text ?? '').replace(/^\ufeff/, '').replace(/\r\n?/g, '\n');
+}
+
+/**
+ * The same lines in a form that editors leave alone. Zeppelin would take their change for one of the user, and save it.
+ * @param {string | undefined} text
+ */
+export function forEditors(text) {
+  return text === unified(text).replaceAll('\n', '\r\n') ? text : unified(text);
+}
+
+/**
  * @param {string | undefined} a
  * @param {string | undefined} b
  */
 export function sameLines(a, b) {
-  return (a ?? '').replaceAll('\r', '') === (b ?? '').replaceAll('\r', '');
+  return unified(a) === unified(b);
 }
 
 /**
@@ -194,8 +209,7 @@ export function merge(base, mine, theirs) {
   if (theirs === base || theirs === mine || mine === base) {
     return {text: mine === base ? theirs : mine, conflict: false};
   }
-  /* Editors change the ends of lines by themselves. */
-  [base, mine, theirs] = [base, mine, theirs].map((text) => text.replaceAll('\r\n', '\n'));
+  [base, mine, theirs] = [base, mine, theirs].map(unified);
   const own = new Set(wordHunks(base, mine));
   const newLine = (/** @type {Hunk} */ {text}) => Number(text[0] === '\n');
   const all = [...wordHunks(base, theirs), ...own].sort((a, b) => a.from - b.from || a.to - b.to || newLine(a) - newLine(b));
