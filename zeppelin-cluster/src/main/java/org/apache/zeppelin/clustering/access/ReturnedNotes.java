@@ -112,7 +112,8 @@ public final class ReturnedNotes {
    * @param ofNew for a note that does not come back
    */
   public Permission byImport(String noteId, boolean fromCopy, Permission ofNew) {
-    return of(noteId, fromCopy, ofNew);
+    // Another history can have brought a removed note back, and made it private.
+    return fromCopy && hasLogins ? LOCKED : of(noteId, false, ofNew);
   }
 
   /**

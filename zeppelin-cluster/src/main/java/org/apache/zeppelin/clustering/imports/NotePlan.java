@@ -178,7 +178,11 @@ public final class NotePlan {
                 .filter(any -> !isFromCopy(request, facts))
                 .orElseGet(facts::defaultPermission);
     if (isFromCopy(request, facts)) {
-      return facts.returned().byImport(id, true, asked);
+      return facts
+          .returned()
+          .ofRemoved(id)
+          .filter(any -> facts.hasOwnStamp())
+          .orElseGet(() -> facts.returned().byImport(id, true, asked));
     }
     if (asked.equals(own)) {
       // This user has the file anyway, but not the history of a removed note.

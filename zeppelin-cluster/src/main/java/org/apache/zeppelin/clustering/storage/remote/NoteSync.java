@@ -209,6 +209,11 @@ final class NoteSync {
       return move.action != CopyRule.Action.KEEP;
     }
     CopyRule.File file = move.file;
+    if (file.origin == CopyRule.Origin.OTHER_HISTORY && view.has(Schema.REMOVED_NOTES, noteId)) {
+      // Under its own id, the text would get the permissions of the removed note.
+      keep(file);
+      return commit(Optional.of(accepted(file)), List.of());
+    }
     boolean sameText = record.filter(last -> last.file.equals(file.digest)).isPresent();
     String digest = sameText ? record.get().text : take(file);
     if (digest.equals(CopyRecord.NO_TEXT)) {
@@ -438,11 +443,12 @@ final class NoteSync {
       }
       keep(file);
     }
-    Optional<CopyRecord> next =
-        Optional.of(
-            new CopyRecord(file.place, file.digest, CopyRecord.NO_TEXT, CopyRecord.DOUBTED));
-    record = next;
-    return !commits || commit(next, List.of());
+    record = Optional.of(accepted(file));
+    return !commits || commit(record, List.of());
+  }
+
+  private static CopyRecord accepted(CopyRule.File file) {
+    return new CopyRecord(file.place, file.digest, CopyRecord.NO_TEXT, CopyRecord.DOUBTED);
   }
 
   /** The id follows from the text, so that a repetition adds no further note. */

@@ -28,6 +28,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.apache.zeppelin.clustering.access.Permission;
+import org.apache.zeppelin.clustering.access.ReturnedNotes;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.heap.Streamed;
@@ -725,6 +727,25 @@ public class RemoteCopyTest {
     ids.forEach(id -> assertEquals(id, Stamp.digest(TEXT), Stamp.digest(files.get(id, "/" + id))));
     assertEquals(ids.size(), production.kept.size());
     assertEquals(Set.of("/a"), files.row("A").keySet());
+  }
+
+  /** The lost history has brought the note back, and can have made it private. */
+  @Test
+  public void theTextOfAnotherHistoryDoesNotGetThePermissionsOfARemovedNote() {
+    Server server = new Server(true).settle();
+    server.create("A", "/a");
+    server.metadata.setOwners("A", "ann");
+    server.settle().remove("A");
+    assertTrue(server.settle().metadata.local().has(Schema.REMOVED_NOTES, "A"));
+    files.put("A", "/a", newerFile("A", "/a"));
+
+    server.settle().reload();
+
+    assertEquals(Map.of(), server.locked);
+    assertEquals(List.of(""), server.settle().keptWithPermissionsOf);
+    assertFalse(files.containsRow("A"));
+    ReturnedNotes returned = new ReturnedNotes(server.metadata.local(), true);
+    assertEquals(ReturnedNotes.LOCKED, returned.byImport("A", true, Permission.PUBLIC));
   }
 
   /** Health gives this advice. */
