@@ -565,7 +565,9 @@ struct TreeCommand {
   /** For FOUND: version of the note's path; 0 if it has none. */
   5: optional i64 version,
   /** For folders: the user and roles that must own all notes. Absent if the user may change any note. */
-  6: optional set<string> actor
+  6: optional set<string> actor,
+  /** For removals: the time on which the servers have agreed. Without it, the leader's clock counts. */
+  7: optional i64 timeMillis
 }
 
 /** Exactly one field is set. */

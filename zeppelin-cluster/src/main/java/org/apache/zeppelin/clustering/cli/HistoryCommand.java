@@ -23,8 +23,10 @@ final class HistoryCommand extends ClusterCommand {
 
   @Option(
       names = "--purge",
-      paramLabel = "VERSION|all",
-      description = "delete one version for good, or all versions and all named revisions")
+      paramLabel = "VERSION|all|lost",
+      description =
+          "delete one version for good, all versions and all named revisions, or those that"
+              + " no disk has any more")
   private String purged;
 
   @Option(names = "--json", description = "print JSON, in the format of GET /api/cluster/history")
@@ -38,7 +40,7 @@ final class HistoryCommand extends ClusterCommand {
     if (purged != null && (json || !purged.matches("\\w+"))) {
       throw new CommandException(
           ExitStatus.USAGE,
-          "Give --purge with the id of a version or with 'all', and without --json");
+          "Give --purge with the id of a version, 'all' or 'lost', and without --json");
     }
   }
 

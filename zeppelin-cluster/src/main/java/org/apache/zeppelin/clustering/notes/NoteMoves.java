@@ -178,10 +178,10 @@ public final class NoteMoves {
       if (!idle && !all) {
         return false;
       }
+      releaser.giveAway(noteId);
       if (!idle) {
         LOGGER.warn("Note released while something runs in it note={}", noteId);
       }
-      releaser.giveAway(noteId);
       return true;
     } catch (IOException | RuntimeException | Error e) {
       // No stack trace, because the drain tries again several times a second.

@@ -18,12 +18,21 @@ import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.metadata.wire.RemovedEntry;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Applies the limits to the versions of notes that nobody changes, and to removed notes. The owner
  * of a note does that, and the leader for all others. Thread-safe.
  */
 public final class HistoryExpiry {
+  private static final Logger LOG = LoggerFactory.getLogger(HistoryExpiry.class);
+
+  /**
+   * Zeppelin's client has a note here for each session. They would displace the notes of people.
+   */
+  private static final String CLIENT_SESSIONS = "/_ZSession/";
+
   private final Metadata metadata;
   private final NoteVersions history;
   private final RecycleBin bin;
@@ -77,10 +86,17 @@ public final class HistoryExpiry {
     int surplus = view.notes().size() + removed.size() - maxNotes;
     Map<String, Row<RemovedEntry>> ended = new HashMap<>();
     for (Row<RemovedEntry> note : removed) {
-      if (ended.size() < surplus
-          || view.has(Schema.CONTENTS, note.id())
+      if (note.value().getPath().startsWith(CLIENT_SESSIONS)
           || Retention.hasExpired(note.value().getRemovedMillis(), bin.keptMillis(), nowMillis)) {
         ended.put(note.id(), note);
+      } else if (view.has(Schema.CONTENTS, note.id())) {
+        LOG.warn("Removed note deleted, an imported note has its id note={}", note.id());
+        ended.put(note.id(), note);
+      }
+    }
+    for (Row<RemovedEntry> note : removed) {
+      if (ended.size() < surplus && ended.put(note.id(), note) == null) {
+        LOG.warn("Removed note deleted early, the notes are at their limit note={}", note.id());
       }
       if (ended.containsKey(note.id()) || note.value().getContent().isSetPatch()) {
         due.add(note.id());

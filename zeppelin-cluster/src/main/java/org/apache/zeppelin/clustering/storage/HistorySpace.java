@@ -102,11 +102,12 @@ public final class HistorySpace {
    * disk would stay full. Call {@link #count} before.
    *
    * @param freeBytes what saves can still use; negative if the reserve is in use
+   * @param wantedBytes 0 for a disk without a size: it has failed, and no deletion helps
    * @return true if the servers are about to delete files
    */
   boolean makeRoom(long freeBytes, long wantedBytes) {
     long all = share.versionBytes + share.removedBytes;
-    if (freeBytes >= wantedBytes || all == 0 || freeBytes + all <= 0) {
+    if (wantedBytes == 0 || freeBytes >= wantedBytes || all == 0 || freeBytes + all <= 0) {
       return false;
     }
     List<Row<ContentEntry>> notes = seen.rows(Schema.CONTENTS);

@@ -4,12 +4,14 @@ package org.apache.zeppelin.clustering.storage;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -46,6 +48,9 @@ import org.slf4j.LoggerFactory;
  * note. The messages of errors are clauses.
  */
 public final class NoteVersions {
+  /** In place of an id, lets a {@link #purge} delete only what is on no server. */
+  public static final String LOST = "lost";
+
   private static final Logger LOG = LoggerFactory.getLogger(NoteVersions.class);
 
   private final Metadata metadata;
@@ -54,12 +59,14 @@ public final class NoteVersions {
   private final NoteMonitors writes;
   private final Retention retention;
   private final LongSupplier clusterMillis;
+  private final BooleanSupplier timeIsAgreed;
   private final LongSupplier nanoTicker;
   private final Map<String, PendingChanges> pending = new ConcurrentHashMap<>();
   private volatile Consumer<String> listener = noteId -> {};
 
   /**
    * @param clusterMillis the time on which the servers have agreed
+   * @param timeIsAgreed false while that is only the clock of this machine
    */
   NoteVersions(
       Metadata metadata,
@@ -68,6 +75,7 @@ public final class NoteVersions {
       NoteMonitors writes,
       Retention retention,
       LongSupplier clusterMillis,
+      BooleanSupplier timeIsAgreed,
       LongSupplier nanoTicker) {
     this.metadata = metadata;
     this.texts = texts;
@@ -75,6 +83,7 @@ public final class NoteVersions {
     this.writes = writes;
     this.retention = retention;
     this.clusterMillis = clusterMillis;
+    this.timeIsAgreed = timeIsAgreed;
     this.nanoTicker = nanoTicker;
   }
 
@@ -165,18 +174,61 @@ public final class NoteVersions {
       if (!with.contains(Schema.PERMISSIONS.put(noteId, rights))
           && !metadata.local().value(Schema.PERMISSIONS, noteId).equals(Optional.of(rights))) {
         // Other users would get the history.
+        LOG.warn(
+            "Removed note deleted, a note with other permissions takes its id note={}", noteId);
         return null;
       }
-      ContentEntry former = removed.get().value().getContent();
-      return isWhole(noteId, former)
-          ? tryToAdd(noteId, claim, former, VersionCause.REMOVE.describe(""), with)
-          : null;
+      return historyOf(noteId, claim, removed.get().value().getContent(), with);
     };
   }
 
-  /** A note that was removed because of a loss must come back from its backup without that loss. */
-  private boolean isWhole(String noteId, ContentEntry pointer) throws IOException {
+  /**
+   * Returns a pointer with the history and the last text of a removed note, without what is lost:
+   * that can be why the note was removed. Null if nothing is left.
+   */
+  private ContentEntry historyOf(
+      String noteId, long claim, ContentEntry removed, List<Command> with) throws IOException {
     TextReader reader = texts.reader(noteId);
+    StoredRevision name = VersionCause.REMOVE.describe("");
+    if (isWhole(reader, removed)) {
+      return tryToAdd(noteId, claim, removed, name, with);
+    }
+    LOG.warn("Removed note comes back without the parts that are on no server note={}", noteId);
+    List<StoredRevision> whole = listed(reader, removed);
+    dropLost(reader, whole);
+    TextChain chain = new TextChain(committer, noteId, claim, with);
+    if (isWhole(reader, new ContentEntry(removed.getNote()))) {
+      return tryToAdd(
+          noteId, claim, chain.copy(reader, whole, Pointers.read(reader, removed)), name, with);
+    }
+    return whole.isEmpty()
+        ? null
+        : chain.copy(reader, whole, Pointers.read(reader, whole.get(whole.size() - 1)));
+  }
+
+  /** As {@link Pointers#readLists}, but leaves out a list that is on no server. */
+  private List<StoredRevision> listed(TextReader reader, ContentEntry pointer) throws IOException {
+    ContentEntry lists = Pointers.segments(pointer);
+    if (lists.isSetRevisions() && !isWhole(reader, new ContentEntry(lists.getRevisions()))) {
+      lists.unsetRevisions();
+    }
+    if (lists.isSetHistory()
+        && !isWhole(reader, new ContentEntry(lists.getHistory().getVersions()))) {
+      lists.unsetHistory();
+    }
+    return Pointers.readLists(reader, lists);
+  }
+
+  private void dropLost(TextReader reader, List<StoredRevision> versions) throws IOException {
+    for (Iterator<StoredRevision> each = versions.iterator(); each.hasNext(); ) {
+      if (!isWhole(reader, new ContentEntry(each.next().getNote()))) {
+        each.remove();
+      }
+    }
+  }
+
+  /** False if a segment is on no server. Fails while a server that does not answer can have it. */
+  private boolean isWhole(TextReader reader, ContentEntry pointer) throws IOException {
     try {
       for (SegmentRef segment : Pointers.needed(reader, pointer)) {
         reader.segments(segment);
@@ -186,7 +238,6 @@ public final class NoteVersions {
       if (!e.isLoss(metadata.local())) {
         throw e;
       }
-      LOG.warn("History of a removed note dropped, a part is on no server note={}", noteId);
       return false;
     }
   }
@@ -267,6 +318,7 @@ public final class NoteVersions {
       Optional<StoredRevision> name,
       List<Command> with)
       throws IOException {
+    boolean ages = timeIsAgreed.getAsBoolean();
     long now = clusterMillis.getAsLong();
     StoredText list = storedList(noteId, pointer);
     List<StoredRevision> versions = new ArrayList<>(Pointers.revisions(list.bytes()));
@@ -278,7 +330,8 @@ public final class NoteVersions {
               .setPatch(pointer.bufferForPatch())
               .setTimeMillis(now));
     }
-    List<StoredRevision> kept = retention.kept(versions, present, now);
+    // At the time 0, no version is old.
+    List<StoredRevision> kept = retention.kept(versions, present, ages ? now : 0);
     TextChain chain = new TextChain(committer, noteId, claim, with);
     return pointer
         .deepCopy()
@@ -344,8 +397,9 @@ public final class NoteVersions {
   }
 
   /**
-   * Deletes a revision or version. Segments and the bases of patches also have parts of former
-   * texts, so all that stays is copied to new segments. Saves of the note wait meanwhile.
+   * Deletes a revision or version, and those that are lost. Segments and the bases of patches also
+   * have parts of former texts, so all that stays is copied to new segments. Saves of the note wait
+   * meanwhile.
    *
    * @param id empty for all revisions and versions
    * @return false if the note has none with this id
@@ -358,10 +412,12 @@ public final class NoteVersions {
         (last, with) -> {
           List<StoredRevision> staying = new ArrayList<>();
           if (id.isPresent()) {
-            staying.addAll(Pointers.readLists(reader, last.pointer()));
-            if (!staying.removeIf(each -> each.getId().equals(id.get()))) {
+            staying.addAll(listed(reader, last.pointer()));
+            if (!staying.removeIf(each -> each.getId().equals(id.get()))
+                && !id.get().equals(LOST)) {
               return last.pointer();
             }
+            dropLost(reader, staying);
           }
           return new TextChain(committer, noteId, claim, with)
               .copy(reader, staying, Pointers.read(reader, last.pointer()));

@@ -187,6 +187,7 @@ public final class OwnStorage implements AutoCloseable {
             writes,
             new Retention(settings),
             clock::estimate,
+            () -> clock.now().isPresent(),
             System::nanoTime);
     this.bin =
         new RecycleBin(

@@ -24,6 +24,7 @@ import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.RemovedEntry;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
 import org.apache.zeppelin.clustering.servers.ServerChangeException;
+import org.apache.zeppelin.clustering.storage.NoteVersions;
 import org.apache.zeppelin.clustering.storage.RecycleBin;
 
 /**
@@ -108,12 +109,13 @@ public final class HistoryRequests {
     if (!may(Right.OWN, noteId, request)) {
       return Outcome.forbidden("Only an owner of note " + noteId + " may delete its history");
     }
+    String deleted =
+        id.equals(Optional.of(NoteVersions.LOST))
+            ? "The history now has only whole versions"
+            : "The version is deleted";
     return notes.purge(noteId, id, request.asker.name())
         ? Outcome.done(
-            id.isPresent()
-                ? "The version is deleted"
-                : "All versions and revisions of the note are deleted",
-            null)
+            id.isPresent() ? deleted : "All versions and revisions of the note are deleted", null)
         : Outcome.missing("Note " + noteId + " has no version " + request.part(1));
   }
 

@@ -27,6 +27,9 @@ import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.content.Pointers;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.records.Run;
+import org.apache.zeppelin.clustering.metadata.wire.TreeCommand;
+import org.apache.zeppelin.clustering.metadata.wire.TreeStep;
+import org.apache.zeppelin.clustering.segments.SegmentId;
 import org.apache.zeppelin.clustering.storage.transfer.BackupRestore;
 import org.apache.zeppelin.clustering.storage.transfer.CredentialsFile;
 import org.apache.zeppelin.clustering.storage.transfer.HistoryBackup;
@@ -236,6 +239,14 @@ public class NoteVersionsTest {
   }
 
   @Test
+  public void aLeaderWhoseClockIsBehindDoesNotShortenTheThirtyDays() throws IOException {
+    Duration behind = Duration.ofDays(365);
+    note.pass(behind);
+    note.metadata.apply(new TreeCommand(TreeStep.REMOVE_NOTE, ID).setTimeMillis(behind.toMillis()));
+    assertFalse(note.expire());
+  }
+
+  @Test
   public void aRemovedNoteMakesRoomAtTheLimitOfNotes() throws IOException {
     note.restartWith(Config.DEFAULTS.with(Settings.NOTES_MAX, 1));
     note.remove();
@@ -243,6 +254,72 @@ public class NoteVersionsTest {
     note.metadata.addNote("other", "/other");
     note.expire();
     assertEquals(Optional.empty(), note.removed());
+  }
+
+  @Test
+  public void theNoteOfAClientSessionIsNotKept() throws IOException {
+    note.metadata.apply(
+        new TreeCommand(TreeStep.MOVE_NOTE, ID).setPath("/_ZSession/spark/spark_1"));
+    note.remove();
+    note.expire();
+    assertEquals(Optional.empty(), note.removed());
+  }
+
+  @Test
+  public void noVersionExpiresUntilTheServersAgreeOnTheTime() throws IOException {
+    note.change(DELETE_PARAGRAPH, "1");
+    note.clocksAgree = false;
+    note.pass(Duration.ofDays(365));
+    note.change(DELETE_PARAGRAPH, "2");
+    assertEquals(List.of(DELETED + 0, DELETED + 1), note.shown());
+  }
+
+  /** Leaves the revision "named" and one version whole. A revision and a version are lost. */
+  private void loseAText() throws IOException {
+    note.name("named");
+    scheduled(VersionedNote.letters(random, 40_000));
+    note.name("large");
+    SegmentId large = Pointers.heads(note.pointer()).get(0).id();
+    note.save("1");
+    note.fold(0);
+    note.change(DELETE_PARAGRAPH, "2");
+    note.disk.store().delete(ID, large);
+  }
+
+  @Test
+  public void aRestoredNoteKeepsWhatIsWholeOfItsHistory() throws IOException {
+    loseAText();
+    note.remove();
+    note.restore();
+    assertEquals(0, note.lostNotes());
+    assertEquals(
+        List.of("named: 0", DELETED + 1, "Before somebody removed the note: 2"), note.shown());
+  }
+
+  @Test
+  public void aLossDoesNotPreventThePurgeOfASecret() throws IOException {
+    loseAText();
+    assertTrue(
+        note.versions.purge(ID, note.claim(), Optional.of(note.versions.list(ID).get(0).getId())));
+    assertEquals(List.of(DELETED + 1), note.shown());
+  }
+
+  @Test
+  public void aBackupNamesThePurgeThatMakesItCompleteAgain() throws IOException {
+    loseAText();
+    Path target = folder.newFolder().toPath();
+    List<String> lacks = lacksOfBackup(target);
+    assertEquals(2, lacks.size());
+    lacks.forEach(each -> assertTrue(each, each.contains("history " + ID + " --purge lost")));
+    assertTrue(note.versions.purge(ID, note.claim(), Optional.of("lost")));
+    assertEquals(0, note.lostNotes());
+    assertEquals(List.of("named: 0", DELETED + 1), note.shown());
+    backUp(target);
+
+    note.disk.store().delete(ID, Pointers.lists(note.pointer()).get(1).id());
+    assertTrue(note.versions.purge(ID, note.claim(), Optional.of("lost")));
+    assertEquals(List.of("named: 0"), note.shown());
+    backUp(target);
   }
 
   @Test
@@ -255,6 +332,7 @@ public class NoteVersionsTest {
     assertEquals(2, space.share().versions);
     assertFalse(space.makeRoom(1_000, 1_000));
     assertFalse(space.makeRoom(-100_000, 1_000));
+    assertFalse("a disk without a size has failed", space.makeRoom(-1_000, 0));
     long before = note.collect();
     assertTrue(space.makeRoom(999, 1_000));
     assertEquals(space.share().versionBytes, before - note.collect(), 2_000);
@@ -294,9 +372,13 @@ public class NoteVersionsTest {
     assertEquals(1, note.lostNotes());
   }
 
-  private HistoryBackup backUp(Path target) throws IOException {
+  private List<String> lacksOfBackup(Path target) throws IOException {
     CredentialsFile clear = Mockito.mock(CredentialsFile.class, call -> call.getArgument(0));
-    assertEquals(List.of(), note.export().write(target, clear, List.of()));
+    return note.export().write(target, clear, List.of());
+  }
+
+  private HistoryBackup backUp(Path target) throws IOException {
+    assertEquals(List.of(), lacksOfBackup(target));
     assertEquals(List.of(), BackupRestore.faults(target));
     return HistoryBackup.read(target.resolve("notebook"), any -> true);
   }

@@ -50,6 +50,7 @@ public final class VersionedNote implements AutoCloseable {
   NoteVersions versions;
   NoteRevisions revisions;
   RecycleBin bin;
+  boolean clocksAgree = true;
 
   private final Path directory;
   private final SegmentTransfer transfer;
@@ -93,6 +94,7 @@ public final class VersionedNote implements AutoCloseable {
             new NoteMonitors(),
             new Retention(settings),
             () -> nowMillis,
+            () -> clocksAgree,
             () -> nowMillis * 1_000_000);
     bin =
         new RecycleBin(

@@ -19,6 +19,7 @@ public class TreeCommand implements org.apache.thrift.TBase<TreeCommand, TreeCom
   private static final org.apache.thrift.protocol.TField SESSION_FIELD_DESC = new org.apache.thrift.protocol.TField("session", org.apache.thrift.protocol.TType.STRING, (short)4);
   private static final org.apache.thrift.protocol.TField VERSION_FIELD_DESC = new org.apache.thrift.protocol.TField("version", org.apache.thrift.protocol.TType.I64, (short)5);
   private static final org.apache.thrift.protocol.TField ACTOR_FIELD_DESC = new org.apache.thrift.protocol.TField("actor", org.apache.thrift.protocol.TType.SET, (short)6);
+  private static final org.apache.thrift.protocol.TField TIME_MILLIS_FIELD_DESC = new org.apache.thrift.protocol.TField("timeMillis", org.apache.thrift.protocol.TType.I64, (short)7);
 
   private static final org.apache.thrift.scheme.SchemeFactory STANDARD_SCHEME_FACTORY = new TreeCommandStandardSchemeFactory();
   private static final org.apache.thrift.scheme.SchemeFactory TUPLE_SCHEME_FACTORY = new TreeCommandTupleSchemeFactory();
@@ -29,6 +30,7 @@ public class TreeCommand implements org.apache.thrift.TBase<TreeCommand, TreeCom
   private @org.apache.thrift.annotation.Nullable java.lang.String session; // optional
   private long version; // optional
   private @org.apache.thrift.annotation.Nullable java.util.Set<java.lang.String> actor; // optional
+  private long timeMillis; // optional
 
   /** The set of fields this struct contains, along with convenience methods for finding and manipulating them. */
   public enum _Fields implements org.apache.thrift.TFieldIdEnum {
@@ -56,7 +58,11 @@ public class TreeCommand implements org.apache.thrift.TBase<TreeCommand, TreeCom
     /**
      * For folders: the user and roles that must own all notes. Absent if the user may change any note.
      */
-    ACTOR((short)6, "actor");
+    ACTOR((short)6, "actor"),
+    /**
+     * For removals: the time on which the servers have agreed. Without it, the leader's clock counts.
+     */
+    TIME_MILLIS((short)7, "timeMillis");
 
     private static final java.util.Map<java.lang.String, _Fields> byName = new java.util.HashMap<java.lang.String, _Fields>();
 
@@ -84,6 +90,8 @@ public class TreeCommand implements org.apache.thrift.TBase<TreeCommand, TreeCom
           return VERSION;
         case 6: // ACTOR
           return ACTOR;
+        case 7: // TIME_MILLIS
+          return TIME_MILLIS;
         default:
           return null;
       }
@@ -128,8 +136,9 @@ public class TreeCommand implements org.apache.thrift.TBase<TreeCommand, TreeCom
 
   // isset id assignments
   private static final int __VERSION_ISSET_ID = 0;
+  private static final int __TIMEMILLIS_ISSET_ID = 1;
   private byte __isset_bitfield = 0;
-  private static final _Fields[] optionals = {_Fields.PATH,_Fields.SESSION,_Fields.VERSION,_Fields.ACTOR};
+  private static final _Fields[] optionals = {_Fields.PATH,_Fields.SESSION,_Fields.VERSION,_Fields.ACTOR,_Fields.TIME_MILLIS};
   public static final java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> metaDataMap;
   static {
     java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> tmpMap = new java.util.EnumMap<_Fields, org.apache.thrift.meta_data.FieldMetaData>(_Fields.class);
@@ -146,6 +155,8 @@ public class TreeCommand implements org.apache.thrift.TBase<TreeCommand, TreeCom
     tmpMap.put(_Fields.ACTOR, new org.apache.thrift.meta_data.FieldMetaData("actor", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
         new org.apache.thrift.meta_data.SetMetaData(org.apache.thrift.protocol.TType.SET, 
             new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.STRING))));
+    tmpMap.put(_Fields.TIME_MILLIS, new org.apache.thrift.meta_data.FieldMetaData("timeMillis", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.I64)));
     metaDataMap = java.util.Collections.unmodifiableMap(tmpMap);
     org.apache.thrift.meta_data.FieldMetaData.addStructMetaDataMap(TreeCommand.class, metaDataMap);
   }
@@ -184,6 +195,7 @@ public class TreeCommand implements org.apache.thrift.TBase<TreeCommand, TreeCom
       java.util.Set<java.lang.String> __this__actor = new java.util.HashSet<java.lang.String>(other.actor);
       this.actor = __this__actor;
     }
+    this.timeMillis = other.timeMillis;
   }
 
   @Override
@@ -200,6 +212,8 @@ public class TreeCommand implements org.apache.thrift.TBase<TreeCommand, TreeCom
     setVersionIsSet(false);
     this.version = 0;
     this.actor = null;
+    setTimeMillisIsSet(false);
+    this.timeMillis = 0;
   }
 
   /**
@@ -404,6 +418,35 @@ public class TreeCommand implements org.apache.thrift.TBase<TreeCommand, TreeCom
     }
   }
 
+  /**
+   * For removals: the time on which the servers have agreed. Without it, the leader's clock counts.
+   */
+  public long getTimeMillis() {
+    return this.timeMillis;
+  }
+
+  /**
+   * For removals: the time on which the servers have agreed. Without it, the leader's clock counts.
+   */
+  public TreeCommand setTimeMillis(long timeMillis) {
+    this.timeMillis = timeMillis;
+    setTimeMillisIsSet(true);
+    return this;
+  }
+
+  public void unsetTimeMillis() {
+    __isset_bitfield = org.apache.thrift.EncodingUtils.clearBit(__isset_bitfield, __TIMEMILLIS_ISSET_ID);
+  }
+
+  /** Returns true if field timeMillis is set (has been assigned a value) and false otherwise */
+  public boolean isSetTimeMillis() {
+    return org.apache.thrift.EncodingUtils.testBit(__isset_bitfield, __TIMEMILLIS_ISSET_ID);
+  }
+
+  public void setTimeMillisIsSet(boolean value) {
+    __isset_bitfield = org.apache.thrift.EncodingUtils.setBit(__isset_bitfield, __TIMEMILLIS_ISSET_ID, value);
+  }
+
   @Override
   public void setFieldValue(_Fields field, @org.apache.thrift.annotation.Nullable java.lang.Object value) {
     switch (field) {
@@ -455,6 +498,14 @@ public class TreeCommand implements org.apache.thrift.TBase<TreeCommand, TreeCom
       }
       break;
 
+    case TIME_MILLIS:
+      if (value == null) {
+        unsetTimeMillis();
+      } else {
+        setTimeMillis((java.lang.Long)value);
+      }
+      break;
+
     }
   }
 
@@ -480,6 +531,9 @@ public class TreeCommand implements org.apache.thrift.TBase<TreeCommand, TreeCom
     case ACTOR:
       return getActor();
 
+    case TIME_MILLIS:
+      return getTimeMillis();
+
     }
     throw new java.lang.IllegalStateException();
   }
@@ -504,6 +558,8 @@ public class TreeCommand implements org.apache.thrift.TBase<TreeCommand, TreeCom
       return isSetVersion();
     case ACTOR:
       return isSetActor();
+    case TIME_MILLIS:
+      return isSetTimeMillis();
     }
     throw new java.lang.IllegalStateException();
   }
@@ -575,6 +631,15 @@ public class TreeCommand implements org.apache.thrift.TBase<TreeCommand, TreeCom
         return false;
     }
 
+    boolean this_present_timeMillis = true && this.isSetTimeMillis();
+    boolean that_present_timeMillis = true && that.isSetTimeMillis();
+    if (this_present_timeMillis || that_present_timeMillis) {
+      if (!(this_present_timeMillis && that_present_timeMillis))
+        return false;
+      if (this.timeMillis != that.timeMillis)
+        return false;
+    }
+
     return true;
   }
 
@@ -605,6 +670,10 @@ public class TreeCommand implements org.apache.thrift.TBase<TreeCommand, TreeCom
     hashCode = hashCode * 8191 + ((isSetActor()) ? 131071 : 524287);
     if (isSetActor())
       hashCode = hashCode * 8191 + actor.hashCode();
+
+    hashCode = hashCode * 8191 + ((isSetTimeMillis()) ? 131071 : 524287);
+    if (isSetTimeMillis())
+      hashCode = hashCode * 8191 + org.apache.thrift.TBaseHelper.hashCode(timeMillis);
 
     return hashCode;
   }
@@ -673,6 +742,16 @@ public class TreeCommand implements org.apache.thrift.TBase<TreeCommand, TreeCom
     }
     if (isSetActor()) {
       lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.actor, other.actor);
+      if (lastComparison != 0) {
+        return lastComparison;
+      }
+    }
+    lastComparison = java.lang.Boolean.compare(isSetTimeMillis(), other.isSetTimeMillis());
+    if (lastComparison != 0) {
+      return lastComparison;
+    }
+    if (isSetTimeMillis()) {
+      lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.timeMillis, other.timeMillis);
       if (lastComparison != 0) {
         return lastComparison;
       }
@@ -750,6 +829,12 @@ public class TreeCommand implements org.apache.thrift.TBase<TreeCommand, TreeCom
       } else {
         sb.append(this.actor);
       }
+      first = false;
+    }
+    if (isSetTimeMillis()) {
+      if (!first) sb.append(", ");
+      sb.append("timeMillis:");
+      sb.append(this.timeMillis);
       first = false;
     }
     sb.append(")");
@@ -863,6 +948,14 @@ public class TreeCommand implements org.apache.thrift.TBase<TreeCommand, TreeCom
               org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
             }
             break;
+          case 7: // TIME_MILLIS
+            if (schemeField.type == org.apache.thrift.protocol.TType.I64) {
+              struct.timeMillis = iprot.readI64();
+              struct.setTimeMillisIsSet(true);
+            } else { 
+              org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+            }
+            break;
           default:
             org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
         }
@@ -922,6 +1015,11 @@ public class TreeCommand implements org.apache.thrift.TBase<TreeCommand, TreeCom
           oprot.writeFieldEnd();
         }
       }
+      if (struct.isSetTimeMillis()) {
+        oprot.writeFieldBegin(TIME_MILLIS_FIELD_DESC);
+        oprot.writeI64(struct.timeMillis);
+        oprot.writeFieldEnd();
+      }
       oprot.writeFieldStop();
       oprot.writeStructEnd();
     }
@@ -955,7 +1053,10 @@ public class TreeCommand implements org.apache.thrift.TBase<TreeCommand, TreeCom
       if (struct.isSetActor()) {
         optionals.set(3);
       }
-      oprot.writeBitSet(optionals, 4);
+      if (struct.isSetTimeMillis()) {
+        optionals.set(4);
+      }
+      oprot.writeBitSet(optionals, 5);
       if (struct.isSetPath()) {
         oprot.writeString(struct.path);
       }
@@ -974,6 +1075,9 @@ public class TreeCommand implements org.apache.thrift.TBase<TreeCommand, TreeCom
           }
         }
       }
+      if (struct.isSetTimeMillis()) {
+        oprot.writeI64(struct.timeMillis);
+      }
     }
 
     @Override
@@ -983,7 +1087,7 @@ public class TreeCommand implements org.apache.thrift.TBase<TreeCommand, TreeCom
       struct.setStepIsSet(true);
       struct.subject = iprot.readString();
       struct.setSubjectIsSet(true);
-      java.util.BitSet incoming = iprot.readBitSet(4);
+      java.util.BitSet incoming = iprot.readBitSet(5);
       if (incoming.get(0)) {
         struct.path = iprot.readString();
         struct.setPathIsSet(true);
@@ -1008,6 +1112,10 @@ public class TreeCommand implements org.apache.thrift.TBase<TreeCommand, TreeCom
           }
         }
         struct.setActorIsSet(true);
+      }
+      if (incoming.get(4)) {
+        struct.timeMillis = iprot.readI64();
+        struct.setTimeMillisIsSet(true);
       }
     }
   }

@@ -87,6 +87,7 @@ final class TreeRules {
   /** Returns null if the command was applied. */
   Result apply(TreeCommand command) {
     String subject = command.getSubject();
+    long millis = command.isSetTimeMillis() ? command.getTimeMillis() : batch.timeMillis();
     switch (command.getStep()) {
       case DRAFT:
         return draft(subject, NoteTree.normal(command.getPath()), command.getSession());
@@ -99,12 +100,12 @@ final class TreeRules {
       case MOVE_NOTE:
         return moveNote(subject, NoteTree.normal(command.getPath()));
       case REMOVE_NOTE:
-        return remove(tree().path(subject).isPresent() ? Set.of(subject) : Set.of(), null);
+        return remove(tree().path(subject).isPresent() ? Set.of(subject) : Set.of(), null, millis);
       case MOVE_FOLDER:
         return moveFolder(
             NoteTree.folder(subject), NoteTree.folder(command.getPath()), command.getActor());
       case REMOVE_FOLDER:
-        return remove(affected(subject, command.getActor()).keySet(), command.getActor());
+        return remove(affected(subject, command.getActor()).keySet(), command.getActor(), millis);
       default:
         throw new IllegalStateException("Unsupported step " + command.getStep());
     }
@@ -224,7 +225,7 @@ final class TreeRules {
         session);
   }
 
-  private Result remove(Set<String> notes, Set<String> actor) {
+  private Result remove(Set<String> notes, Set<String> actor, long millis) {
     Result refusal =
         notes.isEmpty() ? refusal(TreeRefusal.NOT_FOUND, "") : requireOwner(notes, actor);
     if (refusal != null) {
@@ -233,7 +234,7 @@ final class TreeRules {
     for (String noteId : new TreeSet<>(notes)) {
       batch.reportOwner(noteId);
       keepLastPermission(noteId);
-      keepRemoved(noteId);
+      keepRemoved(noteId, millis);
       String path = tree().path(noteId).orElseThrow();
       leaveFile(noteId, path);
       int format = batch.format().number();
@@ -246,7 +247,7 @@ final class TreeRules {
   }
 
   /** Settings can differ between replicas, so the row is also written if it expires at once. */
-  private void keepRemoved(String noteId) {
+  private void keepRemoved(String noteId, long millis) {
     Entry path = batch.entries().get(Schema.PATHS.key(noteId));
     Entry permission = batch.entries().get(Schema.PERMISSIONS.key(noteId));
     Entry content = batch.entries().get(Schema.CONTENTS.key(noteId));
@@ -260,7 +261,7 @@ final class TreeRules {
               path.getValue().getPath().getPath(),
               permission.getValue().getPermission(),
               content.getValue().getContent(),
-              batch.timeMillis());
+              millis);
       batch.put(Schema.REMOVED_NOTES.key(noteId), EntryValue.removed(removed), null);
     }
   }

@@ -126,7 +126,7 @@ public final class ClusterTree {
   }
 
   public void removeNote(String noteId) throws IOException {
-    commit(new TreeCommand(TreeStep.REMOVE_NOTE, noteId));
+    commit(removal(TreeStep.REMOVE_NOTE, noteId));
   }
 
   /**
@@ -142,7 +142,16 @@ public final class ClusterTree {
    * @param actor as for {@link #moveFolder}
    */
   public void removeFolder(String folder, Optional<Set<String>> actor) throws IOException {
-    commit(new TreeCommand(TreeStep.REMOVE_FOLDER, folder).setActor(actor.orElse(null)));
+    commit(removal(TreeStep.REMOVE_FOLDER, folder).setActor(actor.orElse(null)));
+  }
+
+  /** A leader whose clock is behind must not shorten the time for which a removed note stays. */
+  private TreeCommand removal(TreeStep step, String subject) {
+    TreeCommand removal = new TreeCommand(step, subject);
+    if (metadata.local().supports(Schema.REMOVED_NOTES)) {
+      servers.scheduleClock().now().ifPresent(removal::setTimeMillis);
+    }
+    return removal;
   }
 
   private void commit(TreeCommand change) throws IOException {

@@ -345,13 +345,24 @@ public final class NoteBackup {
                             + " ("
                             + noteId
                             + "): its automatic versions are lost"
-                        : "The removed note " + noteId + ": a part of it is lost");
+                            + remedy(noteId)
+                        : "The removed note "
+                            + noteId
+                            + ": a part of it is lost. An owner can restore it, or run 'zeppelin-cluster removed --purge "
+                            + noteId
+                            + "'");
               }
             });
       }
       if (problems.isEmpty()) {
         history.finish().forEach((name, sum) -> files.put(HISTORY + name, sum));
       }
+    }
+
+    private String remedy(String noteId) {
+      return ". To accept that, an owner runs 'zeppelin-cluster history "
+          + noteId
+          + " --purge lost'";
     }
 
     private void addRevisions(GitExport git, MetadataView view, String noteId, String path)
@@ -365,7 +376,7 @@ public final class NoteBackup {
       Optional<byte[]> list =
           unlessLost(content, () -> source.read(noteId, pointer.getRevisions()));
       if (list.isEmpty()) {
-        lacks.add(note + "its revisions are lost");
+        lacks.add(note + "its revisions are lost" + remedy(noteId));
         return;
       }
       for (StoredRevision revision : Pointers.revisions(list.get())) {
@@ -373,7 +384,8 @@ public final class NoteBackup {
         if (text.isPresent()) {
           git.add(notes.name(noteId, path), revision, text.get());
         } else {
-          lacks.add(note + "its revision \"" + revision.getMessage() + "\" is lost");
+          lacks.add(
+              note + "its revision \"" + revision.getMessage() + "\" is lost" + remedy(noteId));
         }
       }
     }

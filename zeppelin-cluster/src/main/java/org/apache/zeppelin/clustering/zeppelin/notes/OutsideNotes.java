@@ -128,14 +128,17 @@ public final class OutsideNotes implements CopiedNotes {
             ? parsed.get()
             : imports.parseAsItIs(noteId, path, new Gson().toJson(damaged));
     note.getConfig().remove("cron");
-    member.permit(
-        noteId,
+    Permission ofOriginal =
         metadata
             .local()
             .value(Schema.PERMISSIONS, original)
             .map(Permission::of)
             .filter(any -> !locked)
-            .orElse(ReturnedNotes.lockedLike(original)));
+            .orElse(ReturnedNotes.lockedLike(original));
+    // The same text gets the same id. Other permissions would delete a removed note that began with
+    // it.
+    member.permit(
+        noteId, new ReturnedNotes(metadata.local(), true).ofRemoved(noteId).orElse(ofOriginal));
     add(note);
   }
 

@@ -560,7 +560,7 @@ public final class ZeppelinRun implements LocalRun {
       try {
         runs.keepVersion(ended).ifPresent(control::kept);
         return;
-      } catch (IOException e) {
+      } catch (IOException | RuntimeException e) {
         LOGGER.warn("Version of a run not kept {} reason={}", ended, e.getMessage());
       }
     } while (!runs.owns(note.getId()) && awaitLease(control));

@@ -53,6 +53,7 @@ import org.apache.zeppelin.clustering.notes.tree.StorageListing;
 import org.apache.zeppelin.clustering.notes.tree.TreeFollower;
 import org.apache.zeppelin.clustering.reconcile.ManualReconciler;
 import org.apache.zeppelin.clustering.servers.Peers;
+import org.apache.zeppelin.clustering.servers.ScheduleClock;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.zeppelin.release.Releases;
 import org.apache.zeppelin.notebook.Note;
@@ -104,6 +105,7 @@ public class TreeActionsTest {
     directory = new NoteDirectory(folder.getRoot().toPath(), metadata, storage);
     Servers servers = mock(Servers.class);
     when(servers.reconciler()).thenReturn(new ManualReconciler().reconciler);
+    when(servers.scheduleClock()).thenReturn(mock(ScheduleClock.class));
     when(servers.id()).thenReturn(InMemoryMetadata.SERVER);
     when(servers.session()).thenReturn(Optional.of(InMemoryMetadata.SESSION));
     when(servers.requireSession()).thenReturn(InMemoryMetadata.SESSION);
