@@ -193,7 +193,7 @@ public class StatusApiTest {
   }
 
   @Test
-  public void aUserSeesOnlyWhatIsHisAndNoAddresses() {
+  public void aUserSeesOnlyWhatIsHis() {
     assertFalse(status("ann", false).has("notice"));
     notices.receive("Zeppelin stops at 5", 1_000);
     JsonObject status = status("ann", false);
@@ -208,6 +208,18 @@ public class StatusApiTest {
     for (String hidden : List.of("servers", "events", "server")) {
       assertFalse(hidden, status.has(hidden));
     }
+    assertFalse(status.toString(), status.toString().contains("10.0.0."));
+  }
+
+  @Test
+  public void aUserSeesTheMachineOfHisProcessAndNoOtherAddress() {
+    log.process(
+        TestLog.process("ann", ProcessState.RUNNING, SERVERS.get(0)).setLauncher(SERVERS.get(1)));
+    status(true, List.of());
+    JsonObject status = status("ann", false);
+    JsonObject process = first(status, "processes");
+    assertEquals("10.0.0.2", process.remove("runsOn").getAsString());
+    assertFalse(process.has("port") || process.has("pid"));
     assertFalse(status.toString(), status.toString().contains("10.0.0."));
   }
 

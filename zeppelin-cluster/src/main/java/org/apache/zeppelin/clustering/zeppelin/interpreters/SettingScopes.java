@@ -26,9 +26,9 @@ public final class SettingScopes {
           "neo4j",
           "sparql");
 
-  /** A JDBC URL that names a host, or whose driver always connects to one. */
-  private static final Pattern DATABASE_SERVER =
-      Pattern.compile("(?i)(?!jdbc:(sqlite|duckdb):)[^/;?]*//[^/]|jdbc:(oracle|phoenix)");
+  /** The start of the URL of an embedded database. H2, HSQLDB and Derby can also name a host. */
+  private static final Pattern EMBEDDED_DATABASE =
+      Pattern.compile("(?i)jdbc:(sqlite:|duckdb:|(h2|hsqldb|derby):(?!(\\w+:)?//[^/]))");
 
   private SettingScopes() {}
 
@@ -44,7 +44,7 @@ public final class SettingScopes {
     return properties.entrySet().stream()
         .filter(property -> property.getKey().endsWith(".url"))
         .map(property -> property.getValue().strip())
-        .anyMatch(url -> url.startsWith("jdbc:") && !DATABASE_SERVER.matcher(url).lookingAt());
+        .anyMatch(url -> EMBEDDED_DATABASE.matcher(url).lookingAt());
   }
 
   /** The scope of an interactive run. */

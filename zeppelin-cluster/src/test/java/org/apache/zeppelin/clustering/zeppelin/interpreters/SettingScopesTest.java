@@ -17,7 +17,7 @@ public class SettingScopesTest {
   }
 
   @Test
-  public void aDatabaseWithoutAHostUsesLocalFiles() {
+  public void anEmbeddedDatabaseUsesLocalFiles() {
     for (String url :
         List.of(
             "jdbc:h2:~/sales",
@@ -37,6 +37,9 @@ public class SettingScopesTest {
         List.of(
             "",
             "jdbc:h2:tcp://db/~/sales",
+            "jdbc:derby://db/sales",
+            "jdbc:sybase:Tds:db:5000",
+            "jdbc:postgresql:///sales",
             "jdbc:hive2://db:10000",
             "jdbc:oracle:thin:@db:1521:sales",
             "jdbc:sqlserver://;serverName=db",
