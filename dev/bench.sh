@@ -71,8 +71,7 @@ usage: dev/bench.sh BENCHMARK [OPTION]...
                  page; compared with one plain Zeppelin
   run            a run of 1,000 short paragraphs; compared with the paragraphs that one plain
                  Zeppelin finishes in the same time
-  history        edits and runs with automatic versions; compared with a cluster without them. Also
-                 their disk space and heap, in a simulation without servers
+  history        edits and runs with automatic versions; compared with a cluster without them
   failover       waiting time of users when one of three servers is lost; compared with the same
                  actions when no server is lost
   typing         longest time without a save while a user types in Chromium, and a machine is

@@ -77,6 +77,11 @@ public class HistoryPageIT {
     awaitText(DELETED);
     int owner = kill(owner());
     picture("versions");
+    assertEquals(
+        "a long list scrolls",
+        "auto",
+        browser.run(
+            "return getComputedStyle(document.querySelector('.ant-dropdown-menu li em').closest('ul')).overflowY"));
     click("li", DELETED);
     awaitText("Sales of Tuesday");
     click("[nztooltiptitle='Set revision']", "");

@@ -20,11 +20,15 @@ final class Compaction {
   /** Several segments are replaced at once, so that most saves replace none. */
   static final int REPLACED = 24;
 
+  /** Versions keep a replaced segment, so an early replacement would store its chunks twice. */
+  private static final int NEEDED_PART = 4;
+
   private Compaction() {}
 
   /**
    * Returns the segments to keep, in their order. A segment is replaced if the text needs less than
-   * half of its bytes. If more than 64 remain, the 24 with the fewest needed bytes are replaced.
+   * a quarter of its bytes. If more than 64 remain, the 24 with the fewest needed bytes are
+   * replaced.
    *
    * @param text the chunks of the text
    */
@@ -33,7 +37,7 @@ final class Compaction {
     for (StoredSegment segment : segments) {
       long needed = neededBytes(segment, text);
       long all = segment.chunks().stream().mapToLong(StoredChunk::storedLength).sum();
-      if (needed > 0 && 2 * needed >= all) {
+      if (needed > 0 && NEEDED_PART * needed >= all) {
         kept.add(segment);
       }
     }

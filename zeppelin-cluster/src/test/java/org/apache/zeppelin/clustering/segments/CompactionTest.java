@@ -33,13 +33,13 @@ public class CompactionTest {
   }
 
   @Test
-  public void aSegmentIsKeptWhileHalfOfItIsNeeded() {
-    StoredSegment half = segment(500, 500);
-    StoredSegment less = segment(499, 501);
+  public void aSegmentIsKeptWhileAQuarterOfItIsNeeded() {
+    StoredSegment quarter = segment(250, 750);
+    StoredSegment less = segment(249, 751);
     StoredSegment unneeded = segment(0, 500);
     StoredSegment withoutChunks = segment(0, 0);
     assertEquals(
-        List.of(half), Compaction.kept(List.of(less, half, unneeded, withoutChunks), text));
+        List.of(quarter), Compaction.kept(List.of(less, quarter, unneeded, withoutChunks), text));
   }
 
   @Test

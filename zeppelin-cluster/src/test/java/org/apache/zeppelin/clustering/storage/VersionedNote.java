@@ -41,10 +41,10 @@ import org.apache.zeppelin.clustering.storage.transfer.FileNames;
 /**
  * One note in the real storage and state machine, with one replica and a clock that the test sets.
  */
-public final class VersionedNote implements AutoCloseable {
-  public static final String ID = "2AAAAAAAA";
+final class VersionedNote implements AutoCloseable {
+  static final String ID = "2AAAAAAAA";
 
-  public final InMemoryMetadata metadata;
+  final InMemoryMetadata metadata;
   final NoteDisk disk;
   NoteTexts texts;
   NoteVersions versions;
@@ -59,7 +59,7 @@ public final class VersionedNote implements AutoCloseable {
   private Config settings = Config.DEFAULTS;
   private long nowMillis;
 
-  public VersionedNote(Path directory, int format) throws IOException {
+  VersionedNote(Path directory, int format) throws IOException {
     this.directory = directory;
     metadata = new InMemoryMetadata(format);
     metadata.apply(Schema.NOTE_STORE.put(new StoreEntry("id", List.of(InMemoryMetadata.SERVER))));
@@ -73,7 +73,7 @@ public final class VersionedNote implements AutoCloseable {
   }
 
   /** Ann owns the note. */
-  public void create(String path, String text) throws IOException {
+  void create(String path, String text) throws IOException {
     metadata.setOwners(ID, "ann");
     versions.save(
         ID, claim(), List.of(EntryCommands.found(ID, 0, path)), text.getBytes(UTF_8), true);
@@ -117,12 +117,12 @@ public final class VersionedNote implements AutoCloseable {
     return metadata.local().version(Schema.NOTE_CLAIMS, ID);
   }
 
-  public void pass(Duration time) {
+  void pass(Duration time) {
     nowMillis += time.toMillis();
   }
 
   /** Ann's request. */
-  public void change(VersionCause cause, String text) throws IOException {
+  void change(VersionCause cause, String text) throws IOException {
     Runnable withdraw = versions.announce(ID, cause, "ann");
     try {
       save(text);
@@ -137,7 +137,7 @@ public final class VersionedNote implements AutoCloseable {
   }
 
   /** Returns the id of the version. */
-  public Optional<String> run(Run.Trigger trigger, Run.Outcome outcome, String results)
+  Optional<String> run(Run.Trigger trigger, Run.Outcome outcome, String results)
       throws IOException {
     save(results);
     return versions.keepAfter(
@@ -152,7 +152,7 @@ public final class VersionedNote implements AutoCloseable {
   }
 
   /** Folds a patch that is longer than this, as {@link PatchFolding} does. */
-  public void fold(int bytes) throws IOException {
+  void fold(int bytes) throws IOException {
     CommittedNote last = texts.last(ID, true);
     if (last.hasPatch() && last.pointer().bufferForPatch().remaining() > bytes) {
       texts.fold(ID, claim(), last);
@@ -191,7 +191,7 @@ public final class VersionedNote implements AutoCloseable {
   }
 
   /** Deletes the garbage, and returns the size of the rest. */
-  public long collect() throws IOException {
+  long collect() throws IOException {
     repair.recheck(ID);
     repair.run(metadata.local());
     return disk.store().bytes(ID);
@@ -244,7 +244,7 @@ public final class VersionedNote implements AutoCloseable {
   }
 
   /** Letters that compress little. */
-  public static String letters(Random random, int count) {
+  static String letters(Random random, int count) {
     byte[] bytes = new byte[count * 3 / 4];
     random.nextBytes(bytes);
     return Base64.getEncoder().encodeToString(bytes);

@@ -23,5 +23,9 @@
       location.href = page;
     }
   }, true);
+  /* With automatic versions, the list of revisions can be longer than the window. */
+  document.head.appendChild(document.createElement('style')).textContent =
+    '.ant-dropdown-menu:has(nz-divider + em) {max-height: 70vh; overflow-y: auto}' +
+    '[aria-labelledby=revisionsDropdown] {max-height: 70vh; overflow-y: auto}';
   add();
 })();
