@@ -50,6 +50,30 @@ scenario('new permissions draw the note anew, but not under the hands of the use
   assert.deepEqual(tab.shown, ['NOTE']);
 });
 
+scenario('a redraw does not take the output of a running paragraph', (world, tab) => {
+  world.owner.broadcast('PARAGRAPH', {paragraph: {id: 'n1', text: 'x', status: 'RUNNING'}});
+  world.owner.broadcast('CLUSTER_PERMISSIONS');
+  world.pass(4);
+  assert.deepEqual(tab.shown, ['PARAGRAPH']);
+});
+
+scenario('a note that was read before an insertion does not take it back', (world, tab) => {
+  const earlier = structuredClone(world.owner.note);
+  tab.send('INSERT_PARAGRAPH', {index: 1});
+  world.settle();
+  sendNote(world, earlier);
+  world.settle();
+  assert.deepEqual(tab.shown, ['PARAGRAPH_ADDED']);
+});
+
+scenario('the paragraph of a colleague is not taken for the one that a run appends', (world, tab, colleague) => {
+  tab.run('n1');
+  colleague.send('INSERT_PARAGRAPH', {index: 0});
+  world.serve(colleague.connection);
+  tab.receive();
+  assert.equal(tab.focusKept, 1);
+});
+
 scenario('a rename leaves an old revision on the page', (world, tab) => {
   tab.exchange.fromServer({op: 'NOTE_REVISION', data: {note: {id: 'n', paragraphs: [{id: 'n1', text: 'old'}]}}});
   sendNote(world, {...world.owner.note, name: 'other'});
@@ -148,11 +172,17 @@ scenario('a change that the server returns as overdue is no outage', (world, tab
 scenario('the keys of a colleague arrive during a slow completion', (world, tab, colleague) => {
   tab.connection.fault = 'slow';
   tab.send('COMPLETION', {id: 'n1'});
+  world.owner.note.paragraphs[0].text = 'restored';
+  sendNote(world);
+  tab.receive();
   world.pass(100);
   colleague.type('n2', 'theirs');
   world.deliver();
   tab.receive();
   assert.equal(tab.editor('n2').text, 'theirs');
+  tab.connection.fault = undefined;
+  world.settle();
+  assert.equal(tab.editor('n1').text, 'restored');
 });
 
 for (const [saved, shown] of [['a\r\nb\nc', 'a\nb\nc'], ['a\rb', 'a\nb'], ['\ufeffa', 'a'], ['a\r\nb', 'a\r\nb']]) {

@@ -79,6 +79,11 @@ export class Editors {
     this.writable = undefined;
     /** @type {{at: number, target?: Element}} the last input */
     this.typed = {at: 0};
+    /** The user has pressed a key, or clicked into an editor or a field. */
+    this.touched = false;
+    addEventListener('pointerdown', ({target}) => {
+      this.touched ||= target instanceof Element && Boolean(target.closest(`${EDITORS}, input, textarea`));
+    }, true);
     for (const type of ['keydown', 'input', 'paste', 'cut', 'drop']) {
       addEventListener(type, (event) => event.target instanceof Element && this.takeInput(event, event.target), true);
     }
@@ -101,6 +106,7 @@ export class Editors {
    * @param {Element} target
    */
   takeInput(event, target) {
+    this.touched = true;
     if (!(event instanceof KeyboardEvent) || (/^(.|Backspace|Delete)$/u.test(event.key) && !event.ctrlKey && !event.metaKey)) {
       this.typed = {at: Date.now(), target};
     }
@@ -142,7 +148,7 @@ export class Editors {
 
   /** Zeppelin puts the cursor into an editor also for a user who only reads. */
   inUse() {
-    return Boolean(document.querySelector(':active') || (this.typed.target && document.activeElement?.closest(`${EDITORS}, input`)));
+    return Boolean(document.querySelector(':active') || (this.touched && document.activeElement?.closest(`${EDITORS}, input, textarea`)));
   }
 
   /** @param {Message} message Zeppelin's code gets it next */

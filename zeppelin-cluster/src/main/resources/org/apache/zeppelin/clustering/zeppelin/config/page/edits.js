@@ -48,13 +48,28 @@ import {applyPatch, digest, forEditors, makePatch, merge, sameLines} from './tex
  * @property {Message} [answer] the page gets it with the receipt
  */
 
-/** Zeppelin moves the cursor at these messages. The user expects that only as the answer to these requests. */
-const MOVE_FOCUS = new Map([
-  ['PARAGRAPH_ADDED', ['INSERT_PARAGRAPH', 'COPY_PARAGRAPH', 'RUN_PARAGRAPH']],
-  ['PARAGRAPH_REMOVED', ['PARAGRAPH_REMOVE']],
-  ['PARAGRAPH_MOVED', ['MOVE_PARAGRAPH']],
-  ['NOTE_UPDATED', []],
-]);
+const MOVE_FOCUS = new Set(['PARAGRAPH_ADDED', 'PARAGRAPH_REMOVED', 'PARAGRAPH_MOVED', 'NOTE_UPDATED']);
+
+/**
+ * Whether one of MOVE_FOCUS is the effect of a request.
+ * @param {Message} message
+ * @param {Message} asked
+ * @param {Note} note after the message
+ */
+function isEffectOf({op, data}, asked, {paragraphs}) {
+  switch (`${asked.op} ${op}`) {
+    case 'INSERT_PARAGRAPH PARAGRAPH_ADDED':
+    case 'COPY_PARAGRAPH PARAGRAPH_ADDED':
+      return data.index === asked.data.index;
+    case 'RUN_PARAGRAPH PARAGRAPH_ADDED':
+      return data.index === paragraphs.length - 1 && paragraphs.at(-2)?.id === asked.data.id;
+    case 'PARAGRAPH_REMOVE PARAGRAPH_REMOVED':
+    case 'MOVE_PARAGRAPH PARAGRAPH_MOVED':
+      return data.id === asked.data.id;
+    default:
+      return false;
+  }
+}
 
 /**
  * @param {Paragraph} paragraph
@@ -224,7 +239,9 @@ export class Edits {
   }
 
   tick() {
-    if (this.redrawDue && !this.hidden && this.requests.length === 0 && this.page.shows(this.note.id) && !this.page.inUse()) {
+    /* This copy lacks what a running paragraph has printed. */
+    const busy = this.requests.length > 0 || this.note.paragraphs.some(({status}) => status === 'PENDING' || status === 'RUNNING');
+    if (this.redrawDue && !this.hidden && !busy && this.page.shows(this.note.id) && !this.page.inUse()) {
       this.addDrafts();
       this.showWhole();
     }
@@ -446,9 +463,8 @@ export class Edits {
     if (this.hidden) {
       return;
     }
-    const causes = MOVE_FOCUS.get(op);
-    if (causes && !this.requests.some(({message: asked, state, late, since = -1}) =>
-      causes.includes(asked.op) && state === 'sent' && !late && since >= this.page.typedAt())) {
+    if (MOVE_FOCUS.has(op) && !this.requests.some(({message: asked, state, late, since = -1}) =>
+      isEffectOf(message, asked, this.note) && state === 'sent' && !late && since >= this.page.typedAt())) {
       this.page.keepFocus();
     }
     const note = this.fields(WHOLE_NOTE);
@@ -636,12 +652,14 @@ export class Edits {
   }
 
   /**
-   * Whether a note that was sent to all pages can replace this copy. Another text in it may be older than the user's
+   * Whether a note that was sent to all pages can replace this copy. Other paragraphs in it may be older than the user's
    * last change. In personalised mode, it has the shared paragraphs in place of the user's.
    * @param {Note} note
    */
   fits(note) {
-    return !this.personal(note) && note.paragraphs.every((each) => ((this.paragraph(each.id) ?? each).text ?? '') === (each.text ?? ''));
+    const own = this.note.paragraphs;
+    return !this.personal(note) && note.paragraphs.length === own.length && note.paragraphs.every((each, at) =>
+      each.id === own[at].id && (each.text ?? '') === (own[at].text ?? '') && looksSame(each, own[at]));
   }
 
   /**

@@ -97,7 +97,7 @@ export class Exchange {
     this.ticks = 0;
     this.patience = ANSWER_TICKS;
     this.failures = 0;
-    /** A note has arrived in this round that is not the answer to its opening. */
+    /** A note has arrived in this round that is not the answer to its opening, and that the page has not taken. */
     this.unannounced = false;
     /** Why the server cannot execute requests. */
     this.reason = '';
@@ -178,6 +178,9 @@ export class Exchange {
 
   /** Sends what may be sent. A change waits for the outcome of the one before it. */
   proceed() {
+    if (this.unannounced && this.phase === 'open' && this.edits && !this.awaitsCompletion()) {
+      this.open(false);
+    }
     for (const request of this.unsaved().filter(({state}) => state === 'new')) {
       const waits = this.outage || request.outage || (request.message.op.startsWith('RUN_') && this.isDelayed(request));
       const reason = request.refusal ?? (waits ? cannotWait(request) : undefined);
@@ -476,6 +479,7 @@ export class Exchange {
     if (announced?.receipt.number === this.round) {
       fillIn(note, this.known);
       this.known = new Map();
+      this.unannounced = false;
       this.checkNumbers(announced.receipt);
       if (this.edits) {
         this.edits.replace(note, announced.receipt.saved ?? 0, this.asked);
@@ -490,8 +494,6 @@ export class Exchange {
       }
     } else if (!announced && this.phase === 'open' && this.edits?.fits(note)) {
       this.edits.replace(note, undefined, false);
-    } else if (!announced && this.phase === 'open') {
-      this.open(false);
     } else if (!announced) {
       this.unannounced = true;
     }
