@@ -1,40 +1,55 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.real;
 
+import static org.hamcrest.CoreMatchers.is;
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 import static org.junit.Assume.assumeTrue;
 
+import com.google.common.collect.Lists;
 import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.net.http.HttpClient;
+import java.net.http.HttpHeaders;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import org.apache.zeppelin.clustering.client.Caller;
 import org.apache.zeppelin.clustering.client.Line;
 import org.junit.After;
 import org.junit.AfterClass;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
 import org.junit.FixMethodOrder;
+import org.junit.Rule;
 import org.junit.Test;
+import org.junit.rules.ErrorCollector;
 import org.junit.rules.TemporaryFolder;
 import org.junit.runners.MethodSorters;
 
 /**
  * Users type and run in Chromium while machines are drained, restarted and lost. Two work alone in
  * their notes, and two in one paragraph. With {@code -Dcluster.zeppelin}, they use both web
- * interfaces of that release.
+ * interfaces of that release. In the tests that begin with "daily", no server fails.
  */
 @FixMethodOrder(MethodSorters.NAME_ASCENDING)
 public class TypingIT {
   private static final String UNSAVED = "Your changes are not saved yet";
 
   @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
+
+  @Rule public final ErrorCollector failures = new ErrorCollector();
 
   private static final List<Typist> ALL = new ArrayList<>();
   private static Office office;
@@ -60,7 +75,8 @@ public class TypingIT {
         new Office(
             Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS),
             FOLDER.getRoot().toPath());
-    office.open();
+    office.open(
+        "zeppelin.cluster.page.backlog.max.bytes=4MB", "zeppelin.interpreter.group.default=sample");
     cluster = office.cluster;
     ALL.add(office.arrive("ann", office.nginx, false));
     ALL.add(office.arrive("bob", office.haproxy, true));
@@ -333,6 +349,315 @@ public class TypingIT {
         text,
         typist.await("the save", () -> office.savedText(1, typist), saved -> saved.contains("_")));
     assertEquals("", typist.notices());
+  }
+
+  /** Runs the check in both interfaces, and reports the failures of both. */
+  private void inBothInterfaces(Check check) {
+    for (Typist typist : singles) {
+      failures.checkSucceeds(
+          () -> {
+            check.run(typist);
+            return null;
+          });
+    }
+  }
+
+  private interface Check {
+    void run(Typist typist) throws Exception;
+  }
+
+  /** Opens a new note of server 1, with the cursor in the last paragraph. */
+  private static void seatAtEnd(Typist typist, String... texts) throws Exception {
+    String note = cluster.note(1, "day-" + System.nanoTime(), texts);
+    typist.show(note, Lists.reverse(cluster.paragraphIds(1, note)), texts[texts.length - 1]);
+    typist.moveToLine(1);
+  }
+
+  @Test
+  public void dailyKeysAfterARunStayOnASlowLine() throws Exception {
+    cluster.run(1, "%sample pid").success();
+    inBothInterfaces(
+        typist -> {
+          String form = "%%sample sleep 700\necho <%s>";
+          seatAtEnd(typist, String.format(form, ""));
+          repairs.add(() -> typist.ask("probe.latency = 0"));
+          typist.ask("probe.latency = 400");
+          for (int i = 0; i < 6; i++) {
+            typist.type(2);
+            typist.browser.press(Typist.SHIFT + Typist.ENTER);
+          }
+          String text = String.format(form, typist.typed());
+          assertEquals(typist.toString(), text, typist.text());
+          typist.leaveEditor();
+          typist.await("the save", () -> office.savedText(1, typist), text::equals);
+          assertEquals(text, typist.text());
+          assertEquals("", typist.notices());
+        });
+  }
+
+  @Test
+  public void dailyEndOfAPersonalRunLeavesTheLaterText() {
+    inBothInterfaces(
+        typist -> {
+          String form = "%%sample sleep 600000\necho <%s>";
+          seatAtEnd(typist, String.format(form, ""));
+          cluster.paragraph(1, typist.note, "%sample echo so that the run adds no paragraph");
+          String id = typist.paragraphs.get(0);
+          typist.ask(
+              "probe.say('UPDATE_PERSONALIZED_MODE', {id: '"
+                  + typist.note
+                  + "', personalized: 'true'})");
+          typist.awaitHeartbeats(2);
+          typist.moveToLine(1);
+          typist.browser.press(Typist.SHIFT + Typist.ENTER);
+          ZeppelinClient.Question<String> box =
+              () -> typist.ask("probe.box('" + id + "').innerText");
+          try {
+            typist.await("the run", box, shown -> shown.contains("RUNNING"));
+            typist.type(2);
+            assertEquals(String.format(form, typist.typed()), typist.text());
+            typist.leaveEditor();
+            typist.awaitHeartbeats(2);
+          } finally {
+            typist.ask("probe.say('CANCEL_PARAGRAPH', {id: '" + id + "'})");
+          }
+          typist.await("the end", box, shown -> !shown.contains("RUNNING"));
+          assertEquals(String.format(form, typist.typed()), typist.text());
+        });
+  }
+
+  @Test
+  public void dailyChangesOfTheNoteLeaveEditorAndCursor() {
+    inBothInterfaces(
+        typist -> {
+          seatAtEnd(typist, "%sample echo", String.format(Typist.FORM, "", ""));
+          String note = "/notebook/" + typist.note;
+          String name = "renamed-" + typist.note;
+          typist.type(1);
+          assertEquals(String.format(Typist.FORM, typist.typed(), ""), typist.text());
+          typist.ask("probe.active = document.activeElement");
+          cluster.put(2, note + "/rename", Map.of("name", name));
+          for (String place : List.of("document.body.innerText", "document.title")) {
+            typist.await("the name", () -> typist.ask(place), text -> text.contains(name));
+          }
+          // The new interface can move the focus much later, when it next draws the first
+          // paragraph.
+          typist.awaitHeartbeats(3);
+          List<Office.Event> changes =
+              List.of(
+                  () -> cluster.run(2, typist.note, typist.paragraphs.get(1)),
+                  () ->
+                      cluster.post(
+                          2, note + "/paragraph", Map.of("text", "%sample echo new", "index", 0)),
+                  () ->
+                      cluster.post(
+                          2, note + "/paragraph/" + typist.paragraphs.get(0) + "/move/0", Map.of()),
+                  () -> cluster.delete(2, note + "/paragraph/" + typist.paragraphs.get(1)));
+          for (Office.Event change : changes) {
+            Office.typeDuring(List.of(typist), change);
+            typist.type(2);
+            assertEquals(
+                typist.toString(), String.format(Typist.FORM, typist.typed(), ""), typist.text());
+          }
+          assertEquals("true", typist.ask("probe.active === document.activeElement"));
+          assertEquals(2, typist.editors());
+          office.awaitAllWords(List.of(typist), 1);
+        });
+  }
+
+  @Test
+  public void dailyPermissionsReachThePageWhenItsUserLeavesTheEditor() {
+    inBothInterfaces(
+        typist -> {
+          office.seat(List.of(typist), 1, 2);
+          typist.type(1);
+          typist.ask("probe.active = document.activeElement");
+          cluster.permit(1, typist.note, List.of("ann", "bob"));
+          typist.type(4);
+          assertEquals("true", typist.ask("probe.active.isConnected"));
+          office.awaitAllWords(List.of(typist), 1);
+          typist.await(
+              "the whole note", () -> typist.ask("probe.active.isConnected"), "false"::equals);
+        });
+  }
+
+  @Test
+  public void dailyRenameShowsAReaderOfTheClassicInterfaceNoCode() throws Exception {
+    Typist bob = singles.get(1);
+    if (bob.ask("'angular' in window").equals("false")) {
+      Skipped.part("Typist.interface", "a release with a web interface");
+      return;
+    }
+    office.seat(List.of(bob), 1, 1);
+    bob.leaveEditor();
+    bob.ask(
+        "probe.say('NOTE_UPDATE', {id: '"
+            + bob.note
+            + "', name: '"
+            + cluster.get(1, "/notebook/" + bob.note).getAsJsonObject().get("name").getAsString()
+            + "', config: {looknfeel: 'simple'}})");
+    bob.await("the look", () -> bob.ask("probe.log"), log -> log.contains("NOTE_UPDATED"));
+    List<String> ann = List.of("ann");
+    String note = "/notebook/" + bob.note;
+    cluster.put(
+        1,
+        note + "/permissions",
+        Map.of("owners", ann, "writers", ann, "runners", ann, "readers", List.of("bob")));
+    bob.await("no editor", bob::editors, count -> count == 0);
+    cluster.put(1, note + "/rename", Map.of("name", bob.note));
+    bob.await("the name", () -> bob.ask("document.title"), title -> title.contains(bob.note));
+    assertEquals(0, bob.count("document.querySelectorAll('code-editor').length"));
+  }
+
+  /** One page is on the owner of its note, and one is not. */
+  @Test
+  public void dailyInsertionsWaitBehindASlowCompletion() throws Exception {
+    Path gate = Files.createFile(FOLDER.getRoot().toPath().resolve("cluster/shared/gate"));
+    try {
+      cluster.changeProperty(1, "sample", "sample.open.gate", gate.toString());
+      for (Typist typist : singles) {
+        // The new interface asks for completions only in Python and Scala.
+        repairs.add(() -> typist.ask("probe.language = undefined"));
+        typist.ask("probe.language = 'python'");
+        office.seat(List.of(typist), 1, 1 + singles.indexOf(typist));
+        typist.browser.press(
+            Typist.CONTROL + (typist.ask("'monaco' in window").equals("true") ? " " : "."));
+        typist.await(
+            "the request", () -> typist.ask("probe.log"), log -> log.contains("> COMPLETION"));
+        typist.insertParagraph();
+        typist.insertParagraph();
+      }
+      singles.get(1).awaitHeartbeats(13);
+      assertEquals(3, singles.get(1).editors());
+    } finally {
+      Files.delete(gate);
+    }
+    // An error takes the notice of the restart, which a page would show otherwise.
+    assertEquals("ERROR", cluster.run(1, "%sample get missing").code);
+    inBothInterfaces(
+        typist -> {
+          assertFalse(typist.notices(), typist.notices().contains("interrupted"));
+          typist.await("both paragraphs", typist::editors, count -> count == 5);
+          typist.await("no notice", typist::notices, String::isEmpty);
+          assertEquals(5, cluster.paragraphIds(1, typist.note).size());
+        });
+  }
+
+  /** Editors unify the ends of lines, and Zeppelin saves a changed editor after 10 s. */
+  @Test
+  public void dailyUserChangesNoTextByLookingAtIt() throws Exception {
+    String mixed = "%sample echo a\necho b\r\necho c\necho d";
+    try (Typist inNew = office.arrive("bob", office.nginx, false)) {
+      List<Typist> runners = List.of(inNew, singles.get(1));
+      for (Typist typist : runners) {
+        String note = cluster.note(1, "mixed-" + System.nanoTime(), mixed, "%sample echo");
+        List<String> ids = cluster.paragraphIds(1, note);
+        // The classic interface has editors only for writers.
+        List<String> others = List.of(typist == inNew ? "eve" : "bob");
+        cluster.post(1, "/notebook/" + note + "/paragraph", Map.of());
+        cluster.put(
+            1,
+            "/notebook/" + note + "/permissions",
+            Map.of(
+                "owners",
+                List.of("ann"),
+                "writers",
+                others,
+                "runners",
+                List.of("bob"),
+                "readers",
+                others));
+        typist.show(note, ids, mixed.replace("\r", ""));
+        cluster.put(
+            1,
+            "/notebook/" + note + "/paragraph/" + ids.get(1),
+            Map.of("text", "%sample echo other"));
+      }
+      inNew.awaitHeartbeats(12);
+      for (Typist typist : runners) {
+        typist.run(0);
+        typist.await(
+            "the answer",
+            () -> cluster.statusOf(1, typist.note, typist.paragraphs.get(0)) + typist.notices(),
+            status -> !status.matches("READY|PENDING|RUNNING"));
+        failures.checkThat(typist.toString(), typist.notices(), is(""));
+        assertEquals(mixed, office.savedText(1, typist));
+      }
+    }
+  }
+
+  /** The other client keeps sending, so that no timeout ends its connection. */
+  @Test
+  public void dailyPageThatHasStoppedReadingIsClosedAndCatchesUp() throws Exception {
+    Typist frozen = singles.get(1);
+    office.seat(List.of(frozen), 1, 2);
+    frozen.type(2);
+    String note = "/notebook/" + frozen.note;
+    JsonObject id = new JsonObject();
+    id.addProperty("id", frozen.note);
+    CompletableFuture<Void> awake = new CompletableFuture<>();
+    List<String> processes = frozen.browser.processIds();
+    JsonObject ticket = cluster.get(1, "/security/ticket").getAsJsonObject();
+    try (Line other =
+        new Line(HttpClient.newHttpClient(), cluster.url(1), ticket, any -> awake.join())) {
+      signal("-STOP", processes);
+      other.say("GET_NOTE", id);
+      cluster.put(
+          1,
+          note + "/paragraph/" + frozen.paragraphs.get(2) + "/config",
+          Map.of("ballast", LargeNote.text(new Random(1), 2_000_000)));
+      for (int i = 0; i <= 20; i++) {
+        cluster.put(1, note + "/rename", Map.of("name", frozen.note + "-" + i));
+      }
+      assertThrows(
+          CompletionException.class,
+          () ->
+              cluster.await(
+                  "the end",
+                  20,
+                  200,
+                  () -> {
+                    other.say("PING", id);
+                    return false;
+                  },
+                  ended -> ended));
+      cluster.awaitText("the log", () -> cluster.log(2), "has stopped reading");
+    } finally {
+      awake.complete(null);
+      signal("-CONT", processes);
+    }
+    frozen.await(
+        "the last name",
+        () -> frozen.ask("document.title"),
+        title -> title.contains(frozen.note + "-20"));
+    frozen.type(1);
+    office.awaitAllWords(List.of(frozen), 1);
+    frozen.await(
+        "the end of the former connections", () -> frozen.ask("probe.together"), "false"::equals);
+  }
+
+  @Test
+  public void dailyFilesAreCompressedAndKeptButTheStartPageIsNot() throws Exception {
+    Caller http = Caller.http1().withHeader("Accept-Encoding", "gzip");
+    for (Balancer balancer : List.of(office.nginx, office.haproxy)) {
+      HttpResponse<String> start = http.get(balancer.url() + "/", 60);
+      assertEquals(List.of("no-cache"), start.headers().allValues("Cache-Control"));
+      for (String path : List.of("/api/version", "/main.0123456789abcdef.js")) {
+        String headers = http.get(balancer.url() + path, 60).headers().toString();
+        assertFalse(headers, headers.contains("max-age=31536000") || headers.contains("gzip"));
+      }
+    }
+    if (http.get(cluster.url(1) + "/", 60).body().contains("has no web interface")) {
+      Skipped.part("Typist.interface", "a release with a web interface");
+      return;
+    }
+    for (Typist typist : ALL) {
+      String script =
+          typist.ask("[...document.scripts].find(each => /(main|app)[.]/.test(each.src)).src");
+      HttpHeaders headers = http.get(script, 60).headers();
+      assertEquals(script, List.of("gzip"), headers.allValues("Content-Encoding"));
+      assertEquals(script, List.of("max-age=31536000"), headers.allValues("Cache-Control"));
+    }
   }
 
   /** Types into a dead connection, which the page detects only after the event. */
