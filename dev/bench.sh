@@ -21,9 +21,10 @@ usage: dev/bench.sh BENCHMARK [OPTION]...
                    short-md   as short, with %md
                    all-md     as all, with %md
                    settled    as all, after 1,500 such paragraphs
-                   large      a short paragraph, an edit and the opening of notes of 1 MB and 10 MB,
-                              which have tables of 50 kB
-                   readers    twenty pages show such a note of 5 MB, spread over the servers: 180
+                   large      a short paragraph and an edit in notes of 1 MB and 10 MB, which have
+                              tables of 50 kB
+                   open       the opening of such notes, with compression as in a browser
+                   readers    twenty such pages show a note of 5 MB, spread over the servers: 180
                               more open it in turn; a rename, until all 200 have it
                    elsewhere  browser on the owner, process on another server: short %python
                               paragraphs, and the first one after a restart of the interpreter
@@ -31,6 +32,9 @@ usage: dev/bench.sh BENCHMARK [OPTION]...
                    yarn       as spark, in cluster mode with one executor. Both sides run on
                               machines, with a real Hadoop. Needs root, and the launcher for YARN
                  cold, spark and yarn need SPARK_HOME, and --zeppelin with a release that has %spark
+  pages          Chromium opens a note of 60 paragraphs through nginx and HAProxy: bytes of the first
+                 visit, and its processor time for that and for a rename; compared with one plain
+                 Zeppelin. Needs chromedriver, nginx, haproxy and --zeppelin with 0.12 or later
   notes          runs and edits through a server that does not own the note, also with 200 browsers
                  at each server; compared with one plain Zeppelin. With own storage, also 1,000
                  edits of a note of 30 MB: time, data sent to each other server, and memory; and
@@ -145,6 +149,7 @@ case $what in
   warm | trips | s3 | history) rounds=5 ;;
   failover) rounds=10 ;;
   typing) rounds=4 ;;
+  pages) rounds=5 ;;
   cost) rounds=1 ;;
   tree) rounds=9 ;;
   team | soak) rounds=60 ;;
@@ -203,7 +208,7 @@ while (($#)); do
       ;;
     --rows)
       (($# > 1)) || fail "$1 needs a value"
-      [[ $2, =~ ^((cold|md|code|short|all|short-md|all-md|settled|large|readers|elsewhere|spark|yarn),)+$ ]] ||
+      [[ $2, =~ ^((cold|md|code|short|all|short-md|all-md|settled|large|open|readers|elsewhere|spark|yarn),)+$ ]] ||
         fail "--rows $2: --help lists the rows"
       rows=$2
       shift
@@ -246,6 +251,7 @@ done
 $tls && [[ ! $what =~ ^(metadata|team)$ ]] && fail "--tls can be used only with metadata and team"
 $md && [[ $what != team ]] && fail "--md can be used only with team"
 $shared && [[ $what != notes ]] && fail "--shared-storage can be used only with notes"
+[[ $what != pages || -n $zeppelin ]] || fail "pages needs a release with its web interface: give its folder with --zeppelin"
 if [[ $what == s3 ]]; then
   [[ -d $zeppelin/plugins/NotebookRepo/S3NotebookRepo ]] ||
     fail "s3 needs a release with the plugin S3NotebookRepo: give its folder with --zeppelin"

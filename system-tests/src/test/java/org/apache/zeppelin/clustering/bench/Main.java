@@ -14,6 +14,7 @@ import org.apache.zeppelin.clustering.real.HistoryBench;
 import org.apache.zeppelin.clustering.real.ImportBench;
 import org.apache.zeppelin.clustering.real.LongRunBench;
 import org.apache.zeppelin.clustering.real.NotesBench;
+import org.apache.zeppelin.clustering.real.PagesBench;
 import org.apache.zeppelin.clustering.real.RoundTripBench;
 import org.apache.zeppelin.clustering.real.S3Bench;
 import org.apache.zeppelin.clustering.real.SchedulesBench;
@@ -51,6 +52,9 @@ public final class Main {
         break;
       case "failover":
         new FailoverBench(dir, rounds, report).run();
+        break;
+      case "pages":
+        new PagesBench(dir, rounds, report).run();
         break;
       case "typing":
         new TypingBench(dir, rounds, report).run();

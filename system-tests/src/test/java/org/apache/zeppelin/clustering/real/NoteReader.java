@@ -16,11 +16,14 @@ import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.zip.DataFormatException;
+import java.util.zip.Inflater;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 
 /**
  * A page for benchmarks that keeps only the size and the end of a long message. Two hundred {@link
- * Watcher}s would take more processor time than the servers, which real browsers do not share.
+ * Watcher}s would take more processor time than the servers, which real browsers do not share. Like
+ * a browser, it asks for compression.
  */
 final class NoteReader implements AutoCloseable {
 
@@ -42,6 +45,10 @@ final class NoteReader implements AutoCloseable {
   private static final int LENGTH_64 = 127;
   private static final int HEADER_BYTES = 8;
 
+  /** RFC 7692 leaves this out at the end of each message. */
+  private static final byte[] EMPTY_BLOCK = {0, 0, -1, -1};
+
+  private final Inflater inflater = new Inflater(true);
   private final Socket socket;
   private final DataInputStream in;
   private final JsonObject ticket;
@@ -54,7 +61,12 @@ final class NoteReader implements AutoCloseable {
   private long bytes;
   private String end = "";
 
-  /** The first character of the long websocket message that is arriving; 0 for a short one. */
+  /** The bytes in the buffer. */
+  private int filled;
+
+  /**
+   * The first character of the websocket message that is arriving; 0 until it is known to be long.
+   */
   private int kind;
 
   NoteReader(RealCluster user, int server, boolean scripted)
@@ -83,6 +95,7 @@ final class NoteReader implements AutoCloseable {
             "Connection: Upgrade",
             "Upgrade: websocket",
             "Sec-WebSocket-Version: 13",
+            "Sec-WebSocket-Extensions: permessage-deflate; client_max_window_bits",
             "Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==",
             "\r\n");
     socket.getOutputStream().write(request.getBytes(UTF_8));
@@ -90,8 +103,8 @@ final class NoteReader implements AutoCloseable {
     while (answer.indexOf("\r\n\r\n") < 0) {
       answer.append((char) in.readUnsignedByte());
     }
-    if (answer.indexOf("HTTP/1.1 101") != 0) {
-      throw new IOException("Cannot open a websocket to " + url + ": " + answer);
+    if (answer.indexOf("HTTP/1.1 101") != 0 || answer.indexOf("permessage-deflate") < 0) {
+      throw new IOException("Cannot open a compressed websocket to " + url + ": " + answer);
     }
   }
 
@@ -146,32 +159,56 @@ final class NoteReader implements AutoCloseable {
       while (!socket.isClosed()) {
         readFrame();
       }
-    } catch (IOException e) {
+    } catch (IOException | DataFormatException e) {
       came.completeExceptionally(e);
+    } finally {
+      inflater.end();
+      close();
     }
   }
 
-  private void readFrame() throws IOException {
+  private void readFrame() throws IOException, DataFormatException {
     int head = in.readUnsignedByte();
     long left = in.readUnsignedByte();
     if (left >= LENGTH_16) {
       left = left == LENGTH_64 ? in.readLong() : in.readUnsignedShort();
     }
-    boolean ofText = (head & OPCODE) <= TEXT;
-    for (boolean first = (head & OPCODE) == TEXT; left > 0; first = false) {
-      int count = (int) Math.min(left, buffer.length);
-      in.readFully(buffer, 0, count);
-      left -= count;
-      if (first) {
-        kind = count > SHORT_BYTES || buffer[0] == '.' ? buffer[0] : 0;
-      }
-      if (ofText && kind != 0) {
-        keep(first && kind != '{', count);
-      }
+    byte[] payload = in.readNBytes(Math.toIntExact(left));
+    if ((head & OPCODE) > TEXT) {
+      return;
     }
-    if (ofText && (head & FINAL) != 0 && kind != 0 && kind != '+') {
-      arrived();
+    inflate(payload);
+    if ((head & FINAL) != 0) {
+      inflate(EMPTY_BLOCK);
+      emptyBuffer();
+      if (kind != 0 && kind != '+') {
+        arrived();
+      }
+      kind = 0;
     }
+  }
+
+  private void inflate(byte[] compressed) throws DataFormatException {
+    inflater.setInput(compressed);
+    int count;
+    do {
+      count = inflater.inflate(buffer, filled, buffer.length - filled);
+      filled += count;
+      if (filled == buffer.length) {
+        emptyBuffer();
+      }
+    } while (count > 0);
+  }
+
+  private void emptyBuffer() {
+    boolean first = kind == 0;
+    if (first && (filled > SHORT_BYTES || buffer[0] == '.')) {
+      kind = buffer[0];
+    }
+    if (kind != 0) {
+      keep(first && kind != '{', filled);
+    }
+    filled = 0;
   }
 
   /** A part for the script begins with its number and a space. */

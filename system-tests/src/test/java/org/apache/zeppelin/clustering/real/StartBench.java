@@ -45,6 +45,7 @@ public final class StartBench {
     ALL_MD,
     SETTLED,
     LARGE,
+    OPEN,
     READERS,
     ELSEWHERE,
     SPARK,
@@ -68,6 +69,7 @@ public final class StartBench {
     EDIT_10("edit in a note of 10 MB", 0.3),
     RUN_10("short " + ShortText.CODE + " paragraph in a note of 10 MB", 0.4),
     OPEN_10("open a note of 10 MB", 0.5),
+    OPEN_10_CPU("processor time of all servers for that opening", 0.5),
     READERS("180 more pages open one note of 5 MB in turn", 0.5),
     RENAME("rename that note, until all 200 pages have it", 0.3),
     COLD("open and run Spark at once, nothing prepared", 0.9),
@@ -91,11 +93,10 @@ public final class StartBench {
   private static final int RUN_ALL_SECONDS = 30;
   private static final int SETTLING_RUNS = 1_500;
   private static final int TABLE_CHARS = 50_000;
-  private static final int OPENINGS = 25;
+  private static final int OPENINGS = 15;
   private static final int FIRST_READERS = 20;
   private static final int ALL_READERS = 200;
   private static final int READ_MEGABYTES = 5;
-  private static final int RENAMES = 3;
 
   /** Outlasts the sleep of a plain Zeppelin between two paragraphs. */
   private static final int PAUSE_MILLIS = 150;
@@ -305,8 +306,12 @@ public final class StartBench {
           }
           break;
         case LARGE:
-          large(1, Figure.EDIT_1, Figure.RUN_1, Figure.OPEN_1);
-          large(10, Figure.EDIT_10, Figure.RUN_10, Figure.OPEN_10);
+          large(1, Figure.EDIT_1, Figure.RUN_1);
+          large(10, Figure.EDIT_10, Figure.RUN_10);
+          break;
+        case OPEN:
+          openings(1, Figure.OPEN_1);
+          millis.put(Figure.OPEN_10_CPU, openings(10, Figure.OPEN_10));
           break;
         case READERS:
           readers();
@@ -411,7 +416,7 @@ public final class StartBench {
       }
     }
 
-    private void large(int megabytes, Figure edit, Figure run, Figure open)
+    private void large(int megabytes, Figure edit, Figure run)
         throws IOException, InterruptedException {
       Page page = new Page(noteWithTables(megabytes), List.of(ShortText.CODE.text(WORD)));
       millis.put(run, repeated(page, ShortText.CODE, browser, SHORT_RUNS, PAUSE_MILLIS));
@@ -426,16 +431,29 @@ public final class StartBench {
           Watcher.at(user.saved());
         }
         millis.put(edit, new Samples(edits).median());
-        long[] openings = new long[OPENINGS];
-        for (int i = 0; i < openings.length; i++) {
-          long begin = System.nanoTime();
-          openings[i] = user.open(page.id) - begin;
-        }
-        millis.put(open, new Samples(openings).median());
       }
     }
 
-    /** Each of the first users has ten pages. The author's page is not on the owner. */
+    /** Returns the median processor time of all servers for an opening, in milliseconds. */
+    private double openings(int megabytes, Figure open) throws IOException, InterruptedException {
+      String id = noteWithTables(megabytes);
+      long[] waits = new long[OPENINGS];
+      long[] cpu = new long[OPENINGS];
+      try (NoteReader page = new NoteReader(zeppelin, browser, !plain)) {
+        for (int i = 0; i < OPENINGS; i++) {
+          CompletableFuture<Long> shown = page.next(megabytes, id);
+          long before = cpuMillis(servers);
+          long begin = System.nanoTime();
+          page.say("GET_NOTE", Map.of("id", id));
+          waits[i] = Watcher.at(shown) - begin;
+          cpu[i] = TimeUnit.MILLISECONDS.toNanos(cpuMillis(servers) - before);
+        }
+      }
+      millis.put(open, new Samples(waits).median());
+      return new Samples(cpu).median();
+    }
+
+    /** Each of the first users has ten pages. The author of the rename is not on the owner. */
     private void readers() throws IOException, InterruptedException {
       String id = noteWithTables(READ_MEGABYTES);
       List<RealCluster> users = new ArrayList<>(List.of(zeppelin));
@@ -455,23 +473,25 @@ public final class StartBench {
           openings += i < FIRST_READERS ? 0 : nanos;
         }
         millis.put(Figure.READERS, ServedNote.millis(openings));
-        long[] renames = new long[RENAMES];
-        for (int i = 0; i < renames.length; i++) {
-          renames[i] = rename(id, pages);
+        try (NoteReader author = new NoteReader(zeppelin, browser, !plain)) {
+          millis.put(Figure.RENAME, ServedNote.millis(rename(id, author, pages)));
         }
-        millis.put(Figure.RENAME, new Samples(renames).median());
       } finally {
         pages.forEach(NoteReader::close);
       }
     }
 
-    private long rename(String id, List<NoteReader> pages)
+    private long rename(String id, NoteReader author, List<NoteReader> pages)
         throws IOException, InterruptedException {
       String name = "mark-" + ++marks;
       List<CompletableFuture<Long>> shown = new ArrayList<>();
       pages.forEach(page -> shown.add(page.next(READ_MEGABYTES, name)));
       long begin = System.nanoTime();
-      pages.get(0).say("NOTE_RENAME", Map.of("id", id, "name", name));
+      author.say("NOTE_RENAME", Map.of("id", id, "name", name));
+      // A plain Zeppelin can exceed the usual time limit.
+      CompletableFuture.allOf(shown.toArray(CompletableFuture<?>[]::new))
+          .orTimeout(10, TimeUnit.MINUTES)
+          .join();
       long longest = 0;
       for (CompletableFuture<Long> each : shown) {
         longest = Math.max(longest, Watcher.at(each) - begin);
