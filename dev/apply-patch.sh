@@ -26,63 +26,29 @@ reverse=false
 work=''
 replaced=()
 
-# The files of the patch, and their git object ids without and with the patch.
+# The files that the patch changes.
 files=()
-without=()
-with=()
-
-# Prints the patch file for the version in the root pom of the source.
-find_patch() {
-  [[ -f $source/pom.xml ]] ||
-    fail "$source has no pom.xml: name the root folder of a source"
-  local release patch known=()
-  release=$(pom_version "$source/pom.xml")
-  patch=$root/patches/zeppelin-$release.patch
-  if [[ -z $release || $release == */* || ! -f $patch ]]; then
-    for patch in "$root"/patches/zeppelin-*.patch; do
-      patch=${patch##*/zeppelin-}
-      known+=("${patch%.patch}")
-    done
-    fail "there is no patch for version '$release' of $source/pom.xml: use one of ${known[*]}," \
-      "or create a patch (see patches/README.md)"
-  fi
-  printf '%s' "$patch"
-}
 
 read_patch() {
-  local line ids
-  while IFS= read -r line; do
-    case $line in
-      'index '*)
-        ids=${line#index }
-        ids=${ids%% *}
-        ;;
-      '+++ b/'*)
-        # The sources in Maven Central lack this module.
-        [[ $line != '+++ b/zeppelin-distribution/'* || -d $source/zeppelin-distribution ]] || continue
-        files+=("${line#+++ b/}")
-        without+=("${ids%%..*}")
-        with+=("${ids##*..}")
-        ;;
-    esac
-  done <"$1"
+  local file
+  while IFS= read -r file; do
+    # The sources in Maven Central lack this module, which only one of the patches needs.
+    [[ $file != zeppelin-distribution/* || -d $source/zeppelin-distribution ||
+      $1 == */zeppelin-distribution.patch ]] || continue
+    files+=("$file")
+  done < <(sed -n 's:^+++ b/::p' "$1")
 }
 
-# Fails unless all files have the content that the patch expects.
+# Fails if a file is missing, or already has the requested state.
 check_state() {
-  local i file id wanted done=()
-  for i in "${!files[@]}"; do
-    file=$source/${files[i]}
+  local file patched done=()
+  for file in "${files[@]}"; do
+    file=$source/$file
     [[ -f $file && ! -L $file ]] ||
       fail "there is no file $file: name the root folder of a complete Zeppelin source"
-    id=$(object_id "$file")
-    wanted=$(id_before "$i")
-    if [[ $id == "$(id_after "$i")" ]]; then
-      done+=("$file")
-    elif [[ $id != "$wanted" ]]; then
-      fail "$file was changed: its git object id is $id, but $1 needs $wanted. Restore the" \
-        "file of the release$(! $reverse || printf ' with the patch') and try again"
-    fi
+    patched=false
+    ! grep -qF -e org.apache.zeppelin.clustering -e '{cluster.archive}' "$file" || patched=true
+    [[ $patched == "$reverse" ]] || done+=("$file")
   done
   ((${#done[@]})) || return 0
   ((${#done[@]} == ${#files[@]})) ||
@@ -90,15 +56,6 @@ check_state() {
       "files are not: restore ${files[*]} of the release and try again"
   ! $reverse || fail "$source does not have the patch: there is nothing to remove"
   fail "$source already has the patch: build it with -Pcluster, or remove the patch with --reverse"
-}
-
-# id_before I, id_after I: the object id of a file before and after the requested change.
-id_before() {
-  $reverse && printf '%s' "${with[$1]}" || printf '%s' "${without[$1]}"
-}
-
-id_after() {
-  $reverse && printf '%s' "${without[$1]}" || printf '%s' "${with[$1]}"
 }
 
 # Changes copies of the files, and replaces the originals only if all copies are correct.
@@ -114,14 +71,11 @@ change() {
     cp -p -- "$source/$file" "$work/old/$file"
   done
   # Inside a checkout, git would search the files from the root of the checkout.
-  (cd "$work/new" && GIT_CEILING_DIRECTORIES=$work git apply --unidiff-zero --whitespace=nowarn \
-    "${files[@]/#/--include=}" ${direction[@]+"${direction[@]}"} "$patch") ||
-    fail "git cannot apply $patch: see above"
-  for i in "${!files[@]}"; do
-    file=${files[i]}
-    [[ $(object_id "$work/new/$file") == "$(id_after "$i")" ]] ||
-      fail "$patch does not give the expected $file: check whether your git settings change line" \
-        "ends or white space"
+  (cd "$work/new" && GIT_CEILING_DIRECTORIES=$work git -c core.autocrlf=false apply --unidiff-zero \
+    --whitespace=nowarn "${files[@]/#/--include=}" ${direction[@]+"${direction[@]}"} "$patch") ||
+    fail "$patch does not fit the files above, and nothing was changed: see 'If the patch does" \
+      "not fit' in patches/README.md"
+  for file in "${files[@]}"; do
     chmod --reference="$source/$file" "$work/new/$file"
   done
   for file in "${files[@]}"; do
@@ -163,9 +117,9 @@ main() {
   local patch
   [[ -d $source ]] || fail "there is no folder $source: name the root folder of a Zeppelin source"
   source=$(cd -- "$source" && pwd -P)
-  patch=$(find_patch)
+  patch=$root/patches/$(dependent_module "$source").patch
   read_patch "$patch"
-  check_state "${patch#"$root"/}"
+  check_state
   trap clean_up EXIT
   change "$patch"
   if $reverse; then

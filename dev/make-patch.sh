@@ -1,17 +1,19 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# Writes patches/zeppelin-RELEASE.patch for the unchanged poms of a Zeppelin source.
+# Writes the files in patches, with the versions of this repository.
 
 set -euo pipefail
 
 usage() {
   cat <<'USAGE'
-usage: dev/make-patch.sh ZEPPELIN_SOURCE [POM]
+usage: dev/make-patch.sh [ZEPPELIN_SOURCE [POM]]
 
-  ZEPPELIN_SOURCE  unchanged source of a Zeppelin release
-  POM              pom that adds the module to lib of the distribution (default:
-                   zeppelin-server/pom.xml); patches/README.md explains the choice
+  Without arguments, writes both patches.
+
+  ZEPPELIN_SOURCE  write only the patch for this source
+  POM              write only the patch that adds the module to this pom: zeppelin-server/pom.xml or
+                   zeppelin-distribution/pom.xml
 USAGE
 }
 
@@ -24,6 +26,7 @@ source "$root/dev/poms.sh"
 # in pom.xml. The patch makes it use the release in pom.xml.
 plugin_version=1.18.10-jdk5
 
+server=zeppelin-server/pom.xml
 distribution=zeppelin-distribution/pom.xml
 
 module_dependency() {
@@ -173,37 +176,20 @@ XML
 }
 
 # insert FILE ELEMENT COMMAND...: prints a hunk that adds the output of COMMAND at the beginning of
-# an element of FILE. Does not use diff, because it would split the hunk at equal lines.
+# an element of FILE. Its only context is the element's line, which git searches from the top.
 insert() {
-  local file=$1 at
-  [[ -f $source/$file ]] || fail "there is no $file in $source"
-  at=$(grep -n -m 1 "^ *<$2>\$" "$source/$file" | cut -d : -f 1) ||
-    fail "$source/$file has no line <$2>"
-  "${@:3}" >"$work/profile"
-  {
-    head -n "$at" "$source/$file"
-    cat "$work/profile"
-    tail -n "+$((at + 1))" "$source/$file"
-  } >"$work/pom.xml"
+  local file=$1 lines
+  lines=$("${@:3}" | sed 's/^/+/')
   printf 'diff --git a/%s b/%s\n' "$file" "$file"
-  printf 'index %s..%s 100644\n' "$(object_id "$source/$file")" "$(object_id "$work/pom.xml")"
   printf -- '--- a/%s\n+++ b/%s\n' "$file" "$file"
-  printf '@@ -%d,0 +%d,%d @@\n' "$at" $((at + 1)) "$(wc -l <"$work/profile")"
-  sed 's/^/+/' "$work/profile"
+  printf '@@ -2,1 +2,%d @@\n' $(($(wc -l <<<"$lines") + 1))
+  printf '   <%s>\n%s\n' "$2" "$lines"
 }
 
-main() {
-  [[ ${1:-} != -h && ${1:-} != --help ]] || { usage && exit 0; }
-  (($# == 1 || $# == 2)) || { usage >&2 && exit 2; }
-  command -v git >/dev/null || fail "git is not on the PATH: install it"
-  local source=$1 module=${2:-zeppelin-server/pom.xml} version bytebuddy release patch
-  [[ -f $source/pom.xml ]] || fail "$source has no pom.xml: name the root folder of a source"
-  version=$(pom_version "$root/pom.xml")
-  bytebuddy=$(sed -n 's:.*<bytebuddy.version>\(.*\)</bytebuddy.version>.*:\1:p' "$root/pom.xml")
-  release=$(pom_version "$source/pom.xml")
-  work=$(mktemp -d)
-  trap 'rm -rf -- "$work"' EXIT
-  patch=$root/patches/zeppelin-$release.patch
+write_patch() {
+  local module=$1 patch=patches/${1%/pom.xml}.patch
+  [[ $module == "$server" || $module == "$distribution" ]] ||
+    fail "the module cannot be added to $module: use $server or $distribution"
   {
     insert pom.xml profiles profile weave_hooks
     if [[ $module == "$distribution" ]]; then
@@ -213,9 +199,23 @@ main() {
       insert "$distribution" profiles profile unpack_archive
     fi
     insert zeppelin-distribution/src/assemble/distribution.xml fileSets archive_files
-  } >"$work/patch"
-  cat "$work/patch" >"$patch"
-  say "wrote ${patch#"$root"/}"
+  } >"$root/$patch"
+  say "wrote $patch"
+}
+
+main() {
+  [[ ${1:-} != -h && ${1:-} != --help ]] || { usage && exit 0; }
+  (($# <= 2)) || { usage >&2 && exit 2; }
+  local version bytebuddy folder
+  version=$(pom_version "$root/pom.xml")
+  bytebuddy=$(sed -n 's:.*<bytebuddy.version>\(.*\)</bytebuddy.version>.*:\1:p' "$root/pom.xml")
+  if (($#)); then
+    folder=$(dependent_module "$1")
+    write_patch "${2:-$folder/pom.xml}"
+  else
+    write_patch "$server"
+    write_patch "$distribution"
+  fi
 }
 
 main "$@"

@@ -8,10 +8,12 @@ pom_version() {
   sed -n '/<parent>/,/<\/parent>/d; s:^ *<version>\(.*\)</version> *$:\1:p' "$1" | head -n 1
 }
 
-# Prints the git object id of a file's content. This also works outside of a git checkout.
-object_id() {
-  local size id
-  size=$(wc -c <"$1")
-  id=$({ printf 'blob %d\0' "$size" && cat -- "$1"; } | sha1sum)
-  printf '%s' "${id%% *}"
+# Prints the folder whose pom gets the dependency on the module in this Zeppelin source. -Pcluster
+# disables the default profiles of that pom; using-source-tree has no effect on the server.
+dependent_module() {
+  local pom=$1/zeppelin-server/pom.xml
+  [[ -f $pom ]] || fail "there is no file $pom: name the root folder of a complete Zeppelin source"
+  awk '/<id>/ { id = $0 }
+    /<activeByDefault> *true/ && id !~ />using-source-tree</ { needed = 1 }
+    END { print needed ? "zeppelin-distribution" : "zeppelin-server" }' "$pom"
 }

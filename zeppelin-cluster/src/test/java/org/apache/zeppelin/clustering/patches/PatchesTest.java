@@ -4,22 +4,33 @@ package org.apache.zeppelin.clustering.patches;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertTrue;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.Rule;
 import org.junit.Test;
+import org.junit.rules.TemporaryFolder;
 
 /** Checks the patches that add the module to a build of Zeppelin. */
 public class PatchesTest {
 
   private static final Path ROOT = Path.of("..");
-  private static final Pattern OBJECT_IDS = Pattern.compile("index [0-9a-f]{40}\\.\\.[0-9a-f]{40}");
+  private static final String SERVER = "zeppelin-server/pom.xml";
+  private static final String DISTRIBUTION = "zeppelin-distribution/pom.xml";
+  private static final String DESCRIPTOR = "zeppelin-distribution/src/assemble/distribution.xml";
+  private static final String MODULE = "<artifactId>zeppelin-cluster</artifactId>";
+
+  @Rule public final TemporaryFolder source = new TemporaryFolder();
 
   private static List<Path> patches() throws Exception {
     try (Stream<Path> files = Files.list(ROOT.resolve("patches"))) {
@@ -44,27 +55,80 @@ public class PatchesTest {
     return matcher.group(1);
   }
 
-  @Test
-  public void supportedReleasesHaveAPatch() throws Exception {
-    for (String version :
-        "0.10.0 0.10.1-SNAPSHOT 0.10.1 0.10.2-SNAPSHOT 0.11.0 0.11.1 0.11.2 0.12.0 0.12.1"
-            .split(" ")) {
-      assertTrue(version, Files.exists(ROOT.resolve("patches/zeppelin-" + version + ".patch")));
+  private void write(String name, String text) throws Exception {
+    Path file = source.getRoot().toPath().resolve(name);
+    Files.createDirectories(file.getParent());
+    Files.writeString(file, text);
+  }
+
+  private void writeSource(String defaultProfile) throws Exception {
+    String pom =
+        "<project>\n  <version>7-vendor</version>\n  <profiles>\n%s  </profiles>\n</project>\n";
+    String profile =
+        "<profile>\n<id>"
+            + defaultProfile
+            + "</id>\n<activation><activeByDefault>true</activeByDefault></activation>\n</profile>\n";
+    write("pom.xml", pom.replace("%s", ""));
+    write(SERVER, pom.replace("%s", profile));
+    write(DISTRIBUTION, pom.replace("%s", ""));
+    write(DESCRIPTOR, "<assembly>\n  <fileSets>\n  </fileSets>\n</assembly>\n");
+  }
+
+  private Map<String, String> texts() throws Exception {
+    Map<String, String> texts = new TreeMap<>();
+    for (String name : List.of("pom.xml", SERVER, DISTRIBUTION, DESCRIPTOR)) {
+      texts.put(name, Files.readString(source.getRoot().toPath().resolve(name)));
     }
+    return texts;
+  }
+
+  private void apply(int exitCode, String message, String... options) throws Exception {
+    List<String> command = new ArrayList<>(List.of("bash", ROOT + "/dev/apply-patch.sh"));
+    command.addAll(List.of(options));
+    command.add(source.getRoot().toString());
+    Process script = new ProcessBuilder(command).redirectErrorStream(true).start();
+    String output = new String(script.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertEquals(output, exitCode, script.waitFor());
+    assertTrue(output, output.contains(message));
+  }
+
+  @Test
+  public void aSourceOfAnyVersionIsPatchedOnceAndRestored() throws Exception {
+    writeSource("using-source-tree");
+    Map<String, String> plain = texts();
+    apply(1, "nothing to remove", "--reverse");
+    apply(0, "is applied");
+    assertTrue(texts().get("pom.xml").contains("<profiles>\n    <profile>\n      <id>cluster<"));
+    assertTrue(texts().get(SERVER).contains(MODULE));
+    apply(1, "already has the patch");
+    apply(0, "is removed", "--reverse");
+    assertEquals(plain, texts());
+  }
+
+  @Test
+  public void aDefaultProfileOfTheServerStaysActive() throws Exception {
+    writeSource("hadoop3");
+    String server = texts().get(SERVER);
+    apply(0, "is applied");
+    assertEquals(server, texts().get(SERVER));
+    assertTrue(texts().get(DISTRIBUTION).contains(MODULE));
+  }
+
+  @Test
+  public void noFileChangesIfOneDoesNotFit() throws Exception {
+    writeSource("using-source-tree");
+    write(DESCRIPTOR, "<assembly/>\n");
+    Map<String, String> plain = texts();
+    apply(1, DESCRIPTOR);
+    assertEquals(plain, texts());
   }
 
   @Test
   public void patchesOnlyInsertLines() throws Exception {
     for (Path patch : patches()) {
-      boolean named = false;
       for (String line : Files.readAllLines(patch)) {
-        boolean head = line.startsWith("diff --git ") || line.startsWith("--- a/");
-        boolean hunk = line.startsWith("@@ -") && line.contains(",0 +");
-        boolean ids = OBJECT_IDS.matcher(line).lookingAt();
-        assertTrue(patch + ": " + line, head || hunk || ids || line.startsWith("+"));
-        named |= ids;
+        assertTrue(patch + ": " + line, !line.startsWith("-") || line.startsWith("--- a/"));
       }
-      assertTrue(patch + " contains no full object ids", named);
     }
   }
 
