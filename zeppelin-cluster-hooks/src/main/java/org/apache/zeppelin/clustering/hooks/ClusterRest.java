@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.hooks;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Handles REST calls for the cluster, independently of the JAX-RS version. */
@@ -31,6 +32,16 @@ public interface ClusterRest {
    * @param path the part after {@code /api/}, still URL-encoded
    */
   boolean answersFor(String method, String path);
+
+  /**
+   * False if the module cannot tell which note the calls of this route concern.
+   *
+   * @param route as Zeppelin declares it, such as {@code /notebook/job/{noteId}}
+   */
+  boolean supports(String route);
+
+  /** Zeppelin's {@code ContainerRequestFilter} for content types, if it has one. */
+  Optional<Object> contentTypeFilter();
 
   /** Answers a call for which {@link #answersFor} is true. */
   Answer answerFor(Call call, Asker asker);

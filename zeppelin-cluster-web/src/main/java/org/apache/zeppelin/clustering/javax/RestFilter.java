@@ -7,12 +7,14 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javax.inject.Inject;
 import javax.inject.Provider;
 import javax.ws.rs.HttpMethod;
+import javax.ws.rs.WebApplicationException;
 import javax.ws.rs.container.ContainerRequestContext;
 import javax.ws.rs.container.ContainerRequestFilter;
 import javax.ws.rs.container.ContainerResponseContext;
@@ -39,6 +41,7 @@ import org.glassfish.jersey.server.monitoring.RequestEvent;
 import org.glassfish.jersey.server.monitoring.RequestEventListener;
 import org.glassfish.jersey.server.spi.AbstractContainerLifecycleListener;
 import org.glassfish.jersey.server.spi.Container;
+import org.glassfish.jersey.uri.UriTemplate;
 
 /**
  * JAX-RS filter that handles calls to Zeppelin's REST API for the cluster. Zeppelin creates it. It
@@ -49,6 +52,7 @@ import org.glassfish.jersey.server.spi.Container;
  *       a resource of the old cluster mode at this path.
  *   <li>It answers calls for which Zeppelin would use the data of one server only.
  *   <li>It forwards calls about a note to the owner of the note.
+ *   <li>It refuses routes that could name a note in an unknown way.
  *   <li>It reports calls and their answers to the audit log.
  *   <li>It saves what a call has changed before the answer is sent.
  *   <li>It inserts the ticket into answers to the browser. Zeppelin never gets the ticket, because
@@ -76,6 +80,10 @@ public final class RestFilter extends AbstractContainerLifecycleListener
   private static final String NO_DIRECTORY =
       "Cannot check the password: the directory server or database of logins does not answer, or"
           + " refuses Zeppelin. Try again later, or tell an administrator";
+
+  private static final String UNKNOWN_ROUTE =
+      "The call was not executed: zeppelin-cluster does not support this route of Zeppelin, and"
+          + " cannot check its rights. Ask an administrator to upgrade the module";
 
   private final Provider<AuthenticationService> authentication;
 
@@ -118,12 +126,33 @@ public final class RestFilter extends AbstractContainerLifecycleListener
               response == null ? 500 : response.getStatus(),
               event.getException());
         }
+      } else if (cluster != null && event.getType() == RequestEvent.Type.REQUEST_MATCHED) {
+        requireSupported(cluster.rest(), event.getUriInfo().getMatchedTemplates());
       } else if (event.getType() == RequestEvent.Type.ON_EXCEPTION) {
 
         reason(event.getException())
             .ifPresent(text -> event.getContainerRequest().setProperty(REASON, text));
       }
     };
+  }
+
+  /**
+   * A path cannot tell a new route from the id of a note, so this checks what Jersey has matched.
+   *
+   * @param matched the parts of the route, the last one first
+   */
+  private static void requireSupported(ClusterRest rest, List<UriTemplate> matched) {
+    String route =
+        matched.stream()
+            .map(UriTemplate::getTemplate)
+            .reduce("", (tail, part) -> part + "/" + tail);
+    if (!rest.supports(route)) {
+      throw new WebApplicationException(
+          Response.status(Response.Status.FORBIDDEN)
+              .type(MediaType.APPLICATION_JSON)
+              .entity(new Gson().toJson(Map.of("status", "FORBIDDEN", "message", UNKNOWN_ROUTE)))
+              .build());
+    }
   }
 
   /** The store of logins fails with this exception, which has a status and a reason. */
@@ -173,6 +202,11 @@ public final class RestFilter extends AbstractContainerLifecycleListener
       request.abortWith(Response.status(Response.Status.BAD_REQUEST).build());
       return;
     }
+    boolean replaced =
+        cluster.rest().answersFor(request.getMethod(), request.getUriInfo().getPath(false));
+    if ((replaced || relative.startsWith(PREFIX)) && refusesContentType(cluster.rest(), request)) {
+      return;
+    }
     ClusterRest.Answer answer = null;
     if (relative.startsWith(PREFIX)) {
       byte[] body = request.getEntityStream().readAllBytes();
@@ -185,9 +219,7 @@ public final class RestFilter extends AbstractContainerLifecycleListener
                   query == null ? "" : query,
                   body,
                   new LoggedIn(authentication.get()));
-    } else if (cluster
-        .rest()
-        .answersFor(request.getMethod(), request.getUriInfo().getPath(false))) {
+    } else if (replaced) {
       byte[] body = request.getEntityStream().readAllBytes();
       answer = cluster.rest().answerFor(call(request, body), new LoggedIn(authentication.get()));
     } else if (cluster.rest().aboutNote(request.getUriInfo().getPath(false))) {
@@ -211,6 +243,20 @@ public final class RestFilter extends AbstractContainerLifecycleListener
       }
       request.abortWith(response.build());
     }
+  }
+
+  /**
+   * Jersey does not reach Zeppelin's filter if the module answers. A body without a type passes,
+   * because programs for release 0.4.0 did not have to declare one.
+   */
+  private static boolean refusesContentType(ClusterRest rest, ContainerRequestContext request)
+      throws IOException {
+    Optional<Object> filter = rest.contentTypeFilter();
+    if (filter.isEmpty() || request.getHeaderString(HttpHeaders.CONTENT_TYPE) == null) {
+      return false;
+    }
+    ((ContainerRequestFilter) filter.get()).filter(request);
+    return ((ContainerRequest) request).getAbortResponse() != null;
   }
 
   private static void limitBody(ContainerRequestContext request, int maxBytes) throws IOException {

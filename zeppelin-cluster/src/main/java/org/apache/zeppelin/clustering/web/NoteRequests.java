@@ -23,6 +23,7 @@ public final class NoteRequests {
   private static final String NOTEBOOK = "notebook";
   private static final Set<String> ABOUT_NO_NOTE =
       Set.of("import", "search", "jobmanager", "capabilities", "getByPath", "");
+  private static final String JOBS_SINCE = "notebook/jobmanager/{lastUpdateUnixtime}";
   private static final Set<String> NOTE_SECOND = Set.of("export", "job", "run", "cron");
   private static final Set<String> OWNERS_THIRD = Set.of("permissions", "rename");
   private static final Set<String> READING = Set.of("GET", "HEAD", "OPTIONS");
@@ -51,6 +52,21 @@ public final class NoteRequests {
       return inBody(body, "notePath").flatMap(ids);
     }
     return restart(parts) ? inBody(body, "noteId") : byPath(parts);
+  }
+
+  /**
+   * Returns false for a route below {@code notebook} that could name a note where {@link #noteId}
+   * does not look for it.
+   *
+   * @param route as Zeppelin declares it, such as {@code /notebook/job/{noteId}}
+   */
+  public static boolean supports(String route) {
+    String[] parts = parts(route);
+    return !parts[0].equals(NOTEBOOK)
+        || parts.length == 1
+        || (parts.length == 2 && ABOUT_NO_NOTE.contains(parts[1]))
+        || String.join("/", parts).equals(JOBS_SINCE)
+        || byPath(parts).equals(Optional.of("{noteId}"));
   }
 
   /** Returns whether the note is named in the body of the call, not in its path. */

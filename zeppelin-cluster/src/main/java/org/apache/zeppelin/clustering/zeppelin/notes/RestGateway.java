@@ -36,6 +36,7 @@ import org.apache.zeppelin.clustering.web.NoteRename;
 import org.apache.zeppelin.clustering.web.NoteRequests;
 import org.apache.zeppelin.clustering.web.RestAnswers;
 import org.apache.zeppelin.clustering.zeppelin.access.NoteRights;
+import org.apache.zeppelin.clustering.zeppelin.release.Releases;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -217,6 +218,16 @@ public final class RestGateway implements ClusterRest {
     } finally {
       handled();
     }
+  }
+
+  @Override
+  public boolean supports(String route) {
+    return NoteRequests.supports(route);
+  }
+
+  @Override
+  public Optional<Object> contentTypeFilter() {
+    return Releases.present().contentTypeFilter();
   }
 
   @Override

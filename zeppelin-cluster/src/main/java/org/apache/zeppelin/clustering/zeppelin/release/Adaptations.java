@@ -92,6 +92,14 @@ final class Adaptations {
           "addRepository",
           "org.apache.zeppelin.dep.Repository");
 
+  /** After 0.12.1; it has no older form. */
+  static final NamedMember VALIDATE_CONF =
+      new NamedMember(
+          "refuse the stored variables of %conf that Zeppelin refuses",
+          "org.apache.zeppelin.interpreter.ConfInterpreter",
+          "validateUpdatedProperties",
+          "java.util.Properties");
+
   private static final String TO_CONNECT = "let browsers of other servers use this server's notes";
   private static final String SOCKET = "org.apache.zeppelin.socket.NotebookSocket";
   static final NamedMember JAKARTA_SOCKET =
@@ -100,6 +108,13 @@ final class Adaptations {
       new NamedMember(TO_CONNECT, SOCKET, "<init>", "javax.websocket.Session", "java.util.Map");
   static final NamedMember SESSION = NamedMember.field(TO_CONNECT, SOCKET, "session");
   static final NamedMember JETTY_SESSION = NamedMember.field(TO_CONNECT, SOCKET, "connection");
+
+  /** Since 0.12.1; it has no older form. */
+  static final NamedMember CONTENT_TYPES =
+      new NamedMember(
+          "refuse the content types that Zeppelin refuses",
+          "org.apache.zeppelin.rest.filter.AllowedContentTypeFilter",
+          "<init>");
 
   private static final NamedMember JAKARTA_FILTER = NamedMember.own(OWN + "jakarta.RestFilter");
   private static final NamedMember JAVAX_FILTER = NamedMember.own(OWN + "javax.RestFilter");

@@ -305,6 +305,11 @@ public final class ZeppelinRelease {
     return Websockets.remoteBrowser(name, out);
   }
 
+  /** True if {@code %conf} may set no environment variable of an interpreter with impersonation. */
+  public boolean restrictsConfWithImpersonation() {
+    return Adaptations.VALIDATE_CONF.exists();
+  }
+
   /** Makes Zeppelin 0.10, which sends messages under a lock, handle the end of a connection. */
   public void closed(NotebookSocket socket, int code, String reason) {
     RemoteBrowserSocket010.closed(socket, code, reason);
@@ -315,5 +320,16 @@ public final class ZeppelinRelease {
     return Adaptations.JAKARTA_SOCKET.exists()
         ? org.apache.zeppelin.clustering.jakarta.RestFilter.class
         : org.apache.zeppelin.clustering.javax.RestFilter.class;
+  }
+
+  /** Zeppelin's JAX-RS filter for the content types of requests, if it has one. */
+  public Optional<Object> contentTypeFilter() {
+    try {
+      return Adaptations.CONTENT_TYPES.exists()
+          ? Optional.of(Adaptations.CONTENT_TYPES.create())
+          : Optional.empty();
+    } catch (InvocationTargetException e) {
+      throw new IllegalStateException("Cannot check the content type of the request", e);
+    }
   }
 }
