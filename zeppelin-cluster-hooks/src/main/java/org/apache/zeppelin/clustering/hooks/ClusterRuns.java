@@ -66,6 +66,9 @@ public interface ClusterRuns {
    */
   boolean aborts(Paragraph paragraph);
 
+  /** Called before Zeppelin's "Cancel all", which would miss a run between two paragraphs. */
+  void cancelsAll(String noteId);
+
   /** True if the process of the paragraph does not answer. A waiting run can hold its lock. */
   boolean isSilent(Paragraph paragraph);
 

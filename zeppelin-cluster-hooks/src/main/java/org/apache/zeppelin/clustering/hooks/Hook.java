@@ -29,6 +29,7 @@ public final class Hook {
 
   private final String purpose;
   private final boolean required;
+  private final String launcher;
   private final String type;
   private final String superType;
   private final String method;
@@ -41,6 +42,7 @@ public final class Hook {
   private Hook(Builder builder, String advice) {
     this.purpose = builder.purpose;
     this.required = builder.required;
+    this.launcher = builder.launcher;
     this.type = builder.type;
     this.superType = builder.superType;
     this.method = builder.method;
@@ -59,6 +61,10 @@ public final class Hook {
   /** True if each release must have one of the hooks with this purpose. */
   public boolean required() {
     return required;
+  }
+
+  boolean isNeededBy(Class<?> candidate) {
+    return launcher != null && candidate.getSimpleName().contains(launcher);
   }
 
   /** Returns the full name of Zeppelin's class. */
@@ -94,6 +100,11 @@ public final class Hook {
             && candidate.getSuperClass().asErasure().getName().equals(superType));
   }
 
+  /** True if this hook is for the given class, and the class has its method. */
+  public boolean appliesTo(TypeDescription candidate) {
+    return fits(candidate) && !candidate.getDeclaredMethods().filter(methods()).isEmpty();
+  }
+
   /** Matches the methods into which the advice is inserted. */
   public ElementMatcher.Junction<MethodDescription> methods() {
     if (thrown != null) {
@@ -126,6 +137,7 @@ public final class Hook {
   static final class Builder {
     private final String purpose;
     private boolean required = true;
+    private String launcher;
     private String type;
     private String superType;
     private String method;
@@ -142,6 +154,12 @@ public final class Hook {
     Builder whereThere() {
       required = false;
       return this;
+    }
+
+    /** For a hook in a plugin: without it, launchers with this word in their name are refused. */
+    Builder neededByLauncher(String word) {
+      launcher = word;
+      return whereThere();
     }
 
     Builder in(String zeppelinType) {

@@ -435,14 +435,19 @@ public final class Hooks {
             .method("getInterpreterGroupId", new String[0])
             .advice("LaunchHooks$Name"));
     hooks.add(
+        Hook.forPurpose("refuse a launcher whose plugin lacks a hook")
+            .in(SETTING)
+            .method("createLauncher", PROPERTIES)
+            .advice("LaunchHooks$Chosen"));
+    hooks.add(
         Hook.forPurpose("upload no secrets of the server to YARN")
-            .whereThere()
+            .neededByLauncher("Yarn")
             .in(YARN_PROCESS)
             .methodFrom("addFileToZipStream", "java.util.zip.ZipOutputStream", "java.io.File")
             .advice("LaunchHooks$Archive"));
     hooks.add(
         Hook.forPurpose("mark an application before it is submitted to YARN")
-            .whereThere()
+            .neededByLauncher("Yarn")
             .in(YARN_PROCESS)
             .method(
                 "createApplicationSubmissionContext",
@@ -450,7 +455,7 @@ public final class Hooks {
             .advice("LaunchHooks$Tags"));
     hooks.add(
         Hook.forPurpose("mark a pod before it is created")
-            .whereThere()
+            .neededByLauncher("K8s")
             .in("interpreter.launcher.K8sSpecTemplate")
             .method("render", "java.io.File")
             .advice("LaunchHooks$Template"));
@@ -625,8 +630,7 @@ public final class Hooks {
             .advice("TreeHooks$RestoreAll"));
     for (String filter : List.of("Function", "Predicate")) {
       hooks.add(
-          Hook.forPurpose("list paths and permissions of one moment (" + filter + ")")
-              .whereThere()
+          Hook.forPurpose("list paths and permissions of one moment")
               .in("notebook.Notebook")
               .method("getNotesInfo", "java.util.function." + filter)
               .advice("TreeHooks$ListNotes"));
@@ -688,6 +692,12 @@ public final class Hooks {
   }
 
   private static void jobs(List<Hook> hooks) {
+    hooks.add(
+        Hook.forPurpose("cancel a run between two paragraphs (browser)")
+            .whereThere()
+            .in("service.NotebookService")
+            .methodFrom("cancelAllParagraphs", STRING)
+            .advice("NotebookHooks$CancelAll"));
     hooks.add(
         Hook.forPurpose("show the jobs of all servers")
             .in("service.JobManagerService")

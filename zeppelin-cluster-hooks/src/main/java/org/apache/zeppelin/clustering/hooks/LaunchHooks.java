@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.hooks;
 
 import java.io.File;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -60,6 +61,15 @@ final class LaunchHooks {
       Cluster cluster = ClusterHooks.cluster();
       if (cluster != null && process instanceof ExecRemoteInterpreterProcess) {
         name = cluster.processes().processName((ExecRemoteInterpreterProcess) process, name);
+      }
+    }
+  }
+
+  static final class Chosen {
+    @Advice.OnMethodExit
+    static void exit(@Advice.Return Object launcher) throws IOException {
+      if (ClusterHooks.cluster() != null) {
+        LauncherCheck.require(launcher.getClass());
       }
     }
   }

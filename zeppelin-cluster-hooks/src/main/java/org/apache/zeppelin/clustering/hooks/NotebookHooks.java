@@ -292,6 +292,16 @@ final class NotebookHooks {
     }
   }
 
+  static final class CancelAll {
+    @Advice.OnMethodEnter
+    static void enter(@Advice.Argument(0) String noteId) {
+      Cluster cluster = ClusterHooks.cluster();
+      if (cluster != null) {
+        cluster.runs().cancelsAll(noteId);
+      }
+    }
+  }
+
   static final class Request {
     @Advice.OnMethodEnter
     static Closeable enter(

@@ -178,10 +178,7 @@ final class ParagraphRuns implements ClusterRuns {
   public boolean aborts(Paragraph aborted) {
     Note note = aborted.getNote();
     RequestContext request = member.get().contexts().current();
-    Optional<Requester> canceller =
-        request
-            .requester()
-            .filter(login -> login.change() == Change.RUN && login.noteId().equals(note.getId()));
+    Optional<Requester> canceller = canceller(request, note.getId());
     // Zeppelin aborts the shared paragraph also in personalised mode.
     Paragraph target =
         canceller
@@ -200,6 +197,27 @@ final class ParagraphRuns implements ClusterRuns {
       request.saveFailed(note.getId());
     }
     return hasJobs || endsRun;
+  }
+
+  @Override
+  public void cancelsAll(String noteId) {
+    RequestContext request = member.get().contexts().current();
+    try {
+      if (canceller(request, noteId).isPresent()) {
+        member.get().noteRuns().cancelOfPresent(noteId).run();
+      }
+    } catch (IOException e) {
+      // The paragraphs must stop all the same.
+      LOGGER.warn("Cancel not saved note={}: {}", noteId, e.toString());
+      request.saveFailed(noteId);
+    }
+  }
+
+  /** The user of the request, if it was admitted to run or cancel in this note. */
+  private static Optional<Requester> canceller(RequestContext request, String noteId) {
+    return request
+        .requester()
+        .filter(login -> login.change() == Change.RUN && login.noteId().equals(noteId));
   }
 
   @Override

@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.hooks;
 
 import static org.junit.Assert.assertEquals;
 import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
 import java.lang.reflect.Method;
@@ -17,6 +18,7 @@ import net.bytebuddy.dynamic.ClassFileLocator;
 import net.bytebuddy.dynamic.loading.ByteArrayClassLoader;
 import net.bytebuddy.implementation.FieldAccessor;
 import net.bytebuddy.implementation.MethodCall;
+import net.bytebuddy.implementation.StubMethod;
 import org.junit.Rule;
 import org.junit.Test;
 
@@ -105,6 +107,27 @@ public class LaterReleaseHooksTest {
     hooks.call(cluster);
     Method query = index.getClass().getMethod("query", String.class, Predicate.class);
     assertEquals(hits.subList(0, 2), query.invoke(index, "walrus", readable));
+  }
+
+  @Test
+  public void cancelAllReachesTheRunOfTheNote() throws Exception {
+    String type = "org.apache.zeppelin.service.NotebookService";
+    byte[] file =
+        new ByteBuddy()
+            .subclass(Object.class)
+            .name(type)
+            .defineMethod("cancelAllParagraphs", void.class, Modifier.PUBLIC)
+            .withParameters(String.class)
+            .intercept(StubMethod.INSTANCE)
+            .make()
+            .getBytes();
+    Object service = woven(type, file);
+    Cluster cluster = mock(Cluster.class);
+    ClusterRuns runs = mock(ClusterRuns.class);
+    when(cluster.runs()).thenReturn(runs);
+    hooks.call(cluster);
+    service.getClass().getMethod("cancelAllParagraphs", String.class).invoke(service, "note");
+    verify(runs).cancelsAll("note");
   }
 
   private static Object listed(Object notes) throws ReflectiveOperationException {

@@ -30,6 +30,8 @@ import org.apache.zeppelin.clustering.interpreters.ProcessEnds;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.jobs.JobRecord;
 import org.apache.zeppelin.clustering.jobs.TestJob;
+import org.apache.zeppelin.clustering.notes.saves.Change;
+import org.apache.zeppelin.clustering.notes.saves.Requester;
 import org.apache.zeppelin.clustering.zeppelin.browsers.ParagraphNotices;
 import org.apache.zeppelin.clustering.zeppelin.events.LostStarts;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.CurrentParagraph;
@@ -233,5 +235,17 @@ public class ParagraphRunsTest {
     context.setAuthenticationInfo("null");
     runs.sends(context);
     assertEquals("null", context.getAuthenticationInfo());
+  }
+
+  @Test
+  public void cancelAllEndsOnlyTheRunOfTheAdmittedNote() {
+    List<String> cancelled = new ArrayList<>();
+    Requester ann = new Requester("note", Change.RUN, "ann", Set::of, Optional.empty(), true);
+    when(member.contexts().current().requester()).thenReturn(Optional.of(ann));
+    for (String note : List.of("other", "note")) {
+      when(member.noteRuns().cancelOfPresent(note)).thenReturn(() -> cancelled.add(note));
+      runs.cancelsAll(note);
+    }
+    assertEquals(List.of("note"), cancelled);
   }
 }

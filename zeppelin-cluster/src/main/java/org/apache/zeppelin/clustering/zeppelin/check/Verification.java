@@ -83,12 +83,7 @@ public final class Verification {
 
   private static ZeppelinUse.Form form(
       Hook hook, ZeppelinClasses classes, Map<String, String> problems) {
-    boolean there =
-        classes
-            .find(hook.type())
-            .filter(hook::fits)
-            .filter(type -> !type.getDeclaredMethods().filter(hook.methods()).isEmpty())
-            .isPresent();
+    boolean there = classes.find(hook.type()).filter(hook::appliesTo).isPresent();
     String problem = there ? problems.getOrDefault(hook.type(), "") : "";
     return new ZeppelinUse.Form(hook.type(), hook.signature(), there && problem.isEmpty(), problem);
   }

@@ -170,4 +170,11 @@ public class VerificationTest {
         new ZeppelinClasses(zeppelin())
             .has(ZeppelinMember.method(type, "getClass", "()Ljava/lang/Class;")));
   }
+
+  @Test
+  public void theHookThatListsNotesByTheirPermissionsIsRequired() {
+    String notebook = "org.apache.zeppelin.notebook.Notebook";
+    List<ZeppelinUse> uses = Verification.ofNames(without(Map.of(notebook, "getNotesInfo")));
+    assertNames(missing(uses), notebook + ".getNotesInfo(Predicate)", How.HOOK);
+  }
 }
