@@ -16,8 +16,10 @@ import org.apache.zeppelin.clustering.interpreters.PropertyDiffs;
 final class ConfEnvironment {
 
   /** Zeppelin turns each property with a name in upper case into an environment variable. */
+  private static final Pattern VARIABLE = Pattern.compile("[A-Z_0-9]+");
+
   private static final Pattern RESERVED =
-      Pattern.compile("[A-Z_0-9]+|zeppelin\\.interpreter\\.launcher");
+      Pattern.compile(VARIABLE.pattern() + "|zeppelin\\.interpreter\\.launcher");
 
   private ConfEnvironment() {}
 
@@ -29,19 +31,48 @@ final class ConfEnvironment {
   static void requireUnchanged(
       Map<String, String> ofSetting, Map<String, String> requested, String user)
       throws IOException {
-    String names =
-        PropertyDiffs.between(ofSetting, requested).getChanged().keySet().stream()
-            .filter(RESERVED.asMatchPredicate())
-            .filter(name -> !isFilledIn(ofSetting.get(name), requested.get(name), user))
-            .sorted()
-            .collect(Collectors.joining(", "));
+    refuse(
+        changed(ofSetting, requested, RESERVED)
+            .filter(name -> !isFilledIn(ofSetting.get(name), requested.get(name), user)),
+        "zeppelin.cluster.interpreter.conf.environment is false");
+  }
+
+  /**
+   * Applies Zeppelin's rule for impersonation to properties that were stored before it had the
+   * rule. As in Zeppelin, all placeholders of the setting may have been filled in.
+   */
+  static void requireNoVariables(Map<String, String> ofSetting, Map<String, String> requested)
+      throws IOException {
+    refuse(
+        changed(ofSetting, requested, VARIABLE)
+            .filter(name -> !fits(ofSetting.get(name), requested.get(name))),
+        "the interpreter uses impersonation");
+  }
+
+  private static boolean fits(String template, String value) {
+    return template != null
+        && value.matches(
+            Stream.of(template.split("#\\{\\w+}", -1))
+                .map(Pattern::quote)
+                .collect(Collectors.joining(".*")));
+  }
+
+  private static Stream<String> changed(
+      Map<String, String> ofSetting, Map<String, String> requested, Pattern names) {
+    return PropertyDiffs.between(ofSetting, requested).getChanged().keySet().stream()
+        .filter(names.asMatchPredicate());
+  }
+
+  private static void refuse(Stream<String> forbidden, String reason) throws IOException {
+    String names = forbidden.sorted().collect(Collectors.joining(", "));
     if (!names.isEmpty()) {
       throw new IOException(
           "A %conf paragraph may not set "
               + names
-              + ", because zeppelin.cluster.interpreter.conf.environment is false. Remove this from"
-              + " the paragraph, and restart the interpreter. An administrator can add it to the"
-              + " interpreter setting");
+              + ", because "
+              + reason
+              + ". Remove this from the paragraph, and restart the interpreter. An administrator can"
+              + " add it to the interpreter setting");
     }
   }
 

@@ -33,6 +33,7 @@ import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.probe.Probe;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.zeppelin.release.ReceivedParagraphs.Reply;
+import org.apache.zeppelin.clustering.zeppelin.release.Releases;
 import org.apache.zeppelin.conf.ZeppelinConfiguration.ConfVars;
 import org.apache.zeppelin.interpreter.InterpreterOption;
 import org.apache.zeppelin.interpreter.InterpreterSetting;
@@ -113,6 +114,10 @@ public final class ZeppelinProcesses implements LocalInterpreters {
     Map<String, String> ofSetting = InterpreterProcessProvider.strings(setting.getJavaProperties());
     if (!confEnvironment) {
       ConfEnvironment.requireUnchanged(ofSetting, request.properties(), request.userName());
+    }
+    if (setting.getOption().isUserImpersonate()
+        && Releases.present().restrictsConfWithImpersonation()) {
+      ConfEnvironment.requireNoVariables(ofSetting, request.properties());
     }
     Properties properties = new Properties();
     properties.putAll(request.properties());

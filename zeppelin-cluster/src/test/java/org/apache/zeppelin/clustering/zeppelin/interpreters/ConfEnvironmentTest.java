@@ -47,4 +47,18 @@ public class ConfEnvironmentTest {
         "A %conf paragraph may not set SPARK_HOME, TZ, zeppelin.interpreter.launcher",
         message.substring(0, message.indexOf(", because")));
   }
+
+  @Test
+  public void withImpersonationOnlyStoredVariablesAreRefused() {
+    Map<String, String> setting =
+        Map.of("HOME", "/a", "DIR", "/a+b/#{noteName}", "TMP", "/t/#{user}");
+    Map<String, String> stored =
+        Map.of("HOME", "/a", "DIR", "/a+b/Sales", "TMP", "/x", "TZ", "UTC", "spark.master", "yarn");
+    String message =
+        assertThrows(IOException.class, () -> ConfEnvironment.requireNoVariables(setting, stored))
+            .getMessage();
+    assertEquals(
+        "A %conf paragraph may not set TMP, TZ, because the interpreter uses impersonation",
+        message.substring(0, message.indexOf('.')));
+  }
 }
