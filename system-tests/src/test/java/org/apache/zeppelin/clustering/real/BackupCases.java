@@ -43,7 +43,15 @@ public class BackupCases {
   static final String OWN = "zeppelin.cluster.notes.storage=auto";
   private static final List<String> NAMES =
       List.of(
-          "C++ basics", "Top 5% users", "Übersicht", "a#b", "b? c: [d]", "é".repeat(110), "lost");
+          ".NET usage",
+          "CORP\\sales",
+          "C++ basics",
+          "Top 5% users",
+          "Übersicht",
+          "a#b",
+          "b? c: [d]",
+          "é".repeat(110),
+          "lost");
 
   /** The note whose runs end before they need a process. */
   private static final String FAILING = "a#b";
@@ -173,7 +181,9 @@ public class BackupCases {
         }
       }
       String version = plain.get(1, "/version").getAsJsonObject().get("version").getAsString();
-      Set<String> unreadable = new TreeSet<>(Set.of("/Top 5% users", "/" + "é".repeat(110)));
+      Set<String> unreadable =
+          new TreeSet<>(
+              Set.of("/.NET usage", "/CORP\\sales", "/Top 5% users", "/" + "é".repeat(110)));
       if (!version.startsWith("0.10.")) {
         unreadable.add("/C++ basics");
       }

@@ -150,6 +150,24 @@ public abstract class CopyScenes {
   }
 
   @Test
+  public void namesWithADotOrABackslashAreCopied() throws Exception {
+    String hidden = copied(".NET usage", "%md one");
+    String domain = ann.note(1, "CORP\\sales", "%md two");
+    String reserved = ann.note(1, ".snapshot/daily", "%md three");
+    servers.awaitFile(domain, servers.hdfs ? "/CORP\\sales" : "/CORP(backslash)sales", "two");
+    servers.awaitFile(
+        reserved, servers.hdfs ? "/(dot)snapshot/daily" : "/.snapshot/daily", "three");
+    reloadAll();
+    servers.awaitUpToDate();
+    assertEquals("/.NET usage", ann.notePaths(2).get(hidden));
+    assertEquals("/CORP\\sales", ann.notePaths(2).get(domain));
+    for (String id : List.of(hidden, domain, reserved)) {
+      ann.delete(1, "/notebook/" + id);
+      ann.await("the removal of the file", () -> storage.filesOf(id), files -> files.isEmpty());
+    }
+  }
+
+  @Test
   public void expiredKeysOfOneServerStopNobody() throws Exception {
     int writer = servers.writer();
     String id = ann.note(writer, "keys");

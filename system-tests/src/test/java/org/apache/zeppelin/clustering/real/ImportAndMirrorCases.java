@@ -320,6 +320,27 @@ public class ImportAndMirrorCases {
   }
 
   @Test
+  public void namesWithADotOrABackslashReachTheMirror() throws Exception {
+    String hidden = bob.note(1, ".NET usage", "%md one");
+    String domain = bob.note(1, "CORP\\bob/CORP\\sales", "%md two");
+    String ofAnn = ann.note(1, "CORP/bob/plan");
+    try (Browser page = Browser.connect(bob, 2)) {
+      page.say("FOLDER_RENAME", Map.of("id", "CORP\\bob", "name", ".git"));
+      cluster.await("the move", () -> bob.notePaths(1).get(domain), "/.git/CORP\\sales"::equals);
+      for (String id : List.of(hidden, domain)) {
+        page.ask("CHECKPOINT_NOTE", Map.of("noteId", id, "commitMessage", "Names"), HISTORY);
+      }
+    }
+    assertEquals("/.NET usage", bob.notePaths(2).get(hidden));
+    assertEquals("/CORP/bob/plan", ann.notePaths(2).get(ofAnn));
+    for (String name : List.of("(dot)NET usage~", "(dot)git~", "CORP(backslash)sales~")) {
+      awaitText(() -> git("ls-tree", "-r", "--name-only", "HEAD"), name);
+    }
+    assertHas(git("show", "HEAD:.note-paths.json"), "/.NET usage");
+    git("fsck", "--strict");
+  }
+
+  @Test
   public void oneServerPushesWithAuthorsAndAllServersShowFailures() throws Exception {
     String id = bob.note(1, "diary", "%sample echo private");
     Path away = Files.move(remote, remote.resolveSibling("away"));
