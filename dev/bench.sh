@@ -35,6 +35,10 @@ usage: dev/bench.sh BENCHMARK [OPTION]...
   pages          Chromium opens a note of 60 paragraphs through nginx and HAProxy: bytes of the first
                  visit, and its processor time for that and for a rename; compared with one plain
                  Zeppelin. Needs chromedriver, nginx, haproxy and --zeppelin with 0.12 or later
+  compute        six users with their own Python on three machines with half a core each, and the
+                 policy least-loaded: all start at once, then all compute at once; compared with one
+                 plain Zeppelin on one such machine. Needs root, cgroup v1, two cores, and --zeppelin
+                 with %python; takes 3 minutes
   notes          runs and edits through a server that does not own the note, also with 200 browsers
                  at each server; compared with one plain Zeppelin. With own storage, also 1,000
                  edits of a note of 30 MB: time, data sent to each other server, and memory; and
@@ -82,8 +86,8 @@ usage: dev/bench.sh BENCHMARK [OPTION]...
                  drained, crashes or loses power; compared with the same without a fault. Needs
                  root, chromedriver, nginx and haproxy
 
-  --rounds N     number of rounds (default: 5; failover: 10; cost: 1; tree: 9; typing: 4); for soak, the
-                 minutes with pauses (default: 60); for import, the number of notes (default:
+  --rounds N     number of rounds (default: 5; failover: 10; cost, compute: 1; tree: 9; typing: 4);
+                 for soak, the minutes with pauses (default: 60); for import, the number of notes (default:
                  20000); the same for schedules (default: 1000); for run, the number of paragraphs
   --notes N,N    with tree: the numbers of notes (default: 2000,20000,100000)
   --processes PERCENT  with schedules: share of the notes that start an interpreter process
@@ -150,7 +154,7 @@ case $what in
   failover) rounds=10 ;;
   typing) rounds=4 ;;
   pages) rounds=5 ;;
-  cost) rounds=1 ;;
+  cost | compute) rounds=1 ;;
   tree) rounds=9 ;;
   team | soak) rounds=60 ;;
   busy) rounds=240 ;;
@@ -252,6 +256,11 @@ $tls && [[ ! $what =~ ^(metadata|team)$ ]] && fail "--tls can be used only with 
 $md && [[ $what != team ]] && fail "--md can be used only with team"
 $shared && [[ $what != notes ]] && fail "--shared-storage can be used only with notes"
 [[ $what != pages || -n $zeppelin ]] || fail "pages needs a release with its web interface: give its folder with --zeppelin"
+if [[ $what == compute ]]; then
+  [[ -d $zeppelin/interpreter/python ]] ||
+    fail "compute needs a release with %python: give its folder with --zeppelin"
+  "$root/dev/machine.sh" check
+fi
 if [[ $what == s3 ]]; then
   [[ -d $zeppelin/plugins/NotebookRepo/S3NotebookRepo ]] ||
     fail "s3 needs a release with the plugin S3NotebookRepo: give its folder with --zeppelin"

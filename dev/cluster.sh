@@ -67,6 +67,7 @@ for up:
                    network, process table, host name, /etc/hosts, /tmp and ordinary user; needs
                    root. Its disk /var/lib/zeppelin is DIR/nN. Put files that settings name into
                    DIR/shared, which has the same path on all machines
+  --cpu PERCENT    with --machines: each machine gets this share of one core; needs cgroup v1
   --debian-hosts   with --machines: the servers are named machine1 and so on, /etc/hosts maps the own
                    name to 127.0.1.1, and each machine has a bridge with the same address, as with
                    Docker. zeppelin.cluster.bind and ZEPPELIN_LOCAL_IP are not set
@@ -119,6 +120,7 @@ modules=()
 plain=false
 hosts=''
 debian_hosts=false
+cpu=''
 names=''
 netns=''
 machines=false
@@ -595,6 +597,8 @@ up() {
     fail "--subnet $subnet: it needs --machines"
   elif $debian_hosts; then
     fail "--debian-hosts: it needs --machines"
+  elif [[ -n $cpu ]]; then
+    fail "--cpu: it needs --machines"
   elif $hadoop; then
     fail "--hadoop: it needs --machines"
   fi
@@ -916,7 +920,7 @@ main() {
       drain:--wait | *:--dir | up:--servers | up:--port | up:--zeppelin | up:--shiro | up:--set | \
         up:--hosts | up:--names | up:--netns | up:--interpreter | up:--module | \
         up:--subnet | boot:--env | up:--env | start:--env | up:--cgroup | start:--cgroup | \
-        start:--zeppelin | up:--storage)
+        start:--zeppelin | up:--storage | up:--cpu)
         (($# > 1)) || fail "$1 needs a value"
         ;;
     esac
@@ -939,6 +943,7 @@ main() {
       up:--machines) machines=true ;;
       up:--hadoop) hadoop=true ;;
       up:--kerberos) kerberos=true ;;
+      up:--cpu) cpu=$2 && shift ;;
       up:--debian-hosts) debian_hosts=true ;;
       up:--subnet)
         [[ $2 == 0 ]] || is_number --subnet "$2" 0 255

@@ -31,6 +31,8 @@ the absolute path of a folder for its state. For Zeppelin servers, use 'dev/clus
   fsync DIR MILLIS|hang     delay each fsync and fdatasync, until 0 or the next boot; needs gcc
   memory DIR MIB|unlimited  limit the memory of the commands that were started after the first
                             call of "memory"; needs cgroup v1
+  cpu DIR PERCENT           limit the commands that are started afterwards to this share of one
+                            core; needs cgroup v1
   systemd DIR UNITS         start systemd 250 or newer, with only the units in this folder of the
                             machine; its log is /tmp/systemd.log there. Needs a mounted cgroup v2
   systemctl DIR ARGUMENT... control that systemd
@@ -211,7 +213,10 @@ power_off() {
 
 run_as_root() {
   require_on
-  [[ ! -d $dir/cgroup ]] || printf '%d\n' $$ >"$dir/cgroup/cgroup.procs"
+  local group
+  for group in "$dir"/cgroup*; do
+    [[ ! -d $group ]] || printf '%d\n' $$ >"$group/cgroup.procs"
+  done
   exec nsenter "--target=$init_pid" "${namespaces[@]}" --root --wd -- "$@"
 }
 
@@ -275,6 +280,22 @@ limit_memory() {
       "$(($(<"$dir/cgroup/memory.usage_in_bytes") >> 20)) MiB: give more, or stop processes first"
 }
 
+limit_cpu() {
+  [[ $1 =~ ^[1-9][0-9]{0,3}$ ]] || fail "the limit is '$1': it must be a percentage of one core"
+  local controller group name=machine-$$-$RANDOM
+  mkdir -p -- "$dir"
+  # A server reads its use of the quota in cpuacct, which some hosts mount apart from cpu.
+  for controller in cpu cpuacct; do
+    [[ ! -d $dir/cgroup-$controller ]] || continue
+    group=/sys/fs/cgroup/$controller$(sed -En "s/^[0-9]+:([a-z]+,)?$controller(,[a-z]+)?://p" /proc/self/cgroup)
+    [[ -w $group/tasks ]] ||
+      fail "cannot limit processor time, because $group is no writable group of cgroup v1: use a host with v1"
+    install -d -m 755 -- "$group/$name"
+    ln -sfn -- "$group/$name" "$dir/cgroup-$controller"
+  done
+  printf '%d\n' $(($1 * $(<"$dir/cgroup-cpu/cpu.cfs_period_us") / 100)) >"$dir/cgroup-cpu/cpu.cfs_quota_us"
+}
+
 start_systemd() {
   local mounted deadline=$((SECONDS + 20))
   require_on
@@ -302,14 +323,16 @@ control_systemd() {
 remove() {
   power_off
   # An nsenter of "run" stays in the group for a moment after its command.
-  local deadline=$((SECONDS + 10))
-  while [[ -d $dir/cgroup ]] && ! rmdir -- "$(readlink -- "$dir/cgroup")" 2>/dev/null; do
-    ((SECONDS < deadline)) ||
-      fail "cannot remove the control group: end the processes in $dir/cgroup/cgroup.procs"
-    sleep 0.05
+  local group deadline=$((SECONDS + 10))
+  for group in "$dir"/cgroup*; do
+    while [[ -d $group ]] && ! rmdir -- "$(readlink -- "$group")" 2>/dev/null; do
+      ((SECONDS < deadline)) ||
+        fail "cannot remove the control group: end the processes in $group/cgroup.procs"
+      sleep 0.05
+    done
   done
   [[ ! -d $dir/units ]] || find "$(readlink -- "$dir/units")" -type d -delete
-  rm -f -- "$dir"/{init,user,cable,cgroup,units,systemd.out,faults/fsync.so}
+  rm -f -- "$dir"/{init,user,cable,cgroup*,units,systemd.out,faults/fsync.so}
 }
 
 dir=${2:-}
@@ -329,6 +352,7 @@ case ${1:-}:$# in
   power-off:2) require_on && power_off ;;
   fsync:3) delay_fsync "$3" ;;
   memory:3) limit_memory "$3" ;;
+  cpu:3) limit_cpu "$3" ;;
   systemd:3) start_systemd "$3" ;;
   systemctl:[3-9]) control_systemd "${@:3}" ;;
   remove:2) remove ;;

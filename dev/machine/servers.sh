@@ -93,6 +93,7 @@ boot_machine() {
   # A later limit counts only memory that was allocated in the group. Without cgroup v1, the
   # command "memory" reports the error.
   [[ -d $dir/machines/$n/cgroup ]] || machine memory "$n" unlimited 2>/dev/null || true
+  [[ -z $cpu ]] || machine cpu "$n" "$cpu"
   JAVA_HOME=$java machine boot "$n" "machine$n" "$(address "$n")" "$(machine_user)" "${mounts[@]}"
   for ((i = 1; i <= servers; i++)); do
     ((i == n)) || printf '%s machine%d\n' "$(address "$i")" "$i"

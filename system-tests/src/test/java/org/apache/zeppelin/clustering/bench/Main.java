@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.figures.Report;
 import org.apache.zeppelin.clustering.real.BusyBench;
+import org.apache.zeppelin.clustering.real.ComputeBench;
 import org.apache.zeppelin.clustering.real.CostBench;
 import org.apache.zeppelin.clustering.real.DistantBench;
 import org.apache.zeppelin.clustering.real.FailoverBench;
@@ -62,6 +63,9 @@ public final class Main {
       case "start":
         new StartBench(dir, rounds, report, option)
             .run(!System.getProperty("bench.servers").equals("3"));
+        break;
+      case "compute":
+        new ComputeBench(dir, rounds, report).run();
         break;
       case "notes":
         new NotesBench(dir, rounds, report, option.isEmpty()).run();
