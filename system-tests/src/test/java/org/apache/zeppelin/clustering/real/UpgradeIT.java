@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.real;
 
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 
 import java.io.IOException;
@@ -81,6 +82,37 @@ public class UpgradeIT {
       String reason = ann.run(2, "%idle get missing").afresh;
       assertTrue(reason, reason.contains("without use"));
       useReleasedCommandLine(cluster);
+    }
+  }
+
+  @Test
+  @SuppressWarnings("try") // The servers start again after close().
+  public void release030NeedsAStopOfAllServers() throws Exception {
+    String jar = Released.jar("a36a02f4");
+    try (RealCluster cluster =
+        Launcher.with(Unusual.NO_WARMING, Unusual.LONG_ELECTIONS)
+            .up(dir(), 2, "--module", "1:" + jar, "--module", "2:" + jar)) {
+      String note = cluster.note(1, "kept", "%md before");
+      cluster.script("stop", "2");
+      Path released = dir().resolve("module/2/zeppelin-cluster.jar");
+      Files.delete(released);
+      assertThrows(IOException.class, () -> cluster.script("start", "2"));
+      assertTrue(cluster.log(2), cluster.log(2).contains("Stop all servers, upgrade all"));
+
+      Files.copy(Path.of(jar), released);
+      cluster.script("start", "2");
+      cluster.awaitOnline(2);
+      cluster.paragraph(2, note, "%md after the refusal");
+
+      cluster.close();
+      cluster.up(2);
+      cluster.paragraph(1, note, "%md upgraded");
+      cluster.awaitText(
+          "the note",
+          () -> cluster.raw(2, "/notebook/" + note),
+          "%md before",
+          "%md after the refusal",
+          "%md upgraded");
     }
   }
 

@@ -24,6 +24,8 @@ import org.apache.zeppelin.clustering.metadata.AppliedLog;
 import org.apache.zeppelin.clustering.metadata.Await;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.junit.Test;
 import org.junit.experimental.categories.Category;
 
@@ -92,7 +94,11 @@ public class FormatTest extends StorageServers {
 
     stopping.members().lead(newer.serverId());
     commit(older, put("note/before", "x"));
+    Command later = Schema.LAST_PERMISSIONS.remove("a");
+    refused = assertThrows(ExecutionException.class, () -> commit(newer, later));
+    assertTrue(refused.getMessage(), refused.getMessage().contains("Finish the upgrade"));
     commit(newer, raise(NEW, "0.3.0"));
+    commit(newer, later);
     commit(newer, put("note/after", "x"));
     Await.until("the older server has stopped", () -> stopping.problem().isPresent());
     assertTrue(stopping.problem().get(), stopping.problem().get().contains(INSTALL));
