@@ -518,11 +518,16 @@ public final class RemoteCopy {
   public void finish() {
     // A server that has never had a session can have any old state.
     boolean writes = takesChanges() && writer.hasJoined();
+    MetadataView view = metadata.local();
     try {
-      if (writes && writer.isElsewhere(metadata.local())) {
+      if (writes && writer.isElsewhere(view)) {
         LOG.warn("Copy in the storage not completed by this server reason={}", ELSEWHERE);
       } else if (writes) {
         complete();
+      } else if (isOn(view) && Standings.otherOwner(view, Place.COPY).isPresent()) {
+        LOG.warn(
+            "Copy in the storage not completed, another cluster or history owns it. Keep zeppelin.cluster.dir behind={}",
+            backlog.notes().size());
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -16,6 +16,7 @@ import com.google.common.collect.SetMultimap;
 import com.google.common.collect.TreeBasedTable;
 import com.google.common.collect.TreeMultimap;
 import java.io.IOException;
+import java.io.StringWriter;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,6 +29,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.apache.log4j.Logger;
+import org.apache.log4j.SimpleLayout;
+import org.apache.log4j.WriterAppender;
 import org.apache.zeppelin.clustering.access.Permission;
 import org.apache.zeppelin.clustering.access.ReturnedNotes;
 import org.apache.zeppelin.clustering.config.Config;
@@ -609,6 +613,27 @@ public class RemoteCopyTest {
       assertBothTextsAreKept(server.settle().settle());
       assertFalse(isKeptOut(server));
     }
+  }
+
+  /** A nightly cluster loses its disks after the stop, and nobody has looked at its status. */
+  @Test
+  public void aClusterThatIsKeptOutSaysSoAtItsStop() {
+    Server server = rollBack(150, true);
+    server.save("B", text("only on these disks"));
+    assertTrue(isKeptOut(server.settle().settle()));
+    String before = files.toString();
+
+    StringWriter lines = new StringWriter();
+    Logger logger = Logger.getLogger(RemoteCopy.class);
+    logger.addAppender(new WriterAppender(new SimpleLayout(), lines));
+    try {
+      server.stop();
+    } finally {
+      logger.removeAllAppenders();
+    }
+
+    assertEquals(before, files.toString());
+    assertTrue(lines.toString(), lines.toString().contains("Keep zeppelin.cluster.dir"));
   }
 
   /** The mark is older than the snapshot, so only the stamp shows the rollback. */
