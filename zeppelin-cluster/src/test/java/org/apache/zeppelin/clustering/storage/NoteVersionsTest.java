@@ -213,7 +213,7 @@ public class NoteVersionsTest {
     assertEquals(
         Set.of("ann"),
         new ReturnedNotes(note.metadata.local(), true)
-            .byImport(ID, true, Permission.PUBLIC)
+            .byImport(ID, false, Permission.PUBLIC)
             .names(Permission.Kind.OWNERS));
     note.create("/file", "older");
     assertEquals(List.of("named: 0", "Before somebody removed the note: last"), note.shown());
