@@ -33,6 +33,7 @@ public enum PublishedLines {
   private static final int SHOWN_LINES = 50;
   private static final int LINE_CHARS = 1_000;
 
+  @SuppressWarnings("ImmutableEnumChecker") // A table does not change after its declaration.
   private final Table<ReportLines> table;
 
   PublishedLines(Table<ReportLines> table) {
