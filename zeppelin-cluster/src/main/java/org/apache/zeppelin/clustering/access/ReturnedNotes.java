@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.access;
 
+import com.google.common.base.Suppliers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.access.Permission.Kind;
 import org.apache.zeppelin.clustering.metadata.Blocking;
@@ -46,6 +48,9 @@ public final class ReturnedNotes {
   private final boolean hasLogins;
   private final Predicate<String> stamped;
 
+  /** Once records are forgotten, a missing one does not prove that a note is new. */
+  private final Supplier<Boolean> hasForgotten;
+
   /**
    * @param view was read with a majority, after the file was found
    * @param hasLogins false if everybody can open all notes anyway
@@ -63,6 +68,8 @@ public final class ReturnedNotes {
     this.stamped = stamped;
     this.view = view;
     this.hasLogins = hasLogins;
+    this.hasForgotten =
+        Suppliers.memoize(() -> view.rows(Schema.LAST_PERMISSIONS).size() >= REMEMBERED);
   }
 
   /** The lock of a second text of a note. An administrator's entry for that note ends it. */
@@ -90,7 +97,10 @@ public final class ReturnedNotes {
       // At the first start, another server can have the right file.
       return of(noteId, listedBefore, FormerPermissions.LOCKED);
     }
-    return of(noteId, listedBefore && file.names(noteId), file.of(noteId, others));
+    return of(
+        noteId,
+        listedBefore && (file.names(noteId) || hasForgotten.get()),
+        file.of(noteId, others));
   }
 
   /**
@@ -101,7 +111,7 @@ public final class ReturnedNotes {
   public Permission atReload(String noteId, FormerPermissions file, boolean hadPermissions) {
     return of(
         noteId,
-        hadPermissions || file.names(noteId) || hasStamp(noteId),
+        hadPermissions || file.names(noteId) || hasForgotten.get() || hasStamp(noteId),
         file.of(noteId, Permission.PUBLIC));
   }
 
@@ -116,15 +126,11 @@ public final class ReturnedNotes {
     return fromCopy && hasLogins ? LOCKED : of(noteId, false, ofNew);
   }
 
-  /**
-   * The permissions at the removal are newer than those in any backup. Once some are forgotten, a
-   * missing record proves nothing.
-   */
+  /** The permissions at the removal are newer than those in any backup. */
   public Permission fromBackup(String noteId, Permission saved) {
     return ofRemoved(noteId)
         .or(() -> view.value(Schema.LAST_PERMISSIONS, noteId).map(Permission::of))
-        .orElseGet(
-            () -> of(noteId, view.versions(Schema.LAST_PERMISSIONS).size() >= REMEMBERED, saved));
+        .orElseGet(() -> of(noteId, hasForgotten.get(), saved));
   }
 
   /** The permissions of a removed note that its owners can still bring back. */

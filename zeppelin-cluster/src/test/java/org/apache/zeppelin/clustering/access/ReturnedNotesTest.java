@@ -156,7 +156,7 @@ public class ReturnedNotesTest {
   }
 
   @Test
-  public void theOldestRecordsAreForgottenAndNoBackupOpensTheirNotes() {
+  public void theOldestRecordsAreForgottenAndNoFileOpensTheirNotes() {
     create("oldest", OPEN);
     permit("oldest", PRIVATE);
     assertEquals(OPEN, remove("oldest").fromBackup("unchanged", OPEN));
@@ -169,5 +169,10 @@ public class ReturnedNotesTest {
     assertEquals(LOCKED, returned().fromBackup("oldest", OPEN));
     assertEquals(LOCKED, returned().fromBackup("n299", OPEN));
     assertEquals(PRIVATE, returned().fromBackup("n300", OPEN));
+
+    assertEquals(LOCKED, returned().atReload("oldest", NO_FILE, false));
+    metadata.apply(Schema.STORAGE_LISTED.put("a"));
+    assertEquals(LOCKED, returned().atImport("oldest", NO_FILE, PUBLIC));
+    assertEquals("an administrator chooses", OPEN, returned().byImport("new", false, OPEN));
   }
 }
