@@ -260,11 +260,14 @@ public class FullDiskTest extends RaftServers {
   public void aServerWhoseLogThreadHasEndedResumes() throws Exception {
     start(1);
     String id = cluster.ids().get(0);
-    Thread.getAllStackTraces().keySet().stream()
-        .filter(it -> it.getName().matches(RaftOptions.peerId(id) + "@.*LogWorker"))
-        .findFirst()
-        .orElseThrow()
-        .interrupt();
+    Thread worker =
+        Thread.getAllStackTraces().keySet().stream()
+            .filter(it -> it.getName().matches(RaftOptions.peerId(id) + "@.*LogWorker"))
+            .findFirst()
+            .orElseThrow();
+    // An interrupt during a write is reported at once, and a retry can then hide the failure.
+    Await.until("the thread is idle", () -> worker.getState() == Thread.State.TIMED_WAITING);
+    worker.interrupt();
     Await.until("writes fail", () -> !write(id));
     assertResumes(id);
   }
