@@ -207,3 +207,40 @@ scenario('Zeppelin is told that a text from the server is no change of the user'
   world.settle();
   assert.deepEqual(tab.markedAsSent, ['n1', 'n2']);
 });
+
+const FORMS = {u: {defaultValue: 'first'}, v: {defaultValue: 'second'}};
+
+/** The owner reports the paragraph "n1" with these form values. */
+function sendForms(world, params) {
+  world.owner.broadcast('PARAGRAPH', {paragraph: Object.assign(world.owner.note.paragraphs[0], {settings: {forms: FORMS, params}})});
+  world.settle();
+}
+
+function typeInForm(tab, text) {
+  tab.editor('n1').settings.params.v = text;
+  tab.exchange.edits.typedInForm({id: 'n1', index: 1, text});
+}
+
+for (const text of ['abc', '']) {
+  scenario(`the answers to a run leave the later text "${text}" in a form`, (world, tab) => {
+    sendForms(world, {});
+    typeInForm(tab, 'a');
+    tab.run('n1');
+    typeInForm(tab, text);
+    world.settle();
+    sendForms(world, {u: 'theirs', v: 'a'});
+    const {forms, params} = tab.editor('n1').settings;
+    assert.deepEqual([params.u, params.v || forms.v.defaultValue, tab.told], ['theirs', text, []]);
+  });
+}
+
+for (const [name, end] of [['sent', (tab) => tab.run('n1')], ['taken back', (tab) => typeInForm(tab, 'second')]]) {
+  scenario(`a form shows the values of others again when its text is ${name}`, (world, tab) => {
+    sendForms(world, {});
+    typeInForm(tab, 'a');
+    end(tab);
+    world.settle();
+    sendForms(world, {v: 'theirs'});
+    assert.equal(tab.editor('n1').settings.params.v, 'theirs');
+  });
+}

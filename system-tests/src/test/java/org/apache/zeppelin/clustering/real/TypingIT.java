@@ -396,6 +396,73 @@ public class TypingIT {
   }
 
   @Test
+  public void dailyFormsKeepWhatWasTypedAfterARequest() throws Exception {
+    if (singles.get(1).ask("'angular' in window").equals("false")) {
+      Skipped.part("Typist.interface", "a release with a web interface");
+      return;
+    }
+    inBothInterfaces(
+        typist -> {
+          String code = "%sample echo $${n=y} ${u=w} ${v=x}.";
+          String note = cluster.note(1, "form-" + System.nanoTime(), code, "%sample echo");
+          List<String> ids = cluster.paragraphIds(1, note);
+          String paragraph = "/notebook/" + note + "/paragraph/" + ids.get(0);
+          cluster.run(1, note, ids.get(0)).success();
+          cluster.put(1, paragraph + "/config", Map.of("runOnSelectionChange", false));
+          typist.show(note, ids, code);
+          typist.awaitHeartbeats(2);
+          repairs.add(() -> typist.ask("probe.latency = 0"));
+          typist.ask("probe.latency = 400");
+
+          enterTextBox(typist, "x");
+          // The new interface locks the box at its own start, so there the run is another's.
+          if (typist == singles.get(0)) {
+            typist.browser.type("abc");
+            cluster.run(1, note, ids.get(0)).success();
+            typist.awaitHeartbeats(2);
+            enterTextBox(typist, "xabc");
+          } else {
+            typist.browser.type("a" + Typist.ENTER + "bc");
+            awaitResult(typist, "y w xa.");
+          }
+          typist.browser.type("d" + Typist.ENTER);
+          awaitResult(typist, "y w xabcd.");
+
+          enterTextBox(typist, "y");
+          typist.browser.type("a");
+          typist.await(
+              "the request",
+              () -> typist.ask("probe.log"),
+              log -> log.contains("> SAVE_NOTE_FORMS"));
+          typist.browser.type("bcdef");
+          typist.await(
+              "the save",
+              () -> cluster.get(1, "/notebook/" + note).getAsJsonObject().get("noteParams"),
+              values -> values.toString().contains("yabcdef"));
+          assertEquals("yabcdef", typist.ask("document.activeElement.value"));
+        });
+  }
+
+  /** Puts the cursor at the end of the text box that has this text. */
+  private static void enterTextBox(Typist typist, String text) throws Exception {
+    String box =
+        "[...document.querySelectorAll('input')].find(box => box.value === '" + text + "')";
+    typist.leaveEditor();
+    typist.await(
+        "the box with " + text,
+        () -> typist.ask("document.activeElement === " + box + " || " + box + "?.focus()"),
+        "true"::equals);
+    typist.browser.type(Typist.END);
+  }
+
+  private static void awaitResult(Typist typist, String result) throws Exception {
+    typist.await(
+        "the result " + result,
+        () -> typist.ask("probe.box('" + typist.paragraphs.get(0) + "').textContent"),
+        text -> text.contains(result) && text.contains("FINISHED"));
+  }
+
+  @Test
   public void dailyEndOfAPersonalRunLeavesTheLaterText() {
     inBothInterfaces(
         typist -> {

@@ -2,6 +2,7 @@
 /* The editors of both web interfaces, which are Monaco and Ace. Only they have
  * the text that the page has not sent yet. */
 
+import {WHOLE_NOTE, isValueOf, withForm} from './fields.js';
 import {follow} from './note.js';
 import {hunks} from './text.js';
 
@@ -11,6 +12,7 @@ import {hunks} from './text.js';
  */
 
 const EDITORS = '.monaco-editor[data-uri], .ace_editor';
+const TEXT_BOXES = '.dynamicForm input.form-control, zeppelin-notebook-paragraph-dynamic-forms input[nz-input]';
 
 /** Zeppelin focuses a new paragraph when its editor has loaded. */
 const FOCUS_MILLIS = 1500;
@@ -59,6 +61,38 @@ function ofAce(ace, written) {
       ace._signal('input', {});
     },
   };
+}
+
+/**
+ * The classic interface replaces the text boxes at each message with forms, which loses the cursor and a change that it
+ * still delays. A box that has the right text stays if AngularJS finds its key and its former value.
+ * @param {Message} message
+ * @returns {Message}
+ */
+export function keepingTextBoxes(message) {
+  const {op, data} = message;
+  const ofNote = op === 'SAVE_NOTE_FORMS';
+  let settings = ofNote ? data.formsData : op === 'PARAGRAPH' && data.paragraph.settings;
+  if (!settings) {
+    return message;
+  }
+  for (const box of /** @type {NodeListOf<HTMLInputElement>} */ (document.querySelectorAll(TEXT_BOXES))) {
+    const {name, value} = box;
+    const scope = classicFormOf(box) === (ofNote ? WHOLE_NOTE : data.paragraph.id) && /** @type {any} */ (window).angular.element(box).scope();
+    if (scope?.formulaire && settings.forms?.[name] && isValueOf(value, settings.params?.[name])) {
+      settings = withForm(settings, name, scope.params[name], {$$hashKey: scope.formulaire.$$hashKey});
+    }
+  }
+  return {...message, data: {...data, ...ofNote ? {formsData: settings} : {paragraph: {...data.paragraph, settings}}}};
+}
+
+/**
+ * The id of the paragraph of a text box in the classic interface, or WHOLE_NOTE.
+ * @param {Element} box
+ */
+function classicFormOf(box) {
+  const id = box.closest('.dynamicForm')?.id.replace(/_form$/, '');
+  return id && !document.getElementById(`${id}_container`) ? WHOLE_NOTE : id;
 }
 
 export class Editors {
@@ -144,6 +178,22 @@ export class Editors {
     }
     const box = document.getElementById(`${paragraphId}_container`) ?? this.boxes.get(paragraphId);
     return target?.matches('input') && box?.contains(target) ? at : 0;
+  }
+
+  /**
+   * Describes the text box of a dynamic form. In the new interface, it has no name.
+   * @param {EventTarget | null} box
+   */
+  textBox(box) {
+    if (!(box instanceof HTMLInputElement && box.matches(TEXT_BOXES))) {
+      return undefined;
+    }
+    this.findBoxes();
+    const published = /\/paragraph\/([^/?]+)/.exec(location.hash)?.[1];
+    const id = box.closest('zeppelin-note-form-block') ? WHOLE_NOTE
+      : classicFormOf(box) ?? [...this.boxes].find(([, each]) => each.contains(box))?.[0] ?? published;
+    const forms = [...box.closest('.form-group, .form-item')?.parentElement?.children ?? []];
+    return id === undefined ? undefined : {id, index: forms.findIndex((each) => each.contains(box)), text: box.value};
   }
 
   /** Zeppelin puts the cursor into an editor also for a user who only reads. */

@@ -2,7 +2,7 @@
 /* Joins the unsaved changes of the user with what the owner of the note reports. Has no clock, socket or DOM. */
 
 import {CONFLICT, Conflicts, signsIn} from './conflicts.js';
-import {WHOLE_NOTE, WITH_TEXT, carrying, contents, digestsOf, fieldsOf, joinFields} from './fields.js';
+import {WHOLE_NOTE, WITH_TEXT, carried, carrying, contents, digestsOf, fieldsOf, isValueOf, joinFields, withForm} from './fields.js';
 import {differences, equal, follow, isInTrash, looksSame} from './note.js';
 import {PersonalCopies} from './personal.js';
 import {placeOf, premiseOf, refuseBehind} from './premises.js';
@@ -99,6 +99,8 @@ export class Edits {
     this.beforeDraft = new Map();
     /** @type {Map<string, string[]>} by id: digests of the fields that "Run all" has sent, and the owner has not reported */
     this.unreached = new Map();
+    /** @type {Map<string, Map<string, string>>} by id and name: what the user has typed in forms, and no request has carried */
+    this.formDrafts = new Map();
     this.conflicts = new Conflicts(page, (paragraph) => this.name(paragraph));
     this.copies = new PersonalCopies(this.personal() ? note.paragraphs : [], this.conflicts);
     note.paragraphs.forEach((paragraph) => this.conflicts.read(paragraph));
@@ -216,10 +218,42 @@ export class Edits {
       this.beforeDraft.delete(data.id);
     }
     this.add(message, now, text);
+    for (const [id, {params}] of carried(message, (each) => this.fields(each))) {
+      this.formDrafts.get(id)?.forEach((typed, name, drafts) => isValueOf(typed, params[name]) && drafts.delete(name));
+    }
     if (op === 'PARAGRAPH_CLEAR_ALL_OUTPUT' && this.personal()) {
       /* Zeppelin clears only the shared paragraphs, which this page does not show. */
       this.note.paragraphs.filter(({results}) => results).forEach(({id}) => this.add({op: 'PARAGRAPH_CLEAR_OUTPUT', data: {id}}, now));
     }
+  }
+
+  /**
+   * The user has changed the text box of a form.
+   * @param {{id: string, index: number, text: string}} box index: among the forms of its paragraph, or of WHOLE_NOTE
+   */
+  typedInForm({id, index, text}) {
+    const name = Object.keys((id === WHOLE_NOTE ? this.note.noteForms : this.paragraph(id)?.settings?.forms) ?? {})[index];
+    const drafts = this.formDrafts.get(id) ?? new Map();
+    if (text === this.fields(id).params[name]) {
+      drafts.delete(name);
+    } else if (!this.hidden) {
+      this.formDrafts.set(id, drafts.set(name, text));
+    }
+  }
+
+  /**
+   * @param {string} id
+   * @param {any} settings forms and their values
+   */
+  withFormDrafts(id, settings) {
+    let own = settings;
+    for (const [name, text] of this.formDrafts.get(id) ?? []) {
+      if (own?.forms?.[name]) {
+        /* Both interfaces fill an empty box with its default. */
+        own = withForm(own, name, text, text ? {} : {defaultValue: ''});
+      }
+    }
+    return own;
   }
 
   /** Queues typed text that the page has not sent yet. */
@@ -446,11 +480,17 @@ export class Edits {
       /* The new interface sends nothing when a double click opens an editor. */
       own.config = {...own.config, editorHide: false, tableHide: true};
     }
+    own.settings &&= this.withFormDrafts(id, own.settings);
     return {...own, text: this.usedEditor(id)?.read() ?? forEditors(this.wanted(id))};
   }
 
   /** Lets the page draw the note anew, which replaces all editors and takes seconds. */
   showWhole() {
+    /* Runs take the saved values of the note, and a new box would not save its text. */
+    this.formDrafts.delete(WHOLE_NOTE);
+    if (this.hidden) {
+      this.formDrafts.clear();
+    }
     const paragraphs = this.note.paragraphs.map((each) => this.withOwnChanges(each));
     this.hidden = false;
     this.redrawDue = false;
@@ -473,7 +513,7 @@ export class Edits {
       ...data,
       ...data.paragraph && {paragraph: this.withOwnChanges(data.paragraph)},
       ...op === 'NOTE_UPDATED' && changed && {name: note.title, config: note.config},
-      ...op === 'SAVE_NOTE_FORMS' && changed && {formsData: {...data.formsData, params: note.params}},
+      ...op === 'SAVE_NOTE_FORMS' && {formsData: this.withFormDrafts(WHOLE_NOTE, {...data.formsData, ...changed && {params: note.params}})},
     }});
   }
 

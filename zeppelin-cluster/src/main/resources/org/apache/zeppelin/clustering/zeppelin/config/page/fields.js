@@ -27,6 +27,26 @@ function formValues({forms = {}, params} = {}) {
 }
 
 /**
+ * Whether a text box with this text stands for the value. The classic interface trims it.
+ * @param {string} text
+ * @param {unknown} value
+ */
+export function isValueOf(text, value) {
+  return value === text || value === text.trim();
+}
+
+/**
+ * @param {{forms: Record<string, any>, params?: object}} settings
+ * @param {string} name
+ * @param {unknown} value
+ * @param {object} more further properties of the form
+ */
+export function withForm(settings, name, value, more) {
+  const {forms, params} = settings;
+  return {...settings, forms: {...forms, [name]: {...forms[name], ...more}}, params: {...params, [name]: value}};
+}
+
+/**
  * @param {Note} note
  * @param {string} id
  * @returns {Fields}

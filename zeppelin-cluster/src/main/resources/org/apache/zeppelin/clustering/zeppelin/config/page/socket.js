@@ -2,7 +2,7 @@
 /* Gives Zeppelin's page a websocket that stays open while servers come and go. */
 
 import {Banner} from './banner.js';
-import {Editors} from './editors.js';
+import {Editors, keepingTextBoxes} from './editors.js';
 import {Exchange} from './exchange.js';
 import {Link} from './link.js';
 import {tellRefusedSettings} from './refusals.js';
@@ -21,6 +21,13 @@ const editors = new Editors();
 
 /** @type {LastingSocket | undefined} */
 let lasting;
+
+addEventListener('input', ({target}) => {
+  const box = editors.textBox(target);
+  if (box) {
+    lasting?.step(() => lasting?.exchange.edits?.typedInForm(box));
+  }
+}, true);
 
 /**
  * @param {string} url
@@ -165,7 +172,7 @@ class LastingSocket extends EventTarget {
     if (message.op === 'NOTE_UPDATED') {
       this.showUpdate(message);
     } else {
-      this.deliver(JSON.stringify(message));
+      this.deliver(JSON.stringify(keepingTextBoxes(message)));
     }
   }
 
