@@ -265,7 +265,7 @@ public class ImportAndMirrorCases {
             "[".repeat(100_000))) {
       assertHas(send(ann, 1, "/kept", text).body(), "not the JSON of a note");
     }
-    for (String path : List.of("", "/", "a", "/a//b", "/../a", "/a/.git")) {
+    for (String path : List.of("", "/", "a", "/a//b", "/../a", "/a/.")) {
       assertEquals(path, 400, send(ann, 1, path, good).statusCode());
     }
     Path files = FOLDER.newFolder().toPath();
