@@ -3,13 +3,13 @@ package org.apache.zeppelin.clustering.chaos;
 
 import com.google.gson.JsonObject;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
@@ -153,28 +153,36 @@ final class Health {
    * Returns the difference; empty if there is none.
    */
   String disagreement(int seconds) throws InterruptedException {
-    List<String> seen = new ArrayList<>();
+    return disagreement(servers.all(), seconds, server -> ask(server, "STATE"));
+  }
+
+  static String disagreement(List<Integer> all, int seconds, IntFunction<String[]> agents)
+      throws InterruptedException {
+    Map<Integer, String> indexes = new TreeMap<>();
+    Map<Integer, Set<String>> states = new TreeMap<>();
     boolean level =
         await(
             seconds,
             () -> {
-              Set<String> indexes = new HashSet<>();
-              seen.clear();
-              for (int server : servers.all()) {
-                String[] state = ask(server, "STATE");
+              for (int server : all) {
+                String[] state = agents.apply(server);
+                indexes.put(server, state == null ? "does not answer" : state[1]);
                 if (state == null) {
-                  seen.add("server " + server + " does not answer");
                   return false;
                 }
-                indexes.add(state[1]);
-                seen.add(state[1] + " " + state[2]);
+                states.put(server, new TreeSet<>(List.of(state).subList(2, state.length)));
               }
-              return indexes.size() == 1;
+              return Set.copyOf(indexes.values()).size() == 1;
             });
     if (!level) {
-      return "the servers did not reach the same log index: " + seen;
+      return "the servers did not reach the same log index: " + indexes;
     }
-    return new HashSet<>(seen).size() == 1 ? "" : "the metadata of the servers differs: " + seen;
+    Set<String> common = new HashSet<>(states.get(all.get(0)));
+    states.values().forEach(common::retainAll);
+    states.values().forEach(state -> state.removeAll(common));
+    return states.values().stream().allMatch(Set::isEmpty)
+        ? ""
+        : "the metadata of the servers differs in these entries: " + states;
   }
 
   /**

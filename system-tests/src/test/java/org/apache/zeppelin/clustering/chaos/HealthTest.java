@@ -69,6 +69,21 @@ public class HealthTest {
   }
 
   @Test
+  public void disagreementNamesTheEntriesThatDiffer() throws InterruptedException {
+    assertEquals("", disagreement("OK 7 a=1 b=2", "OK 7 a=1 b=2"));
+    assertEquals(
+        "the metadata of the servers differs in these entries: {1=[b=2], 2=[b=3, c=4]}",
+        disagreement("OK 7 a=1 b=2", "OK 7 a=1 b=3 c=4"));
+    assertEquals(
+        "the servers did not reach the same log index: {1=7, 2=8}",
+        disagreement("OK 7 a=1", "OK 8 a=1"));
+  }
+
+  private static String disagreement(String... answers) throws InterruptedException {
+    return Health.disagreement(List.of(1, 2), 0, n -> answers[n - 1].split(" "));
+  }
+
+  @Test
   public void lateRunsHideNoOutage() {
     assertEquals("ok", levelOfWarnings("1 run is overdue.", "2 scheduled runs cannot start."));
     assertEquals("warning", levelOfWarnings("2 runs are overdue.", "host2 does not answer."));

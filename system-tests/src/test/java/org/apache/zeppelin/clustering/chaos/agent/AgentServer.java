@@ -8,8 +8,6 @@ import java.io.OutputStreamWriter;
 import java.io.Writer;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -27,6 +25,7 @@ import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
 import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
+import org.apache.zeppelin.clustering.shaded.thrift.TBase;
 
 /**
  * Executes requests of the test clients on the metadata of this server. The keys are locks without
@@ -34,10 +33,11 @@ import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
  *
  * <p>Requests and answers have one line each. {@code GET key}: {@code OK version value}, with
  * version 0 for an absent key. {@code PUT key value}: {@code OK}. {@code CAS key version value}:
- * {@code OK}, or {@code NO} if the key has another version. {@code STATE}: {@code OK index digest}
- * of all that this server has applied. {@code INDEX}: {@code OK index}, without the cost of a
- * digest. {@code SCHEMA}: {@code OK}, and the entries of the module that are undeclared or
- * unreadable. Any other answer begins with {@code ERR}, and leaves the outcome of a change unknown.
+ * {@code OK}, or {@code NO} if the key has another version. {@code STATE}: {@code OK index}, and a
+ * word {@code key=digest} for each entry and session. {@code INDEX}: {@code OK index}, without the
+ * cost of the digests. {@code SCHEMA}: {@code OK}, and the entries of the module that are
+ * undeclared or unreadable. Any other answer begins with {@code ERR}, and leaves the outcome of a
+ * change unknown.
  */
 final class AgentServer {
 
@@ -126,22 +126,13 @@ final class AgentServer {
 
   private String state() {
     MetadataView view = metadata.local();
-    try {
-      MessageDigest digest = MessageDigest.getInstance("SHA-256");
-      for (Entry entry : view.list("")) {
-        digest.update(entry.toString().getBytes(StandardCharsets.UTF_8));
-      }
-      view.sessions().stream()
-          .map(s -> s.getOwner() + s.getId())
-          .sorted()
-          .forEach(s -> digest.update(s.getBytes(StandardCharsets.UTF_8)));
-      StringBuilder hex = new StringBuilder();
-      for (byte b : digest.digest()) {
-        hex.append(String.format("%02x", b));
-      }
-      return "OK " + view.index() + " " + hex;
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e);
-    }
+    StringBuilder answer = new StringBuilder("OK " + view.index());
+    view.list("").forEach(entry -> answer.append(word(entry.getKey(), entry)));
+    view.sessions().forEach(session -> answer.append(word("session/" + session.getId(), session)));
+    return answer.toString();
+  }
+
+  private static String word(String key, TBase<?, ?> value) {
+    return " " + key.replaceAll("\\s", "_") + "=" + Digests.of(value);
   }
 }
