@@ -188,7 +188,9 @@ final class NoteSync {
         wanted.isEmpty()
             && (record.isPresent()
                 || (!view.has(Schema.COPY_REMOVED, noteId)
-                    && outside.values().stream().anyMatch(it -> Stamp.isFromACluster(noteId, it))));
+                    && outside.values().stream()
+                        .map(Stamp::noteOf)
+                        .anyMatch(Optional.of(noteId)::equals)));
     return removed ? List.of(Schema.COPY_REMOVED.put(noteId, Flag.SET)) : List.of();
   }
 
@@ -245,13 +247,21 @@ final class NoteSync {
             .orElseThrow(() -> new DamagedFileException(file.place));
     if (wanted.isEmpty()) {
       boolean hadPermissions =
-          Stamp.isFromACluster(noteId, outside.get(file.place))
+          Stamp.noteOf(outside.get(file.place)).filter(id -> !isPublic(id)).isPresent()
               || RemovedNotes.mayHaveBeenPrivate(view, noteId);
       sides.notes.add(noteId, file.place, note, hadPermissions);
     } else if (!sides.notes.replace(noteId, note, wanted.get().digest)) {
       return CopyRecord.NO_TEXT;
     }
     return Stamp.digest(note);
+  }
+
+  /** Only the file of such a note may be copied to another id, and be a public note there. */
+  private boolean isPublic(String original) {
+    return path(view, original).isPresent()
+        && view.value(Schema.PERMISSIONS, original)
+            .filter(permission -> permission.getReaders().isEmpty())
+            .isPresent();
   }
 
   /** Returns false for a new note before its first save, and for one with the id of the mark. */
@@ -356,10 +366,13 @@ final class NoteSync {
         && (afterSave || (isWriter && index > Math.max(recordVersion, lateIndex)));
   }
 
-  /** After a restore or a recovery, this includes edited files, and those of release 0.4.0. */
+  /**
+   * After a restore, a recovery or a take-over, this includes edited files, and those of release
+   * 0.4.0.
+   */
   private boolean isOfFormerCluster(String read) {
     boolean restored = RemoteCopy.hasBegun(view) && !RemoteCopy.isImported(view);
-    return (restored || !RecoveryMark.suffix(view).isEmpty())
+    return (restored || !RecoveryMark.suffix(view).isEmpty() || CopyRecords.isVoid(view, noteId))
         && Stamp.moment(read).filter(moment -> !moment.seenFrom(view).isOurs()).isPresent();
   }
 

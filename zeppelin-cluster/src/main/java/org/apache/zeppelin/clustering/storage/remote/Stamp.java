@@ -89,12 +89,12 @@ public final class Stamp {
   }
 
   /**
-   * Whether any cluster has written this note, also if the file was changed or moved since. Such a
-   * note has had permissions. A file that was copied to another id is a new note.
+   * The id of the note that any cluster has written to this file, also if the file was changed or
+   * renamed since. That note has had permissions. Empty without a stamp.
    */
-  public static boolean isFromACluster(String noteId, String text) {
+  public static Optional<String> noteOf(String text) {
     Stamp stamp = of(text);
-    return !stamp.value.isEmpty() && stamp.id.equals(noteId);
+    return stamp.value.isEmpty() ? Optional.empty() : Optional.of(stamp.id);
   }
 
   /** Whether this value of {@link #FIELD} names a moment that the cluster has passed. */

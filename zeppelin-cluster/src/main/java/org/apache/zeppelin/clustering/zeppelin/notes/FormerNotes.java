@@ -291,7 +291,7 @@ public final class FormerNotes {
   private Content readRemote(String noteId, List<String> users) throws IOException {
     NoteInfo file = listed.get(noteId);
     String json = remote.orElseThrow().read(file);
-    lockIfStamped(file.getId(), json);
+    lockIfStamped(noteId, json);
     Note note = PersonalCopies.transfer(() -> storage.parse(noteId, json));
     ParagraphUsers.keep(note, json, users);
     Content content = new Content(noteId, note, null, json.length(), Stamp.digest(json));
@@ -353,7 +353,7 @@ public final class FormerNotes {
   }
 
   private void lockIfStamped(String noteId, String json) throws IOException {
-    if (json.contains(Stamp.FIELD) && Stamp.isFromACluster(noteId, json)) {
+    if (json.contains(Stamp.FIELD) && Stamp.noteOf(json).isPresent()) {
       lock.unlessRecorded(noteId);
     }
   }

@@ -50,6 +50,7 @@ import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.FileEntry;
 import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
+import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
 import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
 import org.apache.zeppelin.clustering.metadata.wire.SegmentPointer;
 import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
@@ -362,6 +363,34 @@ public class RemoteCopyTest {
     assertEquals(Set.of("A"), remembered(server));
   }
 
+  /** An administrator recovers a version of a file as "a_A-old.zpln", beside the present one. */
+  @Test
+  public void aFileThatComesBackWithAnotherIdIsPublicOnlyIfItsNoteIs() {
+    Server server = new Server(true);
+    List<String> ids = List.of("OPEN", "PRIVATE", "REMOVED");
+    for (String id : ids) {
+      server.create(id, "/" + id);
+      server.save(id, TEXT.replace("A", id));
+      List<String> readers = id.equals("OPEN") ? List.of() : List.of("ann");
+      server.metadata.apply(
+          Schema.PERMISSIONS.put(
+              id,
+              new PermissionEntry()
+                  .setOwners(List.of("ann"))
+                  .setReaders(readers)
+                  .setWriters(readers)
+                  .setRunners(readers)));
+    }
+    server.settle();
+    ids.forEach(id -> files.put(id + "-old", "/old" + id, files.get(id, "/" + id)));
+    server.remove("REMOVED");
+
+    server.settle().reload();
+
+    assertEquals(
+        Map.of("OPEN-old", false, "PRIVATE-old", true, "REMOVED-old", true), server.locked);
+  }
+
   private static Set<String> remembered(Server server) {
     return server.metadata.local().versions(Schema.COPY_REMOVED).keySet();
   }
@@ -613,6 +642,18 @@ public class RemoteCopyTest {
       assertBothTextsAreKept(server.settle().settle());
       assertFalse(isKeptOut(server));
     }
+  }
+
+  /** A script replaces a word in all files, and leaves their stamps. */
+  @Test
+  public void aTakeOverLocksTheTextOfAnotherHistoryThatAProgramHasEdited() {
+    Server server = rollBack(1, true).settle();
+    files.put("A", "/a", files.get("A", "/a").replace("newer", "edited"));
+
+    assertTrue(RemoteCopy.takeOver(server.metadata));
+
+    assertEquals(List.of(""), server.settle().keptWithPermissionsOf);
+    assertEquals(Stamp.digest(text("edited")), Stamp.digest(server.kept.get(0)));
   }
 
   /** A nightly cluster loses its disks after the stop, and nobody has looked at its status. */

@@ -78,6 +78,19 @@ public class FormerNotesTest {
   }
 
   @Test
+  public void aStampedFileIsLockedAlsoWithAnotherIdInItsName() throws IOException {
+    when(storage.parse(any(), any())).thenAnswer(call -> Note.fromJson("n", call.getArgument(1)));
+    List<String> locked = new ArrayList<>();
+    FormerNotes former = new FormerNotes(storage, null, Optional.of(file.getParent()), ISO_8859_1);
+    former.locksWith(locked::add);
+    Files.writeString(file, "{\"clusterCopy\":\"1 hash\",\"id\":\"private\",\"paragraphs\":[]}");
+
+    former.read(former.list().get(0));
+
+    assertEquals(List.of("n"), locked);
+  }
+
+  @Test
   public void aDamagedFileArrivesOnlyFromABackup() throws IOException {
     Files.writeString(file, "{\"paragraphs\":[{\"te");
     when(storage.parse(any(), any())).thenAnswer(call -> Note.fromJson("n", call.getArgument(1)));
