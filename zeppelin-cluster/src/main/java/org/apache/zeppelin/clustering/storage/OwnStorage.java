@@ -174,7 +174,8 @@ public final class OwnStorage implements AutoCloseable {
             Math.max(1, settings.get(Settings.RPC_THREADS_MAX) / DISK_CALLS_PART),
             settings.get(Settings.CALL_TIMEOUT_MS) / DISK_WAIT_PART);
     this.replication =
-        new SegmentReplication(metadata.serverId(), disk, transfer, System::nanoTime);
+        new SegmentReplication(
+            metadata.serverId(), disk, transfer, repair::recheck, System::nanoTime);
     NoteTextCache recent = new NoteTextCache(Runtime.getRuntime().maxMemory() / HEAP_PART);
     this.committer = new NoteCommitter(metadata, replication, recent);
     this.texts = new NoteTexts(metadata, disk, transfer, committer, recent);

@@ -91,8 +91,8 @@ final class SegmentRepair {
   }
 
   /**
-   * Lets the next run check a note again. Call this when another server has stored a segment here,
-   * which can be garbage already, or when a segment is damaged.
+   * Lets the next run check a note again. Call this when a segment was stored here, because the
+   * note can come and go between two runs, or when a segment is damaged.
    */
   void recheck(String noteId) {
     due.add(noteId);

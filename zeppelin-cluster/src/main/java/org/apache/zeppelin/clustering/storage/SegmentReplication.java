@@ -12,6 +12,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.content.NoteSave;
@@ -36,14 +37,21 @@ final class SegmentReplication implements AutoCloseable {
   private final String self;
   private final NoteDisk disk;
   private final SegmentTransfer transfer;
+  private final Consumer<String> storedHere;
   private final LongSupplier nanoTicker;
   private final Map<String, ThreadPoolExecutor> threads = new ConcurrentHashMap<>();
 
   /**
+   * @param storedHere gets the id of each note with a new segment on this server
    * @param nanoTicker monotonic clock in nanoseconds
    */
   SegmentReplication(
-      String self, NoteDisk disk, SegmentTransfer transfer, LongSupplier nanoTicker) {
+      String self,
+      NoteDisk disk,
+      SegmentTransfer transfer,
+      Consumer<String> storedHere,
+      LongSupplier nanoTicker) {
+    this.storedHere = storedHere;
     this.nanoTicker = nanoTicker;
     this.self = self;
     this.disk = disk;
@@ -176,6 +184,7 @@ final class SegmentReplication implements AutoCloseable {
         if (failed.get()) {
           return delete(segments);
         }
+        segments.keySet().forEach(storedHere);
         // This server counts only if it also has the older segments, like the others.
         for (SegmentRef older : segment.older()) {
           transfer.fetchOne(noteId, older);

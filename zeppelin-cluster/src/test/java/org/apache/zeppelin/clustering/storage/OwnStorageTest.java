@@ -44,6 +44,7 @@ import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.metadata.wire.SegmentPointer;
@@ -617,5 +618,24 @@ public class OwnStorageTest {
     save(0, claim, text(2) + "edit");
     assertEquals(List.of(), storages.get(1).history().list(NOTE));
     assertEquals(text(2) + "edit", read(1));
+  }
+
+  /** The repair runs once a second, so it usually sees no pointer of this note. */
+  @Test
+  public void theLeaderDeletesAnExpiredNoteFromAllDisks() throws Exception {
+    for (TestNode node : nodes) {
+      TestNodes.await("the time", () -> node.servers.scheduleClock().now().isPresent());
+    }
+    save(0, claim(0), text(1));
+    PermissionEntry open = new PermissionEntry(List.of(), List.of(), List.of(), List.of());
+    nodes.get(0).commit(List.of(Schema.PERMISSIONS.put(NOTE, open)));
+    change(new TreeCommand(TreeStep.REMOVE_NOTE, NOTE).setTimeMillis(1));
+    awaitOneSegment();
+    assertTrue(nodes.get(0).metadata.latest().has(Schema.REMOVED_NOTES, NOTE));
+
+    storages.forEach(storage -> storage.startExpiry((noteId, write) -> false));
+    for (int server : List.of(2, 1, 0)) {
+      TestNodes.await("no segment on server " + server, () -> segments(server).isEmpty());
+    }
   }
 }

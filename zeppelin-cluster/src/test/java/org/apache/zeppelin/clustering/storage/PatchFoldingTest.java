@@ -53,7 +53,8 @@ public class PatchFoldingTest {
     when(servers.disk().isOpen()).thenReturn(true);
     when(metadata.status()).thenReturn(status);
     when(status.leading()).thenReturn(true);
-    replication = new SegmentReplication("a", servers.disk(), servers.transfer(), System::nanoTime);
+    replication =
+        new SegmentReplication("a", servers.disk(), servers.transfer(), id -> {}, System::nanoTime);
     NoteTextCache recent = new NoteTextCache(1 << 20);
     NoteCommitter committer = new NoteCommitter(metadata, replication, recent);
     texts = new NoteTexts(metadata, servers.disk(), servers.transfer(), committer, recent);

@@ -50,7 +50,8 @@ public class SegmentReplicationTest {
   @Before
   public void start() throws Exception {
     servers = new SegmentServers(folder.newFolder());
-    replication = new SegmentReplication("a", servers.disk(), servers.transfer(), System::nanoTime);
+    replication =
+        new SegmentReplication("a", servers.disk(), servers.transfer(), id -> {}, System::nanoTime);
   }
 
   @After

@@ -67,7 +67,8 @@ final class VersionedNote implements AutoCloseable {
     disk.open(metadata);
     transfer =
         new SegmentTransfer(InMemoryMetadata.SERVER, disk, new Peers(metadata, null), 60_000);
-    replication = new SegmentReplication(InMemoryMetadata.SERVER, disk, transfer, System::nanoTime);
+    replication =
+        new SegmentReplication(InMemoryMetadata.SERVER, disk, transfer, id -> {}, System::nanoTime);
     repair = new SegmentRepair(disk, transfer);
     failOver();
   }
