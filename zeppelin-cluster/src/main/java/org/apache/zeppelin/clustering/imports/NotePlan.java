@@ -150,7 +150,9 @@ public final class NotePlan {
     }
     result = Result.ADDED;
     permission = firstPermission(request, facts);
-
+    if (facts.returned().ofRemoved(id).filter(former -> !former.equals(permission)).isPresent()) {
+      warnings.add("The removed note with this id is deleted for good, with its history");
+    }
     if (FormerPermissions.isLock(permission)) {
       warnings.add(LOCKED);
     }

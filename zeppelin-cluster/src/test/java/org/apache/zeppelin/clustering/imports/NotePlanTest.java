@@ -9,6 +9,7 @@ import static org.junit.Assert.assertTrue;
 
 import com.google.gson.JsonObject;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -24,7 +25,15 @@ import org.apache.zeppelin.clustering.access.Permission.Kind;
 import org.apache.zeppelin.clustering.access.ReturnedNotes;
 import org.apache.zeppelin.clustering.imports.ImportRequest.Source;
 import org.apache.zeppelin.clustering.imports.NoteOrigin.FileFormat;
+import org.apache.zeppelin.clustering.metadata.Format;
+import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.MetadataState;
+import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
+import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
+import org.apache.zeppelin.clustering.metadata.wire.RemovedEntry;
+import org.apache.zeppelin.clustering.metadata.wire.SegmentPointer;
 import org.apache.zeppelin.clustering.storage.remote.CopyMark;
 import org.junit.Test;
 
@@ -70,6 +79,7 @@ public class NotePlanTest {
     final int text;
     boolean stamped;
     boolean ownStamp;
+    MetadataView view = MetadataState.empty();
     NotePlan plan;
 
     Trial(Map<String, ModelNote> notes, Random random) {
@@ -158,7 +168,7 @@ public class NotePlanTest {
 
     @Override
     public ReturnedNotes returned() {
-      return new ReturnedNotes(MetadataState.empty(), true);
+      return new ReturnedNotes(view, true);
     }
 
     @Override
@@ -246,6 +256,33 @@ public class NotePlanTest {
               "ann");
       assertThrows(IllegalArgumentException.class, () -> NotePlan.of(mark, trial));
     }
+  }
+
+  @Test
+  public void aFileGetsThePermissionsOfItsRemovedNoteOrSaysThatItDeletesIt() throws IOException {
+    List<String> dora = List.of("dora");
+    PermissionEntry former = new PermissionEntry(dora, dora, dora, dora);
+    InMemoryMetadata metadata = new InMemoryMetadata(Format.UNDERSTOOD);
+    ContentEntry text = new ContentEntry(new SegmentPointer(1, 1, 1, ByteBuffer.allocate(32)));
+    metadata.apply(Schema.REMOVED_NOTES.put("A", new RemovedEntry("/a", former, text, 0)));
+    Set<Boolean> seen = new HashSet<>();
+    Random random = new Random(1);
+    for (int round = 0; round < 200; round++) {
+      Trial trial = new Trial(new TreeMap<>(), random);
+      trial.view = metadata.local();
+      trial.stamped = random.nextBoolean();
+      trial.ownStamp = trial.stamped && random.nextBoolean();
+      NotePlan plan = NotePlan.of(trial.request, trial);
+      boolean removed = plan.id().equals("A");
+      boolean foreign = trial.stamped && !trial.ownStamp;
+      if (removed) {
+        assertEquals(foreign ? ReturnedNotes.LOCKED : Permission.of(former), plan.permission());
+        seen.add(foreign);
+      }
+      String warnings = plan.json().get("warnings").toString();
+      assertEquals(warnings, removed && foreign, warnings.contains("removed note"));
+    }
+    assertEquals(Set.of(true, false), seen);
   }
 
   @Test
