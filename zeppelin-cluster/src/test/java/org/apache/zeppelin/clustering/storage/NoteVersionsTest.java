@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.storage;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.apache.zeppelin.clustering.content.VersionCause.DELETE_PARAGRAPH;
 import static org.apache.zeppelin.clustering.content.VersionCause.EDIT;
 import static org.apache.zeppelin.clustering.storage.VersionedNote.ID;
@@ -10,16 +11,21 @@ import static org.junit.Assert.assertTrue;
 
 import com.google.gson.JsonParser;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import java.util.zip.InflaterInputStream;
 import org.apache.zeppelin.clustering.access.Permission;
 import org.apache.zeppelin.clustering.access.ReturnedNotes;
 import org.apache.zeppelin.clustering.config.Config;
@@ -29,7 +35,9 @@ import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.records.Run;
 import org.apache.zeppelin.clustering.metadata.wire.TreeCommand;
 import org.apache.zeppelin.clustering.metadata.wire.TreeStep;
+import org.apache.zeppelin.clustering.segments.AllChunks;
 import org.apache.zeppelin.clustering.segments.SegmentId;
+import org.apache.zeppelin.clustering.segments.SegmentStore;
 import org.apache.zeppelin.clustering.storage.transfer.BackupRestore;
 import org.apache.zeppelin.clustering.storage.transfer.CredentialsFile;
 import org.apache.zeppelin.clustering.storage.transfer.HistoryBackup;
@@ -412,6 +420,43 @@ public class NoteVersionsTest {
     note.bin.purge(note.removed().orElseThrow());
     assertEquals(Map.of(), backUp(target).removed());
     assertFalse(Files.exists(target.resolve("notebook/.history/" + ID)));
+  }
+
+  @Test
+  public void theNextBackupDropsAPurgedRevisionAndAPurgedVersion() throws IOException {
+    Path target = folder.newFolder().toPath();
+    note.save("hunter2");
+    note.name("named");
+    note.change(DELETE_PARAGRAPH, "1");
+    backUp(target);
+    assertEquals(Set.of(".git", ".history"), placesWith(target, "hunter2"));
+    note.versions.purge(ID, note.claim(), Optional.empty());
+    note.change(DELETE_PARAGRAPH, "2");
+    assertEquals(1, backUp(target).versions(ID).size());
+    assertEquals(Set.of(), placesWith(target, "hunter2"));
+  }
+
+  /** The entries of the backup's notebook directory that have the text, also compressed. */
+  private static Set<String> placesWith(Path backup, String text) throws IOException {
+    Path notebook = backup.resolve("notebook");
+    Set<String> places = new HashSet<>();
+    if (AllChunks.of(SegmentStore.readOnly(notebook.resolve(".history")), ID).contains(text)) {
+      places.add(".history");
+    }
+    try (Stream<Path> all = Files.walk(notebook)) {
+      for (Path file : all.filter(Files::isRegularFile).collect(Collectors.toList())) {
+        try (InputStream raw = Files.newInputStream(file);
+            InputStream in =
+                file.startsWith(notebook.resolve(".git/objects"))
+                    ? new InflaterInputStream(raw)
+                    : raw) {
+          if (new String(in.readAllBytes(), ISO_8859_1).contains(text)) {
+            places.add(notebook.relativize(file).getName(0).toString());
+          }
+        }
+      }
+    }
+    return places;
   }
 
   @Test
