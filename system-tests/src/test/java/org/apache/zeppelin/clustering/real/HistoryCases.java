@@ -166,6 +166,40 @@ public class HistoryCases {
   }
 
   @Test
+  public void aPersonalCopyKeepsAPurgedTextUntilTheModeIsSwitchedOff() throws Exception {
+    String note = bob.note(2, "slips/personal-secret", "%sample echo hunter2");
+    String id = bob.paragraphIds(2, note).get(0);
+    String purge = "/cluster/history/" + note + "/all";
+    try (Browser own = Browser.open(bob, 2, note)) {
+      own.ask("UPDATE_PERSONALIZED_MODE", Map.of("id", note, "personalized", "true"), "NOTE");
+      try (Browser other = Browser.open(ann, 1, note)) {
+        bob.put(2, "/notebook/" + note + "/paragraph/" + id, Map.of("text", "%sample echo safe"));
+        bob.delete(2, purge);
+        assertHas(other.ask("GET_NOTE", Map.of("id", note), "NOTE"), "hunter2");
+      }
+      own.ask("UPDATE_PERSONALIZED_MODE", Map.of("id", note, "personalized", "false"), "NOTE");
+      bob.delete(2, purge);
+      own.ask("UPDATE_PERSONALIZED_MODE", Map.of("id", note, "personalized", "true"), "NOTE");
+    }
+    try (Browser other = Browser.connect(ann, 1)) {
+      JsonObject shown = other.ask("GET_NOTE", Map.of("id", note), "NOTE");
+      assertHas(shown, "echo safe");
+      assertLacks(shown, "hunter2");
+    }
+  }
+
+  @Test
+  public void aVersionHasTheOutputThatAPageHasCleared() throws Exception {
+    String note = bob.note(2, "slips/cleared", "%sample echo printed");
+    bob.post(2, "/notebook/run/" + note + "/" + bob.paragraphIds(2, note).get(0), null);
+    try (Browser page = Browser.open(bob, 3, note)) {
+      page.ask("PARAGRAPH_CLEAR_ALL_OUTPUT", Map.of("id", note), "NOTE");
+      bob.awaitBody(1, "/cluster/history/" + note, "Before bob cleared all output");
+      assertHas(view(page, note, versions(note, "id").get(0)), "\"data\":\"printed");
+    }
+  }
+
+  @Test
   public void onlyAnOwnerPurgesAndAllDisksFollow() throws Exception {
     String note = bob.note(2, "slips/secret", "%sample echo stays", "%md password", "%md other");
     bob.permit(2, note, List.of("bob"), List.of("bob"), List.of("ann"));
