@@ -67,6 +67,8 @@ public abstract class CopyScenes {
     // The note is open, which must not count as a change.
     storage.write(storage.fileOf(id), CopyServers.file(id, "%md geheim ä€ of a script"));
     assertTrue(ann.get(1, "/notebook/" + id + "?reload=true").toString().contains("of a script"));
+    String versions = ann.raw(2, "/cluster/history/" + id);
+    assertTrue(versions, versions.contains(" reloaded the note"));
     ann.paragraph(2, id, "%md edited");
     servers.awaitFile(id, "/old/Private", "%md edited");
     assertEquals(2, ann.notePaths(2).size());
