@@ -150,10 +150,11 @@ public final class LateApplications {
     } else if (waits.stream().anyMatch(wait -> wait.process.equals(ref))
         && !isAwaited(ref)
         && !isAwaitedElsewhere(ref)) {
-      applications.kill(queued, "no paragraph waits for it");
+      // The process first. The kill ends the cancelled runs, and a next run must not get it.
       control.lost(
           RunningProcess.of(entry),
           "its paragraphs were cancelled while application " + queued.id() + " waited");
+      applications.kill(queued, "no paragraph waits for it");
     }
   }
 

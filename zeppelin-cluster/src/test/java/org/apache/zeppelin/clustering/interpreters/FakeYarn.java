@@ -19,6 +19,9 @@ final class FakeYarn implements ResourceManager {
   private boolean reachable = true;
   private boolean timedOut;
 
+  /** Runs at the beginning of each kill. */
+  volatile Runnable beforeKill = () -> {};
+
   /** Like Spark's launcher, this does not notice that its application has ended. */
   synchronized void launch(List<String> tags) throws IOException {
     int id = submit(tags);
@@ -87,6 +90,7 @@ final class FakeYarn implements ResourceManager {
 
   @Override
   public void kill(Application application, String reason) {
+    beforeKill.run();
     set(Integer.parseInt(application.id()), State.ENDED, reason);
   }
 }

@@ -6,6 +6,7 @@ import static org.junit.Assert.assertTrue;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
@@ -17,6 +18,7 @@ import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
 import org.junit.Before;
 import org.junit.Test;
@@ -67,7 +69,24 @@ public class LateApplicationsTest extends ProcessServers {
     cancelled.set(true);
 
     TestNodes.await("the end of the process", () -> world.alive().isEmpty());
-    assertEquals(List.of(State.ENDED), yarn.states());
+    TestNodes.await("the kill", () -> yarn.states().equals(List.of(State.ENDED)));
+  }
+
+  /** The kill ends the cancelled run, and takes seconds more. Its user can then start the next. */
+  @Test
+  public void noRunCanGetTheProcessWhileItsApplicationIsKilled() throws Exception {
+    List<Boolean> offered = new CopyOnWriteArrayList<>();
+    yarn.beforeKill =
+        () ->
+            offered.add(
+                ProcessCommands.entry(nodes.get(1).metadata.latest(), process.ref())
+                    .filter(entry -> entry.value().getState() == ProcessState.RUNNING)
+                    .isPresent());
+
+    run(1, () -> true).follow();
+
+    TestNodes.await("the kill", () -> yarn.states().equals(List.of(State.ENDED)));
+    assertEquals(Set.of(false), Set.copyOf(offered));
   }
 
   @Test
