@@ -12,6 +12,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,10 +22,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.apache.zeppelin.clustering.fixtures.Statuses;
 import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.hooks.ClusterRest.Asker;
+import org.apache.zeppelin.clustering.interpreters.Scopes;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataStatus;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.records.Run;
+import org.apache.zeppelin.clustering.metadata.wire.HomeEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
 import org.apache.zeppelin.clustering.runs.RunLimits;
@@ -161,6 +165,30 @@ public class StatusApiTest {
         first(status("ann", true), "health").get("title").getAsString());
     assertTrue(first(status("ann", true), "health").toString().contains("cluster recover"));
     assertFalse(status("bob", false).get("health").toString().contains("10.0.0."));
+  }
+
+  @Test
+  public void onlyAnAdministratorIsToldOfABusyHomeAndAfterTheVerdict() {
+    log.apply(
+        Schema.HOMES.put(Scopes.SHARED, new HomeEntry(List.of(Membership.host(SERVERS.get(0))))));
+    List<ServerLoad> loads = List.of(loadOfFiveMinutes(0, 950), loadOfFiveMinutes(1, 50));
+    List<ServerView> views = List.of(view(0, loads.get(0)), view(1, loads.get(1)));
+    when(servers.status())
+        .thenReturn(new ClusterStatus(views, log.state(), loads, true, Optional.empty()));
+
+    JsonArray health = status("root", true).getAsJsonArray("health");
+    assertEquals(health.toString(), 2, health.size());
+    JsonObject busy = health.get(1).getAsJsonObject();
+    assertEquals("info", busy.get("level").getAsString());
+    assertTrue(busy.get("title").getAsString().contains("10.0.0.1 have been busy"));
+    assertTrue(busy.get("effect").getAsString().contains("do not find the local files"));
+    assertTrue(busy.get("steps").toString().contains("placement.policy=least-loaded"));
+    assertFalse(status("ann", false).get("health").toString().contains("busy"));
+  }
+
+  private static ServerLoad loadOfFiveMinutes(int server, int thousandths) {
+    return new ServerLoad(SERVERS.get(server), 1000, new Load(1, 2, 3, 4), List.of())
+        .setCpuSamples(Collections.nCopies(20, (short) thousandths));
   }
 
   @Test
