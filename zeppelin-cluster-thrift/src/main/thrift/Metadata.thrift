@@ -415,6 +415,24 @@ struct ChosenServersEntry {
   1: required map<string, ChosenServer> byGroup
 }
 
+/** A schedule that is in force. Each of its later firings needs a decision in a FiringEntry. */
+struct ScheduleEntry {
+  /** In the syntax of Quartz. */
+  1: required string cron,
+  /** The id of the time zone in which the servers read the expression. */
+  2: required string zone,
+  /** By the clock of the schedules. */
+  3: required i64 sinceMillis
+}
+
+/** A message that the webhook has neither delivered nor given up. */
+struct WebhookEntry {
+  /** The JSON of the request. */
+  1: required string body,
+  /** The session of the server that sends it. If that is not open, any server may take over. */
+  2: required string senderSession
+}
+
 /** Exactly one field is set; the key's prefix says which. */
 union EntryValue {
   1: ServerEntry server,
@@ -445,7 +463,9 @@ union EntryValue {
   27: TokenEntry token,
   36: RemovedEntry removed,
   30: ConfEntry conf,
-  44: ChosenServersEntry chosenServers
+  44: ChosenServersEntry chosenServers,
+  45: ScheduleEntry schedule,
+  46: WebhookEntry webhook
 }
 
 /** A value with its place in history. */

@@ -50,6 +50,7 @@ import org.apache.zeppelin.clustering.metadata.wire.ProcessEndEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessUsersEntry;
 import org.apache.zeppelin.clustering.metadata.wire.RemovedEntry;
+import org.apache.zeppelin.clustering.metadata.wire.ScheduleEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
 import org.apache.zeppelin.clustering.metadata.wire.SettingEntry;
 import org.apache.zeppelin.clustering.metadata.wire.StoreEntry;
@@ -58,6 +59,7 @@ import org.apache.zeppelin.clustering.metadata.wire.TokenEntry;
 import org.apache.zeppelin.clustering.metadata.wire.WarmEntry;
 import org.apache.zeppelin.clustering.metadata.wire.WarmOfferEntry;
 import org.apache.zeppelin.clustering.metadata.wire.WarmUpEntry;
+import org.apache.zeppelin.clustering.metadata.wire.WebhookEntry;
 
 /**
  * Declares each kind of record in the replicated state. Backups, the removal of a note, the rename
@@ -551,6 +553,22 @@ public final class Schema {
           .onRename(RenameRule.kept())
           .writtenBy("runs")
           .about("the outcome of a run");
+
+  public static final Table<WebhookEntry> WEBHOOK_MESSAGES =
+      table("webhook/<run>", struct(WebhookEntry.class))
+          .since(Format.HISTORIES)
+          .backup(DROPPED)
+          .onRename(RenameRule.kept())
+          .writtenBy("runs.report")
+          .about("a message that the webhook has not delivered yet");
+
+  public static final Table<ScheduleEntry> ACTIVE_SCHEDULES =
+      table("schedule/<note>", struct(ScheduleEntry.class))
+          .since(Format.HISTORIES)
+          .endsWithNote(Format.HISTORIES)
+          .backup(DROPPED)
+          .writtenBy("cron")
+          .about("since when a note fires by its present schedule");
 
   public static final Table<FiringEntry> FIRINGS =
       table("firing/<note>", struct(FiringEntry.class))

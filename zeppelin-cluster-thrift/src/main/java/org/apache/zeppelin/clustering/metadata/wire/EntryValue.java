@@ -41,6 +41,8 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
   private static final org.apache.thrift.protocol.TField REMOVED_FIELD_DESC = new org.apache.thrift.protocol.TField("removed", org.apache.thrift.protocol.TType.STRUCT, (short)36);
   private static final org.apache.thrift.protocol.TField CONF_FIELD_DESC = new org.apache.thrift.protocol.TField("conf", org.apache.thrift.protocol.TType.STRUCT, (short)30);
   private static final org.apache.thrift.protocol.TField CHOSEN_SERVERS_FIELD_DESC = new org.apache.thrift.protocol.TField("chosenServers", org.apache.thrift.protocol.TType.STRUCT, (short)44);
+  private static final org.apache.thrift.protocol.TField SCHEDULE_FIELD_DESC = new org.apache.thrift.protocol.TField("schedule", org.apache.thrift.protocol.TType.STRUCT, (short)45);
+  private static final org.apache.thrift.protocol.TField WEBHOOK_FIELD_DESC = new org.apache.thrift.protocol.TField("webhook", org.apache.thrift.protocol.TType.STRUCT, (short)46);
 
   /** The set of fields this struct contains, along with convenience methods for finding and manipulating them. */
   public enum _Fields implements org.apache.thrift.TFieldIdEnum {
@@ -72,7 +74,9 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
     TOKEN((short)27, "token"),
     REMOVED((short)36, "removed"),
     CONF((short)30, "conf"),
-    CHOSEN_SERVERS((short)44, "chosenServers");
+    CHOSEN_SERVERS((short)44, "chosenServers"),
+    SCHEDULE((short)45, "schedule"),
+    WEBHOOK((short)46, "webhook");
 
     private static final java.util.Map<java.lang.String, _Fields> byName = new java.util.HashMap<java.lang.String, _Fields>();
 
@@ -146,6 +150,10 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
           return CONF;
         case 44: // CHOSEN_SERVERS
           return CHOSEN_SERVERS;
+        case 45: // SCHEDULE
+          return SCHEDULE;
+        case 46: // WEBHOOK
+          return WEBHOOK;
         default:
           return null;
       }
@@ -249,6 +257,10 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
         new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, ConfEntry.class)));
     tmpMap.put(_Fields.CHOSEN_SERVERS, new org.apache.thrift.meta_data.FieldMetaData("chosenServers", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
         new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, ChosenServersEntry.class)));
+    tmpMap.put(_Fields.SCHEDULE, new org.apache.thrift.meta_data.FieldMetaData("schedule", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, ScheduleEntry.class)));
+    tmpMap.put(_Fields.WEBHOOK, new org.apache.thrift.meta_data.FieldMetaData("webhook", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, WebhookEntry.class)));
     metaDataMap = java.util.Collections.unmodifiableMap(tmpMap);
     org.apache.thrift.meta_data.FieldMetaData.addStructMetaDataMap(EntryValue.class, metaDataMap);
   }
@@ -443,6 +455,18 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
     return x;
   }
 
+  public static EntryValue schedule(ScheduleEntry value) {
+    EntryValue x = new EntryValue();
+    x.setSchedule(value);
+    return x;
+  }
+
+  public static EntryValue webhook(WebhookEntry value) {
+    EntryValue x = new EntryValue();
+    x.setWebhook(value);
+    return x;
+  }
+
 
   @Override
   protected void checkType(_Fields setField, java.lang.Object value) throws java.lang.ClassCastException {
@@ -592,6 +616,16 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
           break;
         }
         throw new java.lang.ClassCastException("Was expecting value of type ChosenServersEntry for field 'chosenServers', but got " + value.getClass().getSimpleName());
+      case SCHEDULE:
+        if (value instanceof ScheduleEntry) {
+          break;
+        }
+        throw new java.lang.ClassCastException("Was expecting value of type ScheduleEntry for field 'schedule', but got " + value.getClass().getSimpleName());
+      case WEBHOOK:
+        if (value instanceof WebhookEntry) {
+          break;
+        }
+        throw new java.lang.ClassCastException("Was expecting value of type WebhookEntry for field 'webhook', but got " + value.getClass().getSimpleName());
       default:
         throw new java.lang.IllegalArgumentException("Unknown field id " + setField);
     }
@@ -892,6 +926,26 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
             org.apache.thrift.protocol.TProtocolUtil.skip(iprot, field.type);
             return null;
           }
+        case SCHEDULE:
+          if (field.type == SCHEDULE_FIELD_DESC.type) {
+            ScheduleEntry schedule;
+            schedule = new ScheduleEntry();
+            schedule.read(iprot);
+            return schedule;
+          } else {
+            org.apache.thrift.protocol.TProtocolUtil.skip(iprot, field.type);
+            return null;
+          }
+        case WEBHOOK:
+          if (field.type == WEBHOOK_FIELD_DESC.type) {
+            WebhookEntry webhook;
+            webhook = new WebhookEntry();
+            webhook.read(iprot);
+            return webhook;
+          } else {
+            org.apache.thrift.protocol.TProtocolUtil.skip(iprot, field.type);
+            return null;
+          }
         default:
           throw new java.lang.IllegalStateException("setField wasn't null, but didn't match any of the case statements!");
       }
@@ -1019,6 +1073,14 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
       case CHOSEN_SERVERS:
         ChosenServersEntry chosenServers = (ChosenServersEntry)value_;
         chosenServers.write(oprot);
+        return;
+      case SCHEDULE:
+        ScheduleEntry schedule = (ScheduleEntry)value_;
+        schedule.write(oprot);
+        return;
+      case WEBHOOK:
+        WebhookEntry webhook = (WebhookEntry)value_;
+        webhook.write(oprot);
         return;
       default:
         throw new java.lang.IllegalStateException("Cannot write union with unknown field " + setField_);
@@ -1175,6 +1237,16 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
           chosenServers = new ChosenServersEntry();
           chosenServers.read(iprot);
           return chosenServers;
+        case SCHEDULE:
+          ScheduleEntry schedule;
+          schedule = new ScheduleEntry();
+          schedule.read(iprot);
+          return schedule;
+        case WEBHOOK:
+          WebhookEntry webhook;
+          webhook = new WebhookEntry();
+          webhook.read(iprot);
+          return webhook;
         default:
           throw new java.lang.IllegalStateException("setField wasn't null, but didn't match any of the case statements!");
       }
@@ -1302,6 +1374,14 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
         ChosenServersEntry chosenServers = (ChosenServersEntry)value_;
         chosenServers.write(oprot);
         return;
+      case SCHEDULE:
+        ScheduleEntry schedule = (ScheduleEntry)value_;
+        schedule.write(oprot);
+        return;
+      case WEBHOOK:
+        WebhookEntry webhook = (WebhookEntry)value_;
+        webhook.write(oprot);
+        return;
       default:
         throw new java.lang.IllegalStateException("Cannot write union with unknown field " + setField_);
     }
@@ -1368,6 +1448,10 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
         return CONF_FIELD_DESC;
       case CHOSEN_SERVERS:
         return CHOSEN_SERVERS_FIELD_DESC;
+      case SCHEDULE:
+        return SCHEDULE_FIELD_DESC;
+      case WEBHOOK:
+        return WEBHOOK_FIELD_DESC;
       default:
         throw new java.lang.IllegalArgumentException("Unknown field id " + setField);
     }
@@ -1767,6 +1851,32 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
     value_ = java.util.Objects.requireNonNull(value,"_Fields.CHOSEN_SERVERS");
   }
 
+  public ScheduleEntry getSchedule() {
+    if (getSetField() == _Fields.SCHEDULE) {
+      return (ScheduleEntry)getFieldValue();
+    } else {
+      throw new java.lang.RuntimeException("Cannot get field 'schedule' because union is currently set to " + getFieldDesc(getSetField()).name);
+    }
+  }
+
+  public void setSchedule(ScheduleEntry value) {
+    setField_ = _Fields.SCHEDULE;
+    value_ = java.util.Objects.requireNonNull(value,"_Fields.SCHEDULE");
+  }
+
+  public WebhookEntry getWebhook() {
+    if (getSetField() == _Fields.WEBHOOK) {
+      return (WebhookEntry)getFieldValue();
+    } else {
+      throw new java.lang.RuntimeException("Cannot get field 'webhook' because union is currently set to " + getFieldDesc(getSetField()).name);
+    }
+  }
+
+  public void setWebhook(WebhookEntry value) {
+    setField_ = _Fields.WEBHOOK;
+    value_ = java.util.Objects.requireNonNull(value,"_Fields.WEBHOOK");
+  }
+
   public boolean isSetServer() {
     return setField_ == _Fields.SERVER;
   }
@@ -1909,6 +2019,16 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
 
   public boolean isSetChosenServers() {
     return setField_ == _Fields.CHOSEN_SERVERS;
+  }
+
+
+  public boolean isSetSchedule() {
+    return setField_ == _Fields.SCHEDULE;
+  }
+
+
+  public boolean isSetWebhook() {
+    return setField_ == _Fields.WEBHOOK;
   }
 
 
