@@ -591,8 +591,8 @@
   <property>
     <name>zeppelin.cluster.runs.webhook.queue.max</name>
     <value>2000</value>
-    <description>Per server. Maximum number of undelivered runs in the memory of a server. Further
-      runs are not reported.</description>
+    <description>Per server. Maximum number of undelivered runs in the cluster. This server
+      reports no further ones.</description>
   </property>
   <property>
     <name>zeppelin.cluster.jobs.waiting.max</name>

@@ -664,8 +664,8 @@ public final class Settings {
   public static final Setting<Integer> RUNS_WEBHOOK_QUEUE_MAX =
       RUNS.perServer("zeppelin.cluster.runs.webhook.queue.max", Types.count(1), "2000")
           .text(
-              "Maximum number of undelivered runs in the memory of a server. Further runs"
-                  + " are not reported.");
+              "Maximum number of undelivered runs in the cluster. This server reports no"
+                  + " further ones.");
 
   public static final Setting<Integer> JOBS_WAITING_MAX =
       RUNS.same("zeppelin.cluster.jobs.waiting.max", Types.count(1), "1000")

@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -606,8 +607,8 @@ public final class RunCoordinator implements Runs, MetadataListener, AutoCloseab
     missed(
         noteId,
         dueMillis,
-        "No majority of servers was reachable, or the note could not be opened, before a later run"
-            + " was due");
+        "No majority of servers was running and reachable, or the note could not be opened, when"
+            + " the run was due");
   }
 
   /** Like {@link #missed(String, long)}, with another reason for the user. */
@@ -762,6 +763,14 @@ public final class RunCoordinator implements Runs, MetadataListener, AutoCloseab
   @Override
   public void addListener(Consumer<Run> ended) {
     listeners.add(ended);
+  }
+
+  /**
+   * Sets the commands that are committed atomically with the end of each run, also of a skipped or
+   * missed one. The function must not block. It is called for each attempt to commit.
+   */
+  public void commitWithEnd(Function<Run, List<Command>> commands) {
+    entries.commitWithEnd(commands);
   }
 
   /**

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.metadata.Blocking;
@@ -27,6 +28,7 @@ final class RunEntries {
 
   private final Metadata metadata;
   private final int kept;
+  private volatile Function<Run, List<Command>> withEnd = run -> List.of();
 
   /**
    * @param kept how many ended runs of each note are kept
@@ -34,6 +36,11 @@ final class RunEntries {
   RunEntries(Metadata metadata, int kept) {
     this.metadata = metadata;
     this.kept = kept;
+  }
+
+  /** As {@link RunCoordinator#commitWithEnd}. */
+  void commitWithEnd(Function<Run, List<Command>> commands) {
+    withEnd = commands;
   }
 
   /** The same on all servers. */
@@ -53,7 +60,12 @@ final class RunEntries {
   }
 
   boolean hasStarted(String noteId, long dueMillis) {
+    // Clocks that were ahead can have recorded a firing as missed before it was due.
     return runsOf(noteId)
+        .filter(
+            run ->
+                run.outcome() != Run.Outcome.MISSED
+                    || !run.id().equals(firingId(noteId, dueMillis)))
         .anyMatch(run -> run.trigger() == Run.Trigger.SCHEDULE && run.dueMillis() == dueMillis);
   }
 
@@ -171,6 +183,7 @@ final class RunEntries {
   List<Command> addToHistory(Run run) {
     List<Command> commands = new ArrayList<>();
     commands.add(put(run));
+    commands.addAll(withEnd.apply(run));
     List<Run> runs = records(run.noteId());
     insert(runs, run);
     Set<Run> staying = new HashSet<>(shown(runs));

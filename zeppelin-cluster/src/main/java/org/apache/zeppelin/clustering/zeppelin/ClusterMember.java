@@ -8,17 +8,15 @@ import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
 import org.apache.zeppelin.clustering.metadata.Metadata;
-import org.apache.zeppelin.clustering.metadata.records.Run;
 import org.apache.zeppelin.clustering.notes.NoteReport;
 import org.apache.zeppelin.clustering.notes.forwarding.BackupSaves;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
 import org.apache.zeppelin.clustering.notes.saves.NoteSaver;
 import org.apache.zeppelin.clustering.notes.saves.RequestContexts;
-import org.apache.zeppelin.clustering.outside.Rehearsal;
 import org.apache.zeppelin.clustering.runs.RunCoordinator;
 import org.apache.zeppelin.clustering.runs.Runs;
+import org.apache.zeppelin.clustering.runs.report.Outbox;
 import org.apache.zeppelin.clustering.runs.report.RunCounts;
-import org.apache.zeppelin.clustering.runs.report.Webhook;
 import org.apache.zeppelin.clustering.servers.ServerChangeException;
 import org.apache.zeppelin.clustering.storage.OwnStorage;
 import org.apache.zeppelin.clustering.storage.remote.RemoteCopy;
@@ -53,7 +51,7 @@ final class ClusterMember {
 
   private final Parts parts = new Parts();
   private final ClusterServices services;
-  private final Optional<Webhook> webhook;
+  private final Optional<Outbox> webhook;
   private final MemberInterpreters interpreters;
   private final MemberTree tree;
   private final MemberPages pages;
@@ -82,8 +80,9 @@ final class ClusterMember {
   ClusterMember(ClusterServices services, MemberFactory make) {
     this.services = services;
     noteLimit = make.noteLimit();
-    webhook = parts.add(make.webhook(), hook -> hook.ifPresent(Webhook::close));
     parts.onClose(services.servers()::close);
+    webhook = make.webhook();
+    webhook.ifPresent(outbox -> parts.add(outbox, Outbox::start, Outbox::close));
     interpreters =
         parts.add(make.interpreters(), MemberInterpreters::start, MemberInterpreters::close);
     tree = parts.add(make.tree(), MemberTree::start, MemberTree::close);
@@ -105,8 +104,7 @@ final class ClusterMember {
     cleanup = parts.add(new NoteCleanup(), NoteCleanup::close);
     parts.add(noteRuns.coordinator(), RunCoordinator::start, RunCoordinator::close);
     runCounts = new RunCounts(noteRuns.coordinator());
-    noteRuns.coordinator().addListener(this::report);
-    noteRuns.coordinator().addLateListener(this::report);
+    webhook.ifPresent(outbox -> outbox.follow(noteRuns.coordinator()));
     cron = parts.add(make.cron(openNotes, noteRuns), ScheduledNotes::start, ScheduledNotes::close);
     jobs = parts.add(make.jobs(localNotes, openNotes, pages.subscriptions), JobPages::close);
     search = parts.add(make.search(openNotes, tree), SearchPages::start, SearchPages::close);
@@ -136,12 +134,6 @@ final class ClusterMember {
         parts.add(make.warming(interpreters, openNotes, noteRuns), Warming::start, Warming::close);
     messages = make.messages(interpreters, pages, openNotes, contexts, warming, lists);
     parts.onStart(() -> join(make));
-  }
-
-  private void report(Run run) {
-    if (!Rehearsal.isOn(services.metadata().local())) {
-      webhook.ifPresent(hook -> hook.report(run));
-    }
   }
 
   /** Handles the calls of other servers, then opens the session. */
@@ -304,7 +296,7 @@ final class ClusterMember {
     return runCounts;
   }
 
-  Optional<Webhook> webhook() {
+  Optional<Outbox> webhook() {
     return webhook;
   }
 

@@ -13,6 +13,7 @@ import org.apache.zeppelin.clustering.notes.saves.NoteSaver;
 import org.apache.zeppelin.clustering.notes.saves.RequestContexts;
 import org.apache.zeppelin.clustering.rpc.wire.RestAnswer;
 import org.apache.zeppelin.clustering.rpc.wire.RestCall;
+import org.apache.zeppelin.clustering.runs.report.Outbox;
 import org.apache.zeppelin.clustering.runs.report.Webhook;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.storage.OwnStorage;
@@ -93,10 +94,11 @@ final class MemberFactory {
     return built;
   }
 
-  Optional<Webhook> webhook() {
+  Optional<Outbox> webhook() {
     return settings
         .webhookUrl()
-        .map(url -> new Webhook(settings.config(), url, id -> member().tree().local().path(id)));
+        .map(url -> new Webhook(settings.config(), url))
+        .map(hook -> new Outbox(services.metadata(), services.servers(), settings.config(), hook));
   }
 
   NoteLimit noteLimit() {

@@ -3,7 +3,7 @@ package org.apache.zeppelin.clustering.zeppelin;
 
 import org.apache.zeppelin.clustering.metadata.DiskState;
 import org.apache.zeppelin.clustering.metadata.Metadata;
-import org.apache.zeppelin.clustering.runs.report.Webhook;
+import org.apache.zeppelin.clustering.runs.report.Outbox;
 import org.apache.zeppelin.clustering.storage.OwnStorage;
 import org.apache.zeppelin.clustering.zeppelin.monitoring.ClusterMetrics;
 import org.apache.zeppelin.clustering.zeppelin.monitoring.ReadinessCheck;
@@ -63,7 +63,7 @@ final class Monitoring {
         member.openNotes().requests().forwarded());
     metrics.processes(member.interpreters().cluster().metrics());
     metrics.unused(member.interpreters().idle().metrics(), member.interpreters().cluster().warm());
-    metrics.runs(member.runCounts(), () -> member.webhook().map(Webhook::failures).orElse(0L));
+    metrics.runs(member.runCounts(), () -> member.webhook().map(Outbox::failures).orElse(0L));
     services
         .storage()
         .flatMap(OwnStorage::mirror)

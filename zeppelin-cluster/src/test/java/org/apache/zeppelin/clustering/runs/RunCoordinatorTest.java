@@ -37,6 +37,7 @@ import org.apache.zeppelin.clustering.interpreters.Variables;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.NoteRemoval;
 import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.Schema;
@@ -354,6 +355,26 @@ public class RunCoordinatorTest {
       commit(entries.addToHistory(scheduled(note, due, Run.Outcome.MISSED)));
       assertEquals(List.of(3L), dueTimes(entries.history(note)));
     }
+  }
+
+  /** Clocks that were ahead have recorded it, and its time has come since. */
+  @Test
+  public void aFiringThatWasRecordedAsMissedHasNotStarted() throws Exception {
+    servers.get(0).missed(note, 1);
+    TestNodes.await("the record", () -> !servers.get(0).history(note).isEmpty());
+    assertFalse(servers.get(0).hasStarted(note, 1));
+  }
+
+  @Test
+  public void furtherCommandsAreCommittedAtomicallyWithTheEndOfARun() throws Exception {
+    RunCoordinator runs = servers.get(0);
+    runs.commitWithEnd(run -> List.of(Schema.SCHEDULED_NOTES.put(note, run.dueMillis())));
+    runs.run(runs.newRun(note, Run.Trigger.REST, "ann").dueMillis(7).build(), new Paragraphs(1));
+    MetadataView view = NODES.get(0).metadata.latest();
+    assertEquals(Optional.of(7L), view.value(Schema.SCHEDULED_NOTES, note));
+    assertEquals(
+        view.rows(Schema.ENDED_RUNS, note).get(0).version(),
+        view.version(Schema.SCHEDULED_NOTES, note));
   }
 
   /** A run lasts beyond an outage, in which a firing is missed. The next firing is skipped. */

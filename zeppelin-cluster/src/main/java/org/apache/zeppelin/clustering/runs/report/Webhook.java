@@ -18,12 +18,6 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Function;
 import javax.net.ssl.SSLException;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.InvalidSettingException;
@@ -31,19 +25,14 @@ import org.apache.zeppelin.clustering.config.Setting;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.files.SavedText;
 import org.apache.zeppelin.clustering.metadata.records.Run;
-import org.apache.zeppelin.clustering.threads.DaemonThreads;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Posts runs as JSON to the URL of an administrator, on a thread of its own. Thread safe.
+ * Posts runs as JSON to the URL of an administrator. {@link Outbox} decides when. Thread safe.
  *
- * <p>The queue is in memory. A run can arrive twice if an answer is lost. The messages of the HTTP
- * client's exceptions can quote the URL, so they are not logged.
+ * <p>The messages of the HTTP client's exceptions can quote the URL, so they are not passed on.
  */
-public final class Webhook implements AutoCloseable {
+public final class Webhook {
 
-  private static final Logger LOGGER = LoggerFactory.getLogger(Webhook.class);
   private static final int LAST_PORT = 65_535;
   private static final Gson GSON = new Gson();
 
@@ -52,21 +41,34 @@ public final class Webhook implements AutoCloseable {
   /** Can hold a secret: it belongs in no log line and no message. */
   private final URI url;
 
-  private final Function<String, Optional<String>> paths;
   private final HttpClient http;
-  private final Semaphore room;
-  private final ScheduledExecutorService sender = DaemonThreads.scheduler("cluster-webhook");
-  private final AtomicLong failures = new AtomicLong();
+
+  /** Why a message was not delivered. */
+  static final class Failure {
+    private final String reason;
+    private final boolean passing;
+
+    private Failure(String reason, boolean passing) {
+      this.reason = reason;
+      this.passing = passing;
+    }
+
+    String reason() {
+      return reason;
+    }
+
+    /** True if a later attempt can succeed. */
+    boolean passing() {
+      return passing;
+    }
+  }
 
   /**
    * @param url from {@link #readUrl}
-   * @param paths returns the path of a note
    */
-  public Webhook(Config settings, URI url, Function<String, Optional<String>> paths) {
+  public Webhook(Config settings, URI url) {
     this.settings = settings;
     this.url = url;
-    this.paths = paths;
-    this.room = new Semaphore(settings.get(Settings.RUNS_WEBHOOK_QUEUE_MAX));
     this.http =
         HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
@@ -117,76 +119,44 @@ public final class Webhook implements AutoCloseable {
             || (blocks && triggers.contains(RunJson.word(Run.Trigger.SCHEDULE))));
   }
 
-  /** Queues a run if the settings select it. Neither blocks nor throws. */
-  public void report(Run run) {
-    if (!selects(settings, run)) {
-      return;
-    }
-    if (room.tryAcquire()) {
-      // Receivers can rely on "end" in every post. For a late run, it is the time of the report.
-      long end = run.outcome().isEnd() ? run.endMillis() : System.currentTimeMillis();
-      schedule(run.toBuilder().endMillis(end).build(), 1, 0);
-    } else {
-      lost(run, "the queue is full (zeppelin.cluster.runs.webhook.queue.max)");
-    }
+  /** Receivers drop a repeated id, but must also get the end of a run that was late. */
+  static String id(Run run) {
+    return run.outcome().isEnd() ? run.id() : run.id() + "-" + RunJson.word(run.outcome());
   }
 
-  /** The number of runs that were given up without a delivery. */
-  public long failures() {
-    return failures.get();
-  }
-
-  @SuppressWarnings("FutureReturnValueIgnored") // An attempt handles its own failure.
-  private void schedule(Run run, int attempt, long pauseMillis) {
-    try {
-      sender.schedule(() -> attempt(run, attempt), pauseMillis, TimeUnit.MILLISECONDS);
-    } catch (RejectedExecutionException e) {
-      giveUp(run, "this server stops");
-    }
-  }
-
-  private void attempt(Run run, int attempt) {
-    String problem;
-    boolean passing = true;
-    try {
-      int status = post(run);
-      if (status / 100 == 2) {
-        room.release();
-        return;
-      }
-      problem = "the receiver answers with status " + status;
-      passing = status >= 500 || status == 408 || status == 429;
-    } catch (IOException | RuntimeException e) {
-      problem = reason(e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return;
-    }
-    if (passing && attempt < settings.get(Settings.RUNS_WEBHOOK_ATTEMPTS_MAX)) {
-      schedule(
-          run,
-          attempt + 1,
-          (long) Math.scalb((double) settings.get(Settings.RUNS_WEBHOOK_RETRY_MS), attempt - 1));
-    } else {
-      giveUp(run, problem + " in attempt " + attempt);
-    }
-  }
-
-  private int post(Run run) throws IOException, InterruptedException {
+  /**
+   * Returns the message about a run.
+   *
+   * @param path of the note; empty if it was removed
+   */
+  String body(Run run, Optional<String> path) {
     JsonObject json = RunJson.of(run, true);
-    if (!run.outcome().isEnd()) {
-      // Receivers drop a repeated id, but must get the end of this run too.
-      json.addProperty("id", run.id() + "-" + RunJson.word(run.outcome()));
-    }
+    json.addProperty("id", id(run));
     json.addProperty("cluster", settings.get(Settings.NAME));
-    Optional<String> path = paths.apply(run.noteId());
     path.ifPresent(known -> json.addProperty("path", known));
     json.addProperty("text", text(run, path.orElse(run.noteId())));
+    return GSON.toJson(json);
+  }
+
+  /** Makes one attempt to deliver a message. Returns empty after a success. Blocks. */
+  Optional<Failure> post(String body) throws InterruptedException {
+    try {
+      int status = send(body);
+      boolean passing = status >= 500 || status == 408 || status == 429;
+      return status / 100 == 2
+          ? Optional.empty()
+          : Optional.of(new Failure("the receiver answers with status " + status, passing));
+    } catch (IOException | RuntimeException e) {
+      return Optional.of(new Failure(reason(e), true));
+    }
+  }
+
+  private int send(String body) throws IOException, InterruptedException {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(url)
             .timeout(Duration.ofMillis(settings.get(Settings.RUNS_WEBHOOK_TIMEOUT_MS)))
             .header("Content-Type", "application/json")
-            .POST(HttpRequest.BodyPublishers.ofString(GSON.toJson(json)));
+            .POST(HttpRequest.BodyPublishers.ofString(body));
     if (url.getUserInfo() != null) {
       byte[] login = url.getUserInfo().getBytes(StandardCharsets.UTF_8);
       request.header("Authorization", "Basic " + Base64.getEncoder().encodeToString(login));
@@ -225,27 +195,5 @@ public final class Webhook implements AutoCloseable {
     return e instanceof SSLException
         ? "the TLS handshake fails, or Java does not trust the certificate"
         : "the receiver closes the connection or sends no valid answer";
-  }
-
-  private void giveUp(Run run, String reason) {
-    room.release();
-    lost(run, reason);
-  }
-
-  private void lost(Run run, String reason) {
-    LOGGER.warn("Webhook not delivered {} reason={}", run, reason);
-    failures.incrementAndGet();
-  }
-
-  /** Sends what is due for up to 5 s, and repeats nothing. */
-  @Override
-  public void close() {
-    sender.shutdown();
-    DaemonThreads.await(sender);
-    sender.shutdownNow();
-    int left = settings.get(Settings.RUNS_WEBHOOK_QUEUE_MAX) - room.availablePermits();
-    if (left > 0) {
-      LOGGER.warn("Webhook not delivered runs={} reason=this server stops", left);
-    }
   }
 }

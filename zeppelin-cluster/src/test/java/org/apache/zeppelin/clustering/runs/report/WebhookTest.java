@@ -8,6 +8,7 @@ import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
 
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
@@ -18,6 +19,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
@@ -32,7 +34,17 @@ import org.apache.log4j.Logger;
 import org.apache.log4j.spi.LoggingEvent;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.metadata.Commands;
+import org.apache.zeppelin.clustering.metadata.Format;
+import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
+import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.records.Flag;
 import org.apache.zeppelin.clustering.metadata.records.Run;
+import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.metadata.wire.Session;
+import org.apache.zeppelin.clustering.reconcile.ManualReconciler;
+import org.apache.zeppelin.clustering.servers.Servers;
 import org.junit.After;
 import org.junit.Before;
 import org.junit.Test;
@@ -53,9 +65,15 @@ public class WebhookTest {
   private final BlockingQueue<String> bodies = new LinkedBlockingQueue<>();
   private final BlockingQueue<String> heads = new LinkedBlockingQueue<>();
   private final BlockingQueue<String> log = new LinkedBlockingQueue<>();
-  private final Logger logger = Logger.getLogger(Webhook.class);
+  private final Logger logger = Logger.getLogger(Outbox.class);
   private HttpServer receiver;
-  private Webhook webhook;
+  private InMemoryMetadata metadata = new InMemoryMetadata(Format.UNDERSTOOD);
+  private Config settings;
+
+  /** The server that ends the runs, and its threads. */
+  private Outbox webhook;
+
+  private ManualReconciler work;
 
   @Before
   public void start() throws IOException {
@@ -71,7 +89,6 @@ public class WebhookTest {
   @After
   public void stop() {
     receiver.stop(0);
-    webhook.close();
     logger.removeAllAppenders();
     logger.setLevel(null);
     assertFalse(log.toString(), log.toString().contains("s3cret"));
@@ -101,25 +118,52 @@ public class WebhookTest {
 
   private void open(long timeoutMillis, Integer... statuses) {
     answers.addAll(List.of(statuses));
+    settings =
+        Config.DEFAULTS
+            .with(Settings.NAME, "east")
+            .with(Settings.RUNS_WEBHOOK_OUTCOMES, Set.of("failed", "overdue"))
+            .with(Settings.RUNS_WEBHOOK_TRIGGERS, Set.of("schedule"))
+            .with(Settings.RUNS_WEBHOOK_TIMEOUT_MS, Math.toIntExact(timeoutMillis))
+            .with(Settings.RUNS_WEBHOOK_ATTEMPTS_MAX, ATTEMPTS)
+            .with(Settings.RUNS_WEBHOOK_QUEUE_MAX, QUEUE);
+    metadata.addNote("A", "/" + TEXT);
+    work = new ManualReconciler();
+    webhook = server(InMemoryMetadata.SESSION, work);
+    runs.addListener(
+        run -> {
+          metadata.apply(webhook.commands(run).toArray(new Command[0]));
+          webhook.ended(run);
+        });
+  }
+
+  private Outbox server(String session, ManualReconciler threads) {
+    Servers servers = mock(Servers.class);
+    when(servers.reconciler()).thenReturn(threads.reconciler);
+    when(servers.session()).then(call -> metadata.local().session(session).map(Session::getId));
     URI url =
         URI.create(
             "http://ann:s3cret@127.0.0.1:" + receiver.getAddress().getPort() + "/s3cret?t=s3cret");
-    webhook =
-        new Webhook(
-            Config.DEFAULTS
-                .with(Settings.NAME, "east")
-                .with(Settings.RUNS_WEBHOOK_OUTCOMES, Set.of("failed", "overdue"))
-                .with(Settings.RUNS_WEBHOOK_TRIGGERS, Set.of("schedule"))
-                .with(Settings.RUNS_WEBHOOK_TIMEOUT_MS, Math.toIntExact(timeoutMillis))
-                .with(Settings.RUNS_WEBHOOK_RETRY_MS, 1)
-                .with(Settings.RUNS_WEBHOOK_ATTEMPTS_MAX, ATTEMPTS)
-                .with(Settings.RUNS_WEBHOOK_QUEUE_MAX, QUEUE),
-            url,
-            id -> Optional.of("/" + TEXT));
-    runs.addListener(webhook::report);
+    Outbox outbox = new Outbox(metadata, servers, settings, new Webhook(settings, url));
+    outbox.start();
+    return outbox;
   }
 
-  private static String next(BlockingQueue<String> queue) throws InterruptedException {
+  /** Starts a further server, and returns its threads. */
+  private ManualReconciler join(String name) {
+    metadata.apply(Commands.open(name, name));
+    ManualReconciler threads = new ManualReconciler();
+    server(name, threads);
+    return threads;
+  }
+
+  private void assertNothingIsLeft() {
+    work.pass(LONG_MILLIS);
+    assertEquals(List.of(), List.copyOf(bodies));
+    assertEquals(List.of(), metadata.local().rows(Schema.WEBHOOK_MESSAGES));
+  }
+
+  private String next(BlockingQueue<String> queue) throws InterruptedException {
+    work.pass(LONG_MILLIS);
     String item = queue.poll(20, TimeUnit.SECONDS);
     assertNotNull("nothing has arrived", item);
     return item;
@@ -168,7 +212,7 @@ public class WebhookTest {
     JsonObject first = received();
     assertEquals(first, received());
     assertEquals(first, received());
-    webhook.close();
+    assertNothingIsLeft();
     assertEquals(0, webhook.failures());
     assertEquals(List.of(), List.copyOf(log));
   }
@@ -182,7 +226,6 @@ public class WebhookTest {
       assertGivenUp("status 503 in attempt 3");
       assertEquals(run * ATTEMPTS, bodies.size());
     }
-    webhook.close();
     assertEquals(QUEUE + 1, webhook.failures());
   }
 
@@ -213,8 +256,8 @@ public class WebhookTest {
   }
 
   @Test
-  public void runsEndWhileTheReceiverHangsAndTheQueueIsFull() throws Exception {
-    open(LONG_MILLIS, SILENT);
+  public void runsEndWhileTheQueueIsFull() throws Exception {
+    open(LONG_MILLIS);
     for (int run = 0; run < QUEUE + 5; run++) {
       runs.end("A", Run.Outcome.FAILED);
     }
@@ -224,18 +267,90 @@ public class WebhookTest {
   }
 
   @Test
-  public void aRunEndsAfterTheWebhookWasClosed() throws Exception {
-    open(LONG_MILLIS);
-    webhook.close();
+  public void thePausesBetweenAttemptsDouble() {
+    open(LONG_MILLIS, 503, 503);
     runs.end("A", Run.Outcome.FAILED);
-    assertGivenUp("this server stops");
+    long first = settings.get(Settings.RUNS_WEBHOOK_RETRY_MS);
+    List<Integer> posts = new ArrayList<>();
+    for (long pause : List.of(first - 1, 1L, 2 * first - 1, 1L)) {
+      work.pass(pause);
+      posts.add(bodies.size());
+    }
+    assertEquals(List.of(1, 2, 2, 3), posts);
+  }
+
+  @Test
+  public void oneOtherServerSendsTheMessagesOfALostOne() throws Exception {
+    open(LONG_MILLIS, 503);
+    List<ManualReconciler> others = List.of(join("second"), join("third"));
+    runs.end("A", Run.Outcome.FAILED, Run.Outcome.FAILED);
+    others.forEach(threads -> threads.pass(LONG_MILLIS));
+    assertEquals("the sender lives", 0, bodies.size());
+
+    metadata.apply(Commands.expire(InMemoryMetadata.SESSION));
+    work.pass(LONG_MILLIS);
+    assertEquals("the sender has no session", 0, bodies.size());
+    others.get(0).pass(1_000);
+    others.get(1).pass(LONG_MILLIS);
+    assertEquals("the second server waits for its next attempt", 2, bodies.size());
+    others.get(0).pass(LONG_MILLIS);
+
+    for (String id : List.of("r1", "r2", "r1")) {
+      assertEquals(id, received().get("id").getAsString());
+    }
+    assertNothingIsLeft();
+  }
+
+  @Test
+  public void aRunThatEndsAfterTheWebhookWasClosedIsSentAfterTheRestart() throws Exception {
+    open(LONG_MILLIS);
+    work.reconciler.close();
+    runs.end("A", Run.Outcome.FAILED);
+    metadata.apply(Commands.expire(InMemoryMetadata.SESSION));
+    work = join("restarted");
+    assertEquals("r1", received().get("id").getAsString());
+    assertNothingIsLeft();
+  }
+
+  @Test
+  public void aDeliveredMessageIsNotRepeatedWhileItsRowCannotBeDeleted() throws Exception {
+    open(LONG_MILLIS);
+    runs.end("A", Run.Outcome.FAILED);
+    metadata.beforeNextCommit(
+        commands -> {
+          throw new MetadataException("no majority");
+        });
+    assertEquals("r1", received().get("id").getAsString());
+    assertNothingIsLeft();
+  }
+
+  @Test
+  public void aRunIsSentWithoutARowDuringAnUpgradeAlsoIfThatEndsMeanwhile() throws Exception {
+    metadata = new InMemoryMetadata(Format.SITES + 1);
+    open(LONG_MILLIS, 503);
+    Run run = runs.next("A").outcome(Run.Outcome.FAILED).build();
+    assertEquals(List.of(), webhook.commands(run));
+    metadata.apply(Commands.raise(Format.UNDERSTOOD, "test"));
+    webhook.ended(run);
+    assertEquals(received(), received());
+    assertNothingIsLeft();
+  }
+
+  @Test
+  public void aRehearsalKeepsNoMessageForLater() {
+    open(LONG_MILLIS);
+    metadata.apply(Schema.REHEARSAL.put(Flag.SET));
+    runs.end("A", Run.Outcome.FAILED);
+    webhook.late(runs.next("A").outcome(Run.Outcome.OVERDUE).build());
+    metadata.apply(Schema.REHEARSAL.remove());
+    assertNothingIsLeft();
   }
 
   @Test
   public void anOverdueRunAndItsEndArriveWithDifferentIds() throws Exception {
     open(LONG_MILLIS);
     Run.Builder run = runs.next("A");
-    webhook.report(run.outcome(Run.Outcome.OVERDUE).build());
+    webhook.late(run.outcome(Run.Outcome.OVERDUE).build());
     JsonObject late = received();
     assertEquals("r1-overdue", late.get("id").getAsString());
     assertTrue("a late run has an end like all others", late.has("end"));
