@@ -17,6 +17,11 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,6 +56,7 @@ public class RunReportsCases {
   @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
 
   private static final List<JsonObject> POSTED = new CopyOnWriteArrayList<>();
+  private static volatile boolean unavailable;
   private static HttpServer receiver;
   private static RealCluster cluster;
   private static RealCluster bob;
@@ -63,9 +69,12 @@ public class RunReportsCases {
     receiver.createContext(
         "/s3cret",
         exchange -> {
-          POSTED.add(
-              json(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8)));
-          exchange.sendResponseHeaders(204, -1);
+          boolean accepts = !unavailable;
+          byte[] body = exchange.getRequestBody().readAllBytes();
+          if (accepts) {
+            POSTED.add(json(new String(body, StandardCharsets.UTF_8)));
+          }
+          exchange.sendResponseHeaders(accepts ? 204 : 503, -1);
           exchange.close();
         });
     receiver.start();
@@ -371,6 +380,51 @@ public class RunReportsCases {
 
   private static void awaitRows(Chromium browser, String pattern) throws Exception {
     cluster.await(pattern, () -> browser.run(ROWS), rows -> rows.matches(pattern));
+  }
+
+  @Test
+  public void unsentMessagesAndTheFiringsOfAnOutageArriveAfterACrashOfAllServers()
+      throws Exception {
+    String regular = bob.note(1, "outage/regular");
+    String last = bob.note(1, "outage/last");
+    String broken = bob.note(1, "outage/broken", "%sample throw before the crash");
+    Instant due;
+    JsonObject failed;
+    unavailable = true;
+    try {
+      failed = runToItsEnd(broken);
+      due = Instant.now().plusSeconds(20).truncatedTo(ChronoUnit.SECONDS);
+      ZonedDateTime local = due.atZone(ZoneId.systemDefault());
+      schedule(regular, local.format(DateTimeFormatter.ofPattern("s m H * * ?")));
+      schedule(last, local.format(DateTimeFormatter.ofPattern("s m H d M ? u")));
+      for (String note : List.of(regular, last)) {
+        cluster.awaitText(
+            "the leader's record",
+            () -> cluster.log(1) + cluster.log(2),
+            "Schedule is active note=" + note);
+      }
+      cluster.script("kill", "1");
+      cluster.script("kill", "2");
+      cluster.await("the scheduled time", Instant::now, now -> now.isAfter(due.plusSeconds(1)));
+    } finally {
+      unavailable = false;
+    }
+    cluster.script("start", "1");
+    cluster.script("start", "2");
+    bob = SHARED.as("bob", "s3cret-b");
+    eve = SHARED.as("eve", "s3cret-e");
+
+    assertEquals(failed.get("id"), awaitPost(broken, "failed").get("id"));
+    for (String note : List.of(regular, last)) {
+      cluster.await("the missed run", 180, 500, () -> posts(note, "missed").count(), n -> n > 0);
+      assertEquals(due.toString(), text(awaitPost(note, "missed"), "due"));
+      JsonObject runs = cluster.await("the record", () -> runsOf(note), all -> all.has("last"));
+      assertEquals(runs.toString(), 1, runs.getAsJsonArray("history").size());
+      assertEquals("missed", text(runs.getAsJsonObject("last"), "outcome"));
+      bob.delete(1, "/notebook/" + note);
+    }
+    assertEquals(1, posts(regular, "missed").count());
+    assertEquals(List.of(text(failed, "id")), posted(broken));
   }
 
   /** Without server 2, server 1 has no majority. */

@@ -59,6 +59,8 @@ public final class CronCoordinator implements AutoCloseable {
   private final LocalCron local;
   private final FiringClaims claims;
   private final SchedulePublisher schedules;
+  private final ActiveSchedules active;
+  private final UnwatchedFirings unwatched;
   private final long waitMillis;
   private final Map<String, FiringQueue> notes = new ConcurrentHashMap<>();
   private final FiringQueue.Callbacks callbacks = new QueueCallbacks();
@@ -85,6 +87,8 @@ public final class CronCoordinator implements AutoCloseable {
     this.local = local;
     this.claims = new FiringClaims(metadata, servers, local, retryingWriter);
     this.schedules = new SchedulePublisher(servers.id(), local, retryingWriter, PUBLISH_MILLIS);
+    this.active = new ActiveSchedules(metadata, servers, local);
+    this.unwatched = new UnwatchedFirings(metadata, servers, local, claims);
     this.waitMillis = waitMillis;
     this.executor = DaemonThreads.pool("cluster-cron", DECIDING_THREADS);
     this.runners = DaemonThreads.pool("cluster-cron-run", mostRuns);
@@ -99,6 +103,7 @@ public final class CronCoordinator implements AutoCloseable {
   /** Starts to follow the log. Call this before this server's session is opened. */
   public void start() {
     watch = metadata.watch(new Follower());
+    active.start();
     servers.addListener(
         new SessionListener() {
           @Override
@@ -106,6 +111,16 @@ public final class CronCoordinator implements AutoCloseable {
             DaemonThreads.offer(executor, CronCoordinator.this::findLeft);
           }
         });
+  }
+
+  /**
+   * Call this before this server's scheduler reports the first firing of a schedule. Earlier
+   * firings that no server has decided are recorded as missed. Returns at once.
+   *
+   * @param afterMillis the scheduler reports the firings after this time
+   */
+  public void onWatched(String noteId, String cron, long afterMillis) {
+    unwatched.find(noteId, cron, afterMillis);
   }
 
   /** Handles a firing of this server's scheduler. Returns at once. */
@@ -178,6 +193,8 @@ public final class CronCoordinator implements AutoCloseable {
       watch.close();
     }
     rechecks.close();
+    active.close();
+    unwatched.close();
     executor.shutdownNow();
     runners.shutdownNow();
   }

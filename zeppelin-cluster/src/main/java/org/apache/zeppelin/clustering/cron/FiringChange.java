@@ -45,6 +45,15 @@ public final class FiringChange {
     return decide(entry, time);
   }
 
+  /** Makes the firings up to this undecided one too late, without a decision about them. */
+  static FiringEntry passOver(Optional<FiringEntry> before, long time) {
+    FiringEntry entry = before.map(FiringEntry::new).orElseGet(() -> new FiringEntry(0, List.of()));
+    TreeSet<Long> decided = new TreeSet<>(entry.getDecidedMillis());
+    return entry
+        .setLateMillis(time)
+        .setDecidedMillis(new ArrayList<>(decided.tailSet(time, false)));
+  }
+
   /** Marks the run as begun. Commit this before the first paragraph goes to an interpreter. */
   static FiringEntry begin(FiringEntry taken) {
     return new FiringEntry(taken).setBegun(true);

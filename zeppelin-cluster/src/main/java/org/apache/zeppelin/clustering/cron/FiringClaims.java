@@ -2,7 +2,9 @@
 package org.apache.zeppelin.clustering.cron;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -36,7 +38,7 @@ final class FiringClaims {
   private static final String RUNNING = "the note is still running or waiting";
 
   /** Limits the records that all servers write at once when the majority returns. */
-  private static final int MOST_DROPPED = 5;
+  static final int MOST_DROPPED = 5;
 
   private final Metadata metadata;
   private final Servers servers;
@@ -94,6 +96,11 @@ final class FiringClaims {
     if (times.size() > MOST_DROPPED) {
       times.pollFirst();
     }
+  }
+
+  /** The dropped firings of a note that no decision has passed yet. */
+  List<Long> droppedOf(String noteId) {
+    return new ArrayList<>(dropped.getOrDefault(noteId, Collections.emptyNavigableSet()));
   }
 
   void forgetDropped(String noteId, Predicate<Long> times) {

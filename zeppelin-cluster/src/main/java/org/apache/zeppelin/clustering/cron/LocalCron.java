@@ -2,7 +2,9 @@
 package org.apache.zeppelin.clustering.cron;
 
 import java.io.IOException;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Access to the scheduled notes of this server's Zeppelin. Thread safe. */
 public interface LocalCron {
@@ -38,6 +40,19 @@ public interface LocalCron {
    * @param cron null for no schedule
    */
   boolean has(String cron, long scheduledMillis);
+
+  /** The last firing after the first time, up to and including the second. Does not block. */
+  OptionalLong lastFiring(String cron, long afterMillis, long untilMillis);
+
+  /**
+   * The cron expression of each note that runs when it is due. Does not block.
+   *
+   * @return empty until this server has begun to fire. Afterwards, it may still read schedules
+   */
+  Optional<Map<String, String>> activeSchedules();
+
+  /** True if the stored note has a schedule that would be active once it is read. Blocks. */
+  boolean hasStoredSchedule(String noteId);
 
   /** True while something runs in the note on this server. */
   boolean busy(String noteId) throws IOException;

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -156,6 +157,21 @@ public class CronCoordinatorTest {
     @Override
     public boolean has(String cron, long scheduledMillis) {
       return "the same".equals(cron);
+    }
+
+    @Override
+    public OptionalLong lastFiring(String cron, long afterMillis, long untilMillis) {
+      return OptionalLong.empty();
+    }
+
+    @Override
+    public Optional<Map<String, String>> activeSchedules() {
+      return Optional.empty();
+    }
+
+    @Override
+    public boolean hasStoredSchedule(String noteId) {
+      return false;
     }
 
     @Override

@@ -142,7 +142,7 @@ public final class QuartzJobs {
   }
 
   /** Quartz accepts no trigger for an expression that is invalid or has no further time. */
-  private static boolean willFire(String cron) {
+  static boolean willFire(String cron) {
     try {
       return new CronExpression(cron).getNextValidTimeAfter(Date.from(Instant.now())) != null;
     } catch (ParseException | RuntimeException e) {

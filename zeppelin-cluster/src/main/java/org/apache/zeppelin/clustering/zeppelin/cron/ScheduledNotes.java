@@ -15,6 +15,10 @@ import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.cron.CronCoordinator;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.metadata.Metadata;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.wire.ScheduleEntry;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.notes.OwnerAction;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
@@ -78,7 +82,7 @@ public final class ScheduledNotes implements NoteImport.Schedules, AutoCloseable
   /** Its own thread, because a firing must not wait for one. Only it uses the next two fields. */
   private final ScheduledExecutorService ticks = DaemonThreads.scheduler("cluster-cron-ticks");
 
-  private final Timetable timetable = new Timetable();
+  private final Timetable timetable;
 
   /** Omitted firings are recorded up to this time; null before the first tick. */
   private Instant checked;
@@ -112,6 +116,7 @@ public final class ScheduledNotes implements NoteImport.Schedules, AutoCloseable
             services.retries()::submit,
             services.config().get(Settings.CRON_WAIT_MS),
             services.config().get(Settings.CRON_RUNS_MAX));
+    this.timetable = new Timetable(firings::onWatched);
   }
 
   /** Starts to follow the log. Call before this server's session is opened. */
@@ -177,6 +182,9 @@ public final class ScheduledNotes implements NoteImport.Schedules, AutoCloseable
   }
 
   private void fireUntil(long nowMillis) {
+    if (!local.isFiring() && !beginToFire(nowMillis)) {
+      return;
+    }
     Instant now = Instant.ofEpochMilli(nowMillis);
     if (Rehearsal.isOn(metadata.local())) {
       // The time passes, so that these firings are neither run nor missed afterwards.
@@ -189,6 +197,22 @@ public final class ScheduledNotes implements NoteImport.Schedules, AutoCloseable
       local.recordOmitted(checked == null ? now : checked, now);
       checked = now;
     }
+  }
+
+  /** Returns false while this server's copy may lack decisions from before its start. */
+  private boolean beginToFire(long nowMillis) {
+    MetadataView view = metadata.local();
+    if (servers.session().flatMap(view::session).isEmpty()) {
+      return false;
+    }
+    for (Row<ScheduleEntry> row : view.rows(Schema.ACTIVE_SCHEDULES)) {
+      // The scheduler refuses a schedule whose last firing has passed.
+      if (!QuartzJobs.willFire(row.value().getCron())) {
+        firings.onWatched(row.id(), row.value().getCron(), nowMillis);
+      }
+    }
+    local.beginsToFire();
+    return true;
   }
 
   /** Called before a paragraph is sent to an interpreter. */

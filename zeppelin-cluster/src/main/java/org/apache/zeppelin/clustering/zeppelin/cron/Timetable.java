@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.Date;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TimeZone;
 import java.util.function.ObjLongConsumer;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
@@ -26,7 +27,44 @@ final class Timetable {
   private static final long JUMP_MILLIS = 60_000;
 
   private final Map<String, Row> rows = new HashMap<>();
+  private final Watched watched;
   private long lastMillis;
+
+  /** Receives each schedule that is new to the timetable, before its first firing. */
+  @FunctionalInterface
+  interface Watched {
+    /**
+     * @param afterMillis the timetable reports the firings after this time
+     */
+    void begins(String noteId, String cron, long afterMillis);
+  }
+
+  Timetable(Watched watched) {
+    this.watched = watched;
+  }
+
+  /**
+   * Returns the last firing after the first time, up to and including the second. Quartz can only
+   * search forward, and a long period can have millions of firings, so this is a binary search.
+   */
+  static OptionalLong last(String cron, TimeZone zone, long afterMillis, long untilMillis) {
+    Row row = new Row(cron, zone, afterMillis);
+    if (row.next > untilMillis) {
+      return OptionalLong.empty();
+    }
+    long found = row.next;
+    long noneAfter = untilMillis;
+    while (found < noneAfter) {
+      long middle = found + (noneAfter - found) / 2;
+      long next = row.after(middle);
+      if (next > middle && next <= untilMillis) {
+        found = next;
+      } else {
+        noneAfter = middle;
+      }
+    }
+    return OptionalLong.of(found);
+  }
 
   private static final class Row {
     private final CronExpression cron;
@@ -80,6 +118,7 @@ final class Timetable {
               || !row.cron.getTimeZone().getID().equals(zone.getID())) {
             row = new Row(expression, zone, nowMillis - STEP_MILLIS);
             rows.put(noteId, row);
+            watched.begins(noteId, expression, nowMillis - STEP_MILLIS);
           }
           if (row.next < nowMillis - JUMP_MILLIS) {
             row.skipToLast(nowMillis);

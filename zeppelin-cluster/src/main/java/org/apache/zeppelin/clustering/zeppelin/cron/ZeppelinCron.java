@@ -19,6 +19,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TimeZone;
 import java.util.concurrent.TimeUnit;
@@ -34,6 +35,7 @@ import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.records.Run;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
+import org.apache.zeppelin.clustering.outside.Rehearsal;
 import org.apache.zeppelin.clustering.reconcile.Reconciler;
 import org.apache.zeppelin.clustering.runs.RunCoordinator;
 import org.apache.zeppelin.clustering.runs.Schedule;
@@ -75,6 +77,7 @@ final class ZeppelinCron implements LocalCron, StoredSchedules.Notes {
   private final ClusterServices services;
   private final StoredSchedules stored;
   private final ExposedSchedules exposed;
+  private volatile boolean firing;
 
   ZeppelinCron(
       ZeppelinRelease zeppelin,
@@ -149,6 +152,55 @@ final class ZeppelinCron implements LocalCron, StoredSchedules.Notes {
       LOGGER.debug("Invalid schedule cron=\"{}\"", cron, e);
       return false;
     }
+  }
+
+  @Override
+  public OptionalLong lastFiring(String cron, long afterMillis, long untilMillis) {
+    return Timetable.last(cron, zone.present(), afterMillis, untilMillis);
+  }
+
+  /** Called when this server has begun to report firings. */
+  void beginsToFire() {
+    firing = true;
+  }
+
+  boolean isFiring() {
+    return firing;
+  }
+
+  @Override
+  public Optional<Map<String, String>> activeSchedules() {
+    if (!firing && configuration.isZeppelinNotebookCronEnable()) {
+      return Optional.empty();
+    }
+    Map<String, String> active = new HashMap<>(jobs.expressions());
+    active.keySet().removeIf(noteId -> !mayFire(noteId));
+    return Optional.of(active);
+  }
+
+  @Override
+  public boolean hasStoredSchedule(String noteId) {
+    try {
+      String cron = mayFire(noteId) ? read(noteId) : null;
+      return cron != null && QuartzJobs.willFire(cron);
+    } catch (IOException | RuntimeException e) {
+      LOGGER.debug("Schedule of a note cannot be read note={}", noteId, e);
+      return false;
+    }
+  }
+
+  /** Includes the rule of {@link Note#isCronSupported}, because the note may not be loaded. */
+  private boolean mayFire(String noteId) {
+    if (!configuration.isZeppelinNotebookCronEnable()
+        || !present(noteId)
+        || Rehearsal.isOn(services.metadata().local())) {
+      return false;
+    }
+    String folders = configuration.getZeppelinNotebookCronFolders();
+    String path = notes.getNotesInfo().getOrDefault(noteId, "");
+    return folders == null
+        || folders.isBlank()
+        || Stream.of(folders.split(",")).anyMatch(path::startsWith);
   }
 
   /** The cron expression of the note; null when it has no schedule. */

@@ -7,13 +7,16 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TimeZone;
 import org.junit.Test;
 
 /** Which firings are due when the time passes or jumps. */
 public class TimetableTest {
 
-  private final Timetable timetable = new Timetable();
+  private final List<String> watched = new ArrayList<>();
+  private final Timetable timetable =
+      new Timetable((note, cron, after) -> watched.add(Instant.ofEpochMilli(after).toString()));
   private Map<String, String> schedules = Map.of("note", "0/10 * * * * ?");
   private String zone = "Europe/Berlin";
 
@@ -38,6 +41,36 @@ public class TimetableTest {
     assertDue("01:00:10", "01:00:10");
     assertDue("", "01:00:08");
     assertDue("01:00:20 01:00:30", "01:00:35");
+  }
+
+  @Test
+  public void aNewScheduleIsAnnouncedWithTheTimeAfterWhichItFires() {
+    assertDue("01:00:10", "01:00:10.500");
+    assertDue("01:00:20", "01:00:20");
+    assertEquals(List.of("2026-03-04T01:00:09.500Z"), watched);
+  }
+
+  private String last(String cron, String after, String until) {
+    OptionalLong time =
+        Timetable.last(
+            cron,
+            TimeZone.getTimeZone(zone),
+            Instant.parse(after).toEpochMilli(),
+            Instant.parse(until).toEpochMilli());
+    return time.isPresent() ? Instant.ofEpochMilli(time.getAsLong()).toString() : "none";
+  }
+
+  @Test
+  public void theLastFiringOfALongPeriodIsFound() {
+    String from = "2016-01-01T00:00:00Z";
+    String noon = "2026-03-04T11:00:00Z";
+    assertEquals(noon, last("* * * * * ?", from, "2026-03-04T11:00:00.999Z"));
+    assertEquals("2026-01-31T22:59:59Z", last("* * * * 1 ?", from, noon));
+    assertEquals("2020-01-01T11:00:00Z", last("0 0 12 1 1 ? 2020", from, noon));
+    assertEquals(noon, last("0 0 12 * * ?", from, noon));
+    assertEquals("2026-03-03T11:00:00Z", last("0 0 12 * * ?", from, "2026-03-04T10:59:59.999Z"));
+    assertEquals("none", last("0 0 12 * * ?", noon, "2026-03-05T10:00:00Z"));
+    assertEquals("none", last("* * * * * ?", noon, from));
   }
 
   @Test

@@ -15,10 +15,12 @@ import static org.mockito.Mockito.when;
 import io.micrometer.core.instrument.Metrics;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TimeZone;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.metadata.AppliedLog;
@@ -31,7 +33,10 @@ import org.apache.zeppelin.clustering.runs.Schedule;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.clustering.zeppelin.runs.ZeppelinRuns;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
+import org.apache.zeppelin.conf.ZeppelinConfiguration;
+import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.NoteManager;
+import org.apache.zeppelin.notebook.repo.NotebookRepo;
 import org.junit.After;
 import org.junit.Before;
 import org.junit.Test;
@@ -66,6 +71,33 @@ public class ZeppelinCronTest {
   public void aMissedFiringGoesToTheHistory() {
     local.missed("N", 1_000);
     verify(runs.coordinator()).missed("N", 1_000);
+  }
+
+  @Test
+  public void aScheduleIsActiveOnlyIfItsNoteWouldRun() throws IOException {
+    ClusterServices services = mock(ClusterServices.class, RETURNS_DEEP_STUBS);
+    when(services.metadata()).thenReturn(log.metadata());
+    when(services.storage()).thenReturn(Optional.empty());
+    ZeppelinConfiguration settings = services.settings().zeppelin();
+    when(settings.isZeppelinNotebookCronEnable()).thenReturn(true);
+    when(notes.getNotesInfo()).thenReturn(Map.of("a", "/Jobs/a", "b", "/b", "c", "/~Trash/c"));
+    QuartzJobs jobs = mock(QuartzJobs.class);
+    when(jobs.expressions()).thenReturn(Map.of("a", "1", "b", "2", "c", "3"));
+    NotebookRepo storage = mock(NotebookRepo.class);
+    Note note = mock(Note.class);
+    when(note.getConfig()).thenReturn(Map.of("cron", "0 0 5 * * ?"));
+    when(storage.get(any(), any(), any())).thenReturn(note);
+    local = new ZeppelinCron(zeppelin, services, notes, storage, null, jobs, runs);
+
+    assertEquals(Optional.empty(), local.activeSchedules());
+    local.beginsToFire();
+    assertEquals(Optional.of(Map.of("a", "1", "b", "2")), local.activeSchedules());
+    when(settings.getZeppelinNotebookCronFolders()).thenReturn("/Other,/Jobs");
+    assertEquals(Optional.of(Map.of("a", "1")), local.activeSchedules());
+    assertEquals(
+        List.of(true, false), List.of(local.hasStoredSchedule("a"), local.hasStoredSchedule("b")));
+    when(settings.isZeppelinNotebookCronEnable()).thenReturn(false);
+    assertEquals(Optional.of(Map.of()), local.activeSchedules());
   }
 
   @Test
@@ -127,7 +159,7 @@ public class ZeppelinCronTest {
     TimeZone berlin = TimeZone.getTimeZone("Europe/Berlin");
     Instant begin = AUTUMN.minusSeconds(3_600);
     for (String cron : List.of("0 0/5 * * * ?", "0 0 * * * ?", "* * * * * ?")) {
-      Timetable timetable = new Timetable();
+      Timetable timetable = new Timetable((note, expression, after) -> {});
       List<Long> fired = new ArrayList<>();
       for (long time = begin.toEpochMilli() - 60_000;
           time < AUTUMN.toEpochMilli();
