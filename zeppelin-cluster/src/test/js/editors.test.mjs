@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import {Editors} from './script.mjs';
+import {Editors, keepingTitle} from './script.mjs';
 
 const MONACO = {Uri: {parse: (uri) => uri}, editor: {getModel: (uri) => ({getValue: () => `text of ${uri}`})}};
 
@@ -37,4 +37,26 @@ test('Monaco is left alone if the page does not publish its API', () => {
 
 test('no editor is read if the page draws only some paragraphs', () => {
   assert.deepEqual(textsIn({monaco: MONACO, boxes: [box('2')]}), [undefined, undefined]);
+});
+
+/** What the classic interface gets while the cursor is in the box of this value. */
+function besideBox(model, dirty, op, data) {
+  const scope = {paragraph: {id: 'a', title: 'typed'}, note: {config: {noteFormTitle: 'typed'}}};
+  Object.assign(globalThis, {
+    window: {angular: {element: () => ({scope: () => scope})}},
+    document: {activeElement: {matches: () => dirty, getAttribute: () => model}},
+  });
+  return keepingTitle({op, data}).data;
+}
+
+test('in the classic interface, a status leaves the title that is being typed', () => {
+  const shown = (id, dirty) => besideBox('paragraph.title', dirty, 'PARAGRAPH', {paragraph: {id, title: 'saved', status: 'FINISHED'}});
+  assert.deepEqual(shown('a', true).paragraph, {id: 'a', title: 'typed', status: 'FINISHED'});
+  assert.deepEqual([shown('a', false).paragraph.title, shown('b', true).paragraph.title], ['saved', 'saved']);
+});
+
+test('in the classic interface, a rename leaves the title of the forms that is being typed', () => {
+  const shown = (model) => besideBox(model, true, 'NOTE_UPDATED', {name: 'n', config: {noteFormTitle: 'saved', cron: 'c'}});
+  assert.deepEqual(shown('note.config.noteFormTitle'), {name: 'n', config: {noteFormTitle: 'typed', cron: 'c'}});
+  assert.equal(shown('paragraph.title').config.noteFormTitle, 'saved');
 });

@@ -12,6 +12,6 @@ const names = source.match(/(?<=^export \w+ )\w+/gm);
 const line = source.replace(/\/\*[* ].*?\*\//gs, '').replace(/^(import .*|export )/gm, '').replace(/\s*\n\s*/g, ' ');
 
 export const {
-  applyPatch, changed, differences, digest, Editors, Exchange, fillIn, follow, hunks, Link, longTexts, makePatch, merge,
-  signsIn, tellRefusedSettings,
+  applyPatch, changed, differences, digest, Editors, Exchange, fillIn, follow, hunks, keepingTitle, Link, longTexts, makePatch,
+  merge, signsIn, tellRefusedSettings,
 } = runInThisContext(`(function () {'use strict';${line} return {${names}};})()`);

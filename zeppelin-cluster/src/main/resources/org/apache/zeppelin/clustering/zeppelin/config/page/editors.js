@@ -87,6 +87,26 @@ export function keepingTextBoxes(message) {
 }
 
 /**
+ * The classic interface binds the box of a title to the value that each message replaces. AngularJS marks a box in
+ * which the user has typed.
+ * @param {Message} message
+ * @returns {Message}
+ */
+export function keepingTitle(message) {
+  const {op, data} = message;
+  const box = document.activeElement;
+  const model = box?.matches('.title > input.ng-dirty') && box.getAttribute('ng-model');
+  const {paragraph, note} = (model && /** @type {any} */ (window).angular?.element(box).scope()) || {};
+  if (op === 'PARAGRAPH' && model === 'paragraph.title' && paragraph?.id === data.paragraph.id) {
+    return {...message, data: {...data, paragraph: {...data.paragraph, title: paragraph.title}}};
+  }
+  if (op === 'NOTE_UPDATED' && model === 'note.config.noteFormTitle' && note) {
+    return {...message, data: {...data, config: {...data.config, noteFormTitle: note.config.noteFormTitle}}};
+  }
+  return message;
+}
+
+/**
  * The id of the paragraph of a text box in the classic interface, or WHOLE_NOTE.
  * @param {Element} box
  */

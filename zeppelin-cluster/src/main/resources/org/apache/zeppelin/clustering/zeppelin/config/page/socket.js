@@ -2,7 +2,7 @@
 /* Gives Zeppelin's page a websocket that stays open while servers come and go. */
 
 import {Banner} from './banner.js';
-import {Editors, keepingTextBoxes} from './editors.js';
+import {Editors, keepingTextBoxes, keepingTitle} from './editors.js';
 import {Exchange} from './exchange.js';
 import {Link} from './link.js';
 import {tellRefusedSettings} from './refusals.js';
@@ -170,9 +170,9 @@ class LastingSocket extends EventTarget {
     }
     editors.expect(message);
     if (message.op === 'NOTE_UPDATED') {
-      this.showUpdate(message);
+      this.showUpdate(keepingTitle(message));
     } else {
-      this.deliver(JSON.stringify(keepingTextBoxes(message)));
+      this.deliver(JSON.stringify(keepingTitle(keepingTextBoxes(message))));
     }
   }
 
