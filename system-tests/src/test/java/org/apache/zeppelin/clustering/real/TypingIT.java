@@ -9,6 +9,7 @@ import static org.junit.Assert.assertTrue;
 import static org.junit.Assume.assumeTrue;
 
 import com.google.common.collect.Lists;
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.net.http.HttpClient;
@@ -441,6 +442,60 @@ public class TypingIT {
               values -> values.toString().contains("yabcdef"));
           assertEquals("yabcdef", typist.ask("document.activeElement.value"));
         });
+  }
+
+  @Test
+  public void dailyTitlesKeepWhatIsBeingTyped() throws Exception {
+    if (singles.get(1).ask("'angular' in window").equals("false")) {
+      Skipped.part("Typist.interface", "a release with a web interface");
+      return;
+    }
+    inBothInterfaces(
+        typist -> {
+          String code = "%sample echo $${n=y}.";
+          String note = cluster.note(1, "title-" + System.nanoTime(), code, "%sample echo");
+          List<String> ids = cluster.paragraphIds(1, note);
+          String path = "/notebook/" + note;
+          String paragraph = path + "/paragraph/" + ids.get(0);
+          cluster.run(1, note, ids.get(0)).success();
+          cluster.put(1, paragraph + "/config", Map.of("title", true));
+          typist.show(note, ids, code);
+          typist.awaitHeartbeats(2);
+
+          typeTitle(
+              typist,
+              "zeppelin-notebook-paragraph zeppelin-elastic-input p, .paragraph .title > div",
+              () -> cluster.run(1, note, ids.get(0)).success(),
+              () -> cluster.get(1, paragraph).getAsJsonObject().get("title"));
+          typeTitle(
+              typist,
+              "zeppelin-note-form-block zeppelin-elastic-input p, .notebook-form-title",
+              () -> cluster.put(1, path + "/rename", Map.of("name", note)),
+              () ->
+                  cluster
+                      .get(1, path)
+                      .getAsJsonObject()
+                      .getAsJsonObject("config")
+                      .get("noteFormTitle"));
+        });
+  }
+
+  /** Clicks on an empty title, and types it before and after an event. */
+  private void typeTitle(
+      Typist typist,
+      String selector,
+      Office.Event event,
+      ZeppelinClient.Question<JsonElement> saved)
+      throws Exception {
+    typist.leaveEditor();
+    typist.ask("document.querySelector('" + selector + "').click()");
+    typist.await("the box", () -> typist.ask("document.activeElement.tagName"), "INPUT"::equals);
+    typist.browser.type("ab");
+    event.happen();
+    typist.awaitHeartbeats(2);
+    typist.browser.type("cd" + Typist.ENTER);
+    JsonElement title = typist.await("the save", saved, any -> String.valueOf(any).contains("cd"));
+    failures.checkThat(typist + ": " + selector, title.getAsString(), is("abcd"));
   }
 
   /** Puts the cursor at the end of the text box that has this text. */
