@@ -193,5 +193,9 @@ public class SharedValuesCases {
           "FINISHED",
           "new\\n");
     }
+    cluster.await(
+        "the note is released again",
+        () -> cluster.get(1, "/cluster/notes").toString(),
+        owned -> !owned.contains(called));
   }
 }

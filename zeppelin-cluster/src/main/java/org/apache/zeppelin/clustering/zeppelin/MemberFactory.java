@@ -116,7 +116,7 @@ final class MemberFactory {
         zeppelin,
         gateways,
         notebook.getInterpreterSettingManager(),
-        () -> member().openNotes().owners());
+        () -> member().openNotes());
   }
 
   MemberTree tree() {

@@ -22,6 +22,7 @@ import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.records.Run;
 import org.apache.zeppelin.clustering.metadata.wire.ServerState;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
+import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
 import org.apache.zeppelin.clustering.probe.ConnectProbe;
 import org.apache.zeppelin.clustering.runs.RunCoordinator;
 import org.apache.zeppelin.clustering.servers.Drain;
@@ -98,14 +99,15 @@ final class MemberInterpreters implements AutoCloseable {
   private final IdleProcesses idle;
 
   /**
-   * @param owners not called before this server starts to handle calls
+   * @param notes not called before this server starts to handle calls
    */
   MemberInterpreters(
       ClusterServices services,
       ZeppelinRelease zeppelin,
       Gateways gateways,
       InterpreterSettingManager manager,
-      Supplier<NoteOwners> owners) {
+      Supplier<OpenNotes> notes) {
+    Supplier<NoteOwners> owners = () -> notes.get().owners();
     this.services = services;
     this.manager = manager;
     ClusterSettings configured = services.settings();
@@ -207,7 +209,7 @@ final class MemberInterpreters implements AutoCloseable {
             values,
             variables,
             live,
-            (noteId, certain) -> owners.get().otherOwner(noteId, certain),
+            new CalledNotes(notes),
             gateways.audit.log());
     SilentProcesses silence =
         new SilentProcesses(

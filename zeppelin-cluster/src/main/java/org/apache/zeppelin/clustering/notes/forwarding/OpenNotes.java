@@ -69,6 +69,7 @@ public final class OpenNotes implements AutoCloseable {
   private final UnownedNotes unowned;
   private final NoteMoves moves;
   private final PageMoves pageMoves;
+  private final OwnerCalls calls;
   private final UserRequests requests;
   private final Reopener reopener;
   private final AbandonedRuns abandoned;
@@ -130,8 +131,7 @@ public final class OpenNotes implements AutoCloseable {
     VisitEndNotifier visitEnds =
         new VisitEndNotifier(servers, peers, executor, settings.get(Fixed.NOTE_CALL_MS));
     Views views = new Views(visitEnds::ended);
-    OwnerCalls calls =
-        new OwnerCalls(owners, uses, peers, settings, servers.operations(), nanoTicker);
+    this.calls = new OwnerCalls(owners, uses, peers, settings, servers.operations(), nanoTicker);
     this.reopener = new Reopener(servers.id(), servers::session, owners, notes, views, reconciler);
     this.abandoned = new AbandonedRuns(metadata, servers, owners, notes, peers, nanoTicker);
     servers.addListener(abandoned);
@@ -314,6 +314,18 @@ public final class OpenNotes implements AutoCloseable {
 
   public void endRun(String noteId) {
     uses.exit(noteId);
+  }
+
+  /**
+   * Keeps a note on this server during a call of an interpreter process. Waits for a release that
+   * has begun, and claims a note that has no owner.
+   *
+   * @return the other server that owns the note. Empty if this server owns it; the note then stays
+   *     here until the calling thread calls {@link #endUseByRequest}
+   * @throws IOException if the owner cannot be determined, with a message for the user
+   */
+  public Optional<String> beginCall(String noteId) throws IOException {
+    return calls.keep(noteId);
   }
 
   /** Lets the note of the calling thread's request move, although the request is not answered. */

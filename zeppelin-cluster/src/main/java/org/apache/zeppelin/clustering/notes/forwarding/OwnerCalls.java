@@ -196,6 +196,20 @@ final class OwnerCalls {
     return settings.get(Fixed.HANDLING_MS) + MARGIN_MILLIS;
   }
 
+  /** See {@link OpenNotes#beginCall}. */
+  Optional<String> keep(String noteId) throws IOException {
+    long end = nanoTicker.getAsLong() + TimeUnit.MILLISECONDS.toNanos(waitMillis(false));
+    while (!uses.enterAsThread(noteId)) {
+      // A server that stops never opens the note again.
+      Optional<String> owner = owners.otherOwner(noteId, true);
+      if (owner.isPresent()) {
+        return owner;
+      }
+      giveUp(end, owners.self(), null);
+    }
+    return findInUse(noteId, true);
+  }
+
   /** Finds the owner, and ends the use of the note unless this server owns it. */
   private Optional<String> findInUse(String noteId, boolean certain) throws IOException {
     boolean here = false;

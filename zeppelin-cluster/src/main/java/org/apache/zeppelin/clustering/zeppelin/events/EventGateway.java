@@ -104,6 +104,14 @@ public final class EventGateway {
      * @param certain false if the part of the log that this server has applied is sufficient
      */
     Optional<String> other(String noteId, boolean certain) throws IOException;
+
+    /**
+     * Like {@link #other} with the latest commit. If this server owns the note, it does not release
+     * it until the calling thread calls {@link #endKeeping}.
+     */
+    Optional<String> keep(String noteId) throws IOException;
+
+    void endKeeping();
   }
 
   /**
@@ -289,6 +297,15 @@ public final class EventGateway {
     }
   }
 
+  /** Without this, an unused note could be released before its run is saved. */
+  private Optional<String> keep(String noteId) throws TException {
+    try {
+      return owners.keep(noteId);
+    } catch (IOException e) {
+      throw new InterpreterRPCException(e.getMessage());
+    }
+  }
+
   private void require(String method, Verdict verdict) throws TException {
     if (verdict.refusal().isPresent()) {
       throw guard.refused(method, verdict);
@@ -342,7 +359,7 @@ public final class EventGateway {
     if (relayed.get() != null && isOfOwner(method) && address.isPresent()) {
       // The owner of the note can have changed since the call was sent.
       String noteId = address.get().noteId();
-      Optional<String> other = otherOwner(noteId, true);
+      Optional<String> other = method.equals(RUN) ? keep(noteId) : otherOwner(noteId, true);
       if (other.isPresent()) {
         return new Object[] {
           calls.callFor(runner(), other.get(), "note " + noteId, method, arguments)
@@ -376,6 +393,7 @@ public final class EventGateway {
       call.run();
     } finally {
       relayed.set(before);
+      owners.endKeeping();
     }
   }
 
@@ -446,6 +464,7 @@ public final class EventGateway {
       return EventCalls.handle(eventServer, call.getMessage());
     } finally {
       relayed.remove();
+      owners.endKeeping();
     }
   }
 }

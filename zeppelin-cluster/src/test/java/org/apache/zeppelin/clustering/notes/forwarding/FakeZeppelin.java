@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -48,6 +49,11 @@ final class FakeZeppelin extends AnyNotes implements RemoteBrowser.Factory {
 
   /** Runs when a REST call has arrived, before it is answered. */
   volatile Runnable uponRest = () -> {};
+
+  /** Runs before a note is saved. */
+  volatile Runnable uponSave = () -> {};
+
+  private final AtomicLong skippedNanos = new AtomicLong();
 
   /** Notes whose opening on this server blocks until the latch is released. */
   final Map<String, CountDownLatch> slow = new ConcurrentHashMap<>();
@@ -97,8 +103,15 @@ final class FakeZeppelin extends AnyNotes implements RemoteBrowser.Factory {
                 .with(Settings.RPC_THREADS_MAX, 512)
                 .with(Settings.NOTE_IDLE_MAX_BYTES, Long.MAX_VALUE),
             release,
-            System::nanoTime);
+            () -> System.nanoTime() + skippedNanos.get());
     node.serve(calls(notes.rpc()));
+  }
+
+  /** Lets the time pass after which unused notes are released. */
+  void releaseUnused() {
+    notes.cleanUp();
+    skippedNanos.addAndGet(Config.DEFAULTS.get(Settings.NOTE_IDLE_MS) * 1_000_000);
+    notes.cleanUp();
   }
 
   private NoteCalls calls(NoteCalls rpc) {
@@ -189,6 +202,7 @@ final class FakeZeppelin extends AnyNotes implements RemoteBrowser.Factory {
 
   @Override
   public void save(String noteId) throws IOException {
+    uponSave.run();
     notes
         .writer()
         .write(

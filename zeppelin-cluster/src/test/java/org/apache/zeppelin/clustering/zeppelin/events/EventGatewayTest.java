@@ -267,6 +267,38 @@ public class EventGatewayTest {
   }
 
   @Test
+  public void aNoteIsKeptWhileItsRunIsStarted() throws Exception {
+    RunParagraphsEvent run = new RunParagraphsEvent("N", List.of(), List.of(), "p");
+    when(runs.ran("md", "N", "p")).thenReturn(true);
+    List<String> steps = new ArrayList<>();
+    when(owners.keep("N"))
+        .then(
+            call -> {
+              steps.add("keep");
+              return Optional.empty();
+            });
+    doAnswer(call -> steps.add("release")).when(owners).endKeeping();
+    doAnswer(
+            call -> {
+              assertNull(gateway.forward("runParagraphs", call.getArguments()));
+              steps.add("start");
+              throw new InterpreterRPCException("refused");
+            })
+        .when(server)
+        .runParagraphs(run);
+
+    assertThrows(InterpreterRPCException.class, () -> gateway.forward("runParagraphs", of(run)));
+    assertEquals(List.of("keep", "start", "release"), steps);
+
+    steps.clear();
+    TMemoryBuffer request = new TMemoryBuffer(100);
+    new RemoteInterpreterEventService.Client(new TBinaryProtocol(request)).send_runParagraphs(run);
+    byte[] message = Arrays.copyOf(request.getArray(), request.length());
+    gateway.receive(new EventCall("md", "other", 1, ByteBuffer.wrap(message)));
+    assertEquals("from another server", List.of("keep", "start", "release"), steps);
+  }
+
+  @Test
   public void aProcessRepeatsARunOnlyIfItsOwnerWasGoneBefore() throws Exception {
     Object[] run = of(new RunParagraphsEvent("N", List.of("q"), List.of(), "p"));
     when(owners.other("N", false)).thenReturn(Optional.of("owner"));
