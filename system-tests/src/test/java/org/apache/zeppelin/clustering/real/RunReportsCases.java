@@ -281,6 +281,26 @@ public class RunReportsCases {
   }
 
   @Test
+  public void aMisspelledParameterIsNamedWithTheForms() throws Exception {
+    String note = bob.note(1, "misspelled", "%sample echo word ${word=own}");
+    String login = "--login=" + file("misspelled-login", "bob:s3cret-b");
+    String warning = "No paragraph has a form for the parameter \"wrod\". The forms are \"word\"";
+    assertHas(
+        CommandLine.run(cluster, 2, "runs", note, "--start", "--wait", "--param=wrod=x", login),
+        "Warning: " + warning);
+    assertEquals(warning, text(runsOf(note).getAsJsonObject("last"), "parameterWarning"));
+
+    String job = "/notebook/job/" + note + "?blocking=true";
+    bob.post(1, job, Map.of("params", Map.of("wrod", "x")));
+    JsonObject ofZeppelin = runsOf(note).getAsJsonObject("last");
+    assertEquals("rest", text(ofZeppelin, "trigger"));
+    assertEquals(warning, text(ofZeppelin, "parameterWarning"));
+
+    bob.post(1, job, Map.of("params", Map.of("word", "x")));
+    assertFalse(runsOf(note).getAsJsonObject("last").has("parameterWarning"));
+  }
+
+  @Test
   public void errorAndChatLineHaveTheExceptionAsText() throws Exception {
     String note = bob.note(1, "chat", "%sample echo loading\nthrow <!channel> & co");
     assertHas(text(runToItsEnd(note), "error"), "Exception: <!channel> & co");

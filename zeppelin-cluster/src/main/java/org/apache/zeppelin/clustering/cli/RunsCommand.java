@@ -139,12 +139,24 @@ final class RunsCommand extends ClusterCommand {
     if (cancel) {
       run = client.delete(path + "/" + ClusterClient.encode(run.get("id").text())).body();
     }
+    String warned = warn(run, "");
     if (wait) {
       run = await(client, path, run);
+      warn(run, warned);
     }
     String state = cancel && is(run, "running") ? title(run) + " is being cancelled" : state(run);
     print(run, Words.printable(state) + System.lineSeparator());
     return !wait || is(run, "succeeded") ? ExitStatus.OK : ExitStatus.RUN_FAILED;
+  }
+
+  /** Prints the warning about the run's parameters unless it is the former one, and returns it. */
+  private String warn(Json run, String former) {
+    String warning = run.get("parameterWarning").text();
+    if (!warning.isEmpty() && !warning.equals(former)) {
+      err().println("Warning: " + Words.printable(warning) + ".");
+      err().flush();
+    }
+    return warning;
   }
 
   private void print(Json answer, String text) {

@@ -56,6 +56,8 @@ final class RunCodecs {
     json.addProperty("attempt", run.attempt());
     json.addProperty("warning", run.warning().isEmpty() ? null : run.warning());
     json.addProperty("version", run.version().isEmpty() ? null : run.version());
+    json.addProperty(
+        "parameterWarning", run.parameterWarning().isEmpty() ? null : run.parameterWarning());
     return withoutNulls(json);
   }
 
@@ -109,6 +111,7 @@ final class RunCodecs {
         .attempt((int) number(json, "attempt"))
         .warning(text(json, "warning"))
         .version(text(json, "version"))
+        .parameterWarning(text(json, "parameterWarning"))
         .build();
   }
 

@@ -19,6 +19,15 @@ public interface LocalRun {
   /** Names the processes that belong only to this run; empty if it uses the usual ones. */
   String isolation();
 
+  /**
+   * See {@link Run#parameterWarning}.
+   *
+   * @param succeeded true if all paragraphs have run, and have therefore created their forms
+   */
+  default String parameterWarning(boolean succeeded) {
+    return "";
+  }
+
   /** Shows the note as running. */
   void begin() throws IOException;
 

@@ -110,6 +110,7 @@ public final class RunDriver {
       state.roles = Set.of();
       state.parameters = null;
       state.savesOwnValues = true;
+      checkParameters();
     }
     state.takeOver(token, server);
 
@@ -147,9 +148,16 @@ public final class RunDriver {
       }
     }
     if (!left()) {
+      // Code can have created forms since the start.
+      checkParameters();
       local.conclude(state.run, this);
     }
     return !left() && finish() ? Optional.of(state.run) : Optional.empty();
+  }
+
+  private synchronized void checkParameters() {
+    String warning = local.parameterWarning(state.run.outcome() == Run.Outcome.SUCCEEDED);
+    state.run = state.run.toBuilder().parameterWarning(warning).build();
   }
 
   /** Completes what a former driver has begun. Returns true if the run goes on. */

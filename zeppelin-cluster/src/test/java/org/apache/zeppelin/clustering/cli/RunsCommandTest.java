@@ -8,6 +8,7 @@ import static org.junit.Assert.assertTrue;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.cli.client.ExitStatus;
 import org.apache.zeppelin.clustering.cli.client.FakeServer;
 import org.apache.zeppelin.clustering.cli.client.Json;
@@ -87,6 +88,31 @@ public class RunsCommandTest extends Terminal {
     assertPrinted("Run r1 of note A: failed at paragraph 2 of 3: no");
     assertEquals(ExitStatus.RUN_FAILED, runs("A", "--start", "--wait"));
     assertEquals(0, runs("A", "--start"));
+  }
+
+  @Test
+  public void aWarningAboutParametersChangesNeitherStandardOutputNorTheExitStatus() {
+    String early = ",\"parameterWarning\":\"No form dya\\u001b\"";
+    server
+        .on("POST runs/A", run("running", early))
+        .on(RUN, run("succeeded", early))
+        .on(RUN, run("succeeded", ",\"parameterWarning\":\"No form late\""));
+    assertEquals(0, runs("A", "--start", "--param", "dya=1"));
+    assertEquals("Run r1 of note A: running at paragraph 2 of 3", out.toString().strip());
+    assertEquals(List.of("Warning: No form dya ."), takeWarnings());
+
+    assertEquals(0, runs("A", "--start", "--wait", "--param", "dya=1"));
+    assertEquals("Run r1 of note A: succeeded", out.toString().strip());
+    assertEquals(List.of("Warning: No form dya ."), takeWarnings());
+
+    assertEquals(0, runs("A", "--start", "--wait", "--param", "dya=1"));
+    assertEquals(List.of("Warning: No form dya .", "Warning: No form late."), takeWarnings());
+  }
+
+  private List<String> takeWarnings() {
+    String text = err.toString();
+    err.getBuffer().setLength(0);
+    return text.lines().filter(line -> line.startsWith("Warning")).collect(Collectors.toList());
   }
 
   @Test

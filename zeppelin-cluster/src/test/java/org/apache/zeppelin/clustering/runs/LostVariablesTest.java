@@ -5,6 +5,7 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.anyBoolean;
 import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.verify;
@@ -64,6 +65,7 @@ public class LostVariablesTest {
 
   private RunDriver driver(RunState state) {
     when(local.isolation()).thenReturn("");
+    when(local.parameterWarning(anyBoolean())).thenReturn("");
     RunDriver next =
         new RunDriver(
             metadata,

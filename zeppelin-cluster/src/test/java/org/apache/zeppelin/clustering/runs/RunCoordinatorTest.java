@@ -238,6 +238,31 @@ public class RunCoordinatorTest {
   }
 
   @Test
+  public void parametersAreCheckedAtTheStartAndAgainAtTheEnd() throws Exception {
+    List<String> meanwhile = new ArrayList<>();
+    run(
+        new Paragraphs(1) {
+          @Override
+          public String parameterWarning(boolean succeeded) {
+            return succeeded ? "dya" : "dya, region";
+          }
+
+          @Override
+          public Step execute(String id, RunDriver control) {
+            NODES.get(0).metadata.latest();
+            meanwhile.add(servers.get(0).present(note).orElseThrow().parameterWarning());
+            return super.execute(id, control);
+          }
+        });
+    assertEquals(List.of("dya, region"), meanwhile);
+    NODES.get(0).metadata.latest();
+    Run stored = servers.get(0).history(note).get(0);
+    assertEquals(Run.Outcome.SUCCEEDED, stored.outcome());
+    assertEquals("dya", RunJson.of(stored, false).get("parameterWarning").getAsString());
+    assertFalse(RunJson.of(run(new Paragraphs(1)).orElseThrow(), false).has("parameterWarning"));
+  }
+
+  @Test
   public void theNextOwnerKeepsTheSavedValuesOfForms() throws Exception {
     abandon();
     resumed();

@@ -64,6 +64,7 @@ public final class Run implements Cloneable {
   private String error = "";
   private int attempt = 1;
   private String warning = "";
+  private String parameterWarning = "";
   private String version = "";
 
   private Run(String id, String noteId) {
@@ -167,6 +168,13 @@ public final class Run implements Cloneable {
   }
 
   /**
+   * Names the parameters that no form has, and the forms; empty if there are no such parameters.
+   */
+  public String parameterWarning() {
+    return parameterWarning;
+  }
+
+  /**
    * The id of the automatic version with the note as the run has left it; empty if it has kept
    * none.
    */
@@ -266,6 +274,11 @@ public final class Run implements Cloneable {
 
     public Builder warning(String value) {
       run.warning = value;
+      return this;
+    }
+
+    public Builder parameterWarning(String value) {
+      run.parameterWarning = value;
       return this;
     }
 

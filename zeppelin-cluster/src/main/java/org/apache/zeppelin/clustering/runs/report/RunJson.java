@@ -32,6 +32,7 @@ public final class RunJson {
     addText(json, "failedParagraph", run.failedParagraph());
     addText(json, "error", run.error());
     addText(json, "warning", run.warning());
+    addText(json, "parameterWarning", run.parameterWarning());
     addText(json, "version", run.version());
     if (servers) {
       addText(json, "server", run.server());

@@ -235,6 +235,11 @@ public final class ZeppelinRun implements LocalRun {
   }
 
   @Override
+  public String parameterWarning(boolean succeeded) {
+    return UnknownParameters.warning(note, parameters.given.keySet(), succeeded);
+  }
+
+  @Override
   public synchronized void begin() {
     if (begun) {
       return;

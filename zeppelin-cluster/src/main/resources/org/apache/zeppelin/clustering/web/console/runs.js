@@ -45,7 +45,8 @@ function outcome(run) {
   ];
 }
 
-const reason = run => [run.error, run.warning].map(text => text && h('p', {class: 'reason', title: text}, text));
+const reason = run => [run.error, run.warning, run.parameterWarning]
+  .map(text => text && h('p', {class: 'reason', title: text}, text));
 
 const unfinished = note => [...note.overdue ? [note.overdue] : note.running, note.waiting].filter(Boolean);
 
