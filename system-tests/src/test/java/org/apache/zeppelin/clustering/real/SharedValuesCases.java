@@ -22,6 +22,7 @@ import org.junit.Test;
 public class SharedValuesCases {
 
   private static final int SERVERS = 3;
+  private static final int READS = 300;
   private static final String SHARED_GROUP = "sample-shared_process";
 
   @ClassRule public static final StateServers SHARED = StateServers.THREE;
@@ -67,6 +68,15 @@ public class SharedValuesCases {
     return cluster.runIn(server, noteId, text).success();
   }
 
+  /** Starts a paragraph that keeps reading a value for some seconds, and returns its id. */
+  private static String startReads(int server, String noteId, String name) throws Exception {
+    String text = "%apart " + ("shared " + name + "\nsleep 20\n").repeat(READS);
+    String paragraph = cluster.paragraph(server, noteId, text);
+    cluster.start(server, noteId, paragraph);
+    cluster.awaitStatus(server, noteId, paragraph, "RUNNING");
+    return paragraph;
+  }
+
   @Test
   public void valuesAndVariablesSurviveTheLossOfTheManager() throws Exception {
     String writer = cluster.note(1, "writer");
@@ -75,14 +85,30 @@ public class SharedValuesCases {
     String third = cluster.note(3, "third");
     assertEquals("green", runIn(2, reader, "%apart shared colour"));
     assertEquals("green", runIn(3, third, "%apart shared colour"));
+    runIn(2, reader, "%apart share shade green");
 
     lost = managerOf(1, writer);
     int left = lost % SERVERS + 1;
+    // The writer loses the server that finds values, and the others the manager of their value.
+    Map<String, String> reading =
+        Map.of(
+            writer, startReads(left, writer, "shade"),
+            reader, startReads(left, reader, "colour"),
+            third, startReads(left, third, "colour"));
     cluster.script("kill", String.valueOf(lost));
     cluster.await(
         "loss of server " + lost,
         () -> cluster.server(left, lost).get("state").getAsString(),
         state -> !state.equals("ONLINE"));
+    for (Map.Entry<String, String> reads : reading.entrySet()) {
+      JsonObject ended =
+          cluster.await(
+              "the end of the reads",
+              () -> cluster.paragraphOf(left, reads.getKey(), reads.getValue()),
+              paragraph -> paragraph.get("status").getAsString().matches("FINISHED|ERROR"));
+      String results = ended.get("results").toString();
+      assertEquals(results, READS, results.split("green", -1).length - 1);
+    }
     try (Browser browser = Browser.open(cluster, left, writer)) {
       awaitVariable(browser, "taste", "sweet");
       for (String note : List.of(reader, third, writer)) {

@@ -29,6 +29,7 @@ import org.apache.zeppelin.clustering.rpc.wire.InterpreterParam;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.rpc.wire.RefusedException;
 import org.apache.zeppelin.clustering.rpc.wire.StaleException;
+import org.apache.zeppelin.clustering.rpc.wire.UnavailableException;
 import org.apache.zeppelin.clustering.servers.CallFailure;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.servers.Servers;
@@ -360,6 +361,43 @@ public final class ProcessUse {
     } catch (StaleException e) {
       throw new IOException(
           "The interpreter process " + process + " has ended. Run the paragraph again.", e);
+    }
+  }
+
+  /** What the manager of a process says about it. */
+  public enum ManagerState {
+    /** The manager serves the process, or the process has ended. */
+    SETTLED,
+    /** The manager is taking the process over, has given it away, or gets no answer from it. */
+    CHANGING,
+    UNREACHABLE
+  }
+
+  /** Asks the manager that this server's replica names, once. */
+  public ManagerState askManager(String interpreterGroupId, long timeoutMillis) {
+    Optional<RunningProcess> process =
+        metadata
+            .local()
+            .row(Schema.PROCESSES, interpreterGroupId)
+            .filter(entry -> entry.value().isSetHost())
+            .map(RunningProcess::of);
+    if (process.isEmpty()) {
+      return ManagerState.SETTLED;
+    }
+    ProcessRef ref = process.get().ref();
+    try {
+      callManager(
+          process.get(),
+          () -> supervisor.require(ref),
+          timeoutMillis,
+          RpcCall.of(client -> client.checkProcess(ref)));
+      return ManagerState.SETTLED;
+    } catch (StaleException e) {
+      return ManagerState.SETTLED;
+    } catch (UnavailableException e) {
+      return ManagerState.CHANGING;
+    } catch (TException e) {
+      return ManagerState.UNREACHABLE;
     }
   }
 

@@ -50,6 +50,7 @@ import org.apache.zeppelin.clustering.zeppelin.interpreters.SettingReadiness;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.SettingVersions;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.SharedValues;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.SilentProcesses;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.Takeovers;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ThisMachine;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.YarnClient;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinGroups;
@@ -167,12 +168,19 @@ final class MemberInterpreters implements AutoCloseable {
     this.variables =
         new AngularVariables(
             cluster.processes(), manager, noteId -> owners.get().owns(noteId), gateways.queues);
+    long valuesMillis = configured.config().get(Settings.VALUES_TIMEOUT_MS);
+    Takeovers takeovers = new Takeovers(group -> cluster.use().askManager(group, valuesMillis));
+    parts.onStart(() -> services.metadata().watch(takeovers));
     this.values =
         parts.add(
             new SharedValues(
                 cluster.processes(),
+                takeovers,
+                () -> services.servers().session().isPresent(),
                 services.connector(),
-                configured.config().get(Settings.VALUES_TIMEOUT_MS)),
+                valuesMillis,
+                configured.config().get(Settings.SESSION_TIMEOUT_MS)
+                    + SharedValues.TAKEOVER_MILLIS),
             SharedValues::close);
     this.live =
         new LiveOutput(

@@ -31,6 +31,7 @@ public final class FakeWorld {
   private volatile Optional<FakeYarn> yarn = Optional.empty();
   private volatile Runnable beforeStart = () -> {};
   private volatile Runnable whileStopping = () -> {};
+  private volatile Runnable whileAdopting = () -> {};
 
   /** Makes each later start on the server fail with the cause. */
   void failOn(String server, String cause) {
@@ -58,6 +59,11 @@ public final class FakeWorld {
   /** Sets an action that runs before each start. */
   void beforeStart(Runnable step) {
     beforeStart = step;
+  }
+
+  /** Sets an action that runs during each takeover, before the process reports to its manager. */
+  void whileAdopting(Runnable step) {
+    whileAdopting = step;
   }
 
   /** Sets an action that runs during each stop, before the process has ended. */
@@ -155,6 +161,7 @@ public final class FakeWorld {
 
     @Override
     public LocalProcess adopt(ProcessEntry process, boolean lost) throws IOException {
+      whileAdopting.run();
       for (FakeProcess each : processes) {
         if (!hung && each.alive() && each.port() == process.getPort()) {
           each.reportsTo.add(server);

@@ -8,12 +8,16 @@ import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.interpreters.NodesOfCase.OnRaft;
+import org.apache.zeppelin.clustering.metadata.Await;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.servers.Drain;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.Takeovers;
 import org.junit.Test;
 import org.junit.experimental.categories.Category;
 
@@ -46,6 +50,35 @@ public class ProcessSuccessionTest extends ProcessServers {
       await("the server has received the new manager", () -> heard.contains(moved));
       assertEquals(List.of(), nodes.get(node).local.forgotten);
     }
+  }
+
+  @Test
+  public void allServersCanFindOutWhenATakeoverHasEnded() throws Exception {
+    List<Takeovers> views = new ArrayList<>();
+    for (TestNode node : nodes.subList(1, 3)) {
+      Takeovers view = new Takeovers(group -> node.cluster.use().askManager(group, 60_000));
+      node.metadata.watch(view);
+      views.add(view);
+    }
+    find(0);
+    find(1);
+    find(2);
+    assertTrue(views.stream().noneMatch(view -> view.isUnderWay(GROUP) || view.isDue(GROUP)));
+    CountDownLatch reconnected = new CountDownLatch(1);
+    world.whileAdopting(() -> Await.open(reconnected));
+
+    try {
+      nodes.get(0).crash();
+      assertTrue(views.stream().allMatch(view -> view.isDue(GROUP)));
+      await("the takeover", () -> views.stream().allMatch(view -> view.isUnderWay(GROUP)));
+    } finally {
+      reconnected.countDown();
+    }
+
+    await(
+        "the end of the takeover",
+        () -> views.stream().noneMatch(view -> view.isUnderWay(GROUP) || view.isDue(GROUP)));
+    assertEquals(1, world.alive().get(0).reportsTo.size());
   }
 
   @Test

@@ -402,7 +402,11 @@ public final class EventGateway {
       throws TException {
     switch (method) {
       case "getAllResources":
-        return Optional.of(values.all((String) arguments[0], group -> guard.shares(caller, group)));
+        return Optional.of(
+            values.all(
+                (String) arguments[0],
+                group -> guard.shares(caller, group),
+                () -> !cluster.runs().ofProcesses().notesOf((String) arguments[0]).isEmpty()));
       case "getResource":
         return Optional.of(values.get(ResourceId.fromJson((String) arguments[0])));
       case "invokeMethod":

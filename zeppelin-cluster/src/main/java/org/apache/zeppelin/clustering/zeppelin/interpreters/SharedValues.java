@@ -7,13 +7,16 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.thrift.TException;
@@ -42,23 +45,40 @@ public final class SharedValues implements AutoCloseable {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(SharedValues.class);
   private static final int CONNECT_MILLIS = 5_000;
+  private static final long PAUSE_MILLIS = 250;
+
+  /** Enough for a new manager to take a process over, or to find it silent. */
+  public static final long TAKEOVER_MILLIS = 30_000;
 
   /** So that a long garbage collection does not end the transfer of a large value. */
   private static final int UNANSWERED_PROBES = 3;
 
   private final ProcessDirectory processes;
+  private final Takeovers takeovers;
+  private final BooleanSupplier leased;
   private final Optional<ProcessConnector> connector;
   private final long timeoutMillis;
+  private final long patienceMillis;
   private final ExecutorService threads = DaemonThreads.cached("cluster-values");
 
   /**
    * @param connector empty when servers have no certificates
    * @param timeoutMillis total time to collect the names of the values of all processes, and
    *     interval of the probes while a value is read
+   * @param patienceMillis how long {@link #all} waits for takeovers and for the lease
+   * @param leased false while this server has no lease, and therefore denies rights to notes
    */
   public SharedValues(
-      ProcessDirectory processes, Optional<ProcessConnector> connector, long timeoutMillis) {
+      ProcessDirectory processes,
+      Takeovers takeovers,
+      BooleanSupplier leased,
+      Optional<ProcessConnector> connector,
+      long timeoutMillis,
+      long patienceMillis) {
     this.processes = processes;
+    this.takeovers = takeovers;
+    this.leased = leased;
+    this.patienceMillis = patienceMillis;
     this.connector = connector;
     this.timeoutMillis = timeoutMillis;
   }
@@ -69,49 +89,151 @@ public final class SharedValues implements AutoCloseable {
   }
 
   /**
-   * Lists names and types of the values in the processes of other groups, in Zeppelin's JSON. All
-   * processes are called at the same time. Processes that do not answer within the timeout are left
-   * out.
+   * Lists names and types of the values in the processes of other groups, in Zeppelin's JSON. Waits
+   * while a takeover hides values. Leaves out silent processes, and those that do not answer within
+   * the timeout although their manager serves them.
    *
-   * @param readable whether the caller may read the values of a group; tested only for groups that
-   *     have values
+   * @param readable whether the caller may read the values of a group
+   * @param usersKnown false while no run in the caller's process is registered at this server
+   * @throws TException if the wait is too long, with a message for the user
    */
-  public List<String> all(String interpreterGroupId, Predicate<String> readable) {
-    long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
-    List<Call<List<String>>> calls =
-        processes.running().stream()
-            .filter(process -> !process.isSilent())
-            .filter(process -> !process.getInterpreterGroupId().equals(interpreterGroupId))
-            .map(process -> new Call<>(process, Client::resourcePoolGetAll))
-            .collect(Collectors.toList());
-    List<Future<List<String>>> answers =
-        calls.stream().map(call -> threads.submit(call::make)).collect(Collectors.toList());
-    List<String> all = new ArrayList<>();
+  public List<String> all(
+      String interpreterGroupId, Predicate<String> readable, BooleanSupplier usersKnown)
+      throws TException {
+    long end = after(patienceMillis);
+    Listing listing = new Listing(interpreterGroupId, readable);
+    // A denial is final only if this server knows the users and their rights.
+    Predicate<String> awaited =
+        readable.or(group -> !leased.getAsBoolean() || !usersKnown.getAsBoolean());
     try {
-      for (int i = 0; i < calls.size(); i++) {
-        List<String> values = answer(calls.get(i), answers.get(i), end);
-        if (!values.isEmpty() && readable.test(calls.get(i).process.getInterpreterGroupId())) {
-          all.addAll(values);
+      for (Optional<String> group = listing.proceed(awaited);
+          group.isPresent();
+          group = listing.proceed(awaited)) {
+        pause(end, "no server has taken over the process of interpreter group " + group.get());
+      }
+      // Runs are registered just after a takeover. A thread outside a paragraph has none.
+      long usersEnd = after(timeoutMillis);
+      while (true) {
+        boolean hasLease = leased.getAsBoolean();
+        boolean hasUsers = usersKnown.getAsBoolean() || hasPassed(usersEnd);
+        List<String> all = new ArrayList<>();
+        if (listing.addReadable(all) || (hasLease && hasUsers && leased.getAsBoolean())) {
+          return all;
+        }
+        if (hasUsers) {
+          pause(end, "no majority of servers is reachable, so permissions cannot be checked");
+        } else {
+          Thread.sleep(PAUSE_MILLIS);
         }
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-    } finally {
-      calls.forEach(Call::close);
+      throw unreadable("the request was interrupted");
     }
-    return all;
   }
 
-  private List<String> answer(Call<?> call, Future<List<String>> answer, long end)
+  private static long after(long millis) {
+    return System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
+  }
+
+  private static boolean hasPassed(long nanos) {
+    return nanos - System.nanoTime() <= 0;
+  }
+
+  private static void pause(long end, String obstacle) throws TException, InterruptedException {
+    if (hasPassed(end)) {
+      throw unreadable(obstacle);
+    }
+    Thread.sleep(PAUSE_MILLIS);
+  }
+
+  private static TException unreadable(String reason) {
+    return new InterpreterRPCException(
+        "The values of other interpreters cannot be read: " + reason + ". Try again later");
+  }
+
+  /** The answers of the processes for one caller. For one thread. */
+  private final class Listing {
+    private final String own;
+    private final Predicate<String> readable;
+    private final Map<String, List<String>> byGroup = new LinkedHashMap<>();
+
+    /** The caller may then have missed a value of its own process. */
+    private boolean ownTakenOver;
+
+    private Listing(String own, Predicate<String> readable) {
+      this.own = own;
+      this.readable = readable;
+    }
+
+    /** Calls the missing processes at the same time. Returns an awaited one that is left. */
+    private Optional<String> proceed(Predicate<String> awaited) throws InterruptedException {
+      List<String> missing = new ArrayList<>();
+      List<Call<List<String>>> calls = new ArrayList<>();
+      for (ProcessEntry process : processes.running()) {
+        String group = process.getInterpreterGroupId();
+        if (process.isSilent() || byGroup.containsKey(group)) {
+          continue;
+        }
+        // Zeppelin's reconnect empties the pool, until ReconnectedProcess has moved the values.
+        if (takeovers.isUnderWay(group)) {
+          missing.add(group);
+          ownTakenOver |= group.equals(own);
+        } else if (ownTakenOver || !group.equals(own)) {
+          calls.add(new Call<>(process, Client::resourcePoolGetAll));
+        }
+      }
+      long end = after(timeoutMillis);
+      List<Future<List<String>>> answers =
+          calls.stream().map(call -> threads.submit(call::make)).collect(Collectors.toList());
+      try {
+        for (int i = 0; i < calls.size(); i++) {
+          ProcessEntry process = calls.get(i).process;
+          String group = process.getInterpreterGroupId();
+          Optional<List<String>> values = answer(calls.get(i), answers.get(i), end);
+          if ((values.isEmpty() && takeovers.isDue(group)) || hasOtherManager(process)) {
+            missing.add(group);
+          } else {
+            byGroup.put(group, values.orElse(List.of()));
+          }
+        }
+      } finally {
+        calls.forEach(Call::close);
+      }
+      return missing.stream().filter(awaited).findFirst();
+    }
+
+    /** Returns false if the caller may not read some values. */
+    private boolean addReadable(List<String> all) {
+      boolean complete = true;
+      for (Map.Entry<String, List<String>> values : byGroup.entrySet()) {
+        if (values.getValue().isEmpty() || readable.test(values.getKey())) {
+          all.addAll(values.getValue());
+        } else {
+          complete = false;
+        }
+      }
+      return complete;
+    }
+  }
+
+  private boolean hasOtherManager(ProcessEntry called) {
+    return processes
+        .running(called.getInterpreterGroupId())
+        .filter(now -> !now.getManagerSession().equals(called.getManagerSession()))
+        .isPresent();
+  }
+
+  private Optional<List<String>> answer(Call<?> call, Future<List<String>> answer, long end)
       throws InterruptedException {
     try {
-      return answer.get(Math.max(0, end - System.nanoTime()), TimeUnit.NANOSECONDS);
+      return Optional.of(answer.get(Math.max(0, end - System.nanoTime()), TimeUnit.NANOSECONDS));
     } catch (TimeoutException e) {
       LOGGER.warn("Shared values left out process={}: no answer after {} ms", call, timeoutMillis);
     } catch (ExecutionException e) {
       LOGGER.warn("Shared values left out process={}: {}", call, e.getCause().toString());
     }
-    return List.of();
+    return Optional.empty();
   }
 
   /**
@@ -120,7 +242,12 @@ public final class SharedValues implements AutoCloseable {
    * @throws TException when the process cannot be called or hangs, with a message for the user
    */
   public ByteBuffer get(ResourceId id) throws TException {
-    return ask(id, client -> client.resourceGet(id.getNoteId(), id.getParagraphId(), id.getName()));
+    ByteBuffer value =
+        ask(id, client -> client.resourceGet(id.getNoteId(), id.getParagraphId(), id.getName()));
+    if (!value.hasRemaining() && takeovers.isUnderWay(id.getResourcePoolId())) {
+      throw unreadable("another server is taking over the process of value " + id.getName());
+    }
+    return value;
   }
 
   /**

@@ -4,29 +4,49 @@ package org.apache.zeppelin.clustering.zeppelin.release;
 import java.lang.reflect.InvocationTargetException;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.interpreter.InterpreterGroup;
 import org.apache.zeppelin.interpreter.remote.PooledRemoteClient.RemoteFunction;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreterEventClient;
 import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterEventService.Client;
 import org.apache.zeppelin.interpreter.thrift.RunParagraphsEvent;
+import org.apache.zeppelin.resource.DistributedResourcePool;
+import org.apache.zeppelin.resource.RemoteResource;
+import org.apache.zeppelin.resource.ResourceId;
+import org.apache.zeppelin.resource.ResourcePool;
+import org.apache.zeppelin.resource.ResourceSet;
 
 /**
  * Lets {@code z.run} and {@code z.runNote} fail if no server has confirmed them. Zeppelin's client
- * only logs that, so the calling paragraph would succeed. This class runs in the interpreter
- * process, and makes all calls through the present client there.
+ * only logs that, so the calling paragraph would succeed. Lets {@code z.get} wait for the next
+ * manager. This class runs in the interpreter process, and makes all calls through the present
+ * client there.
  */
-@TouchesZeppelin("fail a z.run that no server has confirmed")
+@TouchesZeppelin("fail a z.run that no server has confirmed, and let z.get wait for a server")
 public final class CheckedEvents extends RemoteInterpreterEventClient {
   /** Zeppelin's errors for a wrong id. Notes that have one succeed on a plain server. */
   public static final String MISTAKE = "java.io.IOException: Not existed ";
 
+  private static final long MANAGER_WAIT_SECONDS = 60;
+  private static final long PAUSE_MILLIS = 250;
+
   private final Thread server;
+  private final String group;
 
   CheckedEvents(Thread server) {
     super("", 0, 1);
     this.server = server;
-    setIntpGroupId(((InterpreterGroup) read(ProcessServer.GROUP)).getId());
+    this.group = ((InterpreterGroup) read(ProcessServer.GROUP)).getId();
+    setIntpGroupId(group);
+  }
+
+  /** Makes the pool read the values of other processes through this client. */
+  void connect(ResourcePool pool) {
+    if (pool instanceof DistributedResourcePool) {
+      ProcessServer.CONNECTOR.write(pool, this);
+    }
   }
 
   private Object read(NamedMember getter) {
@@ -55,6 +75,50 @@ public final class CheckedEvents extends RemoteInterpreterEventClient {
       if (!reason.startsWith(MISTAKE)) {
         throw new IllegalStateException(
             "The paragraphs may not have started. Check them before you try again: " + reason, e);
+      }
+    }
+  }
+
+  /** Zeppelin's client returns null after an error, at which its pool fails without the reason. */
+  @Override
+  public ResourceSet getAllResources() {
+    ResourceSet all = new ResourceSet();
+    for (String json : awaitServer(() -> callRemoteFunction(call -> call.getAllResources(group)))) {
+      RemoteResource value = RemoteResource.fromJson(json);
+      value.setResourcePoolConnector(this);
+      all.add(value);
+    }
+    return all;
+  }
+
+  @Override
+  public Object readResource(ResourceId id) {
+    return awaitServer(() -> super.readResource(id));
+  }
+
+  /** Repeats a call without effects until a server answers. */
+  private static <T> T awaitServer(Supplier<T> call) {
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(MANAGER_WAIT_SECONDS);
+    while (true) {
+      try {
+        return call.get();
+      } catch (RuntimeException e) {
+        // Zeppelin's client throws this very class, and only a server's answer has a message.
+        if (e.getClass() != RuntimeException.class || e.getMessage() != null) {
+          throw e;
+        }
+      }
+      if (end - System.nanoTime() <= 0) {
+        throw new IllegalStateException(
+            "The values of other interpreters cannot be read: no server has answered for "
+                + MANAGER_WAIT_SECONDS
+                + " s. Try again later");
+      }
+      try {
+        Thread.sleep(PAUSE_MILLIS);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        throw new IllegalStateException("The wait for a value of another interpreter was ended", e);
       }
     }
   }

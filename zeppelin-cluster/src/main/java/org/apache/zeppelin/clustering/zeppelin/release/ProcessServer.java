@@ -55,6 +55,12 @@ final class ProcessServer {
   static final NamedMember CONNECTIONS =
       NamedMember.field(HANG_UP, REMOTE + "PooledRemoteClient", "remoteClientFactory");
 
+  static final NamedMember CONNECTOR =
+      NamedMember.field(
+          "let z.get wait for the next manager of its process",
+          "org.apache.zeppelin.resource.DistributedResourcePool",
+          "connector");
+
   private ProcessServer() {}
 
   /** Returns the thread that is Zeppelin's server for calls to this process. */

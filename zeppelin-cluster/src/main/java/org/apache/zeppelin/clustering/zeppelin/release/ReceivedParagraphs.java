@@ -410,6 +410,7 @@ public final class ReceivedParagraphs extends Application {
       ProcessServer.JOB_INTERPRETER.write(job, gate);
       ProcessServer.CONTEXT_PROGRESS.write(context, gate.progress);
       context.setIntpEventClient(events);
+      events.connect(context.getResourcePool());
       if (run.startsWith(PersonalOutput.JOB)) {
         PersonalOutput.install(events, context);
       }

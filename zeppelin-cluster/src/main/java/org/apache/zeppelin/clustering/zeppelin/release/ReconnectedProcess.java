@@ -54,6 +54,7 @@ public final class ReconnectedProcess extends Application {
     Object formerCalls = ProcessServer.CALLS.read(former);
     complete(group, (DistributedResourcePool) ProcessServer.POOL.call(server), client);
     CheckedEvents events = new CheckedEvents(server);
+    events.connect(group.getResourcePool());
     InterpreterContext.getAllContexts().values().forEach(each -> each.setIntpEventClient(events));
     if (former != client && LOST.equals(context.getParagraphId())) {
       hangUp(formerCalls);

@@ -210,7 +210,7 @@ public class EventGatewayTest {
     when(runs.usersOf("md")).thenReturn(Set.of("ann"));
     when(users.mayUse("ann", "sh")).thenReturn(true);
     List<String> asked = new ArrayList<>();
-    when(values.all(eq("md"), any()))
+    when(values.all(eq("md"), any(), any()))
         .thenAnswer(
             call -> {
               Predicate<String> groups = call.getArgument(1);

@@ -15,12 +15,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import org.apache.thrift.server.TServer;
 import org.apache.thrift.server.TThreadPoolServer;
 import org.apache.thrift.transport.TServerSocket;
 import org.apache.zeppelin.clustering.fixtures.Sample;
 import org.apache.zeppelin.clustering.interpreters.ProcessDirectory;
+import org.apache.zeppelin.clustering.interpreters.ProcessUse.ManagerState;
 import org.apache.zeppelin.clustering.metadata.Await;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.RowChange;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.ports.FreePorts;
@@ -30,6 +36,7 @@ import org.apache.zeppelin.resource.ResourceId;
 import org.junit.After;
 import org.junit.Before;
 import org.junit.Test;
+import org.junit.function.ThrowingRunnable;
 
 /**
  * Process {@code sh} shares a value. Process {@code hung} accepts connections but never answers,
@@ -42,8 +49,15 @@ public class SharedValuesTest {
 
   private final RemoteInterpreterService.Iface sh = mock(RemoteInterpreterService.Iface.class);
   private final ProcessDirectory directory = mock(ProcessDirectory.class);
-  private final SharedValues values = new SharedValues(directory, Optional.empty(), TIMEOUT_MILLIS);
-  private final SharedValues impatient = new SharedValues(directory, Optional.empty(), 200);
+  private volatile Function<String, ManagerState> managers = group -> ManagerState.SETTLED;
+  private volatile boolean leased = true;
+  private final Takeovers takeovers = new Takeovers(group -> managers.apply(group));
+  private final SharedValues values =
+      new SharedValues(
+          directory, takeovers, () -> leased, Optional.empty(), TIMEOUT_MILLIS, 60_000);
+  private final SharedValues impatient =
+      new SharedValues(directory, takeovers, () -> leased, Optional.empty(), 200, 1);
+  private ProcessEntry holder;
   private TServer server;
   private Thread serving;
   private ServerSocket hung;
@@ -59,16 +73,16 @@ public class SharedValuesTest {
     serving.start();
     Await.until("the process accepts connections", server::isServing);
     hung = new ServerSocket(0, 10, InetAddress.getByName(HOST));
-    List<ProcessEntry> processes =
-        List.of(
-            process("gone", FreePorts.one()),
-            process("hung", hung.getLocalPort()),
-            process("sh", port));
-    when(directory.running()).thenReturn(processes);
+    holder = process("sh", port);
+    run(process("gone", FreePorts.one()), process("hung", hung.getLocalPort()), holder);
+    when(sh.resourcePoolGetAll()).thenReturn(List.of("colour"));
+  }
+
+  private void run(ProcessEntry... processes) {
+    when(directory.running()).thenReturn(List.of(processes));
     for (ProcessEntry process : processes) {
       when(directory.running(process.getInterpreterGroupId())).thenReturn(Optional.of(process));
     }
-    when(sh.resourcePoolGetAll()).thenReturn(List.of("colour"));
   }
 
   private static ProcessEntry process(String group, int port) {
@@ -87,12 +101,124 @@ public class SharedValuesTest {
   }
 
   @Test
-  public void processesThatDoNotAnswerAreLeftOut() {
+  public void processesThatDoNotAnswerAreLeftOut() throws Exception {
     List<String> judged = new ArrayList<>();
-    assertEquals(List.of("colour"), values.all("md", judged::add));
+    assertEquals(List.of("colour"), values.all("md", judged::add, () -> true));
     assertEquals(List.of("sh"), judged);
-    assertEquals("values the caller may not read", List.of(), values.all("md", group -> false));
-    assertEquals("values of the caller itself", List.of(), values.all("sh", group -> true));
+    assertEquals(
+        "values the caller may not read", List.of(), values.all("md", group -> false, () -> true));
+    assertEquals("values of the caller itself", List.of(), all("sh"));
+  }
+
+  private List<String> all(String caller) throws Exception {
+    return values.all(caller, group -> true, () -> true);
+  }
+
+  /** The process lacks its values until its manager has answered the second question. */
+  @SuppressWarnings("unchecked")
+  private AtomicInteger beginTakeover() throws Exception {
+    run(holder);
+    Row<ProcessEntry> before = mock(Row.class);
+    Row<ProcessEntry> after = mock(Row.class);
+    when(before.value()).thenReturn(holder.deepCopy().setManagerSession("crashed"));
+    when(after.value()).thenReturn(holder);
+    RowChange change = mock(RowChange.class);
+    when(change.before(Schema.PROCESSES)).thenReturn(Optional.of(before));
+    when(change.after(Schema.PROCESSES)).thenReturn(Optional.of(after));
+    takeovers.changed(change);
+    AtomicInteger asked = new AtomicInteger();
+    managers = group -> asked.incrementAndGet() > 2 ? ManagerState.SETTLED : ManagerState.CHANGING;
+    when(sh.resourcePoolGetAll()).then(call -> asked.get() > 2 ? List.of("colour") : List.of());
+    return asked;
+  }
+
+  @Test
+  public void theValuesOfAProcessAreAwaitedDuringItsTakeover() throws Exception {
+    AtomicInteger asked = beginTakeover();
+    assertEquals(List.of("colour"), all("md"));
+    assertEquals(List.of("colour"), all("md"));
+    assertEquals("the manager is not asked again", 3, asked.get());
+  }
+
+  @Test
+  public void aProcessGetsItsOwnValuesIfItAsksDuringItsTakeover() throws Exception {
+    beginTakeover();
+    assertEquals(List.of("colour"), all("sh"));
+    assertEquals(List.of(), all("sh"));
+  }
+
+  @Test
+  public void aTakeoverThatDoesNotEndIsAnErrorOnlyForReadersOfItsProcess() throws Exception {
+    beginTakeover();
+    managers = group -> ManagerState.CHANGING;
+    assertEquals(List.of(), impatient.all("md", group -> false, () -> true));
+    assertRefused("interpreter group sh", () -> impatient.all("md", group -> true, () -> true));
+
+    when(sh.resourceGet(any(), any(), any())).thenReturn(ByteBuffer.allocate(0));
+    ResourceId id = ResourceId.fromJson("{\"resourcePoolId\":\"sh\",\"name\":\"colour\"}");
+    assertRefused("another server", () -> values.get(id));
+  }
+
+  private static void assertRefused(String reason, ThrowingRunnable read) {
+    String error = assertThrows(InterpreterRPCException.class, read).getErrorMessage();
+    assertTrue(error, error.contains(reason));
+  }
+
+  /** With TLS, a call to another machine goes through the server there. */
+  @Test
+  public void aProcessThatIsUnreachableWithItsManagerIsAwaited() throws Exception {
+    run(process("sh", FreePorts.one()));
+    managers =
+        group -> {
+          run(holder);
+          return ManagerState.UNREACHABLE;
+        };
+    assertEquals(List.of("colour"), all("md"));
+  }
+
+  @Test
+  public void theWaitEndsWhenTheNewManagerFindsTheProcessSilent() throws Exception {
+    ProcessEntry lost = process("lost", FreePorts.one());
+    run(lost, holder);
+    managers =
+        group -> {
+          run(lost.deepCopy().setSilent(true), holder);
+          return ManagerState.CHANGING;
+        };
+    assertEquals(List.of("colour"), all("md"));
+  }
+
+  @Test
+  public void aNewManagerWaitsUntilItKnowsTheUsersOfTheCaller() throws Exception {
+    run(holder);
+    AtomicInteger checks = new AtomicInteger();
+    assertEquals(
+        List.of("colour"),
+        values.all("md", group -> checks.incrementAndGet() > 1, () -> checks.get() > 1));
+    assertEquals("no paragraph runs", List.of(), values.all("md", group -> false, () -> false));
+  }
+
+  @Test
+  public void noValueIsDeniedWithoutALease() throws Exception {
+    run(holder);
+    leased = false;
+    assertEquals(List.of("colour"), all("md"));
+    assertEquals(
+        List.of("colour"),
+        values.all(
+            "md",
+            group -> {
+              boolean granted = leased;
+              leased = true;
+              return granted;
+            },
+            () -> true));
+
+    leased = false;
+    try (SharedValues brief =
+        new SharedValues(directory, takeovers, () -> leased, Optional.empty(), 60_000, 1)) {
+      assertRefused("majority", () -> brief.all("md", group -> false, () -> true));
+    }
   }
 
   @Test
