@@ -150,6 +150,7 @@ final class Gateways implements AutoCloseable {
             serverId,
             new AnnouncedAddress(settings.ownHost(), settings.servers()),
             settings.zeppelin(),
+            settings.config().get(Settings.DIR),
             new WithheldFiles(settings.config()),
             connections,
             joined);

@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.zeppelin;
 import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +37,7 @@ final class ProcessGateway implements ClusterProcesses {
   private final String self;
   private final AnnouncedAddress address;
   private final ZeppelinConfiguration configuration;
+  private final Path directory;
   private final WithheldFiles withheld;
   private final EventConnections connections;
   private final JoinedMember joined;
@@ -43,17 +45,20 @@ final class ProcessGateway implements ClusterProcesses {
 
   /**
    * @param self id of this server
+   * @param directory {@code zeppelin.cluster.dir}
    */
   ProcessGateway(
       String self,
       AnnouncedAddress address,
       ZeppelinConfiguration configuration,
+      Path directory,
       WithheldFiles withheld,
       EventConnections connections,
       JoinedMember joined) {
     this.self = self;
     this.address = address;
     this.configuration = configuration;
+    this.directory = directory;
     this.withheld = withheld;
     this.connections = connections;
     this.joined = joined;
@@ -77,7 +82,7 @@ final class ProcessGateway implements ClusterProcesses {
 
   @Override
   public void launching(ExecRemoteInterpreterProcess process) {
-    LaunchShortcuts.skipNeedlessDownload(process, configuration);
+    LaunchShortcuts.skipNeedlessDownload(process, configuration, directory);
     address.addTo(process.getEnv());
   }
 

@@ -4,6 +4,8 @@ package org.apache.zeppelin.clustering.zeppelin.interpreters;
 import com.google.common.io.Files;
 import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -11,6 +13,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.files.DurableFiles;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.apache.zeppelin.conf.ZeppelinConfiguration.ConfVars;
@@ -29,11 +32,23 @@ public final class LaunchShortcuts {
 
   private static final String SCRIPT = "bin/interpreter.sh";
 
-  /** The script appends the command of the downloader to this variable, and executes the result. */
-  private static final String DOWNLOAD_COMMAND = "INTERPRETER_DOWNLOAD_COMMAND";
+  /** The function of the script that starts the downloader. */
+  private static final String DOWNLOAD = "downloadInterpreterLibraries";
 
-  /** The shell command that ignores its arguments. */
-  private static final String NO_OPERATION = ":";
+  /** Bash executes the file that this variable names before the script. */
+  private static final String BASH_ENV = "BASH_ENV";
+
+  private static final String STARTUP_FILE = "skip-download.sh";
+
+  /** The alias replaces calls of the function, but no declaration with the word "function". */
+  private static final String STARTUP =
+      String.join(
+          "\n",
+          "# Written by zeppelin-cluster, for launches whose libraries are already in place.",
+          "unset " + BASH_ENV,
+          "shopt -s expand_aliases",
+          "alias " + DOWNLOAD + "='mkdir -p \"$LOCAL_INTERPRETER_REPO\"'",
+          "");
 
   private static final Pattern SCALA_LIBRARY =
       Pattern.compile("scala-library-(2\\.1[23])\\.\\d+\\.jar");
@@ -64,36 +79,55 @@ public final class LaunchShortcuts {
   /**
    * Disables the downloader of the process's libraries if it would change no file. Another runner
    * than Zeppelin's script keeps it, because it may start the process on another machine.
+   *
+   * @param directory receives a file for Bash; no other user may write there
    */
   public static void skipNeedlessDownload(
-      ExecRemoteInterpreterProcess process, ZeppelinConfiguration configuration) {
+      ExecRemoteInterpreterProcess process, ZeppelinConfiguration configuration, Path directory) {
     File served =
         new File(
             configuration.getAbsoluteDir(ConfVars.ZEPPELIN_DEP_LOCALREPO),
             process.getInterpreterSettingName());
-    if (configuration.getAbsoluteDir(SCRIPT).equals(process.getInterpreterRunner())
-        && haveSameJars(served, new File(process.getLocalRepoDir()))) {
-      process.getEnv().putIfAbsent(DOWNLOAD_COMMAND, NO_OPERATION);
+    String script = configuration.getAbsoluteDir(SCRIPT);
+    try {
+      if (script.equals(process.getInterpreterRunner())
+          && text(new File(script)).contains("function " + DOWNLOAD)
+          && haveSameJars(served, new File(process.getLocalRepoDir()))) {
+        // Bash expands the value as if it were in double quotes.
+        process
+            .getEnv()
+            .putIfAbsent(BASH_ENV, startupFile(directory).replaceAll("[$`\"\\\\]", "\\\\$0"));
+      }
+    } catch (IOException e) {
+      LOGGER.debug("Download of libraries not skipped served={}", served, e);
     }
   }
 
+  /** Writes the file unless it is up to date, and returns its absolute path. */
+  private static String startupFile(Path directory) throws IOException {
+    File file = directory.resolve(STARTUP_FILE).toFile();
+    if (!file.exists() || !text(file).equals(STARTUP)) {
+      new DurableFiles().replace(file.toPath(), STARTUP.getBytes(StandardCharsets.UTF_8));
+    }
+    return file.getAbsolutePath();
+  }
+
+  private static String text(File file) throws IOException {
+    return new String(Files.toByteArray(file), StandardCharsets.UTF_8);
+  }
+
   /** Reads no file if both are the same folder, as they are by default. */
-  private static boolean haveSameJars(File served, File used) {
+  private static boolean haveSameJars(File served, File used) throws IOException {
     Set<String> names = jars(served);
     if (!names.equals(jars(used))) {
       return false;
     }
-    try {
-      for (String name : names) {
-        if (!Files.equal(new File(served, name), new File(used, name))) {
-          return false;
-        }
+    for (String name : names) {
+      if (!Files.equal(new File(served, name), new File(used, name))) {
+        return false;
       }
-      return true;
-    } catch (IOException e) {
-      LOGGER.debug("Libraries not compared served={} used={}", served, used, e);
-      return false;
     }
+    return true;
   }
 
   /** The names of the jars; none if the folder does not exist. */

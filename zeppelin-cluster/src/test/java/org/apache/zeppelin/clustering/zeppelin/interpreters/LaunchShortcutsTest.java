@@ -8,6 +8,8 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -16,6 +18,7 @@ import org.apache.zeppelin.clustering.fixtures.TestFiles;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.apache.zeppelin.conf.ZeppelinConfiguration.ConfVars;
 import org.apache.zeppelin.interpreter.remote.ExecRemoteInterpreterProcess;
+import org.junit.Before;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
@@ -23,9 +26,21 @@ import org.junit.rules.TemporaryFolder;
 /** A JVM is saved only if the files leave no doubt about its result. */
 public class LaunchShortcutsTest {
 
-  private static final String SCRIPT = "/zeppelin/bin/interpreter.sh";
+  private static final String SCRIPT = "bin/interpreter.sh";
+  private static final String DECLARATION = "function downloadInterpreterLibraries()";
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
+
+  private final Map<String, String> environment = new HashMap<>();
+  private String script;
+  private Path directory;
+
+  @Before
+  public void install() throws IOException {
+    script = script(SCRIPT, DECLARATION);
+    // Bash expands the name of its startup file.
+    directory = folder.newFolder("a $b `c` \"d\" \\e").toPath();
+  }
 
   private Path write(String file, String content) throws IOException {
     return TestFiles.write(folder.getRoot().toPath().resolve(file), content);
@@ -56,37 +71,75 @@ public class LaunchShortcutsTest {
     assertEquals(Optional.empty(), LaunchShortcuts.scalaVersion(null));
   }
 
-  private boolean downloads(String runner, String localRepo) {
+  /** Writes a script whose function, as in Zeppelin after 0.12.1, uses no inherited variable. */
+  private String script(String name, String declaration) throws IOException {
+    return write(
+            name,
+            "LOCAL_INTERPRETER_REPO=$1\n"
+                + declaration
+                + " {\n  echo download\n}\n"
+                + "downloadInterpreterLibraries\n"
+                + "echo \"launch${BASH_ENV-}\"\n")
+        .toString();
+  }
+
+  private boolean downloads(String runner, String localRepo) throws Exception {
     ZeppelinConfiguration configuration = mock(ZeppelinConfiguration.class);
-    when(configuration.getAbsoluteDir("bin/interpreter.sh")).thenReturn(SCRIPT);
+    when(configuration.getAbsoluteDir(SCRIPT)).thenReturn(folder.getRoot() + "/" + SCRIPT);
     when(configuration.getAbsoluteDir(ConfVars.ZEPPELIN_DEP_LOCALREPO))
         .thenReturn(folder.getRoot() + "/served");
-    Map<String, String> environment = new HashMap<>();
+    Map<String, String> variables = new HashMap<>(environment);
     String used = folder.getRoot() + "/" + localRepo;
     LaunchShortcuts.skipNeedlessDownload(
         new ExecRemoteInterpreterProcess(
-            1, "localhost", ":", "jdbc", used, environment, 1, 1, "db", "group", false, runner),
-        configuration);
-    return environment.isEmpty();
+            1, "localhost", ":", "jdbc", used, variables, 1, 1, "db", "group", false, runner),
+        configuration,
+        directory);
+
+    ProcessBuilder bash = new ProcessBuilder("bash", runner, used).redirectErrorStream(true);
+    bash.environment().remove("BASH_ENV");
+    bash.environment().putAll(variables);
+    String said = new String(bash.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    String launch = "launch" + environment.getOrDefault("BASH_ENV", "") + "\n";
+    assertTrue(said, said.equals(launch) || said.equals("download\n" + launch));
+    return !said.equals(launch);
   }
 
   @Test
   public void downloaderRunsIfItWouldChangeAFile() throws Exception {
-    assertFalse("no libraries", downloads(SCRIPT, "used"));
+    assertFalse("no libraries", downloads(script, "used"));
+    assertTrue(Files.isDirectory(folder.getRoot().toPath().resolve("used")));
     write("served/db/a.jar", "new");
-    assertFalse("the same folder", downloads(SCRIPT, "served/db"));
-    assertTrue("missing", downloads(SCRIPT, "used"));
+    assertFalse("the same folder", downloads(script, "served/db"));
+    assertTrue("missing", downloads(script, "used"));
     write("used/a.jar", "old");
-    assertTrue("changed", downloads(SCRIPT, "used"));
+    assertTrue("changed", downloads(script, "used"));
     write("used/a.jar", "new");
     write("used/notes.txt", "");
-    assertFalse("equal", downloads(SCRIPT, "used"));
+    assertFalse("equal", downloads(script, "used"));
     write("used/b.jar", "");
-    assertTrue("removed", downloads(SCRIPT, "used"));
+    assertTrue("removed", downloads(script, "used"));
   }
 
   @Test
-  public void otherRunnersKeepTheDownloader() {
-    assertTrue(downloads("/zeppelin/bin/over-ssh.sh", "used"));
+  public void otherRunnersKeepTheDownloader() throws Exception {
+    assertTrue(downloads(script("bin/over-ssh.sh", DECLARATION), "used"));
+  }
+
+  @Test
+  public void aScriptThatDeclaresTheFunctionInAnotherWayIsLeftAlone() throws Exception {
+    assertTrue(downloads(script(SCRIPT, "downloadInterpreterLibraries()"), "used"));
+  }
+
+  @Test
+  public void theStartupFileOfASiteIsKept() throws Exception {
+    environment.put("BASH_ENV", write("site.sh", "").toString());
+    assertTrue(downloads(script, "used"));
+  }
+
+  @Test
+  public void theLaunchGoesOnIfTheStartupFileCannotBeWritten() throws Exception {
+    Files.delete(directory);
+    assertTrue(downloads(script, "used"));
   }
 }
