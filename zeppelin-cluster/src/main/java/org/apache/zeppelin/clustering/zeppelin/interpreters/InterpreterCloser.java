@@ -85,7 +85,10 @@ public final class InterpreterCloser {
       unlocked(group, step);
     } else {
       // The process ends with its last session. Runs that begin before its end would fail.
-      step.run();
+      // After 0.12.1, Zeppelin does not hold this lock yet.
+      synchronized (group) {
+        step.run();
+      }
     }
   }
 

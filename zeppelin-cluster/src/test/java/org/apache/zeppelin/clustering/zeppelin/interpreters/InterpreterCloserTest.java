@@ -101,7 +101,8 @@ public class InterpreterCloserTest {
             })
         .when(use)
         .closeSession(GROUP, "ann");
-    close();
+    // After 0.12.1, Zeppelin calls this without the lock.
+    closer.closeSession(group, "ann");
     assertTrue(locked.get());
   }
 
