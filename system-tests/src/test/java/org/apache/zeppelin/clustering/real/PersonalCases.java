@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.real;
 
 import static org.junit.Assert.assertEquals;
 
+import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -138,6 +139,28 @@ public class PersonalCases {
     ann.post(2, "/notebook/job/" + note, Map.of("params", Map.of("v", "all-of-ann")));
     ann.awaitBody(2, path, "called-all-of-ann");
     assertPrivate();
+  }
+
+  /** Zeppelin decides this for a single paragraph: after 0.12.1, only owners change the text. */
+  @Test
+  public void runAllOfAWriterChangesTheSharedTextOnlyIfASingleRunDoes() throws Exception {
+    List<String> both = List.of("ann", "bob");
+    ann.put(
+        1,
+        "/notebook/" + note + "/permissions",
+        Map.of("owners", List.of("ann"), "writers", both, "runners", both, "readers", both));
+    String export = "/notebook/export/" + note;
+
+    code = "%sample echo single-${v}";
+    ofBob.say("RUN_PARAGRAPH", content("run"));
+    ofBob.awaitHeard("PARAGRAPH", "single-run");
+    boolean shared = ann.raw(2, export).contains("echo single-");
+
+    code = "%sample echo whole-${v}";
+    String paragraphs = new Gson().toJson(List.of(content("note")));
+    ofBob.say("RUN_ALL_PARAGRAPHS", Map.of("noteId", note, "paragraphs", paragraphs));
+    ofBob.awaitHeard("PARAGRAPH", "whole-note");
+    assertEquals(shared, ann.raw(2, export).contains("echo whole-"));
   }
 
   private void assertPrivate() throws Exception {

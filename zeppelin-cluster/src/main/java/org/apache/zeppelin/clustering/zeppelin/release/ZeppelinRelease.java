@@ -27,6 +27,7 @@ import org.apache.zeppelin.notebook.Notebook;
 import org.apache.zeppelin.notebook.repo.NotebookRepo;
 import org.apache.zeppelin.notebook.scheduler.SchedulerService;
 import org.apache.zeppelin.search.SearchService;
+import org.apache.zeppelin.service.NotebookService;
 import org.apache.zeppelin.socket.NotebookSocket;
 import org.apache.zeppelin.user.AuthenticationInfo;
 
@@ -308,6 +309,12 @@ public final class ZeppelinRelease {
   /** True if {@code %conf} may set no environment variable of an interpreter with impersonation. */
   public boolean restrictsConfWithImpersonation() {
     return Adaptations.VALIDATE_CONF.exists();
+  }
+
+  /** True if only the owners of a personalised note change its shared paragraphs by a run. */
+  public boolean reservesSharedParagraphsForOwners() {
+    // No signature differs, only the code.
+    return Calls.of(NotebookService.class, "runParagraph").contains("isOwner");
   }
 
   /** Makes Zeppelin 0.10, which sends messages under a lock, handle the end of a connection. */

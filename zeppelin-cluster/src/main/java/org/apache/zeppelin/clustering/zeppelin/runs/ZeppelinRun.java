@@ -278,12 +278,8 @@ public final class ZeppelinRun implements LocalRun {
     page.forEach(
         (id, content) -> {
           Paragraph paragraph = note.getParagraph(id);
-          if (paragraph != null && isPersonal()) {
-            // First, because a new copy starts with the content of the shared paragraph.
-            applyForNow(id, content, paragraph.getUserParagraph(user.getUser()));
-          }
           if (paragraph != null) {
-            applyForNow(id, content, paragraph);
+            changed(paragraph).forEach(each -> applyForNow(id, content, each));
           }
         });
     code.request(user.getUser(), List.copyOf(paragraphIds));
@@ -396,6 +392,13 @@ public final class ZeppelinRun implements LocalRun {
     return isPersonal() ? paragraph.getUserParagraph(user.getUser()) : paragraph;
   }
 
+  /** The objects that get the content of a page and the user of the run. */
+  private List<Paragraph> changed(Paragraph paragraph) {
+    return isPersonal() && !runs.changesOnlyOwnCopies(note.getId(), user)
+        ? List.of(shown(paragraph), paragraph)
+        : List.of(shown(paragraph));
+  }
+
   /** The name in {@link #userOf}, without a lookup of roles. */
   private String nameOfUser(Paragraph paragraph) {
     if (setup.mode != RunSetup.Mode.CALL) {
@@ -422,7 +425,7 @@ public final class ZeppelinRun implements LocalRun {
   /** Sets date and user as Zeppelin does, but keeps later edits. Returns {@link #shown}. */
   private Paragraph prepare(Paragraph paragraph) {
     AuthenticationInfo actor = userOf(paragraph);
-    for (Paragraph each : List.of(paragraph, shown(paragraph))) {
+    for (Paragraph each : changed(paragraph)) {
       Optional.ofNullable(page.get(each.getId()))
           .filter(sent -> sent.isIn(each))
           .ifPresent(sent -> sent.applyTo(each));

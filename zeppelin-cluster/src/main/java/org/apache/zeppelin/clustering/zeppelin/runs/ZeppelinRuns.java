@@ -608,6 +608,12 @@ public final class ZeppelinRuns implements LocalRuns {
             && mayRun(noteId, NoteRights.names(withPresentRoles(user.getUser()))));
   }
 
+  /** True if Zeppelin lets the user change no shared paragraph of this personalised note. */
+  boolean changesOnlyOwnCopies(String noteId, AuthenticationInfo user) {
+    return zeppelin.reservesSharedParagraphsForOwners()
+        && !rights.allows(Right.OWN, noteId, NoteRights.names(user));
+  }
+
   /** Unknown roles are left out: work that needs no role goes on without the directory. */
   public AuthenticationInfo withPresentRoles(String user) {
     try {

@@ -290,6 +290,28 @@ public class ZeppelinRunTest {
   }
 
   @Test
+  public void aPersonalPageStaysInTheCopyOfAUserWhoMayNotChangeTheSharedParagraph()
+      throws IOException {
+    Note real = new Note();
+    ZeppelinRun run = personalRun(real);
+    Paragraph shared = real.getParagraph("p");
+    shared.setText("former");
+    shared.setAuthenticationInfo(new AuthenticationInfo("owner"));
+    when(runs.changesOnlyOwnCopies(real.getId(), user)).thenReturn(true);
+    when(runs.owns(any())).thenReturn(true);
+    when(control.givesUp()).thenReturn(true);
+    run.add("p", new PageParagraph(Map.of("paragraph", "sent")));
+
+    run.savePage();
+    when(runs.jobs()).thenReturn(jobs);
+    run.execute("p", control);
+
+    assertEquals("former", shared.getText());
+    assertEquals("owner", shared.getUser());
+    assertEquals("sent", shared.getUserParagraph("ann").getText());
+  }
+
+  @Test
   public void aStoppedRunTakesBackNoLaterRequest() throws IOException {
     List<Consumer<Paragraph>> requests =
         List.of(
