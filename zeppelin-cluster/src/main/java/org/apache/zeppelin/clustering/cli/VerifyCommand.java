@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.zeppelin.check.ZeppelinUse;
 import org.apache.zeppelin.clustering.zeppelin.release.Releases;
@@ -19,7 +20,7 @@ import picocli.CommandLine.Parameters;
     mixinStandardHelpOptions = true,
     description =
         "Checks that a Zeppelin installation has every member that the module uses. The exit status"
-            + " is 1 if a required member is missing.")
+            + " is 1 if a required member is missing. Warns of changes in code that the module skips.")
 final class VerifyCommand extends Subcommand {
 
   @Parameters(
@@ -57,7 +58,33 @@ final class VerifyCommand extends Subcommand {
                     + uses.size()
                     + " members|@"));
     out.flush();
-    return missing.isEmpty() ? 0 : 1;
+    if (!missing.isEmpty()) {
+      return 1;
+    }
+    try {
+      warnOfChangedCode(zeppelin);
+    } catch (IOException | RuntimeException e) {
+      // The module can run on this Zeppelin all the same.
+      err().println("Warning: the code of this Zeppelin was not compared: " + e);
+    }
+    err().flush();
+    return 0;
+  }
+
+  private void warnOfChangedCode(ZeppelinDirectory zeppelin) throws IOException {
+    PrintWriter err = err();
+    Optional<List<String>> changed = zeppelin.notCompared();
+    if (changed.isEmpty()) {
+      err.println(
+          "The code of this Zeppelin was not compared, because it is built with -Pcluster. To"
+              + " compare it, verify a build without that profile.");
+    } else if (!changed.get().isEmpty()) {
+      err.println(
+          "Warning: the module can skip or replace the following code, which differs from each"
+              + " Zeppelin that the project has compared. If a change is a fix, it may have no"
+              + " effect in a cluster.");
+      changed.get().forEach(err::println);
+    }
   }
 
   private static Table table(List<ZeppelinUse> uses) {

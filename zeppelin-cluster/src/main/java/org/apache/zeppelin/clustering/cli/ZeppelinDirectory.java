@@ -8,12 +8,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.bytebuddy.dynamic.ClassFileLocator;
 import net.bytebuddy.pool.TypePool;
+import org.apache.zeppelin.clustering.zeppelin.check.ReplacedBodies;
 import org.apache.zeppelin.clustering.zeppelin.check.Verification;
 import org.apache.zeppelin.clustering.zeppelin.check.ZeppelinUse;
 
@@ -118,6 +120,15 @@ final class ZeppelinDirectory {
                   ? "unpack the release again"
                   : "build the source tree fully to copy its libraries there"),
           e);
+    }
+  }
+
+  /** See {@link ReplacedBodies#notCompared}. Empty for a build with {@code -Pcluster}. */
+  Optional<List<String>> notCompared() throws IOException {
+    try (ClassFileLocator files = files()) {
+      return ReplacedBodies.containHooks(files)
+          ? Optional.empty()
+          : Optional.of(ReplacedBodies.notCompared(files, path));
     }
   }
 

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.cli;
 
+import static net.bytebuddy.matcher.ElementMatchers.named;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 
 import java.io.File;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,10 +17,20 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import net.bytebuddy.ByteBuddy;
+import net.bytebuddy.description.method.MethodDescription;
+import net.bytebuddy.dynamic.ClassFileLocator;
+import net.bytebuddy.implementation.StubMethod;
+import net.bytebuddy.matcher.ElementMatcher;
 import org.apache.thrift.TException;
 import org.apache.zeppelin.clustering.Slow;
+import org.apache.zeppelin.clustering.hooks.Weaving;
 import org.apache.zeppelin.interpreter.Interpreter;
+import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Notebook;
+import org.apache.zeppelin.server.ZeppelinServer;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.experimental.categories.Category;
@@ -138,6 +150,74 @@ public class MembersPageTest extends Terminal {
     Files.writeString(home.resolve("lib/._zeppelin-server-" + VERSION + ".jar"), "Mac OS X");
     assertEquals(err.toString(), 0, run("verify", "-q", home.toString()));
     assertTrue(out.toString(), out.toString().trim().matches(ALL));
+    // After a change of the hooks, see "A new release of Zeppelin" in CONTRIBUTING.md.
+    assertEquals("all code of this release is compared", "", err.toString());
+  }
+
+  @Test
+  public void changedCodeIsAWarning() throws Exception {
+    Path home = home();
+    Files.writeString(Files.createDirectory(home.resolve("bin")).resolve("interpreter.sh"), "true");
+    // A hook skips the first method. The module only calls the second.
+    hide(home, Note.class, named("runAll").or(named("getParagraphCount")));
+
+    assertEquals(err.toString(), 0, run("verify", "-q", home.toString()));
+
+    assertTrue(out.toString(), out.toString().trim().matches(ALL));
+    assertTrue(err.toString(), err.toString().startsWith("Warning: "));
+    assertEquals(
+        List.of(
+            "bin/interpreter.sh",
+            "notebook.Note.runAll(AuthenticationInfo, boolean, boolean, Map)"),
+        err.toString()
+            .lines()
+            .skip(1)
+            .map(line -> line.substring(17))
+            .collect(Collectors.toList()));
+  }
+
+  @Test
+  public void aScriptThatCannotBeReadIsAWarning() throws Exception {
+    Path home = home();
+    Files.createDirectories(home.resolve("bin/interpreter.sh"));
+    assertEquals(err.toString(), 0, run("verify", "-q", home.toString()));
+    assertTrue(err.toString(), errorLine().contains("was not compared"));
+  }
+
+  @Test
+  public void aBuildWithHooksIsNotCompared() throws Exception {
+    Path home = home();
+    byte[] plain = ClassFileLocator.ForClassLoader.read(ZeppelinServer.class);
+    byte[] woven =
+        new Weaving(ClassFileLocator.ForClassLoader.ofSystemLoader())
+            .weave(ZeppelinServer.class.getName(), plain)
+            .orElseThrow();
+    hide(home, ZeppelinServer.class, woven);
+
+    assertEquals(err.toString(), 0, run("verify", "-q", home.toString()));
+    assertTrue(err.toString(), errorLine().contains("built with -Pcluster"));
+  }
+
+  private static void hide(Path home, Class<?> type, ElementMatcher<MethodDescription> emptied)
+      throws IOException {
+    hide(
+        home,
+        type,
+        new ByteBuddy()
+            .redefine(type)
+            .method(emptied)
+            .intercept(StubMethod.INSTANCE)
+            .make()
+            .getBytes());
+  }
+
+  /** Adds a jar that comes before Zeppelin's. */
+  private static void hide(Path home, Class<?> type, byte[] file) throws IOException {
+    try (ZipOutputStream jar =
+        new ZipOutputStream(Files.newOutputStream(home.resolve("lib/0.jar")))) {
+      jar.putNextEntry(new ZipEntry(type.getName().replace('.', '/') + ".class"));
+      jar.write(file);
+    }
   }
 
   @Test
