@@ -9,8 +9,9 @@ usage() {
   cat <<'USAGE'
 usage: dev/release.sh TAG
 
-Creates in target/release: the archives of the binaries and of the source, their checksums, and the
-changes of this release as notes.md. Builds the tag in two folders, and fails if the binaries differ.
+Creates in target/release: the archives of the binaries and of the source, their checksums, the list
+of libraries for scanners (CycloneDX), and the changes of this release as notes.md. Builds the tag in
+two folders, and fails if the binaries differ.
 
 The tag is v and the version in pom.xml, such as v0.2.0. The working tree must be clean. Runs no
 tests: see CONTRIBUTING.md.
@@ -64,7 +65,8 @@ main() {
     fail "two builds of $tag differ: compare their archives with diffoscope, and correct the build"
   rm -rf -- "$release"
   mkdir -p -- "$release"
-  cp -- "$work/first/$built" "$work/first/$built.sha512" "$work/notes.md" "$release/"
+  cp -- "$work/first/$built" "$work/first/$built.sha512" "$work/notes.md" \
+    "$work/first/distribution/target/$name.cdx.json" "$release/"
   git -C "$root" archive --prefix="$name/" "$tag" | gzip -n >"$release/$name-src.tar.gz"
   (cd "$release" && sha512sum "$name-src.tar.gz" >"$name-src.tar.gz.sha512" &&
     sha512sum --check --quiet -- *.sha512)

@@ -25,6 +25,11 @@
       <destName>zeppelin-cluster.process</destName>
       <fileMode>0644</fileMode>
     </file>
+    <file>
+      <source>target/${archive}.cdx.json</source>
+      <destName>sbom.cdx.json</destName>
+      <fileMode>0644</fileMode>
+    </file>
   </files>
   <fileSets>
     <fileSet>

@@ -44,12 +44,12 @@
         <executions>
           <execution>
             <id>licenses</id>
-            <phase>package</phase>
+            <phase>prepare-package</phase>
             <goals>
               <goal>unpack-dependencies</goal>
             </goals>
             <configuration>
-              <includes>META-INF/licenses/**</includes>
+              <includes>META-INF/licenses/**,META-INF/maven/**</includes>
               <outputDirectory>${project.build.directory}/module</outputDirectory>
             </configuration>
           </execution>
@@ -81,6 +81,41 @@
       <plugin>
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
+          <execution>
+            <!-- Converts the jar's lists of libraries to CycloneDX. The CycloneDX plugin sees only
+                 the dependencies in poms, and that of ratis-thirdparty-misc names none. -->
+            <id>sbom</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <property name="lists" location="${project.build.directory}/module/META-INF"/>
+                <!-- No list has JCTools, which is inside Netty. -->
+                <loadproperties srcFile="${lists}/maven/org.jctools/jctools-core/pom.properties" prefix="jctools"/>
+                <concat destfile="${project.build.directory}/${archive}.cdx.json" encoding="UTF-8" fixlastline="true" eol="lf">
+                  <header filtering="false" trimleading="true">{"bomFormat": "CycloneDX", "specVersion": "1.5", "version": 1,
+                    "metadata": {"component": {"type": "library", "group": "${project.groupId}", "name": "zeppelin-cluster", "version": "${project.version}"}},
+                    "components": [
+                  </header>
+                  <fileset dir="${lists}/licenses" includes="*.txt,ratis-thirdparty-misc-jar/META-INF/DEPENDENCIES"/>
+                  <string value=" org.jctools:jctools-core:${jctools.version}"/>
+                  <filterchain>
+                    <tokenfilter>
+                      <containsregex pattern=".*[ (]([\w.-]+):([\w.-]+):(?:[a-z]+:)?(\d[\w.-]*).*" replace='{"type": "library", "group": "\1", "name": "\2", "version": "\3", "purl": "pkg:maven/\1/\2@\3"},'/>
+                    </tokenfilter>
+                    <sortfilter/>
+                    <uniqfilter/>
+                    <tokenfilter>
+                      <filetokenizer/>
+                      <replaceregex pattern=",(\s*)\z" replace="]}\1"/>
+                    </tokenfilter>
+                  </filterchain>
+                </concat>
+              </target>
+            </configuration>
+          </execution>
           <execution>
             <id>checksum</id>
             <phase>package</phase>

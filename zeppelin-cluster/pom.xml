@@ -118,7 +118,8 @@
             </goals>
             <configuration>
               <includeArtifactIds>ratis-server,ratis-thirdparty-misc,byte-buddy</includeArtifactIds>
-              <includes>META-INF/LICENSE*,META-INF/NOTICE*</includes>
+              <includes>META-INF/LICENSE*,META-INF/NOTICE*,META-INF/DEPENDENCIES</includes>
+              <overWriteReleases>true</overWriteReleases>
               <stripVersion>true</stripVersion>
               <useSubDirectoryPerArtifact>true</useSubDirectoryPerArtifact>
               <outputDirectory>${project.build.outputDirectory}/META-INF/licenses</outputDirectory>
@@ -208,7 +209,6 @@
                   <artifact>*:*</artifact>
                   <excludes>
                     <exclude>META-INF/MANIFEST.MF</exclude>
-                    <exclude>META-INF/maven/**</exclude>
                     <exclude>META-INF/versions/**</exclude>
                     <exclude>META-INF/*.kotlin_module</exclude>
                     <exclude>META-INF/LICENSE*</exclude>

@@ -4,15 +4,23 @@ package org.apache.zeppelin.clustering.real;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertTrue;
 
+import com.google.gson.Gson;
+import com.google.gson.JsonObject;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 import org.junit.Before;
 import org.junit.Test;
 
@@ -66,6 +74,45 @@ public class ArchiveIT extends InstallScripts {
     succeed(command(program, "verify", zeppelin));
     String members = succeed(command(program, "members", zeppelin));
     assertTrue(members, members.contains("LuceneSearch"));
+  }
+
+  @Test
+  public void itsSbomHasTheLibrariesInsideRatisAndAllThatAScannerFindsInTheJar() throws Exception {
+    JsonObject sbom =
+        new Gson().fromJson(Files.readString(archive.resolve("sbom.cdx.json")), JsonObject.class);
+    List<String> listed =
+        RealCluster.objects(sbom.get("components")).stream()
+            .map(component -> component.get("purl").getAsString().replace("pkg:maven/", ""))
+            .collect(Collectors.toList());
+    assertEquals(listed.toString(), Set.copyOf(listed).size(), listed.size());
+    // These have no META-INF/maven.
+    for (String library :
+        List.of(
+            "io.grpc/grpc-netty@",
+            "com.google.protobuf/protobuf-java@",
+            "org.apache.thrift/libthrift@",
+            "org.bouncycastle/bcprov-jdk18on@")) {
+      assertTrue(library, listed.stream().anyMatch(each -> each.startsWith(library)));
+    }
+
+    List<String> found = mavenCoordinates(only(archive.resolve("lib"), ".jar"));
+    assertTrue(found.toString(), found.toString().contains("io.netty/netty-handler@"));
+    found.removeIf(each -> each.startsWith("org.apache.zeppelin.") || listed.contains(each));
+    assertEquals(List.of(), found);
+  }
+
+  private static List<String> mavenCoordinates(Path file) throws IOException {
+    List<String> found = new ArrayList<>();
+    try (ZipFile jar = new ZipFile(file.toFile())) {
+      for (ZipEntry entry : Collections.list(jar.entries())) {
+        if (entry.getName().endsWith("/pom.properties")) {
+          Properties pom = new Properties();
+          pom.load(jar.getInputStream(entry));
+          found.add(pom.get("groupId") + "/" + pom.get("artifactId") + "@" + pom.get("version"));
+        }
+      }
+    }
+    return found;
   }
 
   @Test

@@ -123,6 +123,7 @@ public class SelfContainedJarIT {
               || entry.startsWith("META-INF/services/org.apache.zeppelin.clustering.")
               || entry.equals("ratis-version.properties")
               || entry.equals("META-INF/services/org.eclipse.jetty.http.HttpFieldPreEncoder")
+              || entry.matches("META-INF/maven/[^/]+/[^/]+/pom\\.(xml|properties)")
               || entry.startsWith("META-INF/license/")
               || entry.startsWith("META-INF/licenses/");
       if (!ours) {
