@@ -294,6 +294,16 @@ describe('.ci/run', {concurrency: 4}, () => {
     assert.doesNotMatch(options('SparkIT'), /rolling/);
   });
 
+  it('installs the generator only for a run that builds the site', async (t) => {
+    const repository = new Repository(t);
+    repository.write('.ci/groups', `${GROUPS}installation site\n`);
+    repository.program('dev/site.sh', 'echo "dead link"; exit 1');
+    assert.match(await repository.run(1, ['installation']), /dead link[^]*RED: site has failed/);
+    assert.deepEqual(repository.lines('installed'), ['build servers site']);
+    await repository.run(0, ['storage']);
+    assert.deepEqual(repository.lines('installed'), ['build servers']);
+  });
+
   it('refuses a class without a group', async (t) => {
     const repository = new Repository(t);
     repository.write(`system-tests/${PACKAGE}/real/NewIT.java`, '');

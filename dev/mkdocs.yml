@@ -1,0 +1,92 @@
+# SPDX-License-Identifier: Apache-2.0
+# The web site of the manual. dev/site.sh fills docs_dir, and builds it.
+site_name: zeppelin-cluster
+copyright: >-
+  Apache License 2.0. zeppelin-cluster is not a project of the Apache Software Foundation, and is not
+  endorsed by it.
+docs_dir: ../target/site-sources
+site_dir: ../target/site
+use_directory_urls: false
+
+theme:
+  name: material
+  # The site loads nothing from other hosts.
+  font: false
+  features: [content.code.copy, navigation.footer, search.highlight]
+
+plugins:
+  - search:
+      # Also at dots and slashes, so that a part of the name of a setting or route finds it.
+      separator: '[\s\-./=]+'
+
+markdown_extensions:
+  - pymdownx.highlight
+  - pymdownx.magiclink
+  - pymdownx.superfences
+  - toc:
+      permalink: true
+      # Gives headings the same anchors as GitHub does.
+      slugify: !!python/object/apply:pymdownx.slugs.slugify {kwds: {case: lower}}
+
+# Each warning fails the build.
+validation:
+  links:
+    not_found: warn
+    anchors: warn
+    absolute_links: warn
+    unrecognized_links: warn
+
+# Other pages link to these.
+not_in_nav: |
+  /docs/design/
+  /docs/upgrade-from-snapshots.md
+  /patches/
+  /system-tests/
+
+nav:
+  - Overview: README.md
+  - docs/choosing.md
+  - docs/reliability.md
+  - docs/first-cluster.md
+  - docs/security.md
+  - docs/storage.md
+  - docs/operations.md
+  - docs/writing-notes.md
+  - Plan a cluster:
+      - docs/sizing.md
+      - docs/performance.md
+      - docs/tested.md
+      - docs/limits.md
+      - docs/differences.md
+  - Install it:
+      - docs/installation.md
+      - docs/load-balancer.md
+      - docs/logins.md
+      - docs/hadoop.md
+      - docs/run-modes.md
+      - docs/docker.md
+      - docs/kubernetes.md
+  - Operate it:
+      - docs/interpreters.md
+      - docs/monitoring.md
+      - docs/audit.md
+      - docs/history.md
+      - docs/troubleshooting.md
+      - docs/upgrade.md
+      - CHANGELOG.md
+  - Build pipelines:
+      - docs/runs.md
+      - docs/schedules.md
+      - docs/tokens.md
+      - docs/git.md
+  - Find a name:
+      - docs/glossary.md
+      - docs/settings.md
+      - docs/command-line.md
+      - docs/rest-api.md
+  - Contribute:
+      - docs/architecture.md
+      - CONTRIBUTING.md
+      - docs/testing.md
+      - docs/trials.md
+      - SECURITY.md
