@@ -148,6 +148,10 @@ public final class RestAnswers {
     routes.add(new Route(method, path, access, handler));
   }
 
+  List<Route> routes() {
+    return List.copyOf(routes);
+  }
+
   /** The size of the largest valid request. */
   public int maxBodyBytes() {
     return actions.maxBodyBytes();

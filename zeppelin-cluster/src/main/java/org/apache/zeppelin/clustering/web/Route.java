@@ -28,6 +28,7 @@ final class Route {
   }
 
   final String method;
+  final String template;
   final Access access;
   final Handler handler;
   private final Pattern path;
@@ -38,6 +39,7 @@ final class Route {
    */
   Route(String method, String path, Access access, Handler handler) {
     this.method = method;
+    this.template = path;
     this.access = access;
     this.handler = handler;
     String pattern = path.replaceAll("\\{\\w+}", "([^/]+)").replaceAll("\\{\\w+\\.{3}}", "(.+)");
