@@ -366,7 +366,7 @@ public final class ProcessUse {
 
   /** What the manager of a process says about it. */
   public enum ManagerState {
-    /** The manager serves the process, or the process has ended. */
+    /** The manager serves the process, the process has ended, or no takeover will come. */
     SETTLED,
     /** The manager is taking the process over, has given it away, or gets no answer from it. */
     CHANGING,
@@ -379,7 +379,8 @@ public final class ProcessUse {
         metadata
             .local()
             .row(Schema.PROCESSES, interpreterGroupId)
-            .filter(entry -> entry.value().isSetHost())
+            // No other server takes over the process of an administrator.
+            .filter(entry -> entry.value().isSetHost() && !entry.value().isExisting())
             .map(RunningProcess::of);
     if (process.isEmpty()) {
       return ManagerState.SETTLED;

@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.interpreters;
 
 import static org.apache.zeppelin.clustering.interpreters.TestNodes.await;
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertNotEquals;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
@@ -15,6 +16,8 @@ import java.util.concurrent.CountDownLatch;
 import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.interpreters.NodesOfCase.OnRaft;
 import org.apache.zeppelin.clustering.metadata.Await;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.servers.Drain;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.Takeovers;
@@ -79,6 +82,19 @@ public class ProcessSuccessionTest extends ProcessServers {
         "the end of the takeover",
         () -> views.stream().noneMatch(view -> view.isUnderWay(GROUP) || view.isDue(GROUP)));
     assertEquals(1, world.alive().get(0).reportsTo.size());
+  }
+
+  @Test
+  public void nobodyWaitsForTheTakeoverOfAnAdministratorsProcess() throws Exception {
+    TestNode other = nodes.get(1);
+    find(0);
+    ProcessEntry entry = other.metadata.latest().value(Schema.PROCESSES, GROUP).orElseThrow();
+    other.commit(List.of(Schema.PROCESSES.put(GROUP, entry.deepCopy().setExisting(true))));
+    other.metadata.latest();
+
+    nodes.get(0).crash();
+
+    assertFalse(new Takeovers(group -> other.cluster.use().askManager(group, 60_000)).isDue(GROUP));
   }
 
   @Test
