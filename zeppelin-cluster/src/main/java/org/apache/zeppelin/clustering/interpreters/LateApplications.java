@@ -21,6 +21,7 @@ import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.servers.Peers;
+import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -150,11 +151,15 @@ public final class LateApplications {
     } else if (waits.stream().anyMatch(wait -> wait.process.equals(ref))
         && !isAwaited(ref)
         && !isAwaitedElsewhere(ref)) {
-      // The process first. The kill ends the cancelled runs, and a next run must not get it.
-      control.lost(
-          RunningProcess.of(entry),
-          "its paragraphs were cancelled while application " + queued.id() + " waited");
-      applications.kill(queued, "no paragraph waits for it");
+      // The process first: the kill ends the cancelled runs, and a next run must not get it. The
+      // stop can wait for that kill, which the next call must therefore be free to make.
+      String reason = "its paragraphs were cancelled while application " + queued.id() + " waited";
+      DaemonThreads.start(
+          "cluster-process-stop",
+          () -> {
+            control.lost(RunningProcess.of(entry), reason);
+            applications.kill(queued, "no paragraph waits for it");
+          });
     }
   }
 

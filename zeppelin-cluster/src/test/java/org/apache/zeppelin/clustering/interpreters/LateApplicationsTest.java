@@ -8,10 +8,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.apache.zeppelin.clustering.Slow;
 import org.apache.zeppelin.clustering.interpreters.applications.LaunchMark;
+import org.apache.zeppelin.clustering.metadata.Await;
 import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
 import org.apache.zeppelin.clustering.metadata.records.Application.State;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
@@ -87,6 +89,27 @@ public class LateApplicationsTest extends ProcessServers {
 
     TestNodes.await("the kill", () -> yarn.states().equals(List.of(State.ENDED)));
     assertEquals(Set.of(false), Set.copyOf(offered));
+  }
+
+  /** Spark closes no interpreter while one opens, so only the kill lets the stop go on. */
+  @Test
+  public void theManagerKillsTheApplicationWhileTheStopWaits() throws Exception {
+    create(0, process, "session", "Spark");
+    CountDownLatch killed = new CountDownLatch(1);
+    world.alive().get(0).whileClosing = () -> Await.open(killed);
+    List<Integer> alive = new CopyOnWriteArrayList<>();
+    yarn.beforeKill =
+        () -> {
+          alive.add(world.alive().size());
+          killed.countDown();
+        };
+
+    cluster(process.manager())
+        .late()
+        .begin(process.ref(), WaitListener.of(reasons::add, () -> true));
+
+    TestNodes.await("the kill", () -> !alive.isEmpty());
+    assertEquals(1, (int) alive.get(0));
   }
 
   @Test
