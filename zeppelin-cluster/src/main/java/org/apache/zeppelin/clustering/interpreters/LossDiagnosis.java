@@ -113,8 +113,14 @@ public final class LossDiagnosis {
         .map(loss -> loss.reason);
   }
 
-  /** Why the group last lost a process; empty if this server has not recorded a loss. */
-  public synchronized Optional<String> last(String interpreterGroupId) {
-    return Optional.ofNullable(byGroup.get(interpreterGroupId)).map(loss -> loss.reason);
+  /**
+   * Why the group last lost a process; empty if this server has not recorded a loss. Blocks for a
+   * moment, because an entry disappears just before its loss is recorded here.
+   */
+  public Optional<String> last(String interpreterGroupId) throws IOException {
+    ProcessFinder.await(changes.next(interpreterGroupId), RECHECK_MILLIS);
+    synchronized (this) {
+      return Optional.ofNullable(byGroup.get(interpreterGroupId)).map(loss -> loss.reason);
+    }
   }
 }

@@ -168,14 +168,14 @@ public final class InterpreterProcessProvider {
    * none is started.
    */
   private RunningProcess existing(String interpreterGroupId) throws IOException {
-    return cluster
-        .findExisting(interpreterGroupId)
-        .orElseThrow(
-            () ->
-                new IOException(
-                    "The run was lost with its interpreter process: "
-                        + cluster.losses().last(interpreterGroupId).orElse("the process has ended")
-                        + ". Run the paragraph again."));
+    Optional<RunningProcess> process = cluster.findExisting(interpreterGroupId);
+    if (process.isEmpty()) {
+      throw new IOException(
+          "The run was lost with its interpreter process: "
+              + cluster.losses().last(interpreterGroupId).orElse("the process has ended")
+              + ". Run the paragraph again.");
+    }
+    return process.get();
   }
 
   private GroupRequest request(
