@@ -108,7 +108,7 @@ struct NoteEntry {
   2: required string ownerSession
 }
 
-/** Who may change something that only one may change at a time. Key `lock/<what>`, tied. */
+/** Two texts. The released tables below `lock/` store their values in this form; see ValueCodec. */
 struct LockEntry {
   1: required string owner,
   2: required string ownerSession

@@ -7,7 +7,7 @@
 package org.apache.zeppelin.clustering.metadata.wire;
 
 /**
- * Who may change something that only one may change at a time. Key `lock/<what>`, tied.
+ * Two texts. The released tables below `lock/` store their values in this form; see ValueCodec.
  */
 @SuppressWarnings({"cast", "rawtypes", "serial", "unchecked", "unused"})
 public class LockEntry implements org.apache.thrift.TBase<LockEntry, LockEntry._Fields>, java.io.Serializable, Cloneable, Comparable<LockEntry> {
