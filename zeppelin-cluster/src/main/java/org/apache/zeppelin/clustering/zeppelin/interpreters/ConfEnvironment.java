@@ -41,20 +41,20 @@ final class ConfEnvironment {
    * Applies Zeppelin's rule for impersonation to properties that were stored before it had the
    * rule. As in Zeppelin, all placeholders of the setting may have been filled in.
    */
-  static void requireNoVariables(Map<String, String> ofSetting, Map<String, String> requested)
+  static void requireNoVariables(
+      Map<String, String> ofSetting, Map<String, String> requested, String user)
       throws IOException {
     refuse(
         changed(ofSetting, requested, VARIABLE)
-            .filter(name -> !fits(ofSetting.get(name), requested.get(name))),
+            .filter(name -> !fits(ofSetting.get(name), requested.get(name), user)),
         "the interpreter uses impersonation");
   }
 
-  private static boolean fits(String template, String value) {
-    return template != null
-        && value.matches(
-            Stream.of(template.split("#\\{\\w+}", -1))
-                .map(Pattern::quote)
-                .collect(Collectors.joining(".*")));
+  /** As {@link #isFilledIn}, but accepts any text for the other placeholders. */
+  private static boolean fits(String template, String value, String user) {
+    return fillings(template, user)
+        .map(pattern -> pattern.replaceAll("#\\{\\w+}", "\\\\E.*\\\\Q"))
+        .anyMatch(value::matches);
   }
 
   private static Stream<String> changed(
@@ -83,10 +83,15 @@ final class ConfEnvironment {
    * @param template the value in the setting, or null
    */
   private static boolean isFilledIn(String template, String value, String user) {
-    return template != null
-        && Stream.of("", user)
+    return fillings(template, user).anyMatch(value::matches);
+  }
+
+  /** Returns regular expressions for the template with the user and a note's id filled in. */
+  private static Stream<String> fillings(String template, String user) {
+    return template == null
+        ? Stream.empty()
+        : Stream.of("", user)
             .map(name -> template.replace("#{user}", name))
-            .map(text -> Pattern.quote(text).replace("#{noteId}", "\\E[0-9A-Z]+\\Q"))
-            .anyMatch(value::matches);
+            .map(text -> Pattern.quote(text).replace("#{noteId}", "\\E[0-9A-Z]+\\Q"));
   }
 }

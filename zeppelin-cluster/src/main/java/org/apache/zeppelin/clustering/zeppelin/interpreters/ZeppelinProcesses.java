@@ -117,7 +117,7 @@ public final class ZeppelinProcesses implements LocalInterpreters {
     }
     if (setting.getOption().isUserImpersonate()
         && Releases.present().restrictsConfWithImpersonation()) {
-      ConfEnvironment.requireNoVariables(ofSetting, request.properties());
+      ConfEnvironment.requireNoVariables(ofSetting, request.properties(), request.userName());
     }
     Properties properties = new Properties();
     properties.putAll(request.properties());

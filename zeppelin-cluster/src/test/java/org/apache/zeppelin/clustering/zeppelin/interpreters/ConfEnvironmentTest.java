@@ -49,13 +49,29 @@ public class ConfEnvironmentTest {
   }
 
   @Test
+  public void withImpersonationAPlaceholderAdmitsNoOtherUser() throws IOException {
+    Map<String, String> setting = Map.of("HADOOP_USER_NAME", "#{user}", "DIR", "/n/#{noteId}");
+    ConfEnvironment.requireNoVariables(
+        setting, Map.of("HADOOP_USER_NAME", "bob", "DIR", "/n/2A94M5J1Z"), "bob");
+    Map<String, String> stored = Map.of("HADOOP_USER_NAME", "hdfs", "DIR", "/n/../etc");
+    String message =
+        assertThrows(
+                IOException.class, () -> ConfEnvironment.requireNoVariables(setting, stored, "bob"))
+            .getMessage();
+    assertEquals(
+        "A %conf paragraph may not set DIR, HADOOP_USER_NAME",
+        message.substring(0, message.indexOf(", because")));
+  }
+
+  @Test
   public void withImpersonationOnlyStoredVariablesAreRefused() {
     Map<String, String> setting =
         Map.of("HOME", "/a", "DIR", "/a+b/#{noteName}", "TMP", "/t/#{user}");
     Map<String, String> stored =
         Map.of("HOME", "/a", "DIR", "/a+b/Sales", "TMP", "/x", "TZ", "UTC", "spark.master", "yarn");
     String message =
-        assertThrows(IOException.class, () -> ConfEnvironment.requireNoVariables(setting, stored))
+        assertThrows(
+                IOException.class, () -> ConfEnvironment.requireNoVariables(setting, stored, "bob"))
             .getMessage();
     assertEquals(
         "A %conf paragraph may not set TMP, TZ, because the interpreter uses impersonation",
