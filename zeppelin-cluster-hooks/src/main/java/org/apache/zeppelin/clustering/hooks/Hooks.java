@@ -641,7 +641,7 @@ public final class Hooks {
             .method("moveFolder", STRING, STRING, SUBJECT)
             .advice("TreeHooks$MoveFolder"));
     hooks.add(
-        Hook.forPurpose("remove a folder before the permissions of its notes")
+        Hook.forPurpose("remove a folder before its notes are marked as removed")
             .whereThere()
             .in("notebook.NoteManager")
             .method("getNoteInfoRecursively", STRING)

@@ -4,12 +4,16 @@ package org.apache.zeppelin.clustering.hooks;
 import java.io.IOException;
 import net.bytebuddy.dynamic.ClassFileLocator;
 import net.bytebuddy.pool.TypePool;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Refuses a launcher whose plugin lacks a method for one of its hooks. Each plugin has its own
- * class loader, so the check at the start does not see it. Thread-safe.
+ * Refuses a launcher if one of its hooks does not fit its plugin. Each plugin has its own class
+ * loader, so the check at the start does not see it. Thread-safe.
  */
 public final class LauncherCheck {
+
+  private static final Logger LOGGER = LoggerFactory.getLogger(LauncherCheck.class);
 
   private LauncherCheck() {}
 
@@ -35,10 +39,18 @@ public final class LauncherCheck {
     }
   }
 
-  private static boolean applies(Hook hook, ClassLoader plugin) {
-    TypePool.Resolution type =
-        TypePool.Default.WithLazyResolution.of(ClassFileLocator.ForClassLoader.of(plugin))
-            .describe(hook.type());
-    return type.isResolved() && hook.appliesTo(type.resolve());
+  private static boolean applies(Hook hook, ClassLoader plugin) throws IOException {
+    ClassFileLocator files = ClassFileLocator.ForClassLoader.of(plugin);
+    TypePool.Resolution type = TypePool.Default.WithLazyResolution.of(files).describe(hook.type());
+    if (!type.isResolved() || !hook.appliesTo(type.resolve())) {
+      return false;
+    }
+    try {
+      // The agent ends the server if it cannot do the same when the class is loaded.
+      return new Weaving(files).weave(hook.type(), files.locate(hook.type()).resolve()).isPresent();
+    } catch (RuntimeException e) {
+      LOGGER.warn("Hooks do not fit the class of a plugin class={}", hook.type(), e);
+      return false;
+    }
   }
 }

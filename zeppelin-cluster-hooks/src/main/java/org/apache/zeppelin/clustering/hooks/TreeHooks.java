@@ -150,9 +150,9 @@ final class TreeHooks {
   /** The notes that Zeppelin 0.13 cleans up before it removes their folder. */
   static final class Doomed {
     /**
-     * Zeppelin would mark the notes as removed and delete their permissions first. If the folder
-     * then cannot be removed, its notes would stay without permissions, and could no longer be
-     * saved. The module cleans up after the removal, in all releases.
+     * Zeppelin would mark the notes as removed first. If the folder then cannot be removed, its
+     * notes could no longer be saved. Their permissions do not depend on this hook, because {@code
+     * PermissionHooks.Remove} keeps them. The module cleans up after the removal, in all releases.
      */
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static boolean enter() {

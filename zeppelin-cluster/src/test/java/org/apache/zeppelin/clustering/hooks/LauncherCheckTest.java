@@ -38,12 +38,17 @@ public class LauncherCheckTest {
   }
 
   private static Object yarnLauncher(String process, String upload) throws Exception {
+    return yarnLauncher(process, upload, "properties");
+  }
+
+  private static Object yarnLauncher(String process, String upload, String field) throws Exception {
     DynamicType submission =
         type("org.apache.hadoop.yarn.api.records.ApplicationSubmissionContext").make();
     return type(PLUGIN + "YarnInterpreterLauncher")
         .make()
         .include(
             type(PLUGIN + process)
+                .defineField(field, Properties.class, Modifier.PRIVATE)
                 .defineMethod(upload, void.class, Modifier.PRIVATE)
                 .withParameters(ZipOutputStream.class, File.class, String.class)
                 .intercept(StubMethod.INSTANCE)
@@ -89,6 +94,13 @@ public class LauncherCheckTest {
     hooks.call(mock(Cluster.class));
     assertRefused(yarnLauncher(PROCESS, "addToArchive"));
     assertRefused(yarnLauncher("YarnProcess", UPLOAD));
+  }
+
+  /** The agent would end the server when it loads this class. */
+  @Test
+  public void aLauncherThatLacksAFieldOfTheAdviceIsRefused() throws Exception {
+    hooks.call(mock(Cluster.class));
+    assertRefused(yarnLauncher(PROCESS, UPLOAD, "configuration"));
   }
 
   @Test
