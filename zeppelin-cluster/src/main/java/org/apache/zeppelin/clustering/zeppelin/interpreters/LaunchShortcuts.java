@@ -40,14 +40,16 @@ public final class LaunchShortcuts {
 
   private static final String STARTUP_FILE = "skip-download.sh";
 
-  /** The alias replaces calls of the function, but no declaration with the word "function". */
+  /** Bash runs the trap before each command. It replaces the function just before its call. */
   private static final String STARTUP =
       String.join(
           "\n",
           "# Written by zeppelin-cluster, for launches whose libraries are already in place.",
           "unset " + BASH_ENV,
-          "shopt -s expand_aliases",
-          "alias " + DOWNLOAD + "='mkdir -p \"$LOCAL_INTERPRETER_REPO\"'",
+          "trap 'if [[ $BASH_COMMAND == " + DOWNLOAD + " ]]; then",
+          "  " + DOWNLOAD + "() { mkdir -p \"$LOCAL_INTERPRETER_REPO\"; }",
+          "  trap - DEBUG",
+          "fi' DEBUG",
           "");
 
   private static final Pattern SCALA_LIBRARY =
@@ -91,7 +93,6 @@ public final class LaunchShortcuts {
     String script = configuration.getAbsoluteDir(SCRIPT);
     try {
       if (script.equals(process.getInterpreterRunner())
-          && text(new File(script)).contains("function " + DOWNLOAD)
           && haveSameJars(served, new File(process.getLocalRepoDir()))) {
         // Bash expands the value as if it were in double quotes.
         process

@@ -27,7 +27,7 @@ import org.junit.rules.TemporaryFolder;
 public class LaunchShortcutsTest {
 
   private static final String SCRIPT = "bin/interpreter.sh";
-  private static final String DECLARATION = "function downloadInterpreterLibraries()";
+  private static final String CALL = "downloadInterpreterLibraries";
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
 
@@ -37,7 +37,7 @@ public class LaunchShortcutsTest {
 
   @Before
   public void install() throws IOException {
-    script = script(SCRIPT, DECLARATION);
+    script = script(SCRIPT, CALL);
     // Bash expands the name of its startup file.
     directory = folder.newFolder("a $b `c` \"d\" \\e").toPath();
   }
@@ -71,15 +71,19 @@ public class LaunchShortcutsTest {
     assertEquals(Optional.empty(), LaunchShortcuts.scalaVersion(null));
   }
 
-  /** Writes a script whose function, as in Zeppelin after 0.12.1, uses no inherited variable. */
-  private String script(String name, String declaration) throws IOException {
+  /**
+   * Writes a script whose function, as in Zeppelin after 0.12.1, uses no inherited variable. Its
+   * alias is one of a site's profile, which a script ignores.
+   */
+  private String script(String name, String call) throws IOException {
     return write(
             name,
             "LOCAL_INTERPRETER_REPO=$1\n"
-                + declaration
-                + " {\n  echo download\n}\n"
-                + "downloadInterpreterLibraries\n"
-                + "echo \"launch${BASH_ENV-}\"\n")
+                + "alias echo='echo aliased'\n"
+                + "function downloadInterpreterLibraries() {\n  echo download\n}\n"
+                + "false\n(($? == 1)) || echo status changed\n"
+                + call
+                + "\necho \"launch${BASH_ENV-}\"\n")
         .toString();
   }
 
@@ -123,12 +127,12 @@ public class LaunchShortcutsTest {
 
   @Test
   public void otherRunnersKeepTheDownloader() throws Exception {
-    assertTrue(downloads(script("bin/over-ssh.sh", DECLARATION), "used"));
+    assertTrue(downloads(script("bin/over-ssh.sh", CALL), "used"));
   }
 
   @Test
-  public void aScriptThatDeclaresTheFunctionInAnotherWayIsLeftAlone() throws Exception {
-    assertTrue(downloads(script(SCRIPT, "downloadInterpreterLibraries()"), "used"));
+  public void aScriptThatCallsTheFunctionInAnotherWayIsLeftAlone() throws Exception {
+    assertTrue(downloads(script(SCRIPT, CALL + " --all"), "used"));
   }
 
   @Test
