@@ -25,7 +25,7 @@ public class ImpersonationCases {
   private static final String SETTING = "sample";
   // Sets a variable instead of changing the user, because the machine has no account for the user.
   // Zeppelin 0.12.1 takes a property as one word, and passes the command line as one argument.
-  private static final String SCRIPT =
+  static final String SCRIPT =
       "#!/bin/sh\nexport RUNS_AS=$ZEPPELIN_IMPERSONATE_USER\n"
           + "case $1 in *' -cp '*) exec bash -c \"$1\" ;; *) exec \"$@\" ;; esac\n";
 

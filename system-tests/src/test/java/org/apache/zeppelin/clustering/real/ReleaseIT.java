@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.real;
 
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertNotEquals;
 import static org.junit.Assert.assertTrue;
 import static org.junit.Assume.assumeFalse;
 import static org.junit.Assume.assumeTrue;
@@ -64,6 +65,7 @@ public class ReleaseIT {
     dir = FOLDER.newFolder().toPath();
     Path shiro = FOLDER.newFile().toPath();
     Logins.writeShared(shiro);
+    useUrlsOfTheExample(shiro);
     cluster =
         Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
             .up(
@@ -87,6 +89,14 @@ public class ReleaseIT {
           RealCluster.setProperty(setting, "zeppelin.python", PYTHON);
           RealCluster.setProperty(setting, "zeppelin.python.useIPython", "false");
         });
+  }
+
+  private static void useUrlsOfTheExample(Path shiro) throws IOException {
+    String own = Files.readString(shiro);
+    String example = Files.readString(Balancer.conf("shiro-ldap.ini"));
+    String urls = "\n[urls]\n";
+    Files.writeString(
+        shiro, own.substring(0, own.indexOf(urls)) + example.substring(example.indexOf(urls)));
   }
 
   @Parameterized.AfterParam
@@ -116,6 +126,29 @@ public class ReleaseIT {
     for (String file : List.of("conf/shiro-cluster.ini", "zeppelin-cluster/bin/make-certs.sh")) {
       assertEquals(file, builtIn, Files.exists(Path.of(release, file)));
     }
+  }
+
+  /** After 0.12.1, the export button of each user's page reads the route "client". */
+  @Test
+  public void configurationOfPagesNeedsNoAdministrator() throws Exception {
+    assertEquals(ann.raw(1, "/configurations/client"), bob.raw(1, "/configurations/client"));
+    assertEquals(200, ann.call(1, "GET", "/configurations/all", null).statusCode());
+    assertNotEquals(200, bob.call(1, "GET", "/configurations/all", null).statusCode());
+  }
+
+  /** Zeppelin has a filter for content types since 0.12.1. */
+  @Test
+  public void contentTypesAreRefusedAsByZeppelin() throws Exception {
+    boolean filtered = refusesPlainText("/notebook");
+    assertEquals(filtered, refusesPlainText("/cluster/tokens"));
+    assertEquals(!filtered, bob.raw(1, "/cluster/tokens").contains("plain-text"));
+    assertEquals(filtered, refusesPlainText("/session"));
+  }
+
+  private static boolean refusesPlainText(String path) throws IOException, InterruptedException {
+    String body = "{\"name\": \"plain-text\"}";
+    String address = bob.url(1) + "/api" + path;
+    return bob.caller(1).send("POST", address, "text/plain", body, 60).statusCode() == 415;
   }
 
   @Test

@@ -88,6 +88,8 @@ public class ZeppelinUpgradeIT {
     up("cluster.upgrade.rolling");
     String former = version(1);
     String pid = ann.process(1, "python").get("pid").getAsString();
+    createImpersonatedSetting();
+    storeVariable(bob);
     String busy = ann.note(1, "busy");
     FutureTask<List<String>> user = new FutureTask<>(() -> work(busy));
     DaemonThreads.start("user", user);
@@ -119,6 +121,28 @@ public class ZeppelinUpgradeIT {
     ann.put(1, "/interpreter/setting/restart/python", null);
     assertEquals("1", ann.run(2, "%python print(1)").success());
     assertTrue(usesNextRelease());
+
+    // After 0.12.1, Zeppelin refuses such a variable. One that was stored before gains nothing.
+    String seen = bob.run(3, "%impersonated import os\nprint(os.environ['STORED'])").text;
+    assertTrue(seen, seen.contains(storeVariable(ann) ? "from-conf" : "STORED"));
+  }
+
+  /** Its command keeps the user, because the machine has no account for Bob. */
+  private void createImpersonatedSetting() throws Exception {
+    Path command = folder.newFile().toPath();
+    Files.writeString(command, ImpersonationCases.SCRIPT);
+    assertTrue(command.toFile().setExecutable(true));
+    JsonObject setting = ann.setting(1, "python");
+    setting.addProperty("name", "impersonated");
+    setting.getAsJsonObject("option").addProperty("perUser", "isolated");
+    setting.getAsJsonObject("option").addProperty("isUserImpersonate", true);
+    ZeppelinClient.setProperty(setting, "ZEPPELIN_IMPERSONATE_CMD", command.toString());
+    ann.post(1, "/interpreter/setting", setting);
+  }
+
+  /** Returns whether Zeppelin has accepted the variable for the next process of the user. */
+  private static boolean storeVariable(RealCluster user) throws Exception {
+    return user.run(1, "%impersonated.conf\nSTORED from-conf").code.equals("SUCCESS");
   }
 
   @Test
