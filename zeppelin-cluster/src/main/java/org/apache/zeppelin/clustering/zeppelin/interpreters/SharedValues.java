@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.interpreters;
 
+import com.google.common.collect.Iterables;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -11,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
@@ -46,6 +48,8 @@ public final class SharedValues implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(SharedValues.class);
   private static final int CONNECT_MILLIS = 5_000;
   private static final long PAUSE_MILLIS = 250;
+  private static final String NO_ANSWER =
+      "its process does not answer. Restart the interpreter, or try again later";
 
   /** Enough for a new manager to take a process over, or to find it silent. */
   public static final long TAKEOVER_MILLIS = 30_000;
@@ -60,6 +64,9 @@ public final class SharedValues implements AutoCloseable {
   private final long timeoutMillis;
   private final long patienceMillis;
   private final ExecutorService threads = DaemonThreads.cached("cluster-values");
+
+  /** The last names that each running process has listed, by {@link #identity}. */
+  private final Map<String, List<String>> lastListed = new ConcurrentHashMap<>();
 
   /**
    * @param connector empty when servers have no certificates
@@ -90,8 +97,8 @@ public final class SharedValues implements AutoCloseable {
 
   /**
    * Lists names and types of the values in the processes of other groups, in Zeppelin's JSON. Waits
-   * while a takeover hides values. Leaves out silent processes, and those that do not answer within
-   * the timeout although their manager serves them.
+   * while a takeover hides values. For a silent process, and one that misses the timeout although
+   * its manager serves it, the list ends with the names of its last answer to this server.
    *
    * @param readable whether the caller may read the values of a group
    * @param usersKnown false while no run in the caller's process is registered at this server
@@ -101,6 +108,10 @@ public final class SharedValues implements AutoCloseable {
       String interpreterGroupId, Predicate<String> readable, BooleanSupplier usersKnown)
       throws TException {
     long end = after(patienceMillis);
+    lastListed
+        .keySet()
+        .retainAll(
+            processes.running().stream().map(SharedValues::identity).collect(Collectors.toSet()));
     Listing listing = new Listing(interpreterGroupId, readable);
     // A denial is final only if this server knows the users and their rights.
     Predicate<String> awaited =
@@ -132,6 +143,15 @@ public final class SharedValues implements AutoCloseable {
     }
   }
 
+  /** The next process of a group does not have the values of its predecessor. */
+  private static String identity(ProcessEntry process) {
+    return process.getInterpreterGroupId()
+        + " "
+        + process.getPort()
+        + " "
+        + process.getStartTimeMillis();
+  }
+
   private static long after(long millis) {
     return System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
   }
@@ -158,6 +178,9 @@ public final class SharedValues implements AutoCloseable {
     private final Predicate<String> readable;
     private final Map<String, List<String>> byGroup = new LinkedHashMap<>();
 
+    /** The last names of the processes that have not answered, by group. */
+    private final Map<String, List<String>> unanswered = new LinkedHashMap<>();
+
     /** The caller may then have missed a value of its own process. */
     private boolean ownTakenOver;
 
@@ -172,7 +195,11 @@ public final class SharedValues implements AutoCloseable {
       List<Call<List<String>>> calls = new ArrayList<>();
       for (ProcessEntry process : processes.running()) {
         String group = process.getInterpreterGroupId();
-        if (process.isSilent() || byGroup.containsKey(group)) {
+        if (byGroup.containsKey(group)) {
+          continue;
+        }
+        if (process.isSilent()) {
+          record(process, Optional.empty());
           continue;
         }
         // Zeppelin's reconnect empties the pool, until ReconnectedProcess has moved the values.
@@ -195,6 +222,7 @@ public final class SharedValues implements AutoCloseable {
             missing.add(group);
           } else {
             byGroup.put(group, values.orElse(List.of()));
+            record(process, values);
           }
         }
       } finally {
@@ -203,10 +231,22 @@ public final class SharedValues implements AutoCloseable {
       return missing.stream().filter(awaited).findFirst();
     }
 
+    private void record(ProcessEntry process, Optional<List<String>> answer) {
+      String group = process.getInterpreterGroupId();
+      if (answer.isPresent()) {
+        lastListed.put(identity(process), answer.get());
+        unanswered.remove(group);
+      } else if (!group.equals(own)) {
+        unanswered.put(group, lastListed.getOrDefault(identity(process), List.of()));
+      }
+    }
+
     /** Returns false if the caller may not read some values. */
     private boolean addReadable(List<String> all) {
       boolean complete = true;
-      for (Map.Entry<String, List<String>> values : byGroup.entrySet()) {
+      // Zeppelin reads the first value with a name, so those that can be read come first.
+      for (Map.Entry<String, List<String>> values :
+          Iterables.concat(byGroup.entrySet(), unanswered.entrySet())) {
         if (values.getValue().isEmpty() || readable.test(values.getKey())) {
           all.addAll(values.getValue());
         } else {
@@ -270,11 +310,14 @@ public final class SharedValues implements AutoCloseable {
     if (owner.isEmpty()) {
       return ByteBuffer.allocate(0);
     }
+    if (owner.get().isSilent()) {
+      throw unreadable(id, NO_ANSWER);
+    }
     String problem;
     try (Call<ByteBuffer> call = new Call<>(owner.get(), question)) {
       return awaitWhileAlive(owner.get(), threads.submit(call::make));
     } catch (TimeoutException e) {
-      problem = "its process does not answer. Restart the interpreter, or try again later";
+      problem = NO_ANSWER;
     } catch (ExecutionException e) {
       if (e.getCause() instanceof InterpreterRPCException) {
         throw (InterpreterRPCException) e.getCause();
@@ -285,12 +328,16 @@ public final class SharedValues implements AutoCloseable {
       Thread.currentThread().interrupt();
       problem = "the request was interrupted";
     }
+    throw unreadable(id, problem);
+  }
+
+  private static TException unreadable(ResourceId id, String problem) {
     // After any other exception, the calling process repeats the call and loses the message.
-    throw new InterpreterRPCException(
+    return new InterpreterRPCException(
         "Value "
             + id.getName()
             + " cannot be read from interpreter group "
-            + owner.get().getInterpreterGroupId()
+            + id.getResourcePoolId()
             + ": "
             + problem);
   }

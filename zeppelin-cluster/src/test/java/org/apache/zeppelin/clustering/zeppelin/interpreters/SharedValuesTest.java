@@ -12,7 +12,9 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -58,22 +60,26 @@ public class SharedValuesTest {
   private final SharedValues impatient =
       new SharedValues(directory, takeovers, () -> leased, Optional.empty(), 200, 1);
   private ProcessEntry holder;
-  private TServer server;
-  private Thread serving;
+  private final Map<TServer, Thread> servers = new HashMap<>();
   private ServerSocket hung;
+
+  private int serve(RemoteInterpreterService.Iface process) throws Exception {
+    int port = FreePorts.one();
+    TServer server =
+        new TThreadPoolServer(
+            new TThreadPoolServer.Args(new TServerSocket(port))
+                .processor(new RemoteInterpreterService.Processor<>(process)));
+    Thread serving = new Thread(server::serve, "process");
+    servers.put(server, serving);
+    serving.start();
+    Await.until("the process accepts connections", server::isServing);
+    return port;
+  }
 
   @Before
   public void start() throws Exception {
-    int port = FreePorts.one();
-    server =
-        new TThreadPoolServer(
-            new TThreadPoolServer.Args(new TServerSocket(port))
-                .processor(new RemoteInterpreterService.Processor<>(sh)));
-    serving = new Thread(server::serve, "process");
-    serving.start();
-    Await.until("the process accepts connections", server::isServing);
     hung = new ServerSocket(0, 10, InetAddress.getByName(HOST));
-    holder = process("sh", port);
+    holder = process("sh", serve(sh));
     run(process("gone", FreePorts.one()), process("hung", hung.getLocalPort()), holder);
     when(sh.resourcePoolGetAll()).thenReturn(List.of("colour"));
   }
@@ -96,8 +102,10 @@ public class SharedValuesTest {
     values.close();
     impatient.close();
     hung.close();
-    server.stop();
-    serving.join();
+    for (Map.Entry<TServer, Thread> server : servers.entrySet()) {
+      server.getKey().stop();
+      server.getValue().join();
+    }
   }
 
   @Test
@@ -112,6 +120,57 @@ public class SharedValuesTest {
 
   private List<String> all(String caller) throws Exception {
     return values.all(caller, group -> true, () -> true);
+  }
+
+  @Test
+  public void aKnownValueOfASilentProcessIsAnErrorAndNotMissing() throws Exception {
+    run(holder);
+    all("md");
+    run(holder.deepCopy().setSilent(true));
+
+    assertEquals(List.of("colour"), all("md"));
+    ResourceId id = ResourceId.fromJson("{\"resourcePoolId\":\"sh\",\"name\":\"colour\"}");
+    assertRefused("does not answer", () -> values.get(id));
+    assertEquals("not readable", List.of(), values.all("md", group -> false, () -> true));
+    assertEquals("values of the caller itself", List.of(), all("sh"));
+  }
+
+  /** Zeppelin reads the first value that has the name. */
+  @Test
+  public void knownValuesOfAProcessThatHangsComeAfterThoseThatCanBeRead() throws Exception {
+    run(holder);
+    all("md");
+    CountDownLatch resumed = new CountDownLatch(1);
+    RemoteInterpreterService.Iface python = mock(RemoteInterpreterService.Iface.class);
+    when(python.resourcePoolGetAll()).thenReturn(List.of("shade"));
+    when(sh.resourcePoolGetAll())
+        .then(
+            call -> {
+              resumed.await();
+              return List.of();
+            });
+    run(holder, process("python", serve(python)));
+    try {
+      assertEquals(List.of("shade", "colour"), all("md"));
+    } finally {
+      resumed.countDown();
+    }
+  }
+
+  @Test
+  public void aSilentProcessHasNoValuesThatWereRemovedOrBelongedToItsPredecessor()
+      throws Exception {
+    run(holder);
+    all("md");
+    run(process("sh", FreePorts.one()).setSilent(true));
+    assertEquals("predecessor", List.of(), all("md"));
+
+    run(holder);
+    all("md");
+    when(sh.resourcePoolGetAll()).thenReturn(List.of());
+    all("md");
+    run(holder.deepCopy().setSilent(true));
+    assertEquals("removed", List.of(), all("md"));
   }
 
   /** The process lacks its values until its manager has answered the second question. */
