@@ -6,6 +6,7 @@ import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 
 import com.google.gson.JsonObject;
+import java.io.IOException;
 import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -47,7 +48,8 @@ public class HistoryCases {
   }
 
   /** A field of each version, the newest first. */
-  private List<String> versions(String note, String field) throws Exception {
+  private List<String> versions(String note, String field)
+      throws IOException, InterruptedException {
     return RealCluster.objects(
             bob.get(1, "/cluster/history/" + note).getAsJsonObject().get("versions"))
         .stream()
@@ -131,6 +133,37 @@ public class HistoryCases {
       bob.awaitBody(1, "/cluster/history/" + note, "After a scheduled run as bob");
       bob.delete(2, "/notebook/cron/" + note);
       assertHas(view(page, note, versions(note, "id").get(0)), "\"inIsolatedMode\":false");
+    }
+    bob.delete(2, "/notebook/" + note);
+  }
+
+  @Test
+  public void aScheduledRunKeepsTheResultsOfARunByHandOnce() throws Exception {
+    String note = bob.note(2, "slips/by-hand", "%sample echo printed");
+    String before = "Before a scheduled run as bob";
+    String id = bob.paragraphIds(2, note).get(0);
+    try (Browser page = Browser.connect(bob, 2)) {
+      // After a new claim, an edit would keep the results itself.
+      page.open(note);
+      bob.post(2, "/notebook/run/" + note + "/" + id, null);
+      bob.put(2, "/notebook/" + note + "/paragraph/" + id, Map.of("text", "%sample echo nightly"));
+      bob.post(2, "/notebook/cron/" + note, Map.of("cron", "0/2 * * * * ?"));
+    }
+    bob.await(
+        "two scheduled runs",
+        () -> versions(note, "message"),
+        all -> Collections.frequency(all, "After a scheduled run as bob") >= 2);
+    bob.delete(2, "/notebook/cron/" + note);
+
+    List<JsonObject> kept =
+        RealCluster.objects(
+                bob.get(1, "/cluster/history/" + note).getAsJsonObject().get("versions"))
+            .stream()
+            .filter(version -> version.get("message").getAsString().equals(before))
+            .collect(Collectors.toList());
+    assertEquals(kept.toString(), 1, kept.size());
+    try (Browser page = Browser.connect(bob, 3)) {
+      assertHas(view(page, note, kept.get(0).get("id").getAsString()), "\"data\":\"printed");
     }
     bob.delete(2, "/notebook/" + note);
   }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
@@ -20,6 +21,7 @@ import org.apache.zeppelin.clustering.content.PendingChanges.Announcement;
 import org.apache.zeppelin.clustering.content.Pointers;
 import org.apache.zeppelin.clustering.content.Retention;
 import org.apache.zeppelin.clustering.content.VersionCause;
+import org.apache.zeppelin.clustering.heap.HeapRoom;
 import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
@@ -266,25 +268,78 @@ public final class NoteVersions {
    * @return the id of the version; empty if such runs keep none
    */
   public Optional<String> keepAfter(Run run, long claim) throws IOException {
-    if (!run.isUnattended() || !retention.keepsRuns() || !isSupported()) {
+    if (!keepsResultsOf(run)) {
       return Optional.empty();
     }
     String outcome =
         run.outcome() == Run.Outcome.SUCCEEDED
             ? ""
             : run.outcome().name().toLowerCase(Locale.ROOT) + " ";
-    String trigger = run.trigger() == Run.Trigger.SCHEDULE ? "scheduled run as " : "run by ";
     StoredRevision version =
         new StoredRevision()
             .setId(run.id())
             .setUser(run.user())
             .setKind(run.outcome() == Run.Outcome.FAILED ? VersionKind.FAILED_RUN : VersionKind.RUN)
-            .setMessage("After a " + outcome + trigger + run.user());
-    update(
-        run.noteId(),
-        claim,
-        (last, with) -> revised(run.noteId(), claim, last.pointer(), Optional.of(version), with));
+            .setMessage("After a " + outcome + describe(run));
+    add(run.noteId(), claim, version);
     return Optional.of(run.id());
+  }
+
+  /** Keeps the saved note if the run would replace results that the newest version lacks. */
+  public void keepBefore(Run run, long claim) throws IOException {
+    if (!keepsResultsOf(run) || !retention.keepsChanges() || hasAllResults(run.noteId())) {
+      return;
+    }
+    // As a version of a run, it would soon be thinned out.
+    StoredRevision version =
+        new StoredRevision()
+            .setId(NoteRevisions.newId())
+            .setUser(run.user())
+            .setKind(VersionKind.LOSS)
+            .setMessage("Before a " + describe(run));
+    add(run.noteId(), claim, version);
+  }
+
+  private boolean keepsResultsOf(Run run) {
+    return run.isUnattended() && retention.keepsRuns() && isSupported();
+  }
+
+  private static String describe(Run run) {
+    return (run.trigger() == Run.Trigger.SCHEDULE ? "scheduled run as " : "run by ") + run.user();
+  }
+
+  /** True if the newest version or revision certainly has all results of the saved note. */
+  private boolean hasAllResults(String noteId) {
+    try {
+      Set<List<String>> results = marks(texts.length(noteId), () -> texts.read(noteId));
+      ContentEntry pointer = texts.pointer(noteId, false).pointer();
+      if (results.isEmpty() || pointer == null) {
+        return true;
+      }
+      TextReader reader = texts.reader(noteId);
+      List<StoredRevision> versions = Pointers.readLists(reader, pointer);
+      if (versions.isEmpty()) {
+        return false;
+      }
+      Streamed newest = Pointers.read(reader, versions.get(versions.size() - 1));
+      return marks(newest.length(), newest::whole).containsAll(results);
+    } catch (IOException | OutOfMemoryError e) {
+      LOG.debug("Results not compared with the newest version note={}", noteId, e);
+      return false;
+    }
+  }
+
+  private static Set<List<String>> marks(long bytes, HeapRoom.Load<byte[]> text)
+      throws IOException {
+    return HeapRoom.OWN.withoutWaiting(
+        () -> HeapRoom.OWN.load(bytes, () -> ResultMarks.of(text.run())));
+  }
+
+  private void add(String noteId, long claim, StoredRevision version) throws IOException {
+    update(
+        noteId,
+        claim,
+        (last, with) -> revised(noteId, claim, last.pointer(), Optional.of(version), with));
   }
 
   /** Deletes the versions that are beyond a limit. */

@@ -84,6 +84,13 @@ final class MemberHistory implements HistoryRequests.Notes {
     return !notes.claimer().whileUnused(List.of(noteId), any -> claimed.run()).isEmpty();
   }
 
+  void keepBefore(Run run) throws IOException {
+    member
+        .openNotes()
+        .writer()
+        .write(run.noteId(), (session, claim) -> storage.history().keepBefore(run, claim));
+  }
+
   Optional<String> keepAfter(Run run) throws IOException {
     AtomicReference<Optional<String>> version = new AtomicReference<>();
     member

@@ -84,4 +84,11 @@ final class MemberRuns implements ZeppelinRuns.Member {
         ? member.get().history().keepAfter(ended)
         : Optional.empty();
   }
+
+  @Override
+  public void keepResults(Run starting) throws IOException {
+    if (member.get().hasOwnStorage()) {
+      member.get().history().keepBefore(starting);
+    }
+  }
 }

@@ -91,6 +91,9 @@ public final class ZeppelinRuns implements LocalRuns {
      */
     Optional<String> keepVersion(Run ended) throws IOException;
 
+    /** Keeps the saved note before a run replaces results that no version has. */
+    void keepResults(Run starting) throws IOException;
+
     Jobs paragraphJobs();
 
     Recovery recovery();
@@ -446,7 +449,20 @@ public final class ZeppelinRuns implements LocalRuns {
       execution.use(parameters);
       store(parameters, setup);
     }
-    return execution.takeStart();
+    execution.takeStart();
+    keepResults(run);
+    return execution;
+  }
+
+  /** A full disk must not prevent the run. During another run, this one is refused. */
+  private void keepResults(Run starting) {
+    try {
+      if (coordinator.presentId(starting.noteId()).map(starting.id()::equals).orElse(true)) {
+        member.keepResults(starting);
+      }
+    } catch (IOException | RuntimeException e) {
+      LOGGER.warn("Version before a run not kept {} reason={}", starting, e.getMessage());
+    }
   }
 
   private void store(RunSetup.Parameters parameters, RunSetup setup) throws IOException {
