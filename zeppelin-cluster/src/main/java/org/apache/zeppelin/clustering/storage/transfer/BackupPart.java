@@ -167,6 +167,11 @@ public final class BackupPart {
     return Collections.unmodifiableMap(paths);
   }
 
+  /** Returns the file of a note in {@link #paths}. */
+  public Path file(String noteId) {
+    return files.get(noteId);
+  }
+
   /** Reads the JSON of a note in {@link #paths}. */
   public String text(String noteId) throws IOException {
     Path file = files.get(noteId);

@@ -7,6 +7,7 @@ import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.access.Permission;
 import org.apache.zeppelin.clustering.content.VersionCause;
 import org.apache.zeppelin.clustering.heap.HeapRoom;
+import org.apache.zeppelin.clustering.heap.TooLargeException;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.imports.ImportRequest;
 import org.apache.zeppelin.clustering.imports.NoteOrigin;
@@ -187,13 +189,34 @@ public final class FileImport implements ClusterActions.Import {
           // Each further note would wait for the same timeout.
           throw e;
         } catch (IOException | RuntimeException | Error e) {
-          String reason = e.getMessage() == null ? e.toString() : e.getMessage();
+          String reason = notRestored(e, part.file(each.id));
           results.add(
               Map.of("id", each.id, "path", each.path, "result", "failed", "reason", reason));
         }
       }
     }
     return results;
+  }
+
+  private static String notRestored(Throwable failure, Path file) {
+    String reason = failure.getMessage() == null ? failure.toString() : failure.getMessage();
+    String repair =
+        ". Use an older backup, or repair a copy of "
+            + file
+            + " and add it with 'zeppelin-cluster import'";
+    if (failure instanceof NoteText.DamagedException) {
+      return reason + repair;
+    }
+    if (failure instanceof CharacterCodingException) {
+      return "The file is not in UTF-8" + repair;
+    }
+    if (failure instanceof TooLargeException || failure instanceof OutOfMemoryError) {
+      return "The note is too large to load: "
+          + reason
+          + ". Raise -Xmx in ZEPPELIN_MEM on all servers and try again, or take its text from "
+          + file;
+    }
+    return reason;
   }
 
   private void execute(

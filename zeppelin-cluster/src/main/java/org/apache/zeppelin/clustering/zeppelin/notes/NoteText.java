@@ -281,9 +281,15 @@ final class NoteText {
   }
 
   private static IllegalArgumentException refusal(int line, String cause) {
-    return new IllegalArgumentException(
-        "The file is not the JSON of a note: "
-            + (line > 0 ? "in line " + line + ", " : "")
-            + cause);
+    return new DamagedException((line > 0 ? "in line " + line + ", " : "") + cause);
+  }
+
+  /** The refusal of a text that is not the JSON of a note. */
+  static final class DamagedException extends IllegalArgumentException {
+    private static final long serialVersionUID = 1;
+
+    DamagedException(String cause) {
+      super("The file is not the JSON of a note: " + cause);
+    }
   }
 }
