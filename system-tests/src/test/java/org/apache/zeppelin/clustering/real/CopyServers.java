@@ -27,10 +27,21 @@ final class CopyServers extends ExternalResource {
   Path dir;
 
   private final TemporaryFolder folder = new TemporaryFolder();
+  private final boolean released;
   private String configuration;
 
   CopyServers(boolean hdfs) {
+    this(hdfs, false);
+  }
+
+  private CopyServers(boolean hdfs, boolean released) {
     this.hdfs = hdfs;
+    this.released = released;
+  }
+
+  /** With S3, and ready for a {@link RollingUpgrade}. */
+  static CopyServers ofLastRelease() {
+    return new CopyServers(false, true);
   }
 
   /** A file as a script writes it. */
@@ -64,17 +75,12 @@ final class CopyServers extends ExternalResource {
     dir = newFolder();
     Logins.writeShared(dir.resolve("shiro.ini"));
     Logins.write(dir.resolve("plain.ini"));
+    List<String> more = new ArrayList<>(released ? Released.lastOn(SERVERS) : List.of());
+    more.addAll(List.of("--set", "zeppelin.cluster.notes.former.check.ms=2s"));
+    more.addAll(List.of("--set", "zeppelin.metric.enable.prometheus=true"));
     cluster =
         Launcher.with(Unusual.FIXED_OWNERS, Unusual.NO_WARMING)
-            .up(
-                dir,
-                SERVERS,
-                options(
-                    "shiro.ini",
-                    "--set",
-                    "zeppelin.cluster.notes.former.check.ms=2s",
-                    "--set",
-                    "zeppelin.metric.enable.prometheus=true"));
+            .up(dir, SERVERS, options("shiro.ini", more.toArray(new String[0])));
     ann = cluster.as(SERVERS, "ann", "spring");
   }
 

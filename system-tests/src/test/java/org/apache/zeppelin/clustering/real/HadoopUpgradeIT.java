@@ -64,10 +64,7 @@ public class HadoopUpgradeIT {
 
   private static String[] options() throws Exception {
     List<String> options = new ArrayList<>(List.of("--hadoop"));
-    String jar = Released.jar(Released.LAST);
-    for (int server = 1; server <= SERVERS; server++) {
-      options.addAll(List.of("--module", server + ":" + jar));
-    }
+    options.addAll(Released.lastOn(SERVERS));
     return options.toArray(new String[0]);
   }
 

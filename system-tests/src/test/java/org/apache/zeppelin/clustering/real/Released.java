@@ -6,6 +6,7 @@ import static org.junit.Assert.assertEquals;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
 /** The released commits, their jars, and what was recorded from them. */
@@ -35,6 +36,16 @@ final class Released {
   /** The first call for a commit builds it. */
   static String jar(String commit) throws IOException, InterruptedException {
     return build("released-jar.sh", commit);
+  }
+
+  /** The options of {@code cluster.sh up} that give the servers the jar of {@link #LAST}. */
+  static List<String> lastOn(int servers) throws IOException, InterruptedException {
+    String jar = jar(LAST);
+    List<String> options = new ArrayList<>();
+    for (int server = 1; server <= servers; server++) {
+      options.addAll(List.of("--module", server + ":" + jar));
+    }
+    return options;
   }
 
   /** Runs a script in dev, and returns the path that it prints. */

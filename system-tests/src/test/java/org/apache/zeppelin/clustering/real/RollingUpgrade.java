@@ -66,14 +66,25 @@ final class RollingUpgrade {
     }
     user.get();
     for (int server = 1; server <= SERVERS; server++) {
-      List<String> found = texts(ann.get(server, "/notebook/" + busy));
-      found.retainAll(accepted);
-      assertEquals(accepted, found);
+      assertHasAllEdits(ann.get(server, "/notebook/" + busy));
     }
     ann.await(
         "the present format",
         () -> MetadataServer.storedFormat(dir.resolve("n1/raft")).orElseThrow(),
         format -> format >= Format.UNDERSTOOD - 1);
+  }
+
+  /** A step before the stop of a server. Its processes keep running. */
+  void drain(int server) throws Exception {
+    String id = ann.server(1, server).get("id").getAsString();
+    ann.post(1, "/cluster/servers/" + id + "/drain", Map.of("processes", "stay"));
+    ann.awaitText("the drain", () -> ann.log(server), "Drain complete");
+  }
+
+  void assertHasAllEdits(JsonElement busyNote) {
+    List<String> found = texts(busyNote);
+    found.retainAll(accepted);
+    assertEquals(accepted, found);
   }
 
   /** Adds paragraphs. A request may fail while a server stops, but an accepted one must be kept. */

@@ -63,7 +63,7 @@ public class UpgradeIT {
       RollingUpgrade upgrade = new RollingUpgrade(ann, dir());
       upgrade.roll(
           ann.note(1, "busy"),
-          this::drain,
+          upgrade::drain,
           server -> {
             assertTrue(cluster.log(server).contains(FRAME + " has no effect any more"));
             assertProcessesKept(pid);
@@ -136,12 +136,6 @@ public class UpgradeIT {
     }
   }
 
-  private void drain(int server) throws Exception {
-    String id = ann.server(1, server).get("id").getAsString();
-    ann.post(1, "/cluster/servers/" + id + "/drain", Map.of("processes", "stay"));
-    ann.awaitText("the drain", () -> ann.log(server), "Drain complete");
-  }
-
   private void assertProcessesKept(String pid) throws Exception {
     for (int server = 1; server <= SERVERS; server++) {
       RealCluster.Outcome run = ann.run(server, "%used get x\npid");
@@ -170,10 +164,7 @@ public class UpgradeIT {
     Path shiro = folder.newFile("shiro.ini").toPath();
     Logins.writeShared(shiro);
     List<String> options = new ArrayList<>(List.of("--shiro", shiro.toString()));
-    String jar = Released.jar(Released.LAST);
-    for (int server = 1; server <= SERVERS; server++) {
-      options.addAll(List.of("--module", server + ":" + jar));
-    }
+    options.addAll(Released.lastOn(SERVERS));
     List<String> all = new ArrayList<>(List.of("zeppelin.cluster.notes.storage=auto"));
     all.addAll(List.of(settings));
     all.add("zeppelin.notebook.cron.enable=true");
