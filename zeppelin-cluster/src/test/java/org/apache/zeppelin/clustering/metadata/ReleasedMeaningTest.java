@@ -21,11 +21,16 @@ import org.apache.zeppelin.clustering.metadata.records.PlaceRecord;
 import org.apache.zeppelin.clustering.metadata.records.Run;
 import org.apache.zeppelin.clustering.metadata.records.RunPlan;
 import org.apache.zeppelin.clustering.metadata.records.RunState;
+import org.apache.zeppelin.clustering.metadata.wire.ChosenServer;
+import org.apache.zeppelin.clustering.metadata.wire.HistoryPointer;
+import org.apache.zeppelin.clustering.metadata.wire.RemovedEntry;
+import org.apache.zeppelin.clustering.metadata.wire.ScheduleEntry;
+import org.apache.zeppelin.clustering.metadata.wire.WebhookEntry;
 import org.junit.Test;
 
 /**
- * Compares decoded samples with the arguments that the writers of 0.4.0 got. A codec that swaps two
- * fields in both directions would still write the same bytes.
+ * Compares decoded samples with the arguments that the writers of a release got. A codec that swaps
+ * two fields in both directions would still write the same bytes.
  */
 public class ReleasedMeaningTest {
 
@@ -196,5 +201,37 @@ public class ReleasedMeaningTest {
     assertEquals(TEXT, plan.setup());
     assertFalse(plan.isOutdated());
     assertEquals(Optional.empty(), value(Schema.RUN_PLANS, "empty").timeoutMillis());
+  }
+
+  @Test
+  public void versionsAndRemovedNotes() {
+    HistoryPointer versions = value(Schema.CONTENTS, "state-13").getHistory();
+    assertEquals(1, versions.getCount());
+    assertEquals(4095, versions.getBytes());
+    assertEquals(1_799_040_719_127L, versions.getOldestChangeMillis());
+    assertFalse(versions.isSetOldestRunMillis());
+    RemovedEntry removed = value(Schema.REMOVED_NOTES, "state-13");
+    assertEquals("/team/removed", removed.getPath());
+    assertEquals(List.of("ann", "anonymous"), removed.getPermission().getOwners());
+    assertEquals(removed.getPermission(), value(Schema.LAST_PERMISSIONS, "state-13"));
+    assertEquals(List.of("/team/removed"), value(Schema.REMOVALS, "state-12").getPlaces());
+  }
+
+  @Test
+  public void scheduleAndMessageOfTheWebhook() {
+    ScheduleEntry schedule = value(Schema.ACTIVE_SCHEDULES, "log-1");
+    assertEquals("0 0 3 29 2 ?", schedule.getCron());
+    assertEquals("Etc/UTC", schedule.getZone());
+    assertEquals(1_799_040_719_804L, schedule.getSinceMillis());
+    WebhookEntry message = value(Schema.WEBHOOK_MESSAGES, "log-1");
+    assertTrue(message.getBody(), message.getBody().contains("\"outcome\":\"failed\""));
+    assertEquals("6366f3d7-b8be-4f5a-ad4f-3b941fb35d28", message.getSenderSession());
+  }
+
+  @Test
+  public void chosenServers() {
+    assertEquals(
+        Map.of("other-shared_process", new ChosenServer(27, "localhost:8323")),
+        value(Schema.CHOSEN_SERVERS, "log-1").getByGroup());
   }
 }

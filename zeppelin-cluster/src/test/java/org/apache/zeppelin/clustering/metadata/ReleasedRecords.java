@@ -8,13 +8,16 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.metadata.state.Codec;
 import org.apache.zeppelin.clustering.metadata.wire.PutCommand;
 
-/** Samples of all kinds of record. The head of the resource says how a release has written them. */
+/**
+ * Samples of all kinds of record. The head of each resource says how a release has written them.
+ */
 final class ReleasedRecords {
 
-  /** One line of the resource. */
+  /** One line of a resource. */
   static final class Stored {
     final String key;
     final String variant;
@@ -32,7 +35,10 @@ final class ReleasedRecords {
     }
   }
 
-  static final List<Stored> ALL = read("released/records-0.4.0.txt");
+  static final List<Stored> ALL =
+      Stream.of("0.4.0", "0.5.0")
+          .flatMap(release -> read("released/records-" + release + ".txt").stream())
+          .collect(Collectors.toUnmodifiableList());
 
   private ReleasedRecords() {}
 

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -23,8 +24,13 @@ import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.metadata.Row;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
+import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
+import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
+import org.apache.zeppelin.clustering.notes.wire.VersionKind;
 import org.apache.zeppelin.clustering.ports.FreePorts;
 import org.apache.zeppelin.clustering.storage.OwnStorage;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
@@ -43,13 +49,14 @@ import org.junit.runners.Parameterized.Parameters;
 /**
  * Starts a server with data directories that released jars have written: format 1 by commit
  * 6b85c655, formats 2 and 3 by 59e6c84c, 4 to 7 by the commits that have added them, 8 and 9 by
- * af8c38db, 10 and 11 by release 0.4.0. Each is the zeppelin.cluster.dir of a single real server
- * with one note, its permissions and a credential, as a zip file in Base64. Never change them; add
- * one for a new format.
+ * af8c38db, 10 and 11 by release 0.4.0, 12 and 13 by release 0.5.0. Each is the
+ * zeppelin.cluster.dir of a single real server with one note, its permissions and a credential, as
+ * a zip file in Base64. Never change them; add one for a new format.
  *
- * <p>The servers of formats 8 to 11 were killed during a run of the note, with a waiting job of its
- * fourth paragraph, after edits of the third and the fourth. Formats 8 and 10 also have the file of
- * the shared storage, as {@code kept.zpln}.
+ * <p>The servers of formats 8 to 13 were killed during a run of the note, with a waiting job of its
+ * fourth paragraph, after edits of the third and the fourth. Formats 8, 10 and 12 also have the
+ * file of the shared storage, as {@code kept.zpln}. From format 12 on, the note has a schedule and
+ * has lost a paragraph, and a second note was removed after a failed run.
  */
 @RunWith(Parameterized.class)
 @Category(Slow.class)
@@ -59,6 +66,9 @@ public class ReleasedDataTest {
   private static final int PORT = 8_310;
 
   private static final String GROUP = "sample-shared_process";
+
+  /** By format. Files outside a cluster have these tokens, so the log must always give the same. */
+  private static final Map<Integer, String> LIVES = Map.of(12, "a7497fb00e1e", 13, "5230c5209c44");
 
   @Rule public final TemporaryFolder home = new TemporaryFolder();
 
@@ -122,6 +132,12 @@ public class ReleasedDataTest {
         assertHomeAndConfAreThere(metadata.local());
         assertJobsAreThere(services, note);
       }
+      if (format >= Format.HISTORIES) {
+        assertLifeScheduleAndRemovalAreThere(metadata.local(), note);
+        if (settings.ownStorage()) {
+          assertVersionIsThere(services.storage().orElseThrow(), note);
+        }
+      }
     } finally {
       services.close();
     }
@@ -131,6 +147,28 @@ public class ReleasedDataTest {
     assertEquals(List.of("localhost"), HomeEntries.machines(view, "shared_process"));
     Entry conf = view.get(Keys.CONF_PREFIX + GROUP).orElseThrow();
     assertEquals("green", conf.getValue().getConf().getProperties().getChanged().get("colour"));
+  }
+
+  private void assertLifeScheduleAndRemovalAreThere(MetadataView view, String noteId) {
+    long created = view.row(Schema.PERMISSIONS, noteId).orElseThrow().epoch();
+    assertEquals(Optional.of(LIVES.get(format)), view.history().lifeAt(created));
+    assertEquals(
+        "0 0 3 29 2 ?", view.value(Schema.ACTIVE_SCHEDULES, noteId).orElseThrow().getCron());
+
+    Row<PermissionEntry> removed = Iterables.getOnlyElement(view.rows(Schema.LAST_PERMISSIONS));
+    assertEquals(List.of("ann", "anonymous"), removed.value().getReaders());
+    if (Format.hasOwnNotes(format)) {
+      assertEquals(
+          "/team/removed", view.value(Schema.REMOVED_NOTES, removed.id()).orElseThrow().getPath());
+    }
+  }
+
+  private static void assertVersionIsThere(OwnStorage storage, String noteId) throws IOException {
+    StoredRevision version =
+        Iterables.find(storage.history().list(noteId), each -> each.getKind() == VersionKind.LOSS);
+    assertEquals("Before anonymous deleted a paragraph", version.getMessage());
+    String text = new String(storage.read(noteId, version.getId()), StandardCharsets.UTF_8);
+    assertTrue(text, text.contains("%md deleted"));
   }
 
   private void assertJobsAreThere(ClusterServices services, String noteId) throws IOException {
