@@ -82,6 +82,7 @@ public class CopyUpgradeIT {
     }
     RealCluster bob = servers.cluster.as(1, "bob", "autumn");
     assertEquals(403, bob.call(1, "GET", "/notebook/" + PRIVATE, null).statusCode());
+    ann.awaitHealth(1, "All is well");
   }
 
   private void expect(String noteId, String path, String text) {
