@@ -505,7 +505,7 @@
     <name>zeppelin.cluster.backup.kept</name>
     <value>2</value>
     <description>Per server. Number of scheduled backups that are kept. Each backup replaces the
-      oldest one.</description>
+      oldest one, but never the last good one.</description>
   </property>
 
   <!-- Git mirror -->

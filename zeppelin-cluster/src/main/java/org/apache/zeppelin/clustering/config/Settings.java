@@ -576,7 +576,7 @@ public final class Settings {
           .perServer("zeppelin.cluster.backup.kept", Types.count(2), "2")
           .text(
               "Number of scheduled backups that are kept. Each backup replaces the oldest"
-                  + " one.");
+                  + " one, but never the last good one.");
 
   public static final Setting<String> MIRROR_BRANCH =
       MIRROR

@@ -105,8 +105,8 @@ public final class BackupSchedule {
   }
 
   /**
-   * Finds the times of the last backups. Returns the directory for the next one: the oldest that is
-   * not good, or else the oldest.
+   * Finds the times of the last backups. Returns the directory for the next one: the oldest, unless
+   * that has the last good backup.
    */
   private Path readBackups(Path backups) throws IOException {
     List<BackupManifest> all = new ArrayList<>();
@@ -128,8 +128,9 @@ public final class BackupSchedule {
             .mapToLong(each -> each.finishedMillis)
             .max()
             .orElse(0);
-    BackupManifest next =
-        Collections.min(all, Comparator.comparing(BackupManifest::isGood).thenComparing(byTime));
+    Comparator<BackupManifest> lastGoodLast =
+        Comparator.comparing(each -> each.isGood() && each.finishedMillis == goodMillis);
+    BackupManifest next = Collections.min(all, lastGoodLast.thenComparing(byTime));
     return backups.resolve(String.valueOf(all.indexOf(next) + 1));
   }
 

@@ -28,6 +28,7 @@ public class BackupScheduleTest {
 
   private final List<String> written = new ArrayList<>();
   private long now = HOUR;
+  private int kept = 2;
   private boolean full;
   private List<String> lacks = List.of();
 
@@ -35,6 +36,7 @@ public class BackupScheduleTest {
     return new BackupSchedule(
         Config.DEFAULTS
             .with(Settings.BACKUP_DIR, Optional.of(folder.getRoot().toPath()))
+            .with(Settings.BACKUP_KEPT, kept)
             .with(Settings.BACKUP_INTERVAL_MS, HOUR),
         () -> Optional.of("server"),
         () -> now);
@@ -107,6 +109,16 @@ public class BackupScheduleTest {
     assertEquals(List.of("1"), written);
     assertEquals("The last backup lacks data: Note /plan", restarted.report("a").failure());
     assertEquals(Optional.empty(), restarted.report("a").age(now));
+  }
+
+  @Test
+  public void backupsWithALastingLackTakeTurnsInAllDirectoriesButThatOfTheLastGoodOne() {
+    kept = 4;
+    BackupSchedule schedule = schedule();
+    runFor(schedule, 4);
+    lacks = List.of("Note /plan: a revision is lost");
+    runFor(schedule, 5);
+    assertEquals(List.of("1", "2", "3", "4", "1", "2", "3", "1", "2"), written);
   }
 
   @Test
