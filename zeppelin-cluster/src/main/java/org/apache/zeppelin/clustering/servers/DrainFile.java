@@ -78,7 +78,7 @@ public final class DrainFile implements Runnable {
   }
 
   /** Returns why this server must keep running. */
-  private Optional<String> prepare() throws IOException {
+  Optional<String> prepare() throws IOException {
     String self = servers.id();
     if (!member.getAsBoolean() || !metadata.status().majority()) {
       return Optional.empty();
@@ -109,7 +109,11 @@ public final class DrainFile implements Runnable {
     if (stop.verdict() != StopDecision.Verdict.BUSY && metadata.status().leading()) {
       staying.stream().map(ServerView::id).filter(members::votes).findFirst().ifPresent(lead);
     }
-    return Optional.of(stop.reason());
+    String unsaved =
+        own.get().load().stream()
+            .flatMap(RemainingWork::unsavedNotes)
+            .collect(Collectors.joining(", "));
+    return Optional.of(stop.reason() + (unsaved.isEmpty() ? "" : "; waiting for " + unsaved));
   }
 
   private Drain processes() throws IOException {

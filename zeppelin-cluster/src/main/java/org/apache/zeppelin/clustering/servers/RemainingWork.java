@@ -2,6 +2,8 @@
 package org.apache.zeppelin.clustering.servers;
 
 import java.util.List;
+import java.util.stream.Stream;
+import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
@@ -9,6 +11,7 @@ import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.NoteEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
+import org.apache.zeppelin.clustering.servers.wire.Load;
 
 /** Notes and interpreter processes that the servers still have, at one moment. Immutable. */
 public final class RemainingWork {
@@ -33,6 +36,21 @@ public final class RemainingWork {
   /** Reads the work from a state that is possibly out of date, for people to read. */
   public static RemainingWork of(MetadataView view) {
     return new RemainingWork(view.rows(Schema.NOTE_CLAIMS), view.rows(Schema.PROCESSES));
+  }
+
+  /**
+   * Names the notes that a server cannot save. Only health has the cause, which can contain the
+   * path of a private note.
+   */
+  public static Stream<String> unsavedNotes(Load load) {
+    return Stream.ofNullable(load.getFailing())
+        .flatMap(List::stream)
+        .filter(failing -> failing.getOperation().equals(Operations.Kind.SAVE.word()))
+        .map(
+            failing ->
+                "note "
+                    + failing.getSubject()
+                    + " (it cannot be saved, so a stop would lose its last changes)");
   }
 
   /** Number of notes that the server owns. */

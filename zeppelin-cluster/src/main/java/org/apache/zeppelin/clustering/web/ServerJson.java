@@ -7,7 +7,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.servers.RemainingWork;
 import org.apache.zeppelin.clustering.servers.ServerView;
@@ -108,21 +107,10 @@ final class ServerJson {
   static List<String> awaited(String server, List<ServerLoad> loads) {
     return loads.stream()
         .filter(load -> load.getServer().equals(server))
-        .flatMap(load -> Stream.concat(unsavedNotes(load.getLoad()), busyProcesses(load)))
+        .flatMap(
+            load -> Stream.concat(RemainingWork.unsavedNotes(load.getLoad()), busyProcesses(load)))
         .sorted()
         .collect(Collectors.toList());
-  }
-
-  /** Only health has the cause, which can contain the path of a private note. */
-  private static Stream<String> unsavedNotes(Load load) {
-    return Stream.ofNullable(load.getFailing())
-        .flatMap(List::stream)
-        .filter(failing -> failing.getOperation().equals(Operations.Kind.SAVE.word()))
-        .map(
-            failing ->
-                "note "
-                    + failing.getSubject()
-                    + " (it cannot be saved, so a stop would lose its last changes)");
   }
 
   private static Stream<String> busyProcesses(ServerLoad load) {

@@ -27,6 +27,7 @@ import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataStatus;
 import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
+import org.apache.zeppelin.clustering.servers.wire.FailingOperation;
 import org.apache.zeppelin.clustering.servers.wire.Load;
 import org.apache.zeppelin.clustering.servers.wire.NoteCopies;
 import org.apache.zeppelin.clustering.servers.wire.ServerLoad;
@@ -50,6 +51,7 @@ public class DrainFileTest {
   private List<String> unreachable = List.of();
   private boolean member = true;
   private int runs;
+  private List<FailingOperation> failing = List.of();
   private String self;
 
   @Before
@@ -70,6 +72,7 @@ public class DrainFileTest {
   private ServerView view(String id) {
     ServerEntry entry = Drain.put(new ServerEntry().setId(id), Optional.ofNullable(drains.get(id)));
     Load load = new Load().setNotes(new NoteCopies().setComplete(!incomplete.contains(id)));
+    load.setFailing(failing);
     return ServerView.present(
         entry, Optional.of(new ServerLoad().setLoad(load).setRunCount(runs)), false);
   }
@@ -91,6 +94,17 @@ public class DrainFileTest {
     assertFalse(mayStop("a", "restart\n"));
     runs = 0;
     assertTrue(mayStop("a", "restart\n"));
+  }
+
+  @Test
+  public void theReasonNamesANoteThatCannotBeSaved() throws IOException {
+    runs = 1;
+    failing = List.of(new FailingOperation("save", "2A", 9, 20_000, "The disk is full"));
+    assertFalse(mayStop("a", "stay"));
+    Path file = folder.getRoot().toPath().resolve("drain");
+    String reason =
+        new DrainFile(file, metadata, servers, () -> true, leaders::add).prepare().orElseThrow();
+    assertTrue(reason, reason.contains("; waiting for note 2A (it cannot be saved"));
   }
 
   @Test
