@@ -516,12 +516,15 @@ public final class OwnStorage implements AutoCloseable {
   /**
    * Writes a backup to a directory on this server. Blocks until it is verified.
    *
-   * @return what the backup lacks because it is lost, as clauses; empty if it is complete
+   * @param unsaved the changes that only the owners of notes have, as clauses
+   * @return what the backup lacks because it is lost or unsaved, as clauses; empty if it is
+   *     complete
    * @throws IOException if the backup was not finished, with a message for the user
    * @throws org.apache.zeppelin.clustering.metadata.MetadataException if no majority is reachable
    */
-  public List<String> backUp(Path directory, CredentialsFile credentials) throws IOException {
-    return backup.write(directory, credentials, List.of());
+  public List<String> backUp(Path directory, CredentialsFile credentials, List<String> unsaved)
+      throws IOException {
+    return backup.write(directory, credentials, unsaved);
   }
 
   /** See {@link NoteBackup#progress}. */
@@ -530,12 +533,12 @@ public final class OwnStorage implements AutoCloseable {
   }
 
   /** Starts the scheduled backups, if the settings name a directory, and publishes their state. */
-  public void startBackups(CredentialsFile credentials) {
+  public void startBackups(BackupSchedule.Writer backups) {
     BackupSchedule.Writer writer =
         directory -> {
           // The first backup can take long, or hang.
           publishBackups();
-          return backUp(directory, credentials);
+          return backups.write(directory);
         };
     export(reconciler.single("backup", () -> backUpIfDue(writer)).onLog(PERIOD_MILLIS));
   }

@@ -274,9 +274,10 @@ final class Gateways implements AutoCloseable {
   }
 
   private List<String> backUp(Path directory) throws IOException {
-    joined.present().ifPresent(member -> member.backupSaves().flushEverywhere());
+    List<String> unsaved =
+        joined.present().map(member -> member.backupSaves().flushEverywhere()).orElse(List.of());
     return services.storage().isPresent()
-        ? services.storage().get().backUp(directory, credentialsFile())
+        ? services.storage().get().backUp(directory, credentialsFile(), unsaved)
         : SharedBackup.write(
             directory, services.clusterId(), services.metadata().latest(), credentialsFile());
   }
@@ -372,7 +373,7 @@ final class Gateways implements AutoCloseable {
     storages.joined(storage);
     storages.startProbe(
         services.servers().reconciler(), services.config().get(Settings.DISK_TIMEOUT_MS));
-    services.storage().ifPresent(disks -> disks.startBackups(credentialsFile()));
+    services.storage().ifPresent(disks -> disks.startBackups(this::backUp));
     clientSessions.start(
         services.servers().reconciler(),
         services.settings().zeppelin().getInt(ConfVars.ZEPPELIN_SESSION_CHECK_INTERVAL));

@@ -384,7 +384,8 @@ public class OwnStorageTest {
     Entry store = nodes.get(0).metadata.latest().get(Keys.NOTE_STORE).orElseThrow();
     nodes.get(0).commit(new ImportOrder(Schema.NOTE_STORE.row(store)).retain(Set.of()));
 
-    storages.get(1).backUp(backup, credentials);
+    List<String> unsaved = List.of("Note /other (2B): host2 could not save its last changes");
+    assertEquals(unsaved, storages.get(1).backUp(backup, credentials, unsaved));
     new DiskExport(
             nodes.get(1).metadata.latest(), directory(1), Optional.empty(), FileNames.PORTABLE)
         .write(export, credentials, List.of());

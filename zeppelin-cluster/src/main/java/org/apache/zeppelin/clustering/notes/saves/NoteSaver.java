@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -155,20 +156,25 @@ public final class NoteSaver implements AutoCloseable {
     lose.run();
   }
 
-  /** Saves the changes of all notes. Returns after this time also if the storage hangs. */
-  public void flushAll(long waitMillis) {
+  /**
+   * Saves the changes of all notes. Returns after this time also if the storage hangs.
+   *
+   * @return the notes whose changes before this call are still not saved
+   */
+  public List<String> flushAll(long waitMillis) {
+    Map<String, CompletableFuture<Optional<Throwable>>> flushes = new TreeMap<>();
+    noteIds().stream().filter(owners::owns).forEach(id -> flushes.put(id, flushAsync(id)));
     try {
-      CompletableFuture.allOf(
-              noteIds().stream()
-                  .filter(owners::owns)
-                  .map(this::flushAsync)
-                  .toArray(CompletableFuture<?>[]::new))
+      CompletableFuture.allOf(flushes.values().toArray(new CompletableFuture<?>[0]))
           .get(waitMillis, TimeUnit.MILLISECONDS);
     } catch (ExecutionException | TimeoutException e) {
       LOGGER.warn("Changes of some notes not saved after={}ms", waitMillis, e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+    flushes.values().removeIf(flush -> flush.isDone() && flush.join().isEmpty());
+    flushes.keySet().removeIf(noteId -> !isUnsaved(noteId) || !isOpen(noteId));
+    return new ArrayList<>(flushes.keySet());
   }
 
   /** Completes with the failure, if there is one. */

@@ -17,6 +17,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Fixed;
@@ -49,6 +50,9 @@ final class FakeZeppelin extends AnyNotes implements RemoteBrowser.Factory {
 
   /** Runs when a REST call has arrived, before it is answered. */
   volatile Runnable uponRest = () -> {};
+
+  /** Answers the REST calls instead of this class. */
+  volatile Optional<Function<RestCall, RestAnswer>> handler = Optional.empty();
 
   /** Runs before a note is saved. */
   volatile Runnable uponSave = () -> {};
@@ -165,6 +169,9 @@ final class FakeZeppelin extends AnyNotes implements RemoteBrowser.Factory {
 
   private RestAnswer rest(RestCall call) {
     uponRest.run();
+    if (handler.isPresent()) {
+      return handler.get().apply(call);
+    }
     String answer = call.getUser() + " on " + node.id;
     return new RestAnswer(200, ByteBuffer.wrap(answer.getBytes(StandardCharsets.UTF_8)));
   }
