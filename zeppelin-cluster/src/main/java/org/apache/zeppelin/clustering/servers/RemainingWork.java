@@ -50,7 +50,7 @@ public final class RemainingWork {
             failing ->
                 "note "
                     + failing.getSubject()
-                    + " (it cannot be saved, so a stop would lose its last changes)");
+                    + " (it cannot be saved, so a stop would lose any unsaved changes)");
   }
 
   /** Number of notes that the server owns. */

@@ -5,6 +5,7 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.eq;
 import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.inOrder;
 import static org.mockito.Mockito.mock;
@@ -84,9 +85,9 @@ public class NoteMovesTest {
   public void aNoteThatCannotBeReleasedDoesNotKeepTheOthers() throws Exception {
     when(owners.owned()).thenReturn(List.of("damaged", "good"));
     when(notes.canLeave(any())).thenReturn(true);
-    doThrow(new IllegalStateException("on purpose")).when(releaser).giveAway("damaged");
+    doThrow(new IllegalStateException("on purpose")).when(releaser).giveAway(eq("damaged"), any());
     assertEquals(List.of("damaged"), moves.giveAway(false));
-    verify(releaser).giveAway("good");
+    verify(releaser).giveAway(eq("good"), any());
   }
 
   @Test

@@ -62,6 +62,7 @@ public final class ZeppelinNotes implements LocalNotes {
   private final ThreadFlag kept;
   private final Recovery recovery;
   private final ParagraphUsers users;
+  private final ThreadFlag savingAgain = new ThreadFlag();
 
   /** Why notes that this server has claimed are not in memory. */
   private final Map<String, CorruptedNoteException> unloaded = new ConcurrentHashMap<>();
@@ -396,9 +397,14 @@ public final class ZeppelinNotes implements LocalNotes {
         noteId,
         null,
         note -> {
-          notes.saveNote(note);
+          savingAgain.run(() -> notes.saveNote(note));
           return null;
         });
+  }
+
+  @Override
+  public boolean savesAgain() {
+    return savingAgain.isSet();
   }
 
   public void save(Note note, AuthenticationInfo user) throws IOException {
