@@ -41,6 +41,7 @@ public class BackupSavesTest extends NoteServers {
   @Before
   public void type() throws Exception {
     openAll();
+    nodes.get(1).metadata.latest();
     AnyNotes notes =
         new AnyNotes() {
           @Override
