@@ -85,7 +85,8 @@ public class HealthCases {
   }
 
   /** Runs the command line against server 1, with a password or a token. */
-  private static String command(String login, int status, String... arguments) throws Exception {
+  private static String command(String login, int status, String... arguments)
+      throws IOException, InterruptedException {
     Path file =
         Files.writeString(Files.createTempFile(FILES.getRoot().toPath(), "login", ""), login);
     List<String> all = new ArrayList<>(List.of(arguments));
@@ -230,6 +231,37 @@ public class HealthCases {
     bob.run(1, own, closed).success();
     awaitHealth(WELL);
     assertEquals(0, metric(2, "operation_failing.*\"save\""), 0);
+  }
+
+  @Test
+  public void drainFailsAndNamesANoteUntilItsChangesAreSaved() throws Exception {
+    String note = ann.note(2, "drained/plan");
+    String edit = "/notebook/" + note + "/paragraph/" + ann.paragraph(2, note, "first");
+    Path folder = dir.resolve("notebook/drained");
+    Path aside = Files.move(folder, dir.resolve("drained"));
+    Files.createFile(folder);
+    String server = cluster.id(2);
+    try {
+      try {
+        assertNotEquals(200, ann.call(2, "PUT", edit, Map.of("text", "kept text")).statusCode());
+        ann.awaitText(
+            "the name of the note",
+            () -> command("ann:spring", 1, "drain", server, "--wait", "--timeout", "2"),
+            "Time limit of 2 s reached",
+            "note " + note + " (it cannot be saved");
+      } finally {
+        Files.delete(folder);
+        Files.move(aside, folder);
+      }
+      command("ann:spring", 0, "drain", server, "--wait", "--timeout", "60");
+    } finally {
+      command("ann:spring", 0, "undrain", server);
+    }
+    String stored = Files.readString(folder.resolve("plan_" + note + ".zpln"));
+    assertTrue(stored, stored.contains("kept text"));
+    assertEquals("kept text", ann.get(1, edit).getAsJsonObject().get("text").getAsString());
+    ann.awaitOnline(3);
+    awaitHealth(WELL);
   }
 
   /** No rule knows this cause either, and nobody works. */
