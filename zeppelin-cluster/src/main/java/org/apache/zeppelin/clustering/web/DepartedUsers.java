@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.apache.zeppelin.clustering.access.SharedCredentials;
 import org.apache.zeppelin.clustering.hooks.ClusterRest;
 import org.apache.zeppelin.clustering.login.LockedOutUsers;
@@ -70,7 +71,8 @@ public final class DepartedUsers {
   }
 
   /** Succeeds also without a login: the removal of the account can have ended them all. Blocks. */
-  Outcome lockOut(String user, String administrator) {
+  Outcome lockOut(String typed, String administrator) {
+    String user = cluster.loginName(typed);
     boolean lasts = cluster.keepsLockOuts();
     if (lasts && user.equals(administrator)) {
       return Outcome.conflict(
@@ -83,7 +85,9 @@ public final class DepartedUsers {
     }
     int ended = cluster.endLogins(user);
     Map<String, String> schedules = cluster.scheduleUsers();
-    Set<String> notes = new TreeSet<>(Maps.filterValues(schedules, user::equals).keySet());
+    // A schedule can be older than zeppelin.username.force.lowercase.
+    Predicate<String> same = name -> cluster.loginName(name).equals(user);
+    Set<String> notes = new TreeSet<>(Maps.filterValues(schedules, same::test).keySet());
     String message = "User " + user + " had " + Words.count(ended, "login") + ".";
     if (lasts) {
       message += " No cookie or ticket of this user is accepted until " + LIFT + user + ".";
@@ -95,7 +99,7 @@ public final class DepartedUsers {
     // A directory server accepts a name in any case, but shiro.ini can have two such users.
     Set<String> namesakes = new TreeSet<>(cluster.loginUsers());
     namesakes.addAll(schedules.values());
-    namesakes.removeIf(name -> name.equals(user) || !name.equalsIgnoreCase(user));
+    namesakes.removeIf(name -> same.test(name) || !name.equalsIgnoreCase(user));
     if (!namesakes.isEmpty()) {
       message +=
           " Logins or schedules remain for "
@@ -111,8 +115,12 @@ public final class DepartedUsers {
   }
 
   /** Blocks. */
-  Outcome lift(String user) {
-    return LockedOutUsers.lift(metadata, user)
+  Outcome lift(String typed) {
+    String user = cluster.loginName(typed);
+    boolean lifted = LockedOutUsers.lift(metadata, user);
+    // A lock-out can be older than zeppelin.username.force.lowercase.
+    lifted |= !typed.equals(user) && LockedOutUsers.lift(metadata, typed);
+    return lifted
         ? Outcome.done("User " + user + " can log in again.", null)
         : Outcome.missing("User " + user + " is not locked out");
   }
@@ -151,7 +159,10 @@ public final class DepartedUsers {
     Map<String, String> left =
         new TreeMap<>(
             Maps.filterValues(
-                cluster.knownScheduleUsers(), user -> LockedOutUsers.has(view, user)));
+                cluster.knownScheduleUsers(),
+                user ->
+                    LockedOutUsers.has(view, user)
+                        || LockedOutUsers.has(view, cluster.loginName(user))));
     if (left.isEmpty()) {
       return Optional.empty();
     }
