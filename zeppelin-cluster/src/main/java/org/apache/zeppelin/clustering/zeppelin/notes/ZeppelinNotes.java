@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.notes;
 
+import com.google.common.base.Throwables;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.apache.zeppelin.clustering.heap.HeapRoom;
+import org.apache.zeppelin.clustering.heap.NoRoomException;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.LocalBrowser;
 import org.apache.zeppelin.clustering.notes.LocalNotes;
@@ -65,9 +67,18 @@ public final class ZeppelinNotes implements LocalNotes {
   private final ThreadFlag savingAgain = new ThreadFlag();
 
   /** Why notes that this server has claimed are not in memory. */
-  private final Map<String, CorruptedNoteException> unloaded = new ConcurrentHashMap<>();
+  private final Map<String, FailedLoad> unloaded = new ConcurrentHashMap<>();
 
   private volatile Optional<Task> retries = Optional.empty();
+
+  /** One attempt to load a note. It is also the lock for the next attempt. */
+  private static final class FailedLoad {
+    private final CorruptedNoteException error;
+
+    FailedLoad(CorruptedNoteException error) {
+      this.error = error;
+    }
+  }
 
   /**
    * @param find adds a note to the list if another server has added it a moment ago
@@ -112,7 +123,14 @@ public final class ZeppelinNotes implements LocalNotes {
   private boolean repeatLoad(String noteId, Predicate<String> owned) throws IOException {
     if (owned.test(noteId) && listed(noteId)) {
       retryLoad(noteId);
-      requireLoadable(noteId);
+      try {
+        requireLoadable(noteId);
+      } catch (CorruptedNoteException still) {
+        // Each load that exhausts the heap stalls the server. Only a run justifies another one.
+        if (Throwables.getRootCause(still) instanceof NoRoomException || recovery.hasRun(noteId)) {
+          throw still;
+        }
+      }
     }
     return true;
   }
@@ -144,7 +162,7 @@ public final class ZeppelinNotes implements LocalNotes {
       read(noteId);
     } catch (UnloadableNoteException e) {
       // The claim stays, so that the note can be exported, replaced and removed.
-      unloaded.put(noteId, e);
+      unloaded.put(noteId, new FailedLoad(e));
       LOGGER.warn("Note cannot be loaded note={} reason={}", noteId, e.reason());
       if (!e.isLasting()) {
         retries.ifPresent(task -> task.wakeAfter(noteId, RETRY_MILLIS));
@@ -154,12 +172,13 @@ public final class ZeppelinNotes implements LocalNotes {
 
   @Override
   public void retryLoad(String noteId) throws IOException {
-    CorruptedNoteException failure = unloaded.get(noteId);
+    FailedLoad failure = unloaded.get(noteId);
     if (failure == null) {
       return;
     }
     synchronized (failure) {
-      if (!unloaded.containsKey(noteId) || !listed(noteId)) {
+      // Requests that have waited for an attempt share its result, also a failure.
+      if (unloaded.get(noteId) != failure || !listed(noteId)) {
         return;
       }
       if (inMemory(noteId).isPresent()) {
@@ -170,7 +189,11 @@ public final class ZeppelinNotes implements LocalNotes {
       try {
         read(noteId);
       } catch (CorruptedNoteException still) {
+        unloaded.replace(noteId, failure, new FailedLoad(still));
         return;
+      } catch (IOException e) {
+        unloaded.replace(noteId, failure, new FailedLoad(failure.error));
+        throw e;
       }
       unloaded.remove(noteId);
     }
@@ -182,9 +205,9 @@ public final class ZeppelinNotes implements LocalNotes {
    * failed load: Zeppelin's own would drop the jobs and the personal copies.
    */
   public void requireLoadable(String noteId) throws CorruptedNoteException {
-    CorruptedNoteException failure = unloaded.get(noteId);
+    FailedLoad failure = unloaded.get(noteId);
     if (failure != null && !kept.isSet()) {
-      throw failure;
+      throw failure.error;
     }
   }
 
