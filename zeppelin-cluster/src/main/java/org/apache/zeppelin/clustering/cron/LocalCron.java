@@ -51,7 +51,10 @@ public interface LocalCron {
    */
   Optional<Map<String, String>> activeSchedules();
 
-  /** True if the stored note has a schedule that would be active once it is read. Blocks. */
+  /**
+   * True if the stored note has a schedule that would be active once it is read, or if the note
+   * cannot be read now. Blocks.
+   */
   boolean hasStoredSchedule(String noteId);
 
   /** True while something runs in the note on this server. */

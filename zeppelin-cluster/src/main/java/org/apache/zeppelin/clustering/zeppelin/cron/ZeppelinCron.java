@@ -185,7 +185,7 @@ final class ZeppelinCron implements LocalCron, StoredSchedules.Notes {
       return cron != null && QuartzJobs.willFire(cron);
     } catch (IOException | RuntimeException e) {
       LOGGER.debug("Schedule of a note cannot be read note={}", noteId, e);
-      return false;
+      return true;
     }
   }
 

@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.zeppelin.cron;
 
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyLong;
@@ -98,6 +99,23 @@ public class ZeppelinCronTest {
         List.of(true, false), List.of(local.hasStoredSchedule("a"), local.hasStoredSchedule("b")));
     when(settings.isZeppelinNotebookCronEnable()).thenReturn(false);
     assertEquals(Optional.of(Map.of()), local.activeSchedules());
+  }
+
+  @Test
+  public void aNoteThatCannotBeReadMayStillHaveItsSchedule() throws IOException {
+    ClusterServices services = mock(ClusterServices.class, RETURNS_DEEP_STUBS);
+    when(services.metadata()).thenReturn(log.metadata());
+    when(services.storage()).thenReturn(Optional.empty());
+    when(services.settings().zeppelin().isZeppelinNotebookCronEnable()).thenReturn(true);
+    NotebookRepo storage = mock(NotebookRepo.class);
+    when(storage.get(any(), any(), any()))
+        .thenThrow(new IOException("The storage is not there yet"))
+        .thenReturn(mock(Note.class));
+    local = new ZeppelinCron(zeppelin, services, notes, storage, null, null, runs);
+
+    assertTrue("unreadable", local.hasStoredSchedule("N"));
+    assertFalse("read, and without a schedule", local.hasStoredSchedule("N"));
+    assertFalse("removed", local.hasStoredSchedule("gone"));
   }
 
   @Test
