@@ -2,10 +2,14 @@
 package org.apache.zeppelin.clustering.real;
 
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
+import static org.apache.zeppelin.clustering.real.Texts.assertHas;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 
+import com.google.gson.Gson;
+import com.google.gson.JsonObject;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,12 +19,14 @@ import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
 
 /**
- * The backup of a shared directory, and its change to own storage. {@link SharedS3IT} has both with
- * S3.
+ * The backup of a shared directory, and the change from files to own storage. {@link SharedS3IT}
+ * has both with S3.
  */
 public class StorageChangeIT {
 
   private static final String ODD_ID = "2A94M5J1Z (1)";
+  private static final String LARGE_ID = "2LARGE001";
+  private static final String SMALL_ID = "2SMALL001";
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
 
@@ -74,6 +80,47 @@ public class StorageChangeIT {
         page.awaitHeard("LIST_REVISION_HISTORY", "before");
       }
     }
+  }
+
+  /** Half of the default heap, and half of the 200 MB that it just admits. */
+  @Test
+  public void anImportedNoteThatNearlyExceedsTheHeapHoldsUpNoRequest() throws Exception {
+    Path dir = folder.newFolder().toPath();
+    String result = "x".repeat(100_000_000);
+    writeNote(dir, LARGE_ID, result);
+    writeNote(dir, SMALL_ID, "a short result");
+    Map<String, String> heap =
+        Map.of(
+            "ZEPPELIN_MEM", "-Xmx512m",
+            "ZEPPELIN_JAVA_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseG1GC");
+    String[] options = {"--set", "zeppelin.jobmanager.enable=true"};
+    try (RealCluster cluster = Launcher.with(Unusual.NO_WARMING).up(dir, 1, heap, options)) {
+      cluster.awaitText("the import", () -> cluster.log(1), "Import of notes completed");
+      // The second request finds the note with an owner.
+      for (int request = 0; request < 2; request++) {
+        String answer = cluster.call(1, "GET", "/notebook/" + LARGE_ID, null).body();
+        assertTrue(
+            answer.substring(0, Math.min(answer.length(), 1_000)),
+            answer.contains("raise -Xmx") || answer.contains(result));
+        assertHas(cluster.get(1, "/notebook/jobmanager/").toString(), SMALL_ID);
+        assertHas(cluster.get(1, "/notebook/" + SMALL_ID).toString(), "a short result");
+      }
+    }
+  }
+
+  /** Writes a note into the directory that the first server imports. */
+  private static void writeNote(Path dir, String id, String result) throws IOException {
+    JsonObject paragraph = LargeNotesCases.text("%md text");
+    paragraph.addProperty("id", "paragraph_1");
+    paragraph.addProperty("status", "FINISHED");
+    Object results =
+        Map.of("code", "SUCCESS", "msg", List.of(Map.of("type", "TEXT", "data", result)));
+    paragraph.add("results", new Gson().toJsonTree(results));
+    JsonObject note = LargeNotesCases.exported(id, List.of(paragraph));
+    note.addProperty("id", id);
+    note.addProperty("defaultInterpreterGroup", "sample");
+    Path notebook = Files.createDirectories(dir.resolve("n1/notebook"));
+    Files.writeString(notebook.resolve(id + "_" + id + ".zpln"), note.toString());
   }
 
   /** Follows the manual for a shared storage whose cluster is lost. */
