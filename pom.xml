@@ -247,7 +247,9 @@
                     </fileset>
                   </copy>
                   <touch>
-                    <fileset dir="${project.build.directory}/former" includes="**/*.jar"/>
+                    <fileset dir="${project.build.directory}/former" includes="**/*.jar">
+                      <present targetdir="${project.build.directory}"/>
+                    </fileset>
                     <globmapper from="*" to="${project.build.directory}/*"/>
                   </touch>
                 </target>
