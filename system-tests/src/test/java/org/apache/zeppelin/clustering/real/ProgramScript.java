@@ -90,6 +90,9 @@ final class ProgramScript {
       if (since("c40c2a2e")) {
         tokensAndRestores();
       }
+      if (since("c1dc1a7f")) {
+        homesUsersAndPlaces();
+      }
       metrics();
       if (since("c87ebdd7")) {
         slowDisk();
@@ -282,6 +285,22 @@ final class ProgramScript {
     ann.paragraph(1, note, "%md newer");
     command("restore DIR/backup --only /good --replace");
     seen.add("schedule after a restore", ann.raw(1, "/notebook/cron/" + note).contains(CRON));
+  }
+
+  private void homesUsersAndPlaces() throws Exception {
+    for (String line :
+        List.of(
+            "homes --set bob=localhost",
+            "homes",
+            "homes --json",
+            "homes --release bob",
+            "rename-user ann anna --dry-run",
+            "rename-user missing other",
+            "take-over copy",
+            "end-rehearsal")) {
+      command(line);
+    }
+    rest("POST", "cluster/users/rename", Map.of("from", "ann", "to", "anna", "dryRun", true));
   }
 
   /** Records the names of the module's metrics, with their types and the names of their labels. */
