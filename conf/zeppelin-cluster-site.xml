@@ -707,9 +707,9 @@
     <name>zeppelin.cluster.values.timeout.ms</name>
     <value>3s</value>
     <description>How long z.get waits for the other interpreter processes if its own process has
-      no value with this name. All processes are called at the same time. The values of a process
-      that does not answer in time are left out, and the server logs the process. While z.get reads
-      a value, the server probes the process of the value at this interval. If three probes in a row
+      no value with this name. All processes are called at the same time. The server logs a process
+      that does not answer in time, and uses the names of its last answer. While z.get reads a
+      value, the server probes the process of the value at this interval. If three probes in a row
       are not answered, z.get fails.</description>
   </property>
   <property>
