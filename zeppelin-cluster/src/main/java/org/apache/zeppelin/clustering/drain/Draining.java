@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Moves notes and interpreter processes from this server to the others while it is drained.
  * Repeated checks first move what is not in use, and after a time limit also what is in use. A note
- * whose changes cannot be saved stays, so the drain does not end.
+ * that cannot be saved stays, so the drain does not end.
  *
  * <p>Life cycle: new, {@link #start started}, {@link #close closed}.
  */

@@ -53,16 +53,8 @@ public interface LocalNotes {
   /** True if something runs in the note according to the storage, possibly without an owner. */
   boolean leftRunning(String noteId) throws IOException;
 
-  /**
-   * Saves the note as it is in memory. Does not read it from the storage. A caller that has changed
-   * the note must report that change if this fails.
-   */
+  /** Saves the note as it is in memory. Does not read it from the storage. */
   void save(String noteId) throws IOException;
-
-  /** True while the calling thread is in {@link #save}, which by itself changes nothing. */
-  default boolean savesAgain() {
-    return false;
-  }
 
   /** True while nothing in the note runs or waits to run. */
   boolean idle(String noteId);

@@ -10,7 +10,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.slf4j.Logger;
@@ -30,7 +29,6 @@ public final class NoteMoves {
   private final LocalNotes notes;
   private final long handlingMillis;
   private final LongSupplier nanoTicker;
-  private volatile Predicate<String> unchanged = noteId -> false;
 
   public NoteMoves(
       NoteOwners owners,
@@ -48,17 +46,10 @@ public final class NoteMoves {
   }
 
   /**
-   * @param isUnchanged true if a note has not changed since it was saved, and is not being written
-   */
-  public void followSaves(Predicate<String> isUnchanged) {
-    unchanged = isUnchanged;
-  }
-
-  /**
    * Releases all notes that can be released. The next server that needs a note claims it. Blocks.
    *
    * @param all also release notes in which something runs; the next owner continues the running
-   *     paragraphs. Also release unchanged notes that cannot be saved
+   *     paragraphs
    * @return the notes that this server still owns
    */
   public List<String> giveAway(boolean all) {
@@ -187,7 +178,7 @@ public final class NoteMoves {
       if (!idle && !all) {
         return false;
       }
-      releaser.giveAway(noteId, () -> all && idle && notes.idle(noteId) && unchanged.test(noteId));
+      releaser.giveAway(noteId);
       if (!idle) {
         LOGGER.warn("Note released while something runs in it note={}", noteId);
       }

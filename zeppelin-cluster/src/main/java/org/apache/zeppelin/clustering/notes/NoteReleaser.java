@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
@@ -84,24 +83,16 @@ public final class NoteReleaser {
   /**
    * Saves and releases the note. Returns when the release is committed and applied on this server.
    *
-   * @param needless asked after a failed save; true to release the note without it
    * @throws IOException if the note cannot be saved; this server then keeps it, with its changes
    */
-  void giveAway(String noteId, BooleanSupplier needless) throws IOException {
-    try {
-      if (notes.listed(noteId)) {
-        notes.save(noteId);
-      }
-    } catch (IOException | RuntimeException e) {
-      if (!needless.getAsBoolean()) {
-        throw e;
-      }
-      LOGGER.warn("Unchanged note not saved again note={} reason={}", noteId, e.toString());
+  void giveAway(String noteId) throws IOException {
+    if (notes.listed(noteId)) {
+      notes.save(noteId);
     }
     giveAwaySaved(noteId);
   }
 
-  /** Like {@link #giveAway(String, BooleanSupplier)}, for a note that the caller has saved. */
+  /** Like {@link #giveAway(String)}, for a note that the caller has saved. */
   void giveAwaySaved(String noteId) throws IOException {
     synchronized (claims.monitor(noteId)) {
       Optional<NoteClaims.Claim> claim = writer.end(noteId);

@@ -229,7 +229,6 @@ final class MemberFactory {
 
   void connect(MemberTree tree, OpenNotes openNotes, NoteSaver saver) {
     tree.connect(peers, openNotes, saver, gateways.storages.files(), storage);
-    openNotes.followSaves(saver::isUnchanged);
   }
 
   BackupSaves backupSaves(NoteSaver saver) {

@@ -5,7 +5,6 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
-import static org.mockito.ArgumentMatchers.eq;
 import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.inOrder;
 import static org.mockito.Mockito.mock;
@@ -85,9 +84,9 @@ public class NoteMovesTest {
   public void aNoteThatCannotBeReleasedDoesNotKeepTheOthers() throws Exception {
     when(owners.owned()).thenReturn(List.of("damaged", "good"));
     when(notes.canLeave(any())).thenReturn(true);
-    doThrow(new IllegalStateException("on purpose")).when(releaser).giveAway(eq("damaged"), any());
+    doThrow(new IllegalStateException("on purpose")).when(releaser).giveAway("damaged");
     assertEquals(List.of("damaged"), moves.giveAway(false));
-    verify(releaser).giveAway(eq("good"), any());
+    verify(releaser).giveAway("good");
   }
 
   @Test

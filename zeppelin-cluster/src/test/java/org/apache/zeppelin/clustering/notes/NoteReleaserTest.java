@@ -51,6 +51,6 @@ public class NoteReleaserTest {
   public void aNoteThatIsBeingWrittenIsNotReleasedWhileTheLeaseHasLapsed() {
     claims.put("n", new NoteClaims.Claim("session", 1));
     when(writer.end("n")).thenReturn(Optional.empty());
-    assertThrows(IOException.class, () -> releaser.giveAway("n", () -> false));
+    assertThrows(IOException.class, () -> releaser.giveAway("n"));
   }
 }

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Fixed;
 import org.apache.zeppelin.clustering.config.Settings;
@@ -241,11 +240,6 @@ public final class OpenNotes implements AutoCloseable {
    */
   public void listChanged() {
     releasing.wakeAfter(LATER_MILLIS);
-  }
-
-  /** See {@link NoteMoves#followSaves}. */
-  public void followSaves(Predicate<String> isUnchanged) {
-    moves.followSaves(isUnchanged);
   }
 
   /**

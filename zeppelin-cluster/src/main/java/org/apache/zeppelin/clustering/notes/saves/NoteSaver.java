@@ -102,14 +102,6 @@ public final class NoteSaver implements AutoCloseable {
   }
 
   /**
-   * True if the note has not changed since it was saved, and no write is in progress. Writes of the
-   * same content may have failed.
-   */
-  public synchronized boolean isUnchanged(String noteId) {
-    return !states.containsKey(noteId) || states.get(noteId).isUnchanged();
-  }
-
-  /**
    * Returns when a write that began after this call is durable.
    *
    * @param source the object that the write reads
@@ -117,15 +109,7 @@ public final class NoteSaver implements AutoCloseable {
    */
   public void save(String noteId, Object source, OwnerAction write) throws IOException {
     Caller caller = new Caller();
-    boolean edited = !notes.savesAgain();
-    on(
-        noteId,
-        (state, effects) -> {
-          if (edited) {
-            state.edited();
-          }
-          state.saveAsked(caller, source, effects);
-        });
+    on(noteId, (state, effects) -> state.saveAsked(caller, source, effects));
     try {
       if (!caller.writes.join()) {
         return;

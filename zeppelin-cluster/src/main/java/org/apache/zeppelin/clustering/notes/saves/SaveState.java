@@ -46,9 +46,6 @@ final class SaveState<A> {
 
   private long changes;
 
-  /** The last change that is more than the start of a write of the same content. */
-  private long edited;
-
   /** The changes up to this number are durable, or were lost with the note. */
   private long settled;
 
@@ -78,7 +75,7 @@ final class SaveState<A> {
 
   /** The note in memory has changed. */
   void changed() {
-    edited = ++changes;
+    changes++;
     ticksLeft = Math.min(ticksLeft, FIRST_PAUSE_TICKS);
   }
 
@@ -87,11 +84,6 @@ final class SaveState<A> {
     changed();
     author = newAuthor;
     authored = changes;
-  }
-
-  /** The caller of the next {@link #saveAsked} has changed the note. */
-  void edited() {
-    edited = changes + 1;
   }
 
   /**
@@ -166,11 +158,6 @@ final class SaveState<A> {
 
   boolean isUnsaved() {
     return settled < changes;
-  }
-
-  /** True if the note has not changed since it was saved, and no write is in progress. */
-  boolean isUnchanged() {
-    return edited <= settled && writing.isEmpty() && !background;
   }
 
   /** True if a new state could take the place of this one. */

@@ -64,7 +64,6 @@ public final class ZeppelinNotes implements LocalNotes {
   private final ThreadFlag kept;
   private final Recovery recovery;
   private final ParagraphUsers users;
-  private final ThreadFlag savingAgain = new ThreadFlag();
 
   /** Why notes that this server has claimed are not in memory. */
   private final Map<String, FailedLoad> unloaded = new ConcurrentHashMap<>();
@@ -420,14 +419,9 @@ public final class ZeppelinNotes implements LocalNotes {
         noteId,
         null,
         note -> {
-          savingAgain.run(() -> notes.saveNote(note));
+          notes.saveNote(note);
           return null;
         });
-  }
-
-  @Override
-  public boolean savesAgain() {
-    return savingAgain.isSet();
   }
 
   public void save(Note note, AuthenticationInfo user) throws IOException {
