@@ -163,7 +163,9 @@ public final class NoteSaver implements AutoCloseable {
    */
   public List<String> flushAll(long waitMillis) {
     Map<String, CompletableFuture<Optional<Throwable>>> flushes = new TreeMap<>();
-    noteIds().stream().filter(owners::owns).forEach(id -> flushes.put(id, flushAsync(id)));
+    CompletableFuture<Optional<Throwable>> lapsed =
+        CompletableFuture.completedFuture(Optional.of(new IOException("The lease has lapsed")));
+    noteIds().forEach(id -> flushes.put(id, owners.owns(id) ? flushAsync(id) : lapsed));
     try {
       CompletableFuture.allOf(flushes.values().toArray(new CompletableFuture<?>[0]))
           .get(waitMillis, TimeUnit.MILLISECONDS);

@@ -6,6 +6,7 @@ import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyLong;
 import static org.mockito.Mockito.doAnswer;
+import static org.mockito.Mockito.doReturn;
 import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.spy;
 
@@ -19,6 +20,7 @@ import org.apache.zeppelin.clustering.config.Fixed;
 import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.metadata.Await;
 import org.apache.zeppelin.clustering.notes.AnyNotes;
+import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.notes.OwnerAction;
 import org.apache.zeppelin.clustering.notes.saves.NoteSaver;
 import org.apache.zeppelin.clustering.rpc.wire.RestAnswer;
@@ -36,6 +38,7 @@ public class BackupSavesTest extends NoteServers {
 
   private final CountDownLatch storageAnswers = new CountDownLatch(1);
   private volatile OwnerAction write = () -> {};
+  private NoteOwners owners;
   private NoteSaver saver;
 
   @Before
@@ -49,12 +52,8 @@ public class BackupSavesTest extends NoteServers {
             saver.save(noteId, this, write);
           }
         };
-    saver =
-        new NoteSaver(
-            servers.get(0).notes.owners(),
-            notes,
-            DaemonThreads.pool("test-saves"),
-            new Operations(() -> 0));
+    owners = spy(servers.get(0).notes.owners());
+    saver = new NoteSaver(owners, notes, DaemonThreads.pool("test-saves"), new Operations(() -> 0));
     BackupSaves owner = on(0, peers(0), Config.DEFAULTS);
     servers.get(0).handler = Optional.of(call -> owner.handle(call, any -> null));
     saver.changed(NOTE);
@@ -95,6 +94,14 @@ public class BackupSavesTest extends NoteServers {
     assertNamesTheNote(lacksOn(1));
     write = () -> {};
     assertEquals(List.of(), lacksOn(1));
+  }
+
+  @Test
+  public void aNoteIsLackingWhileTheLeaseOfItsServerHasLapsed() {
+    doReturn(false).when(owners).owns(NOTE);
+    assertNamesTheNote(lacksOn(0));
+    doReturn(true).when(owners).owns(NOTE);
+    assertEquals(List.of(), lacksOn(0));
   }
 
   @Test
