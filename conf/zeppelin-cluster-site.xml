@@ -421,21 +421,21 @@
   <property>
     <name>zeppelin.cluster.note.idle.ms</name>
     <value>5min</value>
-    <description>How long a server owns a note that no browser shows, no request uses, and in
-      which nothing runs. Then another server can become the owner.</description>
+    <description>How long a server keeps a note open that no browser shows, no request uses, and
+      in which nothing runs. Then another server can open it.</description>
   </property>
   <property>
     <name>zeppelin.cluster.note.move.ms</name>
     <value>10s</value>
-    <description>How long one page must be the only user of a note before the server of that page
-      becomes the owner. This saves the forwarding of its messages. With 0, notes do not follow
-      their pages.</description>
+    <description>How long only one browser tab must use a note before the server of that tab takes
+      the note over. This saves the forwarding of its messages. With 0, the note stays on its owning
+      server.</description>
   </property>
   <property>
     <name>zeppelin.cluster.note.idle.max.bytes</name>
     <value>64MB</value>
-    <description>Per server. Maximum estimated memory of the unused notes that one server owns.
-      Beyond it, the server releases the least recently used ones at once.</description>
+    <description>Per server. Maximum estimated memory of the unused notes that one server keeps
+      open. Beyond it, the server closes the least recently used ones at once.</description>
   </property>
   <property>
     <name>zeppelin.cluster.notes.copy.dir</name>
@@ -555,8 +555,8 @@
   <property>
     <name>zeppelin.cluster.cron.wait.ms</name>
     <value>2s</value>
-    <description>How long the other servers wait until the owner of a scheduled note runs it. Then
-      they ask the owner to run it.</description>
+    <description>How long the other servers wait until the owning server of a scheduled note runs
+      it. Then they ask that server to run it.</description>
   </property>
   <property>
     <name>zeppelin.cluster.runs.webhook.outcomes</name>

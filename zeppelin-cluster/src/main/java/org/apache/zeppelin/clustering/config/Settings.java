@@ -481,23 +481,23 @@ public final class Settings {
       NOTES
           .same("zeppelin.cluster.note.idle.ms", Types.millis(1_000), "5min")
           .text(
-              "How long a server owns a note that no browser shows, no request uses, and in which"
-                  + " nothing runs. Then another server can become the owner.");
+              "How long a server keeps a note open that no browser shows, no request uses, and in"
+                  + " which nothing runs. Then another server can open it.");
 
   public static final Setting<Long> NOTE_MOVE_MS =
       NOTES
           .same("zeppelin.cluster.note.move.ms", Types.millis(0), "10s")
           .text(
-              "How long one page must be the only user of a note before the server of that"
-                  + " page becomes the owner. This saves the forwarding of its messages. With 0,"
-                  + " notes do not follow their pages.");
+              "How long only one browser tab must use a note before the server of that tab takes"
+                  + " the note over. This saves the forwarding of its messages. With 0, the note"
+                  + " stays on its owning server.");
 
   public static final Setting<Long> NOTE_IDLE_MAX_BYTES =
       NOTES
           .perServer("zeppelin.cluster.note.idle.max.bytes", Types.bytes(0), "64MB")
           .text(
-              "Maximum estimated memory of the unused notes that one server owns. Beyond"
-                  + " it, the server releases the least recently used ones at once.");
+              "Maximum estimated memory of the unused notes that one server keeps open. Beyond"
+                  + " it, the server closes the least recently used ones at once.");
 
   public static final Setting<Optional<Path>> NOTES_COPY_DIR =
       NOTES
@@ -623,8 +623,8 @@ public final class Settings {
   public static final Setting<Long> CRON_WAIT_MS =
       RUNS.same("zeppelin.cluster.cron.wait.ms", Types.millis(100), "2s")
           .text(
-              "How long the other servers wait until the owner of a scheduled note runs it."
-                  + " Then they ask the owner to run it.");
+              "How long the other servers wait until the owning server of a scheduled note runs"
+                  + " it. Then they ask that server to run it.");
 
   public static final Setting<Set<String>> RUNS_WEBHOOK_OUTCOMES =
       RUNS.same(
