@@ -11,6 +11,7 @@ import java.util.TreeSet;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.config.ServerIds;
 import org.apache.zeppelin.clustering.config.Settings;
@@ -43,19 +44,26 @@ public final class HomeRequests {
   private final Metadata metadata;
   private final Supplier<List<String>> members;
   private final boolean binding;
+  private final UnaryOperator<String> loginName;
 
   /**
    * @param members returns the ids of all servers
    * @param binding false if the placement policy ignores homes
+   * @param loginName converts the name of a user as the login does
    */
-  public HomeRequests(Metadata metadata, Supplier<List<String>> members, boolean binding) {
+  public HomeRequests(
+      Metadata metadata,
+      Supplier<List<String>> members,
+      boolean binding,
+      UnaryOperator<String> loginName) {
     this.metadata = metadata;
     this.members = members;
     this.binding = binding;
+    this.loginName = loginName;
   }
 
   Outcome release(JsonBody body, String who) {
-    String name = HomeEntries.named(metadata.latest(), body.text("name", ""));
+    String name = HomeEntries.named(metadata.latest(), name(body));
     return HomeEntries.machines(metadata.local(), name).isEmpty()
         ? Outcome.missing("There is no home '" + name + "': 'zeppelin-cluster homes' lists them")
         : releaseEach(name::equals, who);
@@ -96,7 +104,7 @@ public final class HomeRequests {
               + "'. Use one of "
               + String.join(", ", machines()));
     }
-    String name = new HomeEntries(metadata).set(body.text("name", ""), machine);
+    String name = new HomeEntries(metadata).set(name(body), machine);
     LOGGER.info("Home changed by=\"{}\" name={} machine={}", who, Words.printable(name), machine);
     return Outcome.done(
         "The home of "
@@ -107,6 +115,15 @@ public final class HomeRequests {
             + namesake(name)
             + STAY,
         null);
+  }
+
+  /** Reads the name of a user as the login does. Notes and existing homes keep their spelling. */
+  private String name(JsonBody body) {
+    String typed = body.text("name", "");
+    MetadataView view = metadata.latest();
+    String end = typed.substring(Math.max(typed.lastIndexOf('-'), typed.lastIndexOf('/')) + 1);
+    boolean exact = view.has(Schema.HOMES, typed) || view.notes().path(end).isPresent();
+    return exact ? typed : loginName.apply(typed);
   }
 
   /** Two users can differ only in case, so the name is not corrected. */

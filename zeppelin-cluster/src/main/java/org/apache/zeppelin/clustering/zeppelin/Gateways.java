@@ -186,7 +186,8 @@ final class Gateways implements AutoCloseable {
         new HomeRequests(
             services.metadata(),
             () -> services.metadata().status().servers(),
-            Policies.followHomes(settings.config()));
+            Policies.followHomes(settings.config()),
+            typed -> logins().userName(typed));
     DepartedUsers departed = departedUsers();
     StoredCredentials credentials =
         new StoredCredentials(() -> joined.present().map(it -> it.access().sharedCredentials()));

@@ -10,8 +10,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.apache.zeppelin.clustering.interpreters.HomeEntries;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
@@ -27,7 +29,9 @@ import org.junit.Test;
 public class HomeRequestsTest {
 
   private final InMemoryMetadata metadata = new InMemoryMetadata(Format.UNDERSTOOD);
-  private final HomeRequests homes = new HomeRequests(metadata, () -> List.of("a:1", "b:1"), true);
+  private UnaryOperator<String> loginName = UnaryOperator.identity();
+  private final HomeRequests homes =
+      new HomeRequests(metadata, () -> List.of("a:1", "b:1"), true, name -> loginName.apply(name));
 
   @Before
   public void bring() {
@@ -98,6 +102,26 @@ public class HomeRequestsTest {
   }
 
   @Test
+  public void aUserIsNamedAsTheLoginReadsIt() {
+    loginName = name -> name.toLowerCase(Locale.ROOT);
+    post("homes", "Ann", "b");
+    assertEquals("b", homes.of(metadata.local(), "ann").get("own"));
+    assertEquals(200, post("homes/release", "ANN", "").status);
+    assertEquals(Map.of("shared", "a"), homes.of(metadata.local(), "ann"));
+  }
+
+  @Test
+  public void notesAndOlderHomesKeepTheirCapitals() {
+    post("homes", "Bob", "b");
+    loginName = name -> name.toLowerCase(Locale.ROOT);
+    assertEquals(200, post("homes/release", "Bob", "").status);
+    for (String name : List.of("N", "note/N", "ann-N")) {
+      assertTrue(name, post("homes", name, "b").message.contains("note /Sales"));
+      assertEquals(name, 200, post("homes/release", name, "").status);
+    }
+  }
+
+  @Test
   public void aHomeThatIsBusyForMinutesBesideAnIdleMachineIsShown() {
     ClusterStatus uneven = status(20, 950, 50, ServerState.ONLINE);
     Statement shown = homes.busy(uneven).orElseThrow();
@@ -124,7 +148,7 @@ public class HomeRequestsTest {
   }
 
   private HomeRequests withoutHomes() {
-    return new HomeRequests(metadata, () -> List.of("a:1", "b:1"), false);
+    return new HomeRequests(metadata, () -> List.of("a:1", "b:1"), false, loginName);
   }
 
   /** Both machines were idle before their last samples. */

@@ -79,7 +79,7 @@ public class StatusApiTest {
               600_000),
           timeline,
           notices,
-          new HomeRequests(metadata, () -> SERVERS, true),
+          new HomeRequests(metadata, () -> SERVERS, true, name -> name),
           Optional::empty,
           loggedIn::get,
           "chief",
