@@ -25,6 +25,7 @@ public final class LaunchMark {
   private static final int HASH_CHARS = 16;
   private static final String PREFIX = "zeppelin-cluster-";
   private static final String IN_NAME = "." + PREFIX;
+  private static final Pattern CLUSTER_TAG = Pattern.compile(PREFIX + "[0-9a-f]{16}");
   private static final Pattern TAG =
       Pattern.compile(PREFIX + "([0-9a-f]+)-([0-9]{1,18})-([0-9a-f]+)");
 
@@ -55,6 +56,11 @@ public final class LaunchMark {
   /** The tag of all launches of a cluster. */
   public static String tagOf(ClusterIdentity identity) {
     return PREFIX + identity;
+  }
+
+  /** True for the tag of any cluster or launch. An object can also have tags of the site. */
+  public static boolean isTag(String text) {
+    return CLUSTER_TAG.matcher(text).matches() || TAG.matcher(text).matches();
   }
 
   public String clusterTag() {

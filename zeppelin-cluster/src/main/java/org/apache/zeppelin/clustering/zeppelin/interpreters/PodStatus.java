@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.zeppelin.clustering.interpreters.applications.LaunchMark;
 import org.apache.zeppelin.clustering.metadata.records.Application;
 import org.apache.zeppelin.clustering.metadata.records.Application.State;
 
@@ -74,7 +75,7 @@ final class PodStatus {
 
   static Set<String> tags(KubernetesObject object) {
     return object.keys("metadata.labels").stream()
-        .filter(key -> key.matches("zeppelin-cluster-[0-9a-f]{16}(-[0-9]+-[0-9a-f]+)?"))
+        .filter(LaunchMark::isTag)
         .collect(Collectors.toSet());
   }
 

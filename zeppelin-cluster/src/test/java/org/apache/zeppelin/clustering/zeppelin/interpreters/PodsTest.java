@@ -19,6 +19,9 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import org.apache.zeppelin.clustering.interpreters.applications.LaunchMark;
+import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
 import org.apache.zeppelin.clustering.metadata.records.Application;
 import org.apache.zeppelin.clustering.metadata.records.Application.State;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.KubernetesApi.Kind;
@@ -69,6 +72,17 @@ public class PodsTest {
   private Optional<Application> ended(KubernetesObject pod) throws IOException {
     when(api.get(Kind.POD, "own", "p")).thenReturn(Optional.of(pod));
     return pods.ended(PodStatus.of(pod));
+  }
+
+  @Test
+  public void aPodHasTheTagsOfItsLaunchWithAndWithoutALife() {
+    for (String life : List.of("", "0123456789ab")) {
+      LaunchMark mark = new LaunchMark(ClusterIdentity.NEW.completed(42), life, "sh-ann", 17);
+      KubernetesObject pod = json("{metadata: {labels: {zeppelin-cluster-cafe: true}}}");
+      mark.tags().forEach(tag -> pod.part("metadata").part("labels").set(tag, "true"));
+
+      assertEquals(Set.copyOf(mark.tags()), PodStatus.of(pod).tags());
+    }
   }
 
   @Test
