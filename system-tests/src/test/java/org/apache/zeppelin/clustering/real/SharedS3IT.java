@@ -142,6 +142,7 @@ public class SharedS3IT {
       denied.awaitCall();
     }
     assertEquals("/twice", ann.notePaths(2).get(id));
+    s3.delete(other);
 
     try (StorageRelay.Rule expired = s3.relay().refuse(call -> call.isFrom(cluster, 3))) {
       ann.await("health", 40, 500, () -> ann.findings(1), all -> all.contains("AccessDenied"));
@@ -161,7 +162,8 @@ public class SharedS3IT {
   public void theChangeToOwnStorageWaitsForEachNote() throws Exception {
     String gone = ann.note(1, "gone");
     String twice = ann.note(1, "two files", "%md present");
-    s3.write("/zzz_" + twice + ".zpln", s3.read(s3.fileOf(twice)).replace("present", "old"));
+    String second = "/zzz_" + twice + ".zpln";
+    s3.write(second, s3.read(s3.fileOf(twice)).replace("present", "old"));
     KnownNote known = new KnownNote(ann, bob);
 
     // The settings for S3 are removed in the same change.
@@ -199,6 +201,8 @@ public class SharedS3IT {
     }
     ann.awaitText("the copy", () -> s3.read("/late_" + late + ".zpln"), "%md without S3");
 
+    // A new cluster would take this newer file, so no stop could call the copy complete.
+    s3.delete(second);
     leavesOutAServerWithAnotherFolder(late);
   }
 
