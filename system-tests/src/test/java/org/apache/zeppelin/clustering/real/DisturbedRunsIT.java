@@ -215,11 +215,13 @@ public class DisturbedRunsIT {
     List<String> options = new ArrayList<>(List.of(more));
     options.addAll(List.of("--shiro", shiro.toString()));
     Path dir = folder.newFolder(name).toPath();
-    Map<String, String> loopback = Map.of("SPARK_LOCAL_IP", "127.0.0.1");
+    // The Spark of conda and pip lacks the sources in python/pyspark, where Zeppelin looks.
+    String pyspark = System.getenv("SPARK_HOME") + "/python/lib/pyspark.zip";
+    Map<String, String> variables = Map.of("SPARK_LOCAL_IP", "127.0.0.1", "PYTHONPATH", pyspark);
     // Until the login, so that the servers also end if it fails.
     ann =
         Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS)
-            .up(dir, servers, loopback, options.toArray(new String[0]));
+            .up(dir, servers, variables, options.toArray(new String[0]));
     return ann.as(servers, "ann", "spring");
   }
 
