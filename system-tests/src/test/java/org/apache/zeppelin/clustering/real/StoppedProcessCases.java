@@ -71,6 +71,27 @@ public class StoppedProcessCases {
     }
   }
 
+  @Test
+  public void aCancelAfterTheEndOfAParagraphAndOfItsProcessChangesNothing() throws Exception {
+    // At least two of these servers do not manage the process.
+    List<String> notes = new ArrayList<>();
+    for (int server = 1; server <= SERVERS; server++) {
+      String note = cluster.note(server, "cancelled late/" + server, "%sample echo done");
+      cluster.run(server, note, cluster.paragraphIds(server, note).get(0)).success();
+      notes.add(note);
+    }
+    long pid = cluster.process(1, SETTING).get("pid").getAsLong();
+    ProcessHandle.of(pid).orElseThrow().destroyForcibly();
+    cluster.await("no process left", () -> cluster.processes(2), List::isEmpty);
+
+    for (String note : notes) {
+      String id = cluster.paragraphIds(1, note).get(0);
+      cluster.delete(1, "/notebook/job/" + note + "/" + id);
+      assertEquals("FINISHED", cluster.statusOf(1, note, id));
+    }
+    assertEquals(List.of(), cluster.processes(2));
+  }
+
   /** A run whose second step waits in another process. The third one leaves a file. */
   private static final class PausedRun {
     final String note;

@@ -196,7 +196,9 @@ final class ParagraphRuns implements ClusterRuns {
       LOGGER.warn("Cancel not saved paragraph={}: {}", target.getId(), e.toString());
       request.saveFailed(note.getId());
     }
-    return hasJobs || endsRun;
+    // Zeppelin would call the process of the last run, which may have ended or run other code.
+    boolean isIdle = !target.getStatus().isPending() && !target.getStatus().isRunning();
+    return hasJobs || endsRun || (canceller.isPresent() && isIdle);
   }
 
   @Override
