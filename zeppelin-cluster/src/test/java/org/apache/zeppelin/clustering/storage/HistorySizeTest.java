@@ -32,7 +32,7 @@ public class HistorySizeTest {
   private static final int MEGABYTE = 1 << 20;
   private static final int NOTES = 20_000;
 
-  /** The heap of a server with so many notes, from docs/performance.md. */
+  /** The heap of a server with so many notes, from "dev/bench.sh tree". */
   private static final long SERVER_BYTES = 99L * MEGABYTE;
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
