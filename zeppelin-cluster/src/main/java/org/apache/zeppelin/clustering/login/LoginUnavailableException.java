@@ -39,16 +39,23 @@ final class LoginUnavailableException extends BadMessageException {
   }
 
   /**
-   * For writes. A write that the cluster rejects gets status 500: it would fail on each server, and
-   * status 503 would take them all out of the load balancer.
+   * A write that the cluster rejects gets status 500: it would fail on each server, and status 503
+   * would take them all out of the load balancer.
    */
+  static LoginUnavailableException ofWrite(MetadataException failure) {
+    return new LoginUnavailableException(
+        failure instanceof MetadataUnavailableException
+            ? HttpStatus.SERVICE_UNAVAILABLE_503
+            : HttpStatus.INTERNAL_SERVER_ERROR_500,
+        failure);
+  }
+
+  /** For writes. */
   static void rethrow(Runnable work) {
     try {
       work.run();
-    } catch (MetadataUnavailableException e) {
-      throw new LoginUnavailableException(HttpStatus.SERVICE_UNAVAILABLE_503, e);
     } catch (MetadataException e) {
-      throw new LoginUnavailableException(HttpStatus.INTERNAL_SERVER_ERROR_500, e);
+      throw ofWrite(e);
     }
   }
 

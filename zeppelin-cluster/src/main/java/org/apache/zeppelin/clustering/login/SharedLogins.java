@@ -115,7 +115,7 @@ public final class SharedLogins {
    *
    * @param roles stored with the login if no realm can look them up by the user's name
    * @param session session of the user; empty if there is none
-   * @throws MetadataException if there is no majority
+   * @throws LoginUnavailableException if there is no majority
    */
   public String obtainTicket(String user, Collection<String> roles, Optional<Session> session) {
     Optional<Serializable> id = session.map(Session::getId);
@@ -125,10 +125,14 @@ public final class SharedLogins {
       sessions.own().keepRoles(id.get(), roles);
       return Tickets.of(id.get().toString());
     }
-    return tickets.obtain(
-        user,
-        id.map(Serializable::toString),
-        SessionForm.ticketOnly(user, roles, session, wallClockMillis.getAsLong()));
+    try {
+      return tickets.obtain(
+          user,
+          id.map(Serializable::toString),
+          SessionForm.ticketOnly(user, roles, session, wallClockMillis.getAsLong()));
+    } catch (MetadataException e) {
+      throw LoginUnavailableException.ofWrite(e);
+    }
   }
 
   /**

@@ -19,7 +19,6 @@ import org.apache.shiro.session.mgt.ValidatingSession;
 import org.apache.shiro.subject.PrincipalCollection;
 import org.apache.shiro.subject.SimplePrincipalCollection;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
-import org.apache.zeppelin.clustering.metadata.MetadataUnavailableException;
 import org.junit.Test;
 
 /** Shiro's sessions on three servers. */
@@ -189,9 +188,11 @@ public class SharedLoginsTest extends LoginServers {
     assertTrue(
         "a message that a browser sends by itself needs no majority",
         logins.get(0).acceptsTicket("ann", ticket, false));
-    assertThrows(
-        MetadataUnavailableException.class,
-        () -> logins.get(0).obtainTicket("bob", List.of(), Optional.empty()));
+    LoginUnavailableException refused =
+        assertThrows(
+            LoginUnavailableException.class,
+            () -> logins.get(0).obtainTicket("bob", List.of(), Optional.empty()));
+    assertEquals(503, refused.getCode());
   }
 
   @Test
