@@ -91,7 +91,7 @@ public class HomeCases {
     ann.put(1, "/interpreter/setting/restart/filedb", null);
     assertEquals("AMOUNT\n42", eve.run(1, note, query).success());
 
-    boolean onFirst = ann.process(1, "filedb").get("runsOn").getAsString().equals("machine1");
+    boolean onFirst = ann.process(1, "filedb").get("server").getAsString().startsWith("machine1:");
     setHome("shared_process", onFirst ? "machine2" : "machine1");
     ann.put(1, "/interpreter/setting/restart/filedb", null);
     String error = eve.run(1, note, query).text;
