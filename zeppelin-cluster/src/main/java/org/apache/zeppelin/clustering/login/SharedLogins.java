@@ -119,13 +119,12 @@ public final class SharedLogins {
    */
   public String obtainTicket(String user, Collection<String> roles, Optional<Session> session) {
     Optional<Serializable> id = session.map(Session::getId);
-
-    if (shiroAsks && id.isPresent()) {
-      // The session already has an entry. If it has just ended, the ticket is not accepted.
-      sessions.own().keepRoles(id.get(), roles);
-      return Tickets.of(id.get().toString());
-    }
     try {
+      if (shiroAsks && id.isPresent()) {
+        // The session already has an entry. If it has just ended, the ticket is not accepted.
+        sessions.own().keepRoles(id.get(), roles);
+        return Tickets.of(id.get().toString());
+      }
       return tickets.obtain(
           user,
           id.map(Serializable::toString),
@@ -139,13 +138,14 @@ public final class SharedLogins {
    * Ends the ticket of a user who logs out. Does nothing if {@link #sessions} has the session: its
    * ticket ends with it.
    *
-   * @throws MetadataException if the logout is not committed yet. It is valid on this server, and
-   *     is retried until there is a majority.
+   * @throws LoginUnavailableException if the logout is not committed yet. It is valid on this
+   *     server, and is retried until there is a majority.
    */
   public void removeTicket(String user, Optional<Session> session) {
     // Shiro cannot end a session whose ticket has ended.
     if (!shiroAsks || session.isEmpty()) {
-      tickets.remove(user, session.map(Session::getId).map(Serializable::toString));
+      LoginUnavailableException.rethrow(
+          () -> tickets.remove(user, session.map(Session::getId).map(Serializable::toString)));
     }
   }
 

@@ -20,6 +20,7 @@ import org.apache.shiro.subject.PrincipalCollection;
 import org.apache.shiro.subject.SimplePrincipalCollection;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.junit.Test;
+import org.junit.function.ThrowingRunnable;
 
 /** Shiro's sessions on three servers. */
 public class SharedLoginsTest extends LoginServers {
@@ -188,11 +189,22 @@ public class SharedLoginsTest extends LoginServers {
     assertTrue(
         "a message that a browser sends by itself needs no majority",
         logins.get(0).acceptsTicket("ann", ticket, false));
-    LoginUnavailableException refused =
-        assertThrows(
-            LoginUnavailableException.class,
-            () -> logins.get(0).obtainTicket("bob", List.of(), Optional.empty()));
-    assertEquals(503, refused.getCode());
+  }
+
+  /** Zeppelin answers any other exception with status 500, and without its message. */
+  @Test
+  public void withoutAMajorityEachWriteOfALoginOrLogoutHasStatus503() {
+    SharedLogins server = logins.get(0);
+    Optional<Session> unshared = Optional.of(sessions(0).readSession(login(0, 4711)));
+    server.obtainTicket("cleo", List.of(), Optional.empty());
+    loseMajority();
+    for (ThrowingRunnable write :
+        List.<ThrowingRunnable>of(
+            () -> server.obtainTicket("bob", List.of(), Optional.empty()),
+            () -> server.obtainTicket("4711", List.of("staff"), unshared),
+            () -> server.removeTicket("cleo", Optional.empty()))) {
+      assertEquals(503, assertThrows(LoginUnavailableException.class, write).getCode());
+    }
   }
 
   @Test
