@@ -706,11 +706,11 @@
   <property>
     <name>zeppelin.cluster.values.timeout.ms</name>
     <value>3s</value>
-    <description>How long z.get waits for the other interpreter processes if its own process has
-      no value with this name. All processes are called at the same time. The server logs a process
-      that does not answer in time, and uses the names of its last answer. While z.get reads a
-      value, the server probes the process of the value at this interval. If three probes in a row
-      are not answered, z.get fails.</description>
+    <description>How long the server waits for the other interpreter processes when z.get asks
+      them for a name. It logs a process that does not answer in time. If no other process has the
+      name, z.get then asks again for a minute, and fails. While z.get reads a value, the server
+      probes the process of the value at this interval. If three probes in a row are not answered,
+      z.get fails.</description>
   </property>
   <property>
     <name>zeppelin.cluster.start.timeout.ms</name>

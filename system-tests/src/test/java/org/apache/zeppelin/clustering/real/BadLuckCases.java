@@ -21,7 +21,10 @@ import org.junit.FixMethodOrder;
 import org.junit.Test;
 import org.junit.runners.MethodSorters;
 
-/** Tests the loss of a server with its process, of the majority, and of all servers. */
+/**
+ * Tests a process that hangs, and the loss of a server with its process, of the majority, and of
+ * all servers.
+ */
 @FixMethodOrder(MethodSorters.NAME_ASCENDING)
 public class BadLuckCases {
 
@@ -43,6 +46,40 @@ public class BadLuckCases {
 
   private void kill(int server) throws Exception {
     cluster.script("kill", String.valueOf(server));
+  }
+
+  @Test
+  public void aReadWaitsForAValueWhoseProcessHangs() throws Exception {
+    cluster.sampleSetting("hanging", Map.of());
+    cluster.sampleSetting("sound", Map.of());
+    long pid = Long.parseLong(cluster.run(1, "%hanging pid").success());
+    cluster.run(1, "%hanging share hidden green").success();
+    cluster.run(2, "%sound share open blue").success();
+    StartedParagraph read;
+    signal("STOP", pid);
+    try {
+      assertEquals("blue", cluster.run(3, "%sample shared open").success());
+      int manager = cluster.manager(1, SETTING);
+      int before = questionsWithoutAnswer(manager);
+      read = new StartedParagraph(cluster, 3, "%sample shared hidden");
+      cluster.await(
+          "the process has missed a question, or counts as silent",
+          () ->
+              questionsWithoutAnswer(manager) > before
+                  || cluster.processes(manager).toString().contains("\"silent\":true"),
+          missed -> missed);
+    } finally {
+      signal("CONT", pid);
+    }
+    assertEquals("green", read.awaitEnd("FINISHED"));
+    assertEquals("none", cluster.run(3, "%sample shared unknown").success());
+    for (String setting : List.of("hanging", "sound")) {
+      cluster.delete(1, "/interpreter/setting/" + setting);
+    }
+  }
+
+  private static int questionsWithoutAnswer(int server) throws IOException {
+    return cluster.log(server).split("Shared values left out", -1).length - 1;
   }
 
   @Test

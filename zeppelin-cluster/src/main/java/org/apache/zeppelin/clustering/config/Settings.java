@@ -787,12 +787,11 @@ public final class Settings {
       TIMEOUTS
           .same("zeppelin.cluster.values.timeout.ms", Types.millis(100), "3s")
           .text(
-              "How long z.get waits for the other interpreter processes if its own process"
-                  + " has no value with this name. All processes are called at the same time. The"
-                  + " server logs a process that does not answer in time, and uses the names of"
-                  + " its last answer. While z.get reads a value, the server probes the"
-                  + " process of the value at this interval. If three probes in a row are not"
-                  + " answered, z.get fails.");
+              "How long the server waits for the other interpreter processes when z.get asks"
+                  + " them for a name. It logs a process that does not answer in time. If no other"
+                  + " process has the name, z.get then asks again for a minute, and fails. While"
+                  + " z.get reads a value, the server probes the process of the value at this"
+                  + " interval. If three probes in a row are not answered, z.get fails.");
 
   public static final Setting<Long> START_TIMEOUT_MS =
       TIMEOUTS

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.interpreters;
 
-import com.google.common.collect.Iterables;
+import com.google.gson.JsonObject;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -12,7 +12,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
@@ -31,6 +30,7 @@ import org.apache.zeppelin.clustering.interpreters.ProcessDirectory;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.rpc.KeepAlive;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
+import org.apache.zeppelin.clustering.zeppelin.release.ListedValues;
 import org.apache.zeppelin.interpreter.remote.InvokeResourceMethodEventMessage;
 import org.apache.zeppelin.interpreter.thrift.InterpreterRPCException;
 import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterService.Client;
@@ -65,9 +65,6 @@ public final class SharedValues implements AutoCloseable {
   private final long patienceMillis;
   private final ExecutorService threads = DaemonThreads.cached("cluster-values");
 
-  /** The last names that each running process has listed, by {@link #identity}. */
-  private final Map<String, List<String>> lastListed = new ConcurrentHashMap<>();
-
   /**
    * @param connector empty when servers have no certificates
    * @param timeoutMillis total time to collect the names of the values of all processes, and
@@ -98,7 +95,7 @@ public final class SharedValues implements AutoCloseable {
   /**
    * Lists names and types of the values in the processes of other groups, in Zeppelin's JSON. Waits
    * while a takeover hides values. For a silent process, and one that misses the timeout although
-   * its manager serves it, the list ends with the names of its last answer to this server.
+   * its manager serves it, the list has the entry {@link ListedValues#UNKNOWN} instead.
    *
    * @param readable whether the caller may read the values of a group
    * @param usersKnown false while no run in the caller's process is registered at this server
@@ -108,10 +105,6 @@ public final class SharedValues implements AutoCloseable {
       String interpreterGroupId, Predicate<String> readable, BooleanSupplier usersKnown)
       throws TException {
     long end = after(patienceMillis);
-    lastListed
-        .keySet()
-        .retainAll(
-            processes.running().stream().map(SharedValues::identity).collect(Collectors.toSet()));
     Listing listing = new Listing(interpreterGroupId, readable);
     // A denial is final only if this server knows the users and their rights.
     Predicate<String> awaited =
@@ -143,13 +136,15 @@ public final class SharedValues implements AutoCloseable {
     }
   }
 
-  /** The next process of a group does not have the values of its predecessor. */
-  private static String identity(ProcessEntry process) {
-    return process.getInterpreterGroupId()
-        + " "
-        + process.getPort()
-        + " "
-        + process.getStartTimeMillis();
+  /** The entry for the values of a process that does not answer, in Zeppelin's JSON. */
+  private static String unknownValuesOf(String group) {
+    JsonObject id = new JsonObject();
+    id.addProperty("resourcePoolId", group);
+    id.addProperty("name", ListedValues.UNKNOWN);
+    JsonObject entry = new JsonObject();
+    entry.add("resourceId", id);
+    entry.addProperty("className", Void.class.getName());
+    return entry.toString();
   }
 
   private static long after(long millis) {
@@ -178,9 +173,6 @@ public final class SharedValues implements AutoCloseable {
     private final Predicate<String> readable;
     private final Map<String, List<String>> byGroup = new LinkedHashMap<>();
 
-    /** The last names of the processes that have not answered, by group. */
-    private final Map<String, List<String>> unanswered = new LinkedHashMap<>();
-
     /** The caller may then have missed a value of its own process. */
     private boolean ownTakenOver;
 
@@ -199,7 +191,7 @@ public final class SharedValues implements AutoCloseable {
           continue;
         }
         if (process.isSilent()) {
-          record(process, Optional.empty());
+          record(group, Optional.empty());
           continue;
         }
         // Zeppelin's reconnect empties the pool, until ReconnectedProcess has moved the values.
@@ -221,8 +213,7 @@ public final class SharedValues implements AutoCloseable {
           if ((values.isEmpty() && takeovers.isDue(group)) || hasOtherManager(process)) {
             missing.add(group);
           } else {
-            byGroup.put(group, values.orElse(List.of()));
-            record(process, values);
+            record(group, values);
           }
         }
       } finally {
@@ -231,22 +222,15 @@ public final class SharedValues implements AutoCloseable {
       return missing.stream().filter(awaited).findFirst();
     }
 
-    private void record(ProcessEntry process, Optional<List<String>> answer) {
-      String group = process.getInterpreterGroupId();
-      if (answer.isPresent()) {
-        lastListed.put(identity(process), answer.get());
-        unanswered.remove(group);
-      } else if (!group.equals(own)) {
-        unanswered.put(group, lastListed.getOrDefault(identity(process), List.of()));
-      }
+    private void record(String group, Optional<List<String>> answer) {
+      byGroup.put(
+          group, answer.orElse(group.equals(own) ? List.of() : List.of(unknownValuesOf(group))));
     }
 
     /** Returns false if the caller may not read some values. */
     private boolean addReadable(List<String> all) {
       boolean complete = true;
-      // Zeppelin reads the first value with a name, so those that can be read come first.
-      for (Map.Entry<String, List<String>> values :
-          Iterables.concat(byGroup.entrySet(), unanswered.entrySet())) {
+      for (Map.Entry<String, List<String>> values : byGroup.entrySet()) {
         if (values.getValue().isEmpty() || readable.test(values.getKey())) {
           all.addAll(values.getValue());
         } else {

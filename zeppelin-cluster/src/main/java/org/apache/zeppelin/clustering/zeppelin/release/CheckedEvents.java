@@ -21,15 +21,15 @@ import org.apache.zeppelin.resource.ResourceSet;
 /**
  * Lets {@code z.run} and {@code z.runNote} fail if no server has confirmed them. Zeppelin's client
  * only logs that, so the calling paragraph would succeed. Lets {@code z.get} wait for the next
- * manager. This class runs in the interpreter process, and makes all calls through the present
- * client there.
+ * manager, and for {@linkplain ListedValues other processes}. This class runs in the interpreter
+ * process, and makes all calls through the present client there.
  */
 @TouchesZeppelin("fail a z.run that no server has confirmed, and let z.get wait for a server")
 public final class CheckedEvents extends RemoteInterpreterEventClient {
   /** Zeppelin's errors for a wrong id. Notes that have one succeed on a plain server. */
   public static final String MISTAKE = "java.io.IOException: Not existed ";
 
-  private static final long MANAGER_WAIT_SECONDS = 60;
+  private static final long WAIT_SECONDS = 60;
   private static final long PAUSE_MILLIS = 250;
 
   private final Thread server;
@@ -82,6 +82,21 @@ public final class CheckedEvents extends RemoteInterpreterEventClient {
   /** Zeppelin's client returns null after an error, at which its pool fails without the reason. */
   @Override
   public ResourceSet getAllResources() {
+    long end = endOfWait();
+    return new ListedValues(
+        list(),
+        silent -> {
+          pause(
+              end,
+              "the process of interpreter group "
+                  + silent
+                  + " may have the value, but does not answer. Restart that interpreter, or try"
+                  + " again later");
+          return list();
+        });
+  }
+
+  private ResourceSet list() {
     ResourceSet all = new ResourceSet();
     for (String json : awaitServer(() -> callRemoteFunction(call -> call.getAllResources(group)))) {
       RemoteResource value = RemoteResource.fromJson(json);
@@ -98,7 +113,7 @@ public final class CheckedEvents extends RemoteInterpreterEventClient {
 
   /** Repeats a call without effects until a server answers. */
   private static <T> T awaitServer(Supplier<T> call) {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(MANAGER_WAIT_SECONDS);
+    long end = endOfWait();
     while (true) {
       try {
         return call.get();
@@ -108,18 +123,23 @@ public final class CheckedEvents extends RemoteInterpreterEventClient {
           throw e;
         }
       }
-      if (end - System.nanoTime() <= 0) {
-        throw new IllegalStateException(
-            "The values of other interpreters cannot be read: no server has answered for "
-                + MANAGER_WAIT_SECONDS
-                + " s. Try again later");
-      }
-      try {
-        Thread.sleep(PAUSE_MILLIS);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        throw new IllegalStateException("The wait for a value of another interpreter was ended", e);
-      }
+      pause(end, "no server has answered for " + WAIT_SECONDS + " s. Try again later");
+    }
+  }
+
+  private static long endOfWait() {
+    return System.nanoTime() + TimeUnit.SECONDS.toNanos(WAIT_SECONDS);
+  }
+
+  private static void pause(long end, String error) {
+    if (end - System.nanoTime() <= 0) {
+      throw new IllegalStateException("The values of other interpreters cannot be read: " + error);
+    }
+    try {
+      Thread.sleep(PAUSE_MILLIS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("The wait for a value of another interpreter was ended", e);
     }
   }
 }

@@ -32,8 +32,10 @@ import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.ports.FreePorts;
+import org.apache.zeppelin.clustering.zeppelin.release.ListedValues;
 import org.apache.zeppelin.interpreter.thrift.InterpreterRPCException;
 import org.apache.zeppelin.interpreter.thrift.RemoteInterpreterService;
+import org.apache.zeppelin.resource.RemoteResource;
 import org.apache.zeppelin.resource.ResourceId;
 import org.junit.After;
 import org.junit.Before;
@@ -108,69 +110,45 @@ public class SharedValuesTest {
     }
   }
 
-  @Test
-  public void processesThatDoNotAnswerAreLeftOut() throws Exception {
-    List<String> judged = new ArrayList<>();
-    assertEquals(List.of("colour"), values.all("md", judged::add, () -> true));
-    assertEquals(List.of("sh"), judged);
-    assertEquals(
-        "values the caller may not read", List.of(), values.all("md", group -> false, () -> true));
-    assertEquals("values of the caller itself", List.of(), all("sh"));
+  /** Has the group in place of the entry for a process that does not answer. */
+  private static List<String> names(List<String> listed) {
+    List<String> names = new ArrayList<>();
+    for (String entry : listed) {
+      if (entry.startsWith("{")) {
+        ResourceId id = RemoteResource.fromJson(entry).getResourceId();
+        assertEquals(ListedValues.UNKNOWN, id.getName());
+        names.add("unknown in " + id.getResourcePoolId());
+      } else {
+        names.add(entry);
+      }
+    }
+    return names;
   }
 
   private List<String> all(String caller) throws Exception {
-    return values.all(caller, group -> true, () -> true);
+    return names(values.all(caller, group -> true, () -> true));
   }
 
   @Test
-  public void aKnownValueOfASilentProcessIsAnErrorAndNotMissing() throws Exception {
-    run(holder);
-    all("md");
+  public void theListNamesReadableProcessesThatDoNotAnswer() throws Exception {
+    assertEquals(List.of("unknown in gone", "unknown in hung", "colour"), all("md"));
+    assertEquals(
+        "values the caller may not read",
+        List.of("colour"),
+        values.all("md", "sh"::equals, () -> true));
+    assertEquals(
+        "values of the caller itself", List.of("unknown in gone", "unknown in hung"), all("sh"));
+  }
+
+  @Test
+  public void theValuesOfASilentProcessAreUnknownAndNotMissing() throws Exception {
     run(holder.deepCopy().setSilent(true));
 
-    assertEquals(List.of("colour"), all("md"));
+    assertEquals(List.of("unknown in sh"), all("md"));
     ResourceId id = ResourceId.fromJson("{\"resourcePoolId\":\"sh\",\"name\":\"colour\"}");
     assertRefused("does not answer", () -> values.get(id));
     assertEquals("not readable", List.of(), values.all("md", group -> false, () -> true));
     assertEquals("values of the caller itself", List.of(), all("sh"));
-  }
-
-  /** Zeppelin reads the first value that has the name. */
-  @Test
-  public void knownValuesOfAProcessThatHangsComeAfterThoseThatCanBeRead() throws Exception {
-    run(holder);
-    all("md");
-    CountDownLatch resumed = new CountDownLatch(1);
-    RemoteInterpreterService.Iface python = mock(RemoteInterpreterService.Iface.class);
-    when(python.resourcePoolGetAll()).thenReturn(List.of("shade"));
-    when(sh.resourcePoolGetAll())
-        .then(
-            call -> {
-              resumed.await();
-              return List.of();
-            });
-    run(holder, process("python", serve(python)));
-    try {
-      assertEquals(List.of("shade", "colour"), all("md"));
-    } finally {
-      resumed.countDown();
-    }
-  }
-
-  @Test
-  public void aSilentProcessHasNoValuesThatWereRemovedOrBelongedToItsPredecessor()
-      throws Exception {
-    run(holder);
-    all("md");
-    run(process("sh", FreePorts.one()).setSilent(true));
-    assertEquals("predecessor", List.of(), all("md"));
-
-    run(holder);
-    all("md");
-    when(sh.resourcePoolGetAll()).thenReturn(List.of());
-    all("md");
-    run(holder.deepCopy().setSilent(true));
-    assertEquals("removed", List.of(), all("md"));
   }
 
   /** The process lacks its values until its manager has answered the second question. */
@@ -244,7 +222,7 @@ public class SharedValuesTest {
           run(lost.deepCopy().setSilent(true), holder);
           return ManagerState.CHANGING;
         };
-    assertEquals(List.of("colour"), all("md"));
+    assertEquals(List.of("colour", "unknown in lost"), all("md"));
   }
 
   @Test
