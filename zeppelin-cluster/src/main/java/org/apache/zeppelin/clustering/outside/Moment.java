@@ -80,11 +80,6 @@ public final class Moment {
     return !life.isEmpty();
   }
 
-  /** Whether the other moment is a later one of the same life. */
-  public boolean isEarlierInLife(Moment other) {
-    return hasLife() && life.equals(other.life) && index < other.index;
-  }
-
   public Relation seenFrom(MetadataView view) {
     if (index > view.index()) {
       return Relation.LATER;

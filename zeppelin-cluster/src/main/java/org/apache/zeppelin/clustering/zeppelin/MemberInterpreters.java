@@ -49,6 +49,7 @@ import org.apache.zeppelin.clustering.zeppelin.interpreters.ProcessUsers;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.SettingReadiness;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.SettingVersions;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.SharedValues;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.Silences;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.SilentProcesses;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.Takeovers;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ThisMachine;
@@ -171,11 +172,15 @@ final class MemberInterpreters implements AutoCloseable {
     long valuesMillis = configured.config().get(Settings.VALUES_TIMEOUT_MS);
     Takeovers takeovers = new Takeovers(group -> cluster.use().askManager(group, valuesMillis));
     parts.onStart(() -> services.metadata().watch(takeovers));
+    long graceMillis = configured.config().get(Settings.INTERPRETER_GRACE_MS);
+    Silences silences = new Silences(graceMillis, System::nanoTime);
+    parts.onStart(() -> services.metadata().watch(silences));
     this.values =
         parts.add(
             new SharedValues(
                 cluster.processes(),
                 takeovers,
+                silences,
                 () -> services.servers().session().isPresent(),
                 services.connector(),
                 valuesMillis,
@@ -220,12 +225,7 @@ final class MemberInterpreters implements AutoCloseable {
             new CalledNotes(notes),
             gateways.audit.log());
     SilentProcesses silence =
-        new SilentProcesses(
-            cluster,
-            gateways.paragraph,
-            live,
-            configured.config().get(Settings.INTERPRETER_GRACE_MS),
-            System::nanoTime);
+        new SilentProcesses(cluster, gateways.paragraph, live, graceMillis, System::nanoTime);
     cluster.use().waitWith(silence);
     this.next = new NextProcess(cluster, services.metadata(), manager, versions);
     Forecast forecast = new Forecast(manager, configured.zeppelin(), next, versions);

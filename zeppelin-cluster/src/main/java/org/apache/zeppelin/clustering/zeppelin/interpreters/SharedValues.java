@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.zeppelin.interpreters;
 import com.google.gson.JsonObject;
 import java.io.Closeable;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
@@ -29,6 +30,7 @@ import org.apache.zeppelin.clustering.interpreters.ProcessConnector;
 import org.apache.zeppelin.clustering.interpreters.ProcessDirectory;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.rpc.KeepAlive;
+import org.apache.zeppelin.clustering.rpc.TunnelRefusedException;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.zeppelin.release.ListedValues;
 import org.apache.zeppelin.interpreter.remote.InvokeResourceMethodEventMessage;
@@ -59,6 +61,7 @@ public final class SharedValues implements AutoCloseable {
 
   private final ProcessDirectory processes;
   private final Takeovers takeovers;
+  private final Silences silences;
   private final BooleanSupplier leased;
   private final Optional<ProcessConnector> connector;
   private final long timeoutMillis;
@@ -75,12 +78,14 @@ public final class SharedValues implements AutoCloseable {
   public SharedValues(
       ProcessDirectory processes,
       Takeovers takeovers,
+      Silences silences,
       BooleanSupplier leased,
       Optional<ProcessConnector> connector,
       long timeoutMillis,
       long patienceMillis) {
     this.processes = processes;
     this.takeovers = takeovers;
+    this.silences = silences;
     this.leased = leased;
     this.patienceMillis = patienceMillis;
     this.connector = connector;
@@ -94,8 +99,9 @@ public final class SharedValues implements AutoCloseable {
 
   /**
    * Lists names and types of the values in the processes of other groups, in Zeppelin's JSON. Waits
-   * while a takeover hides values. For a silent process, and one that misses the timeout although
-   * its manager serves it, the list has the entry {@link ListedValues#UNKNOWN} instead.
+   * while a takeover hides values. The list has the entry {@link ListedValues#UNKNOWN} for a
+   * process that misses the timeout although its manager serves it, and for a silent one until its
+   * grace time is over.
    *
    * @param readable whether the caller may read the values of a group
    * @param usersKnown false while no run in the caller's process is registered at this server
@@ -191,7 +197,7 @@ public final class SharedValues implements AutoCloseable {
           continue;
         }
         if (process.isSilent()) {
-          record(group, Optional.empty());
+          byGroup.put(group, silences.isGraceOver(process) ? List.of() : unknown(group));
           continue;
         }
         // Zeppelin's reconnect empties the pool, until ReconnectedProcess has moved the values.
@@ -213,7 +219,7 @@ public final class SharedValues implements AutoCloseable {
           if ((values.isEmpty() && takeovers.isDue(group)) || hasOtherManager(process)) {
             missing.add(group);
           } else {
-            record(group, values);
+            byGroup.put(group, values.orElse(calls.get(i).refused ? List.of() : unknown(group)));
           }
         }
       } finally {
@@ -222,9 +228,8 @@ public final class SharedValues implements AutoCloseable {
       return missing.stream().filter(awaited).findFirst();
     }
 
-    private void record(String group, Optional<List<String>> answer) {
-      byGroup.put(
-          group, answer.orElse(group.equals(own) ? List.of() : List.of(unknownValuesOf(group))));
+    private List<String> unknown(String group) {
+      return group.equals(own) ? List.of() : List.of(unknownValuesOf(group));
     }
 
     /** Returns false if the caller may not read some values. */
@@ -368,13 +373,24 @@ public final class SharedValues implements AutoCloseable {
     private Closeable connection;
     private boolean closed;
 
+    /** Nothing listens on the port, so the process has ended. */
+    private volatile boolean refused;
+
     private Call(ProcessEntry process, Question<T> question) {
       this.process = process;
       this.question = question;
     }
 
     private T make() throws IOException, TException {
-      return question.ask(new Client(new TBinaryProtocol(new TSocket(connect()))));
+      try {
+        return question.ask(new Client(new TBinaryProtocol(new TSocket(connect()))));
+      } catch (TunnelRefusedException e) {
+        refused = e.reason() == TunnelRefusedException.Reason.SILENT;
+        throw e;
+      } catch (ConnectException e) {
+        refused = true;
+        throw e;
+      }
     }
 
     private Socket connect() throws IOException {

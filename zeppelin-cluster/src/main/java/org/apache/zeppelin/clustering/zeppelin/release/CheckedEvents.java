@@ -30,7 +30,7 @@ public final class CheckedEvents extends RemoteInterpreterEventClient {
   public static final String MISTAKE = "java.io.IOException: Not existed ";
 
   private static final long WAIT_SECONDS = 60;
-  private static final long PAUSE_MILLIS = 250;
+  private static final long PAUSE_MILLIS = 1_000;
 
   private final Thread server;
   private final String group;

@@ -17,7 +17,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.apache.thrift.server.TServer;
 import org.apache.thrift.server.TThreadPoolServer;
@@ -50,20 +52,31 @@ public class SharedValuesTest {
 
   private static final String HOST = "127.0.0.1";
   private static final long TIMEOUT_MILLIS = 1_000;
+  private static final long GRACE_MILLIS = 120_000;
 
   private final RemoteInterpreterService.Iface sh = mock(RemoteInterpreterService.Iface.class);
   private final ProcessDirectory directory = mock(ProcessDirectory.class);
   private volatile Function<String, ManagerState> managers = group -> ManagerState.SETTLED;
   private volatile boolean leased = true;
   private final Takeovers takeovers = new Takeovers(group -> managers.apply(group));
-  private final SharedValues values =
-      new SharedValues(
-          directory, takeovers, () -> leased, Optional.empty(), TIMEOUT_MILLIS, 60_000);
-  private final SharedValues impatient =
-      new SharedValues(directory, takeovers, () -> leased, Optional.empty(), 200, 1);
+  private final AtomicLong nanos = new AtomicLong();
+  private final Silences silences = new Silences(GRACE_MILLIS, nanos::get);
+  private final SharedValues values = values(TIMEOUT_MILLIS, 60_000);
+  private final SharedValues impatient = values(200, 1);
   private ProcessEntry holder;
   private final Map<TServer, Thread> servers = new HashMap<>();
   private ServerSocket hung;
+
+  private SharedValues values(long timeoutMillis, long patienceMillis) {
+    return new SharedValues(
+        directory,
+        takeovers,
+        silences,
+        () -> leased,
+        Optional.empty(),
+        timeoutMillis,
+        patienceMillis);
+  }
 
   private int serve(RemoteInterpreterService.Iface process) throws Exception {
     int port = FreePorts.one();
@@ -130,14 +143,13 @@ public class SharedValuesTest {
   }
 
   @Test
-  public void theListNamesReadableProcessesThatDoNotAnswer() throws Exception {
-    assertEquals(List.of("unknown in gone", "unknown in hung", "colour"), all("md"));
+  public void theListNamesAReadableProcessThatHangsAndNoneThatHasEnded() throws Exception {
+    assertEquals(List.of("unknown in hung", "colour"), all("md"));
     assertEquals(
         "values the caller may not read",
         List.of("colour"),
         values.all("md", "sh"::equals, () -> true));
-    assertEquals(
-        "values of the caller itself", List.of("unknown in gone", "unknown in hung"), all("sh"));
+    assertEquals("values of the caller itself", List.of("unknown in hung"), all("sh"));
   }
 
   @Test
@@ -151,18 +163,41 @@ public class SharedValuesTest {
     assertEquals("values of the caller itself", List.of(), all("sh"));
   }
 
-  /** The process lacks its values until its manager has answered the second question. */
-  @SuppressWarnings("unchecked")
-  private AtomicInteger beginTakeover() throws Exception {
+  /** Otherwise a lost machine would fail each search for a missing name, until someone acts. */
+  @Test
+  public void theValuesOfASilentProcessAreLostAfterTheGraceTime() throws Exception {
+    ProcessEntry silent = holder.deepCopy().setSilent(true);
+    run(silent);
+    silences.changed(change(holder, silent));
+    nanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(GRACE_MILLIS - 1));
+    assertEquals(List.of("unknown in sh"), all("md"));
+    nanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(1));
+    assertEquals(List.of(), all("md"));
+
     run(holder);
+    silences.changed(change(silent, holder));
+    assertEquals("the machine has returned", List.of("colour"), all("md"));
+    run(silent);
+    silences.changed(change(holder, silent));
+    assertEquals("a new silence", List.of("unknown in sh"), all("md"));
+  }
+
+  @SuppressWarnings("unchecked")
+  private static RowChange change(ProcessEntry from, ProcessEntry to) {
     Row<ProcessEntry> before = mock(Row.class);
     Row<ProcessEntry> after = mock(Row.class);
-    when(before.value()).thenReturn(holder.deepCopy().setManagerSession("crashed"));
-    when(after.value()).thenReturn(holder);
+    when(before.value()).thenReturn(from);
+    when(after.value()).thenReturn(to);
     RowChange change = mock(RowChange.class);
     when(change.before(Schema.PROCESSES)).thenReturn(Optional.of(before));
     when(change.after(Schema.PROCESSES)).thenReturn(Optional.of(after));
-    takeovers.changed(change);
+    return change;
+  }
+
+  /** The process lacks its values until its manager has answered the second question. */
+  private AtomicInteger beginTakeover() throws Exception {
+    run(holder);
+    takeovers.changed(change(holder.deepCopy().setManagerSession("crashed"), holder));
     AtomicInteger asked = new AtomicInteger();
     managers = group -> asked.incrementAndGet() > 2 ? ManagerState.SETTLED : ManagerState.CHANGING;
     when(sh.resourcePoolGetAll()).then(call -> asked.get() > 2 ? List.of("colour") : List.of());
@@ -252,8 +287,7 @@ public class SharedValuesTest {
             () -> true));
 
     leased = false;
-    try (SharedValues brief =
-        new SharedValues(directory, takeovers, () -> leased, Optional.empty(), 60_000, 1)) {
+    try (SharedValues brief = values(60_000, 1)) {
       assertRefused("majority", () -> brief.all("md", group -> false, () -> true));
     }
   }
