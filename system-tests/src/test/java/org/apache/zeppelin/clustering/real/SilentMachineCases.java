@@ -187,6 +187,11 @@ public class SilentMachineCases {
   @Test
   public void aLongSilenceEndsOnlyTheProcessesThatAreNeeded() throws Exception {
     String unneeded = onMachine3("unneeded");
+    new Started(3, unneeded, "%unneeded " + (python ? "z.put('far', 'away')" : "share far away"))
+        .awaitEnd("FINISHED");
+    cluster.sampleSetting("reader", Map.of());
+    String reader = cluster.note(1, "reader");
+    new Started(1, reader, "%reader pid").awaitEnd("FINISHED");
     String restarted = onMachine3("restarted");
     onMachine3("needed");
     String needed = withVariable(1, "needed");
@@ -201,6 +206,7 @@ public class SilentMachineCases {
     cluster.script("unplug", "3");
     try {
       running.awaitNotice();
+      Started read = new Started(1, reader, "%reader shared far");
       Started unsent = new Started(2, cluster.note(2, "unsent"), set("needed"));
       new Started(1, markdown, "%md text").awaitEnd("FINISHED");
       new Started(1, restarted, get("restarted")).awaitNotice();
@@ -210,14 +216,18 @@ public class SilentMachineCases {
           "all this is within the grace time",
           "RUNNING",
           running.await("status").get("status").getAsString());
+      assertEquals("RUNNING", read.await("status").get("status").getAsString());
 
       assertHas(running.awaitEnd("ERROR"), "did not answer for");
       assertAfresh("did not answer for", unsent, "needed");
+      assertEquals("none", read.awaitEnd("FINISHED"));
     } finally {
       cluster.script("plug", "3");
     }
     awaitManager3("unneeded");
     assertEquals("42", new Started(1, unneeded, get("unneeded")).awaitEnd("FINISHED"));
+    assertEquals("away", new Started(1, reader, "%reader shared far").awaitEnd("FINISHED"));
+    cluster.delete(1, "/interpreter/setting/reader");
     for (JsonElement pid : replaced) {
       cluster.await(
           "the end of a replaced process", () -> on("test ! -e /proc/" + pid), String::isEmpty);
