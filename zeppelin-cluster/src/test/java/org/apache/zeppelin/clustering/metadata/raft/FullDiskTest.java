@@ -265,10 +265,11 @@ public class FullDiskTest extends RaftServers {
             .filter(it -> it.getName().matches(RaftOptions.peerId(id) + "@.*LogWorker"))
             .findFirst()
             .orElseThrow();
-    // An interrupt during a write is reported at once, and a retry can then hide the failure.
+    // Ratis reports an interrupt during a write, but none of an idle thread.
     Await.until("the thread is idle", () -> worker.getState() == Thread.State.TIMED_WAITING);
     worker.interrupt();
-    Await.until("writes fail", () -> !write(id));
+    // A write may not notice, because its retry can reach the next Raft server.
+    Await.until("the thread has ended", () -> !worker.isAlive());
     assertResumes(id);
   }
 }
