@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -268,8 +269,13 @@ public class FullDiskTest extends RaftServers {
     // Ratis reports an interrupt during a write, but none of an idle thread.
     Await.until("the thread is idle", () -> worker.getState() == Thread.State.TIMED_WAITING);
     worker.interrupt();
-    // A write may not notice, because its retry can reach the next Raft server.
-    Await.until("the thread has ended", () -> !worker.isAlive());
+    // The thread belongs to a pool, where it now waits for another task.
+    Await.until(
+        "the thread has left its loop",
+        () ->
+            Arrays.stream(worker.getStackTrace())
+                .noneMatch(frame -> frame.getClassName().endsWith("LogWorker")));
+    // No write has to fail, because its retry can reach the restarted Raft server.
     assertResumes(id);
   }
 }
