@@ -98,9 +98,22 @@ final class Site {
     if (!jars.isEmpty()) {
       // A plain Zeppelin can begin to load the jars of a new setting before it has a resolver.
       setting.add("dependencies", dependencies);
-      require(Sequence.ADMIN, 1, "PUT", "/interpreter/setting/" + name, setting);
+      Await.until("the setting has its jars", () -> changeSetting(name, setting));
     }
     awaitEverywhere("/interpreter/setting", name, "status", "READY");
+  }
+
+  /** Returns false if two threads of a plain Zeppelin have saved its settings at the same time. */
+  private boolean changeSetting(String name, JsonObject setting) throws InterruptedException {
+    try {
+      require(Sequence.ADMIN, 1, "PUT", "/interpreter/setting/" + name, setting);
+      return true;
+    } catch (Missing e) {
+      if (isCluster() || !e.getMessage().contains("interpreter.json")) {
+        throw e;
+      }
+      return false;
+    }
   }
 
   private void awaitEverywhere(String path, String id, String key, String value) throws Exception {
