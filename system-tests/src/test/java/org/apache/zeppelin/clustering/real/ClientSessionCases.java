@@ -9,8 +9,10 @@ import static org.junit.Assume.assumeTrue;
 
 import java.io.IOException;
 import java.net.http.HttpResponse;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import kong.unirest.Unirest;
 import org.apache.zeppelin.client.ClientConfig;
@@ -18,6 +20,8 @@ import org.apache.zeppelin.client.ExecuteResult;
 import org.apache.zeppelin.client.Status;
 import org.apache.zeppelin.client.ZSession;
 import org.apache.zeppelin.client.ZeppelinClient;
+import org.apache.zeppelin.clustering.client.Caller;
+import org.apache.zeppelin.clustering.metadata.Await;
 import org.apache.zeppelin.common.SessionInfo;
 import org.junit.AfterClass;
 import org.junit.BeforeClass;
@@ -134,8 +138,10 @@ public class ClientSessionCases {
     String statement = session.submit("sleep 15000\necho slept").getStatementId();
     session.waitUntilRunning(statement);
     int owner = admin.numberOf(1, admin.owner(1, session.getNoteId()));
-    cluster.script("kill", String.valueOf(owner));
     try {
+      for (CompletableFuture<HttpResponse<String>> answer : killDuringRequests(owner, balancers)) {
+        assertEquals(200, answer.get().statusCode());
+      }
       for (int request = 0; request < 3 * SERVERS; request++) {
         for (Balancer each : balancers) {
           assertEquals(200, eve.status(each.url()));
@@ -152,6 +158,26 @@ public class ClientSessionCases {
       cluster.script("start", String.valueOf(owner));
       cluster.awaitOnline(SERVERS);
     }
+  }
+
+  /** A paused server accepts a request, and never answers it. */
+  private static List<CompletableFuture<HttpResponse<String>>> killDuringRequests(
+      int server, List<Balancer> balancers) throws Exception {
+    List<CompletableFuture<HttpResponse<String>>> answers = new ArrayList<>();
+    cluster.script("pause", String.valueOf(server));
+    try {
+      for (Balancer each : balancers) {
+        for (int request = 0; request < SERVERS; request++) {
+          answers.add(Caller.http1().begin("GET", each.url() + "/api/version", 60));
+        }
+      }
+      Await.until(
+          "the other servers have answered",
+          () -> answers.stream().filter(it -> !it.isDone()).count() <= balancers.size());
+    } finally {
+      cluster.script("kill", String.valueOf(server));
+    }
+    return answers;
   }
 
   @Test
