@@ -109,4 +109,9 @@ public class CompatibilityIT {
   public void programsOfRelease040() throws Exception {
     compareWith("c1dc1a7f");
   }
+
+  @Test
+  public void programsOfRelease050() throws Exception {
+    compareWith("06525fef");
+  }
 }

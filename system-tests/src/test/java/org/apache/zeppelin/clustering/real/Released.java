@@ -14,7 +14,15 @@ final class Released {
 
   /** The oldest first. */
   static final List<String> COMMITS =
-      List.of("6b85c655", "59e6c84c", "c87ebdd7", "c40c2a2e", "69ab17c2", "a36a02f4", "c1dc1a7f");
+      List.of(
+          "6b85c655",
+          "59e6c84c",
+          "c87ebdd7",
+          "c40c2a2e",
+          "69ab17c2",
+          "a36a02f4",
+          "c1dc1a7f",
+          "06525fef");
 
   /** The only one whose servers work together with those of this build. */
   static final String LAST = COMMITS.get(COMMITS.size() - 1);

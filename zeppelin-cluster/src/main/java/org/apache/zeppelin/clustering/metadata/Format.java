@@ -29,15 +29,17 @@ import org.apache.zeppelin.clustering.config.Setting;
  *   <tr><td>12</td><td>10 with the {@link History} in snapshots, and its lives in marks, stamps
  *       and tags outside the cluster</td></tr>
  *   <tr><td>13</td><td>11 and 12 together, with automatic versions and removed notes</td></tr>
+ *   <tr><td>14</td><td>12 with the records of release 0.6.0</td></tr>
+ *   <tr><td>15</td><td>13 and 14 together</td></tr>
  * </table>
  */
 public final class Format {
 
   /** The highest format that this release supports. */
-  public static final int UNDERSTOOD = 13;
+  public static final int UNDERSTOOD = 15;
 
   /** The highest format for a shared storage that this release supports. */
-  public static final int UNDERSTOOD_SHARED = 12;
+  public static final int UNDERSTOOD_SHARED = 14;
 
   /** The highest format to which a server agrees. A shared storage lowers it. */
   public static final Setting<Integer> ACCEPTED = Setting.fixed(UNDERSTOOD);
@@ -65,6 +67,9 @@ public final class Format {
 
   /** The first format of release 0.5.0, which tells two histories of one cluster apart. */
   public static final int HISTORIES = 12;
+
+  /** The first format of release 0.6.0. */
+  public static final int SAFE_DEFAULTS = 14;
 
   /** The format of a log or snapshot that does not name one. */
   public static final Format FIRST = new Format(1, "0.1.0");

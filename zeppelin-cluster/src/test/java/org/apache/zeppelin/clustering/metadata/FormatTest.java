@@ -29,7 +29,9 @@ public class FormatTest {
           Map.entry(10, Set.of(1, 2, 4, 6, 8, 10)),
           Map.entry(11, Set.of(1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11)),
           Map.entry(12, Set.of(1, 2, 4, 6, 8, 10, 12)),
-          Map.entry(13, Set.of(1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13)));
+          Map.entry(13, Set.of(1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13)),
+          Map.entry(14, Set.of(1, 2, 4, 6, 8, 10, 12, 14)),
+          Map.entry(15, Set.of(1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15)));
 
   @Test
   public void theCommonFormatIsTheHighestThatBothSupport() {
@@ -60,6 +62,7 @@ public class FormatTest {
 
   @Test
   public void theOddFormatsFrom3HaveOwnNotes() {
-    assertEquals(Set.of(3, 5, 7, 9, 11, 13), Sets.filter(SUPPORTED.keySet(), Format::hasOwnNotes));
+    assertEquals(
+        Set.of(3, 5, 7, 9, 11, 13, 15), Sets.filter(SUPPORTED.keySet(), Format::hasOwnNotes));
   }
 }

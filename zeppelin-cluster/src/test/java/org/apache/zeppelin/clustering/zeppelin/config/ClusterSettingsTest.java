@@ -51,9 +51,9 @@ public class ClusterSettingsTest {
 
   @Test
   public void aServerWithASharedStorageCannotJoinAClusterWithNotesOnTheDisksOfTheServers() {
-    assertEquals(13, (int) ClusterSettings.read(configuration).config().get(Format.ACCEPTED));
+    assertEquals(15, (int) ClusterSettings.read(configuration).config().get(Format.ACCEPTED));
     set("zeppelin.cluster.notes.storage", "shared");
-    assertEquals(12, (int) ClusterSettings.read(configuration).config().get(Format.ACCEPTED));
+    assertEquals(14, (int) ClusterSettings.read(configuration).config().get(Format.ACCEPTED));
   }
 
   @Test

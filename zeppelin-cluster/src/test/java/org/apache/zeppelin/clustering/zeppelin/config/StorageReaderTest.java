@@ -177,7 +177,7 @@ public class StorageReaderTest {
 
   @Test
   public void eachStorageHasItsOwnFormatOfTheMetadata() {
-    assertEquals(12, StorageChoice.format(false));
+    assertEquals(14, StorageChoice.format(false));
     assertEquals(Format.UNDERSTOOD, StorageChoice.format(true));
   }
 }
