@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.interpreters;
 
+import com.google.common.cache.CacheBuilder;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +39,8 @@ public final class HomeHints {
 
   /** Process, user and text of each notice. */
   private final Set<List<Object>> told =
-      Collections.synchronizedSet(Collections.newSetFromMap(BoundedMap.fifo(REMEMBERED)));
+      Collections.newSetFromMap(
+          CacheBuilder.newBuilder().maximumSize(REMEMBERED).<List<Object>, Boolean>build().asMap());
 
   HomeHints(Metadata metadata, Homes homes) {
     this.metadata = metadata;

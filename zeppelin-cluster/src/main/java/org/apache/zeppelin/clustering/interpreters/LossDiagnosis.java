@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.interpreters;
 
+import com.google.common.cache.CacheBuilder;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -45,7 +46,7 @@ public final class LossDiagnosis {
       LongSupplier nanoTicker) {
     this.metadata = metadata;
     this.finder = finder;
-    this.byGroup = BoundedMap.fifo(capacity);
+    this.byGroup = CacheBuilder.newBuilder().maximumSize(capacity).<String, Loss>build().asMap();
     this.changes = changes;
     this.waitMillis = waitMillis;
     this.nanoTicker = nanoTicker;
@@ -102,7 +103,6 @@ public final class LossDiagnosis {
   }
 
   synchronized void add(String interpreterGroupId, long epoch, String reason) {
-    byGroup.remove(interpreterGroupId);
     byGroup.put(interpreterGroupId, new Loss(epoch, reason));
   }
 

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.interpreters;
 
+import com.google.common.cache.CacheBuilder;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,17 +27,24 @@ public final class ProcessRuns {
 
   ProcessRuns(int groups, int runsPerGroup) {
     this.runsPerGroup = runsPerGroup;
-    this.groups = BoundedMap.lru(groups);
+    this.groups =
+        CacheBuilder.newBuilder()
+            .maximumSize(groups)
+            .<String, Map<List<String>, String>>build()
+            .asMap();
   }
 
   synchronized void started(RunParam run) {
     String id = run.getProcess().getInterpreterGroupId();
     Map<List<String>, String> userByRun =
-        groups.computeIfAbsent(id, any -> BoundedMap.lru(runsPerGroup));
-    // Servers of older releases do not send the user.
+        groups.getOrDefault(id, new LinkedHashMap<>(16, 0.75f, /* accessOrder= */ true));
+    groups.put(id, userByRun);
     String user = run.isSetUserName() ? run.getUserName() : "";
     userByRun.put(List.of(run.getNoteId(), run.getParagraphId()), user);
     userByRun.put(List.of(run.getNoteId(), WHOLE_NOTE), user);
+    while (userByRun.size() > runsPerGroup) {
+      userByRun.remove(userByRun.keySet().iterator().next());
+    }
   }
 
   /**

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.interpreters;
 
+import com.google.common.cache.CacheBuilder;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
@@ -39,7 +40,8 @@ final class RemovedNotes implements MetadataListener {
   private final RunRegistry runs;
   private final Task ending;
   private final Set<String> removed =
-      Collections.synchronizedSet(Collections.newSetFromMap(BoundedMap.fifo(REMEMBERED)));
+      Collections.newSetFromMap(
+          CacheBuilder.newBuilder().maximumSize(REMEMBERED).<String, Boolean>build().asMap());
 
   RemovedNotes(
       Metadata metadata, String serverId, ProcessUse use, RunRegistry runs, Reconciler reconciler) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.interpreters;
 
+import com.google.common.cache.CacheBuilder;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -8,7 +9,7 @@ import java.util.Optional;
 /**
  * Stores which server runs each paragraph, to forward the events of the processes that this server
  * manages. Entries are kept after a run, because output can arrive late. When there are too many,
- * the oldest ones are dropped.
+ * the least recently used ones are dropped.
  */
 final class RunDirectory {
 
@@ -17,17 +18,13 @@ final class RunDirectory {
   private final Map<List<String>, String> serverByRun;
 
   RunDirectory(int capacity) {
-    this.serverByRun = BoundedMap.fifo(capacity);
+    this.serverByRun =
+        CacheBuilder.newBuilder().maximumSize(capacity).<List<String>, String>build().asMap();
   }
 
   synchronized void started(String noteId, String paragraphId, String server) {
-    latest(List.of(noteId, paragraphId), server);
-    latest(List.of(noteId, WHOLE_NOTE), server);
-  }
-
-  private void latest(List<String> run, String server) {
-    serverByRun.remove(run);
-    serverByRun.put(run, server);
+    serverByRun.put(List.of(noteId, paragraphId), server);
+    serverByRun.put(List.of(noteId, WHOLE_NOTE), server);
   }
 
   /**

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.interpreters;
 
-import java.util.Collections;
+import com.google.common.cache.CacheBuilder;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -54,7 +54,7 @@ public final class Surroundings {
   private final Predicate<ProcessRef> hasOldLibraries;
   private final Executor executor;
   private final Map<String, Long> lastRuns =
-      Collections.synchronizedMap(BoundedMap.lru(REMEMBERED));
+      CacheBuilder.newBuilder().maximumSize(REMEMBERED).<String, Long>build().asMap();
 
   Surroundings(
       Metadata metadata,
@@ -77,7 +77,10 @@ public final class Surroundings {
     MetadataView view = metadata.local();
     List<String> names =
         FOR_EVERYBODY.matcher(code).find() ? List.of(EVERYBODY) : names(user, noteId);
-    names.forEach(name -> lastRuns.merge(name, view.index(), Long::max));
+    synchronized (lastRuns) {
+      names.forEach(
+          name -> lastRuns.put(name, Math.max(view.index(), lastRuns.getOrDefault(name, -1L))));
+    }
     for (Row<ProcessEntry> entry : WarmProcesses.unused(view)) {
       ProcessEntry process = entry.value();
       if (!ONLY_DISPLAY.contains(process.getSettingName())

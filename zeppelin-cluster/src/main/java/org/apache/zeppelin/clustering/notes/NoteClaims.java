@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.notes;
 
+import com.google.common.cache.CacheBuilder;
+import com.google.common.cache.CacheLoader;
+import com.google.common.cache.LoadingCache;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -8,7 +11,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.apache.zeppelin.clustering.threads.StripedLocks;
 
 /** The claims of this server on notes. Any thread may call. */
 public final class NoteClaims {
@@ -19,7 +21,8 @@ public final class NoteClaims {
   /** Claimed notes that are still being read, or are not in the list of notes yet. */
   private final Set<String> taking = ConcurrentHashMap.newKeySet();
 
-  private final StripedLocks locks = new StripedLocks();
+  private final LoadingCache<String, Object> locks =
+      CacheBuilder.newBuilder().weakValues().build(CacheLoader.from(Object::new));
   private volatile String lost = "";
 
   /**
@@ -51,7 +54,7 @@ public final class NoteClaims {
 
   /** A thread holds this monitor while it claims or releases the note, or needs its claim. */
   Object monitor(String noteId) {
-    return locks.of(noteId);
+    return locks.getUnchecked(noteId);
   }
 
   Optional<Claim> get(String noteId) {

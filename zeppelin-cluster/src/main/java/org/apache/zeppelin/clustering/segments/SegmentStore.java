@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.segments;
 
+import com.google.common.cache.CacheBuilder;
+import com.google.common.cache.CacheLoader;
+import com.google.common.cache.LoadingCache;
 import com.google.common.hash.Funnels;
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hasher;
@@ -28,7 +31,6 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.files.DurableFiles;
-import org.apache.zeppelin.clustering.threads.StripedLocks;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,6 +47,7 @@ import org.slf4j.LoggerFactory;
 public final class SegmentStore {
 
   private static final Logger LOG = LoggerFactory.getLogger(SegmentStore.class);
+  private static final int GROUPS = 64;
 
   private static final Pattern NOTE_ID = Pattern.compile("[A-Za-z0-9_-][A-Za-z0-9._-]{0,127}");
   private static final String UNFINISHED = ".unfinished";
@@ -68,7 +71,10 @@ public final class SegmentStore {
    * threads only when it is on disk (fsync), and no directory is deleted while a file is moved
    * there.
    */
-  private final StripedLocks locks = new StripedLocks();
+
+  /** One monitor for each {@link #group}. */
+  private final LoadingCache<Integer, Object> locks =
+      CacheBuilder.newBuilder().weakValues().build(CacheLoader.from(Object::new));
 
   private final AtomicInteger damagedFiles = new AtomicInteger();
 
@@ -166,7 +172,7 @@ public final class SegmentStore {
     List<SegmentRef> present = new ArrayList<>();
     for (SegmentId id : segments(noteId)) {
       Path file = file(noteId, id);
-      synchronized (locks.of(noteId)) {
+      synchronized (locks.getUnchecked(group(noteId))) {
         if (file.toFile().length() > 0 && Files.isReadable(file)) {
           present.add(new SegmentRef(id, Files.size(file), sum(file)));
         }
@@ -182,7 +188,7 @@ public final class SegmentStore {
 
   /** True if the segment is on disk. Its content is not checked. */
   public boolean has(String noteId, SegmentRef segment) {
-    synchronized (locks.of(noteId)) {
+    synchronized (locks.getUnchecked(group(noteId))) {
       return exists(noteId, segment);
     }
   }
@@ -212,7 +218,11 @@ public final class SegmentStore {
 
   /** Divides notes into the groups that {@link #writeAll} stores together. */
   public Collection<List<String>> groups(Collection<String> noteIds) {
-    return noteIds.stream().collect(Collectors.groupingBy(locks::of)).values();
+    return noteIds.stream().collect(Collectors.groupingBy(SegmentStore::group)).values();
+  }
+
+  private static int group(String noteId) {
+    return Math.floorMod(noteId.hashCode(), GROUPS);
   }
 
   /**
@@ -233,7 +243,7 @@ public final class SegmentStore {
             flushed.put(file(noteId, each.getKey().id()), writer.flush());
           }
         }
-        synchronized (locks.of(group.get(0))) {
+        synchronized (locks.getUnchecked(group(group.get(0)))) {
           flushed.keySet().removeIf(file -> file.toFile().exists());
           disk.moveAll(flushed);
           for (Path file : flushed.keySet()) {
@@ -269,7 +279,7 @@ public final class SegmentStore {
   /** Moves a file whose content is complete and on disk to its final name. */
   void add(String noteId, SegmentRef segment, Path complete) throws IOException {
     Path file = file(noteId, segment.id());
-    synchronized (locks.of(noteId)) {
+    synchronized (locks.getUnchecked(group(noteId))) {
       if (has(noteId, segment)) {
         return;
       }
@@ -292,7 +302,7 @@ public final class SegmentStore {
    */
   public void delete(String noteId, SegmentId segment) throws IOException {
     Path file = file(noteId, segment);
-    synchronized (locks.of(noteId)) {
+    synchronized (locks.getUnchecked(group(noteId))) {
       Files.deleteIfExists(file);
       deleteDamaged(file);
       // Fails while the note has other segments.
@@ -376,7 +386,7 @@ public final class SegmentStore {
     if (readOnly) {
       throw new SegmentMissingException(segment, "Segment " + file + " is damaged");
     }
-    synchronized (locks.of(noteId)) {
+    synchronized (locks.getUnchecked(group(noteId))) {
       // Another thread may have stored a copy or renamed the file.
       if (matches(requireFile(noteId, segment), segment)) {
         return;

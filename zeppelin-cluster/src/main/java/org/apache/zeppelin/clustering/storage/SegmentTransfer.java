@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.storage;
 
+import com.google.common.cache.CacheBuilder;
+import com.google.common.cache.CacheLoader;
+import com.google.common.cache.LoadingCache;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -26,7 +29,6 @@ import org.apache.zeppelin.clustering.segments.SegmentStore;
 import org.apache.zeppelin.clustering.segments.SegmentWriter;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.shaded.thrift.TException;
-import org.apache.zeppelin.clustering.threads.StripedLocks;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,7 +51,8 @@ final class SegmentTransfer {
   private final Map<SegmentRef, NewSegment> offered = new ConcurrentHashMap<>();
 
   /** Each lock protects some notes, so that a segment is not read twice at the same time. */
-  private final StripedLocks locks = new StripedLocks();
+  private final LoadingCache<String, Object> locks =
+      CacheBuilder.newBuilder().weakValues().build(CacheLoader.from(Object::new));
 
   /**
    * @param callMillis timeout of a call
@@ -253,7 +256,7 @@ final class SegmentTransfer {
     if (store.has(noteId, segment)) {
       return;
     }
-    synchronized (locks.of(noteId)) {
+    synchronized (locks.getUnchecked(noteId)) {
       StringBuilder reasons = new StringBuilder();
       Set<String> lacking = new HashSet<>(Set.of(self));
       for (String source : sources) {

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin;
 
+import com.google.common.cache.CacheBuilder;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,7 +19,6 @@ import java.util.function.Supplier;
 import org.apache.thrift.TException;
 import org.apache.zeppelin.clustering.hooks.ClusterRuns;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
-import org.apache.zeppelin.clustering.interpreters.BoundedMap;
 import org.apache.zeppelin.clustering.interpreters.ProcessEnds;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.interpreters.Variables;
@@ -91,7 +90,8 @@ final class ParagraphRuns implements ClusterRuns {
   private final Supplier<ClusterMember> member;
 
   /** The notices of an outage that no page has shown yet, by note and user. */
-  private final Map<String, String> untold = Collections.synchronizedMap(BoundedMap.lru(1_000));
+  private final Map<String, String> untold =
+      CacheBuilder.newBuilder().maximumSize(1_000).<String, String>build().asMap();
 
   /**
    * @param member waits until this server has joined the cluster

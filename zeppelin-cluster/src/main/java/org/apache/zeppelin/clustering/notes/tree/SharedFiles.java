@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.notes.tree;
 
+import com.google.common.cache.CacheBuilder;
+import com.google.common.cache.CacheLoader;
+import com.google.common.cache.LoadingCache;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Sets;
 import java.io.IOException;
@@ -31,7 +34,6 @@ import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.notes.OwnerAction;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
 import org.apache.zeppelin.clustering.threads.Pause;
-import org.apache.zeppelin.clustering.threads.StripedLocks;
 import org.apache.zeppelin.clustering.words.Words;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -67,7 +69,8 @@ public final class SharedFiles implements MetadataListener {
   private final OpenNotes openNotes;
   private final FileStore store;
   private final Executor executor;
-  private final StripedLocks locks = new StripedLocks();
+  private final LoadingCache<String, Object> locks =
+      CacheBuilder.newBuilder().weakValues().build(CacheLoader.from(Object::new));
   private final AtomicBoolean woken = new AtomicBoolean();
 
   private final Set<String> reported = ConcurrentHashMap.newKeySet();
@@ -115,7 +118,7 @@ public final class SharedFiles implements MetadataListener {
    * @throws IOException with a message for the user
    */
   public <T> T use(String noteId, Use<T> action) throws IOException {
-    synchronized (locks.of(noteId)) {
+    synchronized (locks.getUnchecked(noteId)) {
       MetadataView view = metadata.local();
       if (!follower.hasTree(view)) {
         return action.at(follower.path(noteId));

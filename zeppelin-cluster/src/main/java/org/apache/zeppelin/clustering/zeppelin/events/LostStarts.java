@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.events;
 
+import com.google.common.cache.CacheBuilder;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.apache.thrift.TException;
-import org.apache.zeppelin.clustering.interpreters.BoundedMap;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
@@ -22,7 +22,11 @@ public final class LostStarts {
   private final EventCalls calls;
 
   /** By the ids of the calling note and paragraph. Guarded by this. */
-  private final Map<List<String>, Integer> failures = BoundedMap.lru(REMEMBERED_PARAGRAPHS);
+  private final Map<List<String>, Integer> failures =
+      CacheBuilder.newBuilder()
+          .maximumSize(REMEMBERED_PARAGRAPHS)
+          .<List<String>, Integer>build()
+          .asMap();
 
   LostStarts(InterpreterCluster cluster, EventCalls calls) {
     this.cluster = cluster;
@@ -41,7 +45,7 @@ public final class LostStarts {
   }
 
   synchronized void add(String noteId, String paragraphId) {
-    failures.merge(List.of(noteId, paragraphId), 1, Integer::sum);
+    failures.put(List.of(noteId, paragraphId), count(noteId, paragraphId) + 1);
   }
 
   /** How many calls of the paragraph have failed at a server. */

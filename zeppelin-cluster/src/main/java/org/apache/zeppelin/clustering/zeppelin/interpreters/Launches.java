@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.interpreters;
 
+import com.google.common.cache.CacheBuilder;
 import java.net.InetAddress;
 import java.util.Collection;
 import java.util.List;
@@ -9,7 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
-import org.apache.zeppelin.clustering.interpreters.BoundedMap;
 import org.apache.zeppelin.clustering.interpreters.applications.LaunchMark;
 import org.apache.zeppelin.interpreter.ManagedInterpreterGroup;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreterProcess;
@@ -96,7 +96,11 @@ public final class Launches {
   private static final int REMEMBERED_ADDRESSES = 10_000;
 
   private final Map<String, Launch> byGroup = new ConcurrentHashMap<>();
-  private final Map<String, InetAddress> addressByGroup = BoundedMap.fifo(REMEMBERED_ADDRESSES);
+  private final Map<String, InetAddress> addressByGroup =
+      CacheBuilder.newBuilder()
+          .maximumSize(REMEMBERED_ADDRESSES)
+          .<String, InetAddress>build()
+          .asMap();
 
   public Launch begin(ManagedInterpreterGroup group, Set<Long> olderPids, boolean impersonates) {
     Launch launch = new Launch(group, olderPids, impersonates);
@@ -116,11 +120,7 @@ public final class Launches {
     if (of(processName).isEmpty()) {
       return;
     }
-    String interpreterGroupId = LaunchMark.groupOf(processName);
-    synchronized (addressByGroup) {
-      addressByGroup.remove(interpreterGroupId);
-      addressByGroup.put(interpreterGroupId, address);
-    }
+    addressByGroup.put(LaunchMark.groupOf(processName), address);
   }
 
   /**
@@ -129,9 +129,7 @@ public final class Launches {
    * listens.
    */
   public boolean registeredFrom(String interpreterGroupId, InetAddress address) {
-    synchronized (addressByGroup) {
-      return address.equals(addressByGroup.get(interpreterGroupId));
-    }
+    return address.equals(addressByGroup.get(interpreterGroupId));
   }
 
   /**

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.interpreters;
 
+import com.google.common.cache.CacheBuilder;
 import com.google.gson.Gson;
 import com.google.gson.reflect.TypeToken;
 import java.io.IOException;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,7 +20,6 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
-import org.apache.zeppelin.clustering.interpreters.BoundedMap;
 import org.apache.zeppelin.clustering.interpreters.RunRegistry;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
@@ -91,7 +90,10 @@ public final class LiveOutput implements MetadataListener {
    * server forwards the one event of the paragraph that it has received when it resumes.
    */
   private final Map<List<String>, Boolean> overtaken =
-      Collections.synchronizedMap(BoundedMap.lru(REMEMBERED_TAKEOVERS));
+      CacheBuilder.newBuilder()
+          .maximumSize(REMEMBERED_TAKEOVERS)
+          .<List<String>, Boolean>build()
+          .asMap();
 
   /** Asks a process for the output of a running paragraph. */
   public interface Request {

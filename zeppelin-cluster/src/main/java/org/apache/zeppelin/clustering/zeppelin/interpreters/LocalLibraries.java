@@ -1,18 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.interpreters;
 
+import com.google.common.cache.CacheBuilder;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.apache.zeppelin.clustering.interpreters.BoundedMap;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 
 /**
@@ -25,7 +24,10 @@ final class LocalLibraries {
 
   /** Size and time of each file at the start of the process. */
   private final Map<ProcessRef, Map<File, List<Long>>> started =
-      Collections.synchronizedMap(BoundedMap.fifo(REMEMBERED_PROCESSES));
+      CacheBuilder.newBuilder()
+          .maximumSize(REMEMBERED_PROCESSES)
+          .<ProcessRef, Map<File, List<Long>>>build()
+          .asMap();
 
   /**
    * Keeps the copy of a file that is gone, with which a plain server also starts its processes.

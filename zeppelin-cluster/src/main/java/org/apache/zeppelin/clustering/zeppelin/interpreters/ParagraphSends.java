@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.interpreters;
 
+import com.google.common.cache.CacheBuilder;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.thrift.TException;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
-import org.apache.zeppelin.clustering.interpreters.BoundedMap;
 import org.apache.zeppelin.clustering.jobs.JobLife;
 import org.apache.zeppelin.clustering.jobs.JobLife.Answer;
 import org.apache.zeppelin.clustering.jobs.JobLife.Cancel;
@@ -69,7 +68,10 @@ public final class ParagraphSends {
 
   /** The reply of each process to its preparation. A forgotten one is asked again. */
   private final Map<ProcessRef, Optional<Reply>> prepared =
-      Collections.synchronizedMap(BoundedMap.lru(REMEMBERED_PROCESSES));
+      CacheBuilder.newBuilder()
+          .maximumSize(REMEMBERED_PROCESSES)
+          .<ProcessRef, Optional<Reply>>build()
+          .asMap();
 
   public ParagraphSends(CurrentParagraph current, Preparation preparation) {
     this.current = current;
