@@ -3,43 +3,46 @@ package org.apache.zeppelin.clustering.storage.transfer;
 
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
+import java.io.Writer;
 import java.nio.charset.Charset;
 import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
+import org.apache.commons.io.output.WriterOutputStream;
 import org.apache.zeppelin.clustering.heap.Streamed;
 
-/** Writes JSON with escapes for all characters outside ASCII. For one thread. */
-public final class AsciiJson extends OutputStream {
+/**
+ * Writes JSON with escapes for all characters outside ASCII. For one thread. The escapes are in
+ * lower case, unlike those of Commons Text: another spelling would change the files of each Git
+ * mirror.
+ */
+public final class AsciiJson extends Writer {
 
-  private static final int BUFFER = 4_096;
+  private static final int BUFFER_CHARS = 8_192;
   private static final int ESCAPE_BYTES = 6;
   private static final int DELETE = 0x7f;
   private static final int BYTE_ORDER_MARK = 0xfeff;
 
-  private final ByteBuffer bytes = ByteBuffer.allocate(BUFFER);
-  private final CharBuffer chars = CharBuffer.allocate(2 * BUFFER);
-  private final byte[] escaped = new byte[ESCAPE_BYTES * chars.capacity()];
-  private final CharsetDecoder decoder;
+  private final byte[] escaped = new byte[ESCAPE_BYTES * BUFFER_CHARS];
   private final OutputStream out;
   private boolean begun;
 
-  private AsciiJson(Charset charset, OutputStream out) {
-    this.decoder =
-        charset
-            .newDecoder()
-            .onMalformedInput(CodingErrorAction.REPLACE)
-            .onUnmappableCharacter(CodingErrorAction.REPLACE);
+  private AsciiJson(OutputStream out) {
     this.out = out;
   }
 
+  @SuppressWarnings("deprecation") // The Commons IO of Zeppelin 0.10 has no builder.
   public static Streamed.Producer of(Streamed json, Charset charset) {
     return out -> {
-      AsciiJson ascii = new AsciiJson(charset, out);
-      json.writeTo(ascii);
-      ascii.drain(true);
+      CharsetDecoder decoder =
+          charset
+              .newDecoder()
+              .onMalformedInput(CodingErrorAction.REPLACE)
+              .onUnmappableCharacter(CodingErrorAction.REPLACE);
+      OutputStream decoding =
+          new WriterOutputStream(new AsciiJson(out), decoder, BUFFER_CHARS, false);
+      json.writeTo(decoding);
+      decoding.close();
     };
   }
 
@@ -49,27 +52,10 @@ public final class AsciiJson extends OutputStream {
   }
 
   @Override
-  public void write(int one) throws IOException {
-    write(new byte[] {(byte) one});
-  }
-
-  @Override
-  public void write(byte[] part, int offset, int length) throws IOException {
-    int done = 0;
-    while (done < length) {
-      int count = Math.min(length - done, bytes.remaining());
-      bytes.put(part, offset + done, count);
-      done += count;
-      drain(false);
-    }
-  }
-
-  private void drain(boolean last) throws IOException {
-    decoder.decode(bytes.flip(), chars.clear(), last);
-    bytes.compact();
+  public void write(char[] chars, int offset, int length) throws IOException {
     int end = 0;
-    for (int i = 0; i < chars.position(); i++) {
-      char c = chars.get(i);
+    for (int i = offset; i < offset + length; i++) {
+      char c = chars[i];
       if (c <= DELETE) {
         escaped[end++] = (byte) c;
       } else if (begun || c != BYTE_ORDER_MARK) {
@@ -83,4 +69,10 @@ public final class AsciiJson extends OutputStream {
     }
     out.write(escaped, 0, end);
   }
+
+  @Override
+  public void flush() {}
+
+  @Override
+  public void close() {}
 }

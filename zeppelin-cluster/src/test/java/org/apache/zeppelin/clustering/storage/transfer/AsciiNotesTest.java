@@ -29,6 +29,12 @@ public class AsciiNotesTest {
   }
 
   @Test
+  public void theSpellingOfAnEscapeNeverChanges() {
+    byte[] json = "\ufeff\u00e9\ufeff".getBytes(UTF_8);
+    assertEquals("\\u00e9\\ufeff", new String(NoteFiles.ascii(json), US_ASCII));
+  }
+
+  @Test
   public void invalidBytesBecomeReplacementCharacters() {
     byte[] cut = {'a', (byte) 0xff, 'b', (byte) 0xe4, (byte) 0xb8};
     String json = '"' + new String(NoteFiles.ascii(cut), US_ASCII) + '"';
