@@ -13,6 +13,7 @@ import org.apache.zeppelin.clustering.cli.client.ClusterClient;
 import org.apache.zeppelin.clustering.cli.client.CommandException;
 import org.apache.zeppelin.clustering.cli.client.ExitStatus;
 import org.apache.zeppelin.clustering.cli.client.Json;
+import org.apache.zeppelin.clustering.files.SavedText;
 import org.apache.zeppelin.clustering.web.ClusterActions;
 import org.apache.zeppelin.clustering.words.Words;
 import picocli.CommandLine.Command;
@@ -163,7 +164,7 @@ final class ImportCommand extends ClusterCommand {
       throw refused(found.failures.get(note.name));
     }
     try {
-      return ImportFiles.read(note.file);
+      return SavedText.decode(note.file);
     } catch (CharacterCodingException e) {
       throw refused("The file is not in UTF-8");
     } catch (IOException e) {

@@ -3,8 +3,6 @@ package org.apache.zeppelin.clustering.cli;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitOption;
 import java.nio.file.FileVisitResult;
@@ -27,6 +25,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.access.FormerPermissions;
 import org.apache.zeppelin.clustering.cli.client.Json;
+import org.apache.zeppelin.clustering.files.SavedText;
 import org.apache.zeppelin.clustering.storage.remote.CopyMark;
 import org.apache.zeppelin.clustering.storage.transfer.ImportMarker;
 import org.apache.zeppelin.clustering.storage.transfer.NoteFiles;
@@ -240,15 +239,6 @@ final class ImportFiles {
     return name.toLowerCase(Locale.ROOT).endsWith(suffix);
   }
 
-  /** Reads UTF-8, or UTF-16 with a byte order mark, as PowerShell writes it. */
-  static String read(Path file) throws IOException {
-    byte[] bytes = Files.readAllBytes(file);
-    int mark = bytes.length < 2 ? 0 : ByteBuffer.wrap(bytes).getChar();
-    Charset charset =
-        mark == 0xfeff || mark == 0xfffe ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
-    return charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-  }
-
   /** True also for a damaged note, whose fault the server names. */
   private static boolean mayBeNote(Path file) {
     Optional<Json> json = content(file);
@@ -281,7 +271,7 @@ final class ImportFiles {
       if (!Files.isRegularFile(file) || Files.size(file) > INSPECTED_BYTES) {
         return Optional.empty();
       }
-      Json json = Json.parse(read(file));
+      Json json = Json.parse(SavedText.decode(file));
       Json body = json.get("body");
       if (body.isAbsent() || json.get("status").isAbsent()) {
         return Optional.of(json);

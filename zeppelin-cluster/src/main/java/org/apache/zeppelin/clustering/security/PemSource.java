@@ -1,28 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.security;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.Reader;
 import java.io.StringReader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.InvalidKeyException;
 import java.security.KeyException;
 import java.security.KeyFactory;
-import java.security.NoSuchAlgorithmException;
 import java.security.PrivateKey;
+import java.security.PublicKey;
 import java.security.Signature;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
+import java.security.SignatureException;
 import java.security.cert.X509Certificate;
 import java.security.spec.InvalidKeySpecException;
+import java.security.spec.KeySpec;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import javax.crypto.Cipher;
 import javax.crypto.EncryptedPrivateKeyInfo;
@@ -41,7 +37,10 @@ import org.bouncycastle.pkcs.PKCS8EncryptedPrivateKeyInfo;
  */
 final class PemSource implements CredentialSource {
 
-  private static final List<String> KINDS = List.of("RSA", "EC", "EdDSA");
+  /** By the type of the key in a certificate. */
+  private static final Map<String, String> SIGNATURES =
+      Map.of("RSA", "SHA256withRSA", "EC", "SHA256withECDSA", "EdDSA", "EdDSA");
+
   private static final byte[] SAMPLE = {1, 2, 3};
 
   private final Path certificate;
@@ -61,60 +60,44 @@ final class PemSource implements CredentialSource {
 
   @Override
   public Credentials load() throws IOException, GeneralSecurityException {
-    PrivateKey own = key();
-    List<X509Certificate> chain = certificates(certificate);
-    if (!match(own, chain.get(0))) {
-      throw new GeneralSecurityException(
-          key + " is not the key of the certificate in " + certificate);
-    }
-    return Credentials.of(own, chain, certificates(authority));
+    KeySpec spec = key();
+    List<X509Certificate> chain = PemCertificates.read(certificate);
+    return Credentials.of(
+        keyOf(chain.get(0).getPublicKey(), spec), chain, PemCertificates.read(authority));
   }
 
-  /** Whether the key belongs to the certificate. The JDK detects a mismatch only in a handshake. */
-  private static boolean match(PrivateKey key, X509Certificate certificate)
-      throws GeneralSecurityException {
-    String kind = key.getAlgorithm().equals("EC") ? "ECDSA" : key.getAlgorithm();
-    String algorithm = kind.startsWith("Ed") ? kind : "SHA256with" + kind;
+  /** Requires that the keys are a pair. The JDK detects a mismatch only in a handshake. */
+  private PrivateKey keyOf(PublicKey certified, KeySpec spec) throws GeneralSecurityException {
+    String type = certified.getAlgorithm();
+    if (!SIGNATURES.containsKey(type)) {
+      throw new KeyException(certificate + " has a key of the type " + type + ": use RSA or EC");
+    }
+    String mismatch = key + " is not the key of the certificate in " + certificate;
     try {
-      Signature signer = Signature.getInstance(algorithm);
-      signer.initSign(key);
-      signer.update(SAMPLE);
-      byte[] signature = signer.sign();
-      Signature verifier = Signature.getInstance(algorithm);
-      verifier.initVerify(certificate.getPublicKey());
-      verifier.update(SAMPLE);
-      return verifier.verify(signature);
-    } catch (InvalidKeyException e) {
-      // The key has another type than the certificate.
-      return false;
-    }
-  }
-
-  private static List<X509Certificate> certificates(Path file)
-      throws IOException, GeneralSecurityException {
-    List<X509Certificate> all = new ArrayList<>();
-    try (InputStream in = new ByteArrayInputStream(SavedText.pem(file))) {
-      for (Certificate each : CertificateFactory.getInstance("X.509").generateCertificates(in)) {
-        all.add((X509Certificate) each);
+      PrivateKey own = KeyFactory.getInstance(type).generatePrivate(spec);
+      Signature signature = Signature.getInstance(SIGNATURES.get(type));
+      signature.initSign(own);
+      signature.update(SAMPLE);
+      byte[] signed = signature.sign();
+      signature.initVerify(certified);
+      signature.update(SAMPLE);
+      if (signature.verify(signed)) {
+        return own;
       }
-    } catch (CertificateException e) {
-      throw new CertificateException(file + " holds no PEM certificates: " + e.getMessage(), e);
+    } catch (InvalidKeySpecException | InvalidKeyException | SignatureException e) {
+      throw new KeyException(mismatch, e);
     }
-    if (all.isEmpty()) {
-      throw new CertificateException(file + " holds no PEM certificate");
-    }
-    return all;
+    throw new KeyException(mismatch);
   }
 
-  private PrivateKey key() throws IOException, GeneralSecurityException {
+  private KeySpec key() throws IOException, GeneralSecurityException {
     PrivateFile.requirePrivate(key);
-    String text = new String(SavedText.pem(key), StandardCharsets.UTF_8);
-    try (Reader reader = new StringReader(text);
-        PEMParser parser = new PEMParser(reader)) {
+    String text = SavedText.read(key);
+    try (PEMParser parser = new PEMParser(new StringReader(text))) {
       for (Object each = parser.readObject(); each != null; each = parser.readObject()) {
         Optional<PrivateKeyInfo> found = info(each);
         if (found.isPresent()) {
-          return key(found.get().getEncoded());
+          return new PKCS8EncodedKeySpec(found.get().getEncoded());
         }
       }
     } catch (KeyException e) {
@@ -126,21 +109,8 @@ final class PemSource implements CredentialSource {
               + (password.isPresent() ? ", or the password is wrong" : ""),
           e);
     }
-    throw new GeneralSecurityException(key + " holds no PEM private key");
-  }
-
-  private static PrivateKey key(byte[] encoded) throws InvalidKeySpecException {
-    InvalidKeySpecException last = new InvalidKeySpecException("unknown type of key");
-    for (String kind : KINDS) {
-      try {
-        return KeyFactory.getInstance(kind).generatePrivate(new PKCS8EncodedKeySpec(encoded));
-      } catch (InvalidKeySpecException e) {
-        last = e;
-      } catch (NoSuchAlgorithmException e) {
-        // JDK 11 does not have EdDSA.
-      }
-    }
-    throw last;
+    throw new GeneralSecurityException(
+        key + " holds no PEM private key, or its lines are indented or joined");
   }
 
   private static Cipher cipher(String kind, SecretKey key, EncryptedPrivateKeyInfo encrypted)

@@ -2,7 +2,6 @@
 package org.apache.zeppelin.clustering.servers;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -117,7 +116,7 @@ public final class DrainFile implements Runnable {
   }
 
   private Drain processes() throws IOException {
-    String text = new String(SavedText.bytes(file), StandardCharsets.UTF_8).strip();
+    String text = SavedText.read(file).strip();
     return text.matches("(?i)[\"']?restart[\"']?") ? Drain.RESTART : Drain.STAY;
   }
 }

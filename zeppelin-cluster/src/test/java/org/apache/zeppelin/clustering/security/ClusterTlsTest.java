@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.security;
 
+import static java.nio.charset.StandardCharsets.UTF_16BE;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertThrows;
@@ -8,6 +11,7 @@ import static org.junit.Assert.assertTrue;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -268,23 +272,63 @@ public class ClusterTlsTest {
   }
 
   @Test
-  public void pemFilesAreReadAsPeopleSaveAndJoinThem() throws Exception {
+  public void pemFilesAreReadAsWindowsSavesThem() throws Exception {
+    String both = Files.readString(authority.file("authority")) + otherAuthority();
+    Path key = secret("key", "");
+    Path trusted = secret("both", "");
+    for (Charset charset : List.of(UTF_8, UTF_16LE, UTF_16BE)) {
+      UnaryOperator<String> saved = text -> "\ufeff" + text.strip().replace("\n", "\r\n");
+      Files.writeString(key, saved.apply(Files.readString(authority.file("one-key"))), charset);
+      Files.writeString(trusted, saved.apply(both), charset);
+      try (ClusterTls tls = ClusterTls.open(pemFiles("one", key, trusted)).get()) {
+        assertEquals(2, tls.trust().getAcceptedIssuers().length);
+      }
+    }
+  }
+
+  @Test
+  public void aPastedPemFileIsReadWholeOrRefused() throws Exception {
     String ours = Files.readString(authority.file("authority"));
-    String other =
-        Files.readString(new TestAuthority(folder.newFolder().toPath()).file("authority"));
+    String second = otherAuthority();
+    String third = otherAuthority();
     String key = Files.readString(authority.file("one-key"));
-    for (UnaryOperator<String> saved :
+    for (UnaryOperator<String> pasted :
         List.<UnaryOperator<String>>of(
-            text -> "\ufeff" + text.replace("\n", "\r\n"),
+            text -> "\ufeff" + text,
             text -> text.replaceAll("(?m)^", "    "),
             text -> text.replace("\n", " \n"),
+            text -> text.replace("\n", " "),
             String::strip)) {
-      Path both = secret("both", other + saved.apply(ours) + saved.apply(other));
-      try (ClusterTls tls =
-          ClusterTls.open(pemFiles("one", secret("key", saved.apply(key)), both)).get()) {
-        assertEquals(
-            saved.apply(ours), 2, Set.copyOf(List.of(tls.trust().getAcceptedIssuers())).size());
-      }
+      Path all = secret("all", ours + pasted.apply(second) + third);
+      hasAuthoritiesOrNames(pemFiles("one", authority.file("one-key"), all), 3, all);
+      Path own = secret("key", pasted.apply(key));
+      hasAuthoritiesOrNames(pemFiles("one", own, authority.file("authority")), 1, own);
+    }
+  }
+
+  private static void hasAuthoritiesOrNames(SecuritySettings settings, int count, Path file) {
+    try (ClusterTls tls = ClusterTls.open(settings).get()) {
+      assertEquals(count, tls.trust().getAcceptedIssuers().length);
+    } catch (IllegalStateException e) {
+      assertTrue(e.getMessage(), e.getMessage().contains(file.toString()));
+      assertTrue(e.getMessage(), e.getMessage().contains("indented"));
+    }
+  }
+
+  private String otherAuthority() throws Exception {
+    return Files.readString(new TestAuthority(folder.newFolder().toPath()).file("authority"));
+  }
+
+  @Test
+  public void aKeyOfAnotherTypeOrSizeIsNamed() throws Exception {
+    KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
+    generator.initialize(2048);
+    authority.certify("rsa", generator.generateKeyPair(), "localhost");
+    generator.initialize(1024);
+    Path shorter = secret("shorter", TestAuthority.pem(generator.generateKeyPair().getPrivate()));
+    for (Path key : List.of(authority.file("one-key"), shorter)) {
+      String refusal = refusal(rsa(key, Optional.empty()));
+      assertTrue(refusal, refusal.contains(key + " is not the key of the certificate in"));
     }
   }
 

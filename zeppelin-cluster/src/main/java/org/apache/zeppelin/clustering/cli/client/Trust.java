@@ -4,17 +4,17 @@ package org.apache.zeppelin.clustering.cli.client;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.util.Base64;
+import java.util.Collection;
 import java.util.List;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
-import org.apache.zeppelin.clustering.files.SavedText;
+import org.apache.zeppelin.clustering.security.PemCertificates;
 
 /** Trusts the servers whose certificates were issued by the authorities in a file. */
 public final class Trust {
@@ -26,8 +26,8 @@ public final class Trust {
    * @throws CommandException if the file has no certificates
    */
   public static SSLContext of(Path authorities) throws CommandException {
-    try (InputStream file = new ByteArrayInputStream(SavedText.pem(authorities))) {
-      return read(file);
+    try {
+      return trusting(PemCertificates.read(authorities));
     } catch (IOException | GeneralSecurityException e) {
       throw new CommandException(
           ExitStatus.USAGE,
@@ -47,22 +47,23 @@ public final class Trust {
     ByteArrayOutputStream all = new ByteArrayOutputStream();
     certificates.forEach(each -> all.writeBytes(Base64.getDecoder().decode(each)));
     try {
-      return read(new ByteArrayInputStream(all.toByteArray()));
+      return trusting(
+          CertificateFactory.getInstance("X.509")
+              .generateCertificates(new ByteArrayInputStream(all.toByteArray())));
     } catch (IOException | GeneralSecurityException e) {
       throw new CommandException(
           ExitStatus.PROBLEM, "The certificate of the server cannot be used: " + e.getMessage());
     }
   }
 
-  private static SSLContext read(InputStream file) throws IOException, GeneralSecurityException {
+  private static SSLContext trusting(Collection<? extends Certificate> certificates)
+      throws IOException, GeneralSecurityException {
     KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
     store.load(null, null);
-    for (Certificate each : CertificateFactory.getInstance("X.509").generateCertificates(file)) {
+    for (Certificate each : certificates) {
       store.setCertificateEntry(String.valueOf(store.size()), each);
     }
-    if (store.size() == 0) {
-      throw new IOException("it has no certificates");
-    }
+
     TrustManagerFactory trust =
         TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
     trust.init(store);
