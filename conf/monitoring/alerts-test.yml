@@ -253,3 +253,49 @@ tests:
               description: The page Cluster has the error.
       - eval_time: 10m
         alertname: ZeppelinOperationFails
+
+  - name: notes are lost, pushes fail and the copy stands still from 5 min to 25 min
+    interval: 1m
+    input_series:
+      - series: zeppelin_cluster_storage_lost_notes{job="zeppelin", instance="a"}
+        values: 0x4 2x20 0x10
+      - series: zeppelin_cluster_mirror_failures{job="zeppelin", instance="a"}
+        values: 0x4 1+1x20 0x10
+      - series: zeppelin_cluster_copy_lag_seconds{job="zeppelin", instance="a"}
+        values: 0x4 0+60x20 0x10
+      - series: zeppelin_cluster_copy_lag_seconds{job="other", instance="c"}
+        values: NaN+0x35
+    alert_rule_test:
+      - eval_time: 8m
+        alertname: ZeppelinNotesLost
+      - eval_time: 11m
+        alertname: ZeppelinNotesLost
+        exp_alerts:
+          - exp_labels: {severity: critical, job: zeppelin}
+            exp_annotations:
+              summary: Parts of 2 notes are on no reachable disk
+              description: Start the missing servers. The page "Cluster" has the further steps.
+      - eval_time: 14m
+        alertname: ZeppelinMirrorFails
+      - eval_time: 21m
+        alertname: ZeppelinMirrorFails
+        exp_alerts:
+          - exp_labels: {severity: warning, job: zeppelin}
+            exp_annotations:
+              summary: The Zeppelin cluster cannot push to its Git mirror
+              description: The page "Cluster" has the reason.
+      - eval_time: 14m
+        alertname: ZeppelinCopyBehind
+      - eval_time: 21m
+        alertname: ZeppelinCopyBehind
+        exp_alerts:
+          - exp_labels: {severity: warning, job: zeppelin}
+            exp_annotations:
+              summary: The copy of Zeppelin's notes in the remote storage lacks changes
+              description: The page "Cluster" has the notes and the reason.
+      - eval_time: 28m
+        alertname: ZeppelinNotesLost
+      - eval_time: 28m
+        alertname: ZeppelinMirrorFails
+      - eval_time: 28m
+        alertname: ZeppelinCopyBehind

@@ -128,3 +128,32 @@ groups:
         annotations:
           summary: The Zeppelin cluster has no recent backup
           description: The page "Cluster" has the reason.
+
+      - alert: ZeppelinNotesLost
+        expr: max by (job) (zeppelin_cluster_storage_lost_notes) > 0
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: Parts of {{ $value }} notes are on no reachable disk
+          description: Start the missing servers. The page "Cluster" has the further steps.
+
+      # Only with a Git mirror.
+      - alert: ZeppelinMirrorFails
+        expr: max by (job) (zeppelin_cluster_mirror_failures) > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: The Zeppelin cluster cannot push to its Git mirror
+          description: The page "Cluster" has the reason.
+
+      # Only with a copy in a remote storage. Without one, the gauge is NaN.
+      - alert: ZeppelinCopyBehind
+        expr: max by (job) (zeppelin_cluster_copy_lag_seconds > 300)
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: The copy of Zeppelin's notes in the remote storage lacks changes
+          description: The page "Cluster" has the notes and the reason.
