@@ -2,10 +2,14 @@
 package org.apache.zeppelin.clustering.zeppelin.notes;
 
 import com.google.common.base.Ascii;
+import com.google.common.base.Joiner;
 import com.google.common.base.Throwables;
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
 import com.google.gson.Gson;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
+import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import com.google.gson.stream.JsonReader;
@@ -19,19 +23,24 @@ import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.TemporalAccessor;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.web.JsonDepth;
+import org.apache.zeppelin.interpreter.InterpreterResult;
 import org.apache.zeppelin.jupyter.JupyterUtil;
+import org.apache.zeppelin.notebook.ApplicationState;
+import org.apache.zeppelin.scheduler.Job;
 
 /**
  * Reads a file as people and programs write it, and converts it to the JSON that Zeppelin reads.
  * Refusals are {@link IllegalArgumentException}s with the line and the cause.
  */
-@TouchesZeppelin("convert Jupyter notebooks")
+@TouchesZeppelin("convert Jupyter notebooks, and check imported files")
 final class NoteText {
   static final String PARAGRAPHS = "paragraphs";
 
@@ -74,6 +83,43 @@ final class NoteText {
       DATES.stream()
           .filter(field -> paragraph.get(field) instanceof JsonPrimitive)
           .forEach(field -> paragraph.addProperty(field, date(paragraph.get(field).getAsString())));
+      constant(paragraph, "status", Job.Status.values());
+      objects(paragraph.get("apps"))
+          .forEach(app -> constant(app, "status", ApplicationState.Status.values()));
+      for (JsonObject results : objects(paragraph.get("results"))) {
+        constant(results, "code", InterpreterResult.Code.values());
+        objects(results.get("msg"))
+            .forEach(message -> constant(message, "type", InterpreterResult.Type.values()));
+      }
+    }
+  }
+
+  /** Returns the value if it is an object, or the objects in it if it is an array. */
+  private static List<JsonObject> objects(JsonElement value) {
+    Iterable<JsonElement> all =
+        value instanceof JsonArray ? value.getAsJsonArray() : Collections.singleton(value);
+    return ImmutableList.copyOf(Iterables.filter(all, JsonObject.class));
+  }
+
+  /** Zeppelin's parser reads an unknown constant as null, with which the note can fail to open. */
+  private void constant(JsonObject owner, String field, Enum<?>[] constants) {
+    JsonElement given = owner.get(field);
+    if (given instanceof JsonPrimitive && !given.getAsString().isBlank()) {
+      String name = given.getAsString().strip().toUpperCase(Locale.ROOT);
+      if (Stream.of(constants).map(Enum::name).noneMatch(name::equals)) {
+        Matcher place =
+            Pattern.compile(field + "\\W+" + Pattern.quote(given.getAsString())).matcher(text);
+        throw refusal(
+            place.find() ? line(text, place.start()) : 0,
+            Ascii.truncate(given.toString(), 80, "...")
+                + " is no "
+                + field
+                + ". Write one of "
+                + Joiner.on(", ").join(constants));
+      }
+      owner.addProperty(field, name);
+    } else if (given instanceof JsonPrimitive || given instanceof JsonNull) {
+      owner.remove(field);
     }
   }
 

@@ -58,6 +58,36 @@ public class NoteTextTest {
   }
 
   @Test
+  public void constantsAreUnderstoodInAnyCase() {
+    String file =
+        "{'paragraphs':[{'status':'%s','results':{'code':'%s','msg':[{'type':'%s'}]},"
+            + "'apps':[{'status':'%s'}]}]}";
+    assertEquals(
+        new NoteText(String.format(file, "READY", "SUCCESS", "HTML", "LOADED")).json,
+        new NoteText(String.format(file, "ready", "Success", " html", "loaded")).json);
+    for (String none : List.of("null", "''")) {
+      assertEquals(
+          "{\"paragraphs\":[{}]}",
+          new NoteText("{'paragraphs':[{'status':" + none + "}]}").json.toString());
+    }
+  }
+
+  @Test
+  public void anUnknownConstantIsNamedWithItsLine() {
+    for (String paragraph :
+        List.of(
+            "'status':'done'",
+            "'results':{'code':'done'}",
+            "'results':{'msg':[{'type':'done'}]}",
+            "'apps':[{'status':'done'}]")) {
+      String file = "{'paragraphs':[{},\n{" + paragraph + "}]}";
+      String message =
+          assertThrows(IllegalArgumentException.class, () -> new NoteText(file)).getMessage();
+      assertTrue(message, message.contains("in line 2, \"done\" is no "));
+    }
+  }
+
+  @Test
   public void refusalsNameLineAndCause() {
     Map.of(
             "{\n<<<<<<< HEAD\n",
