@@ -15,6 +15,7 @@ import org.junit.runners.Suite.SuiteClasses;
   ShortParagraphsCases.class,
   EarlyAnswerCases.class,
   LaunchCases.class,
+  StalledPagesCases.class,
   BackupCases.class,
 })
 public class OneServerIT {

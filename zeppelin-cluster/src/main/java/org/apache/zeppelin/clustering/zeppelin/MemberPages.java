@@ -48,7 +48,8 @@ final class MemberPages {
                     .map(Websockets::all)
                     .orElse(List.of()),
             new Websockets(),
-            services.config().get(Settings.PAGE_BACKLOG_MAX_BYTES));
+            services.config().get(Settings.PAGE_BACKLOG_MAX_BYTES),
+            Runtime.getRuntime().maxMemory());
     this.browsers =
         new Browsers(
             zeppelin,

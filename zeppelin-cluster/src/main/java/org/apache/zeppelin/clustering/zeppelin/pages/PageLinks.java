@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.zeppelin.pages;
 
 import com.google.common.collect.MapMaker;
 import java.io.IOException;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -66,10 +67,17 @@ public final class PageLinks implements AutoCloseable {
   /** A page gives its connection up if it misses more heartbeats. */
   private static final int MISSED_BEATS = 3;
 
+  /** A waiting character takes up to three bytes. */
+  private static final int HEAP_BYTES_PER_CHAR = 8;
+
+  private static final int CHECKS_PER_SUM = 16;
+
   private final Supplier<State> state;
   private final Supplier<List<NotebookSocket>> connected;
   private final Websockets wires;
   private final long maxBacklog;
+  private final long maxBacklogSum;
+  private final AtomicLong uncheckedChars = new AtomicLong();
   private final Map<NotebookSocket, Link> links = new MapMaker().weakKeys().makeMap();
   private final AtomicLong longMessages = new AtomicLong();
 
@@ -106,16 +114,19 @@ public final class PageLinks implements AutoCloseable {
    * @param state must not block
    * @param connected all websockets of this server
    * @param maxBacklog characters that may wait for one connection
+   * @param heapBytes of this JVM, which limits the characters that wait for all connections
    */
   public PageLinks(
       Supplier<State> state,
       Supplier<List<NotebookSocket>> connected,
       Websockets wires,
-      long maxBacklog) {
+      long maxBacklog,
+      long heapBytes) {
     this.state = state;
     this.connected = connected;
     this.wires = wires;
     this.maxBacklog = maxBacklog;
+    this.maxBacklogSum = heapBytes / HEAP_BYTES_PER_CHAR;
   }
 
   public void start() {
@@ -142,18 +153,31 @@ public final class PageLinks implements AutoCloseable {
     links.forEach(
         (socket, link) -> {
           if (link.backlog.overflows(maxBacklog)) {
-            DaemonThreads.offer(pongs, () -> abort(socket));
+            String limit = Settings.PAGE_BACKLOG_MAX_BYTES.key() + "=" + maxBacklog;
+            DaemonThreads.offer(pongs, () -> abort(socket, limit));
           }
         });
   }
 
-  private void abort(NotebookSocket socket) {
+  /** Does not wait for a heartbeat, because many pages can fill the heap within a second. */
+  private void limitSum(int sentChars) {
+    if (uncheckedChars.addAndGet(sentChars) < maxBacklogSum / CHECKS_PER_SUM) {
+      return;
+    }
+    uncheckedChars.set(0);
+    Map<NotebookSocket, SendBacklog> backlogs = new IdentityHashMap<>();
+    links.forEach((socket, link) -> backlogs.put(socket, link.backlog));
+    for (NotebookSocket socket : SendBacklog.beyondSum(backlogs, maxBacklogSum)) {
+      DaemonThreads.offer(pongs, () -> abort(socket, "limitOfAllConnections=" + maxBacklogSum));
+    }
+  }
+
+  private void abort(NotebookSocket socket, String limit) {
     LOGGER.warn(
-        "Closing a connection that has stopped reading browser={} user={} {}={}",
+        "Closing a connection that has stopped reading browser={} user={} {}",
         socket,
         socket.getUser(),
-        Settings.PAGE_BACKLOG_MAX_BYTES.key(),
-        maxBacklog);
+        limit);
     try {
       wires.abort(socket);
     } catch (IOException e) {
@@ -244,6 +268,7 @@ public final class PageLinks implements AutoCloseable {
     try {
       boolean whole = !link.scripted || sent.length() <= PART_CHARS;
       link.backlog.add(whole ? wires.send(socket, sent) : sendInParts(socket, sent), sent.length());
+      limitSum(sent.length());
     } catch (IOException | RuntimeException e) {
       LOGGER.debug("Message not sent browser={}", socket, e);
     }

@@ -2,8 +2,11 @@
 package org.apache.zeppelin.clustering.zeppelin.pages;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.List;
 import java.util.LongSummaryStatistics;
+import java.util.Map;
 import java.util.concurrent.Future;
 
 /** Counts the messages that Jetty holds in the heap for one connection. Any thread may call. */
@@ -43,12 +46,42 @@ final class SendBacklog {
     if (queue.isEmpty() || beats - queue.element().beat <= GRACE_BEATS) {
       return false;
     }
-    LongSummaryStatistics sizes = queue.stream().mapToLong(each -> each.chars).summaryStatistics();
-    if (sizes.getSum() - sizes.getMax() <= maxChars) {
+    if (chars() <= maxChars) {
       return false;
     }
-    queue.clear();
+    forget();
     return true;
+  }
+
+  /**
+   * Chooses the connections that the caller must close, so that all together keep a limit. Those
+   * that are furthest behind go first. Their counts begin anew.
+   */
+  static <T> List<T> beyondSum(Map<T, SendBacklog> all, long maxChars) {
+    List<Map.Entry<T, Long>> sizes = new ArrayList<>();
+    all.forEach((connection, backlog) -> sizes.add(Map.entry(connection, backlog.chars())));
+    sizes.sort(Map.Entry.comparingByValue());
+    List<T> closed = new ArrayList<>();
+    long sum = 0;
+    for (Map.Entry<T, Long> each : sizes) {
+      sum += each.getValue();
+      if (sum > maxChars) {
+        all.get(each.getKey()).forget();
+        closed.add(each.getKey());
+      }
+    }
+    return closed;
+  }
+
+  /** The size of the waiting messages, besides the largest one. */
+  private synchronized long chars() {
+    dropWritten();
+    LongSummaryStatistics sizes = queue.stream().mapToLong(each -> each.chars).summaryStatistics();
+    return queue.isEmpty() ? 0 : sizes.getSum() - sizes.getMax();
+  }
+
+  private synchronized void forget() {
+    queue.clear();
   }
 
   private void dropWritten() {

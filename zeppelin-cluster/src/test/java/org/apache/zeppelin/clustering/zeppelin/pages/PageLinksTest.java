@@ -5,12 +5,14 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertSame;
 import static org.junit.Assert.assertTrue;
+import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyString;
 import static org.mockito.ArgumentMatchers.eq;
 import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.timeout;
+import static org.mockito.Mockito.times;
 import static org.mockito.Mockito.verify;
 
 import java.io.IOException;
@@ -35,7 +37,7 @@ public class PageLinksTest {
   private final Websockets wires = mock(Websockets.class);
   private PageLinks.State state = PageLinks.State.READY;
   private final PageLinks links =
-      new PageLinks(() -> state, () -> List.of(page, other), wires, 100_000);
+      new PageLinks(() -> state, () -> List.of(page, other), wires, 100_000, 8_000_000);
 
   @Before
   public void greet() throws IOException {
@@ -72,6 +74,24 @@ public class PageLinksTest {
     }
     verify(wires, timeout(10_000)).abort(other);
     verify(wires, never()).abort(page);
+  }
+
+  @Test
+  public void connectionsThatDoNotReadShareOneLimit() throws IOException {
+    List<NotebookSocket> stalled = new ArrayList<>();
+    for (int i = 0; i < 40; i++) {
+      NotebookSocket socket = mock(NotebookSocket.class);
+      doAnswer(call -> new CompletableFuture<Void>()).when(wires).send(eq(socket), anyString());
+      stalled.add(socket);
+      // The last ten are furthest behind, and each is below the limit of one connection.
+      links.send(socket, "x".repeat(i < 30 ? 33_000 : 90_000));
+      links.send(socket, "x".repeat(90_000));
+      links.send(page, "x".repeat(90_000));
+    }
+    for (NotebookSocket socket : stalled.subList(30, 40)) {
+      verify(wires, timeout(10_000)).abort(socket);
+    }
+    verify(wires, times(10)).abort(any());
   }
 
   @Test
