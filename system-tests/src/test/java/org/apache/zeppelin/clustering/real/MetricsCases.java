@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.real;
 
+import static org.junit.Assert.assertArrayEquals;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertTrue;
 
@@ -9,12 +10,17 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apache.zeppelin.clustering.client.Caller;
 import org.junit.After;
 import org.junit.ClassRule;
@@ -125,6 +131,36 @@ public class MetricsCases {
           return answering;
         },
         answering -> answering.size() == servers);
+  }
+
+  /** Prometheus 3 refuses an answer without this type. */
+  @Test
+  public void metricsNameTheirFormat() throws Exception {
+    HttpResponse<String> metrics = HTTP.get(cluster.url(1) + "/metrics", 60);
+    assertTrue(metrics.body().contains("zeppelin_cluster_members"));
+    assertEquals(
+        "text/plain;version=0.0.4;charset=utf-8",
+        metrics.headers().firstValue("Content-Type").orElse("").replace(" ", ""));
+  }
+
+  @Test
+  public void aPartOfAFileHasTheBytesThatItsHeadersName() throws Exception {
+    Matcher style =
+        Pattern.compile("href=\"(styles[^\"]*css)\"").matcher(HTTP.get(cluster.url(1), 60).body());
+    assertTrue(style.find());
+    String url = cluster.url(1) + "/" + style.group(1);
+    Caller compressing = HTTP.withHeader("Accept-Encoding", "gzip");
+    HttpResponse<String> whole = compressing.get(url, 60);
+    assertEquals(List.of("gzip"), whole.headers().allValues("Content-Encoding"));
+
+    HttpResponse<InputStream> part =
+        compressing.withHeader("Range", "bytes=10-109").download(url, 60);
+    try (InputStream body = part.body();
+        InputStream file = HTTP.download(url, 60).body()) {
+      assertEquals(206, part.statusCode());
+      assertEquals(List.of(), part.headers().allValues("Content-Encoding"));
+      assertArrayEquals(Arrays.copyOfRange(file.readAllBytes(), 10, 110), body.readAllBytes());
+    }
   }
 
   @Test

@@ -19,6 +19,7 @@ import org.apache.zeppelin.service.ServiceContext;
 import org.apache.zeppelin.socket.ConnectionManager;
 import org.apache.zeppelin.socket.NotebookServer;
 import org.apache.zeppelin.socket.NotebookSocket;
+import org.eclipse.jetty.server.handler.HandlerWrapper;
 import org.quartz.Scheduler;
 
 /**
@@ -82,6 +83,9 @@ public interface Cluster {
 
   /** Returns the JAX-RS filter to register in Zeppelin's REST application. */
   Class<?> restFilter();
+
+  /** Returns a new handler to insert into a web application of Zeppelin. */
+  HandlerWrapper webHandler();
 
   /** Calls of the JAX-RS filter. */
   ClusterRest rest();

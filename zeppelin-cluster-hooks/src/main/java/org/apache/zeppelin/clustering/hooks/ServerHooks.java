@@ -4,7 +4,6 @@ package org.apache.zeppelin.clustering.hooks;
 import java.util.Set;
 import java.util.zip.Deflater;
 import net.bytebuddy.asm.Advice;
-import org.eclipse.jetty.server.handler.gzip.GzipHandler;
 import org.eclipse.jetty.util.compression.DeflaterPool;
 import org.eclipse.jetty.webapp.WebAppContext;
 import org.glassfish.jersey.server.ResourceConfig;
@@ -50,18 +49,13 @@ final class ServerHooks {
     }
   }
 
-  /**
-   * Of the answers over HTTP, only static files are compressed: they have no secret that their size
-   * could reveal. Jetty compresses a message once for each page, so that level is the fastest.
-   */
+  /** Jetty compresses a message once for each page, so that level is the fastest. */
   static final class Compression {
     @Advice.OnMethodExit
     static void exit(@Advice.Argument(0) WebAppContext webApp) {
-      if (ClusterHooks.cluster() != null) {
-        GzipHandler files = new GzipHandler();
-        files.setIncludedPaths("*.js", "*.css", "*.svg", "*.ttf");
-        files.setExcludedPaths("/api/*");
-        webApp.insertHandler(files);
+      Cluster cluster = ClusterHooks.cluster();
+      if (cluster != null) {
+        webApp.insertHandler(cluster.webHandler());
         // Jetty 9 ignores this. A connection keeps its deflater, so the pool holds none.
         webApp.setAttribute(
             "jetty.websocket.deflater", new DeflaterPool(0, Deflater.BEST_SPEED, true));

@@ -49,6 +49,7 @@ import org.apache.zeppelin.socket.ConnectionManager;
 import org.apache.zeppelin.socket.NotebookServer;
 import org.apache.zeppelin.socket.NotebookSocket;
 import org.eclipse.jetty.server.handler.ContextHandler;
+import org.eclipse.jetty.server.handler.HandlerWrapper;
 import org.quartz.Scheduler;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -274,6 +275,11 @@ public final class ClusterModule implements Cluster {
   @Override
   public Class<?> restFilter() {
     return zeppelin.restFilter();
+  }
+
+  @Override
+  public HandlerWrapper webHandler() {
+    return zeppelin.webHandler();
   }
 
   @Override

@@ -118,13 +118,22 @@ final class Adaptations {
 
   private static final NamedMember JAKARTA_FILTER = NamedMember.own(OWN + "jakarta.RestFilter");
   private static final NamedMember JAVAX_FILTER = NamedMember.own(OWN + "javax.RestFilter");
+  private static final NamedMember JAKARTA_HANDLER = NamedMember.own(OWN + "jakarta.WebHandler");
+  private static final NamedMember JAVAX_HANDLER = NamedMember.own(OWN + "javax.WebHandler");
   private static final NamedMember JETTY_SOCKET = NamedMember.own(HERE + "RemoteBrowserSocket010");
   private static final NamedMember UNCACHED = NamedMember.own(HERE + "UncachedNotes");
   private static final NamedMember REPOSITORIES = NamedMember.own(HERE + "RepositoryProperties");
 
   /** These classes of the module link only against some builds. */
   static final List<NamedMember> OWN_CLASSES =
-      List.of(JAKARTA_FILTER, JAVAX_FILTER, JETTY_SOCKET, UNCACHED, REPOSITORIES);
+      List.of(
+          JAKARTA_FILTER,
+          JAVAX_FILTER,
+          JAKARTA_HANDLER,
+          JAVAX_HANDLER,
+          JETTY_SOCKET,
+          UNCACHED,
+          REPOSITORIES);
 
   static final List<Adaptation> ALL =
       List.of(
@@ -146,9 +155,9 @@ final class Adaptations {
           Adaptation.of(PARSER, PARSE).or(PARSE_STATIC),
           // 0.12.1
           Adaptation.of(ADD_REPOSITORY).or(REPOSITORIES),
-          Adaptation.of(JAKARTA_SOCKET, SESSION, JAKARTA_FILTER)
-              .or(JAVAX_SOCKET, SESSION, JAVAX_FILTER)
-              .or(JETTY_SESSION, JETTY_SOCKET, JAVAX_FILTER),
+          Adaptation.of(JAKARTA_SOCKET, SESSION, JAKARTA_FILTER, JAKARTA_HANDLER)
+              .or(JAVAX_SOCKET, SESSION, JAVAX_FILTER, JAVAX_HANDLER)
+              .or(JETTY_SESSION, JETTY_SOCKET, JAVAX_FILTER, JAVAX_HANDLER),
           // After 0.12.1
           Adaptation.of(ADD_TO_TREE, TREE).or(ADD_INFO).or(ADD_NOTE),
           Adaptation.of(QUERY_READABLE).or(QUERY));

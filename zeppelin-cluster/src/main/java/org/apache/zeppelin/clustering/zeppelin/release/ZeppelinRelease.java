@@ -30,6 +30,7 @@ import org.apache.zeppelin.search.SearchService;
 import org.apache.zeppelin.service.NotebookService;
 import org.apache.zeppelin.socket.NotebookSocket;
 import org.apache.zeppelin.user.AuthenticationInfo;
+import org.eclipse.jetty.server.handler.HandlerWrapper;
 
 /**
  * Calls the parts of Zeppelin that differ between releases. Each method uses the form in {@link
@@ -327,6 +328,13 @@ public final class ZeppelinRelease {
     return Adaptations.JAKARTA_SOCKET.exists()
         ? org.apache.zeppelin.clustering.jakarta.RestFilter.class
         : org.apache.zeppelin.clustering.javax.RestFilter.class;
+  }
+
+  /** A new handler of Jetty for the namespace of this Zeppelin. */
+  public HandlerWrapper webHandler() {
+    return Adaptations.JAKARTA_SOCKET.exists()
+        ? org.apache.zeppelin.clustering.jakarta.WebHandler.create()
+        : org.apache.zeppelin.clustering.javax.WebHandler.create();
   }
 
   /** Zeppelin's JAX-RS filter for the content types of requests, if it has one. */
