@@ -10,7 +10,9 @@ usage() {
 usage: uninstall.sh [OPTION]... ZEPPELIN_HOME
 
 Restores the Zeppelin in ZEPPELIN_HOME to its state before install.sh. Later changes of
-zeppelin-env.sh and the data of the cluster are kept.
+zeppelin-env.sh and the data of the cluster are kept. If there are such data, Zeppelin's own
+settings from install.sh stay in effect, because the data need them: the key of the credentials,
+for example.
 
   --conf DIR         Zeppelin's conf folder (default: the folder that install.sh used)
   --export DIR       first write the notes with their history, the settings and the credentials of
@@ -98,8 +100,23 @@ say_data() {
   fi
 }
 
+# True if the server has data, and install.sh has stored settings that are not the module's.
+needs_settings() {
+  local data
+  [[ -f $ours ]] && { [[ -s $options ]] || grep -q "^  JAVA_OPTS+=.*' # " "$ours"; } || return 1
+  ! data=$(data_dir) || [[ -d $data ]]
+}
+
+# Takes the agent and the module's settings out of the file that install.sh has written.
+keep_settings() {
+  cp -p -- "$ours" "$ours$new"
+  sed -e "/' # zeppelin\.cluster\./d" -e 's/^\(zeppelin_cluster_agent=\).*/\1/' "$ours" >"$ours$new"
+  mv -f -- "$ours$new" "$ours"
+  rm -f -- "$before"
+}
+
 main() {
-  local zeppelin='' named=false foreign name data restart=': restart Zeppelin if it is running'
+  local zeppelin='' kept='' named=false foreign name data restart=': restart Zeppelin if it is running'
   if (($# == 0)); then
     usage >&2
     exit 2
@@ -147,8 +164,15 @@ main() {
   data=$(say_data 2>&1)
   # In reverse order, so that Zeppelin never refers to a missing file. The marker is deleted last,
   # so that an interrupted run can be repeated.
-  restore_env
-  rm -f -- "$ours" "$options" "$process_jar"
+  if needs_settings; then
+    keep_settings
+    kept="Zeppelin's own settings from install.sh are kept in $ours, which a line in $env reads"
+    [[ ! -s $options ]] || kept+=". The secret ones are in $options"
+  else
+    restore_env
+    rm -f -- "$ours" "$options"
+  fi
+  rm -f -- "$process_jar"
   for name in ${jars[@]+"${jars[@]}"}; do
     rm -f -- "$lib/$name"
   done
@@ -158,6 +182,7 @@ main() {
   # A restart before the restore would serve outdated notes.
   [[ $data != *'Before you restart Zeppelin'* ]] || restart=''
   say "zeppelin-cluster is removed from $home$restart"
+  [[ -z $kept ]] || say "$kept"
   [[ -z $data ]] || say "$data"
   [[ -z $foreign ]] || say "${foreign//$'\n'/ } was not installed by install.sh and is kept"
 }
