@@ -259,31 +259,6 @@ public class CronCases {
   }
 
   @Test
-  public void aRestoredScheduleReachesAllServersWithTheUserWhoRestoredIt() throws Exception {
-    RealCluster bob = cluster.as(SERVERS, "bob", "autumn");
-    Scheduled note = new Scheduled(1);
-    note.schedule(2, FAR_AWAY);
-    assertEquals("ann [\"admin\"]", userAndRoles(note.id));
-    try (Browser browser = Browser.open(bob, 3, note.id)) {
-      Map<String, Object> commit = Map.of("noteId", note.id, "commitMessage", "scheduled");
-      String revision =
-          browser
-              .ask("CHECKPOINT_NOTE", commit, "LIST_REVISION_HISTORY")
-              .getAsJsonArray("revisionList")
-              .get(0)
-              .getAsJsonObject()
-              .get("id")
-              .getAsString();
-      note.schedule(2, "0 0 0 2 2 ? 2098");
-      awaitSchedule(note.id, "0 0 0 2 2 ? 2098");
-      Map<String, Object> restore = Map.of("noteId", note.id, "revisionId", revision);
-      browser.ask("SET_NOTE_REVISION", restore, "SET_NOTE_REVISION");
-    }
-    awaitSchedule(note.id, FAR_AWAY);
-    assertEquals("bob [\"guest\"]", userAndRoles(note.id));
-  }
-
-  @Test
   public void aPageCannotNameAnotherUser() throws Exception {
     RealCluster bob = cluster.as(SERVERS, "bob", "autumn");
     Scheduled note = new Scheduled(1);

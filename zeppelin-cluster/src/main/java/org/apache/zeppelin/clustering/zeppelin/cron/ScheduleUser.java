@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.zeppelin.cron;
 
 import com.google.gson.Gson;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -32,6 +33,13 @@ final class ScheduleUser {
   /** Removes the expression with its user and roles. */
   static void removeSchedule(Map<String, Object> config) {
     Stream.of(CRON, USER, ROLES).forEach(config::remove);
+  }
+
+  /** Gives the second configuration all parts of the schedule in the first one, also of none. */
+  static void copySchedule(Map<String, Object> from, Map<String, Object> to) {
+    for (String key : List.of(CRON, USER, ROLES, "releaseresource")) {
+      to.compute(key, (same, former) -> from.get(key));
+    }
   }
 
   /** As {@link #assign}, but keeps another user that an administrator has named. */

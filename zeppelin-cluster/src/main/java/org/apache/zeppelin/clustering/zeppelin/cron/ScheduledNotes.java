@@ -288,7 +288,8 @@ public final class ScheduledNotes implements NoteImport.Schedules, AutoCloseable
 
   /**
    * Sets the user of the schedule in a configuration, before a request gives it to a note. A clone
-   * gets no schedule: it would repeat the side effects of its original.
+   * gets no schedule: it would repeat the side effects of its original. A restored revision gets
+   * the present one.
    *
    * @param config is changed
    * @param present the note that the request names, as it is in memory; empty if it is damaged
@@ -302,10 +303,14 @@ public final class ScheduledNotes implements NoteImport.Schedules, AutoCloseable
       }
       return;
     }
+    Map<String, Object> before = present.map(Note::getConfig).orElse(Map.of());
+    if (login.change() == Change.RESTORE) {
+      ScheduleUser.copySchedule(before, config);
+      return;
+    }
     if (!logins) {
       return;
     }
-    Map<String, Object> before = present.map(Note::getConfig).orElse(Map.of());
     // The REST calls for schedules change the note's own map. A personalised copy only shares it.
     boolean sets =
         config == before ? note == present.orElse(null) : !ScheduleUser.same(before, config);

@@ -192,6 +192,20 @@ public class ScheduledNotesTest {
   }
 
   @Test
+  public void aRestoredRevisionKeepsItsSettingsButGetsThePresentSchedule() {
+    Requester bob = new Requester(NOTE, Change.RESTORE, "bob", Set::of);
+    Map<String, Object> restored = config(SIX, "ann", "admin");
+    restored.putAll(Map.of("releaseresource", true, "looknfeel", "report"));
+    scheduled.configures(note(NOTE, restored), restored, Optional.of(note), bob);
+    assertEquals("report", restored.remove("looknfeel"));
+    assertEquals(config(FIVE, "eve", "staff"), restored);
+
+    config.clear();
+    scheduled.configures(note(NOTE, restored), restored, Optional.of(note), bob);
+    assertEquals(Map.of(), restored);
+  }
+
+  @Test
   public void aCloneKeepsItsSettingsExceptTheSchedule() {
     Map<String, Object> copy = new HashMap<>(config);
     copy.put("looknfeel", "report");
