@@ -39,7 +39,14 @@ struct StoredRevision {
   6: optional VersionKind kind,
   7: optional string user,
   /** As in ContentEntry. */
-  8: optional binary patch
+  8: optional binary patch,
+  /**
+   * The users and roles that could read the note when the version was kept; empty for everybody.
+   * Absent if that is unknown. This field and the next one need format 15.
+   */
+  9: optional list<string> readers,
+  /** The note has had no owners since, so its owners see the version only as its readers. */
+  10: optional bool sealed
 }
 
 /** The revisions of a note, the newest last. `revisions` in `content/<noteId>` refers to this text. */

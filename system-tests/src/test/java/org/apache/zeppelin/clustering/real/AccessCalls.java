@@ -31,7 +31,7 @@ final class AccessCalls {
   private static final String RESTART = "/interpreter/setting/restart/sample";
   private static final Object TEXT = Map.of("title", "", "text", "%sample echo other");
 
-  private static final List<Call> CALLS =
+  static final List<Call> CALLS =
       List.of(
           new Call("GET", "/notebook", ANYBODY, null),
           new Call("POST", "/notebook", ANYBODY, Map.of("name", "own", "notePath", "/own")),
@@ -236,7 +236,7 @@ final class AccessCalls {
     return answer.body();
   }
 
-  private String filled(String text) {
+  String filled(String text) {
     return text.replace("{noteId}", note.id)
         .replace("{rest}", note.id.substring(1))
         .replace("{paragraphId}", note.paragraph)
@@ -246,7 +246,7 @@ final class AccessCalls {
         .replace("{lastUpdateUnixtime}", "0");
   }
 
-  private Object filled(Object body) {
+  Object filled(Object body) {
     if (!(body instanceof Map)) {
       return body;
     }
@@ -261,7 +261,7 @@ final class AccessCalls {
                             : e.getValue()));
   }
 
-  private static final class Call {
+  static final class Call {
     final String method;
     final String path;
     final Right right;

@@ -33,12 +33,14 @@ public final class Browser implements AutoCloseable {
 
   private Browser(RealCluster cluster, String url, JsonObject ticket) throws IOException {
     this.cluster = cluster;
-    this.line =
-        new Line(
-            HttpClient.newHttpClient(),
-            url,
-            ticket,
-            message -> heard.add(GSON.fromJson(message, JsonObject.class)));
+    this.line = new Line(HttpClient.newHttpClient(), url, ticket, this::keep);
+  }
+
+  /** Leaves out the heartbeats that follow {@link #greet}. */
+  private void keep(String message) {
+    if (!message.startsWith("!")) {
+      heard.add(GSON.fromJson(message, JsonObject.class));
+    }
   }
 
   /** Connects to a URL with the ticket of a user. */
@@ -121,6 +123,11 @@ public final class Browser implements AutoCloseable {
     message.addProperty("clusterRun", run);
     message.addProperty("cluster", mark);
     send(message);
+  }
+
+  /** From now on, the server also sends the messages that are only for the script of a page. */
+  void greet() {
+    line.send(PageProtocol.HELLO);
   }
 
   /** Sends the message unchanged. No ticket is added. */

@@ -17,8 +17,12 @@ public interface ClusterNotes {
   /** The field of a stored note that has the personalised paragraphs of all users. */
   String PERSONAL_FIELD = "clusterPersonal";
 
-  /** Adds a note to this server's list if another server has added it a moment ago. */
-  void findNote(String noteId);
+  /**
+   * Adds a note to this server's list if another server has added it a moment ago.
+   *
+   * @return false if Zeppelin must not find the note for the request of the calling thread
+   */
+  boolean findNote(String noteId);
 
   /**
    * Takes over a user's reload of an open note. Zeppelin then answers with the note in memory.

@@ -19,10 +19,11 @@ final class TreeHooks {
   /** Another server may have added the note a moment ago. */
   static final class Find {
     @Advice.OnMethodEnter
-    static void enter(@Advice.Argument(0) String noteId) {
+    static void enter(@Advice.Argument(value = 0, readOnly = false) String noteId) {
       Cluster cluster = ClusterHooks.cluster();
-      if (cluster != null) {
-        cluster.notes().findNote(noteId);
+      if (cluster != null && !cluster.notes().findNote(noteId)) {
+        // No note has this id.
+        noteId = "";
       }
     }
   }

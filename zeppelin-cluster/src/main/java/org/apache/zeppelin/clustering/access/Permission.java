@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.content.VersionReaders;
 import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
 
 /**
@@ -86,6 +87,19 @@ public final class Permission {
                     .map(name -> name.equals(from) ? to : name)
                     .collect(Collectors.toSet())));
     return new Permission(changed, known);
+  }
+
+  /** True if further users can read the note, or if everybody can become its owner. */
+  public boolean sharesMoreThan(Permission former) {
+    List<String> before = VersionReaders.of(former.entry());
+    List<String> after = VersionReaders.of(entry());
+    return disowns(former)
+        || (!before.isEmpty() && (after.isEmpty() || !before.containsAll(after)));
+  }
+
+  /** True if the note loses its last owner. */
+  public boolean disowns(Permission former) {
+    return names(Kind.OWNERS).isEmpty() && !former.names(Kind.OWNERS).isEmpty();
   }
 
   /** False if everything is denied because this server cannot read the permissions. */

@@ -217,12 +217,16 @@ public final class NoteClaimer {
    * @return the result; this server owns the note only if its code is OK
    */
   public Result create(String noteId, String session, List<Command> with) throws IOException {
-    Result result = commitClaim(noteId, session, 0, with);
-    if (result.getCode() == ResultCode.OK) {
-      claims.beginTaking(noteId);
-      claims.put(noteId, new NoteClaims.Claim(session, result.getIndex()));
+    // The list can have the note before the result is here. A request for its path would claim it
+    // again.
+    synchronized (claims.monitor(noteId)) {
+      Result result = commitClaim(noteId, session, 0, with);
+      if (result.getCode() == ResultCode.OK) {
+        claims.beginTaking(noteId);
+        claims.put(noteId, new NoteClaims.Claim(session, result.getIndex()));
+      }
+      return result;
     }
-    return result;
   }
 
   /** Call this when the note is in the list of notes, or could not be created. */

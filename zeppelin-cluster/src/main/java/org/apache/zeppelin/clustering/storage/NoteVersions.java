@@ -21,11 +21,14 @@ import org.apache.zeppelin.clustering.content.PendingChanges.Announcement;
 import org.apache.zeppelin.clustering.content.Pointers;
 import org.apache.zeppelin.clustering.content.Retention;
 import org.apache.zeppelin.clustering.content.VersionCause;
+import org.apache.zeppelin.clustering.content.VersionReaders;
 import org.apache.zeppelin.clustering.heap.HeapRoom;
 import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.metadata.Blocking;
+import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.records.Run;
@@ -383,6 +386,7 @@ public final class NoteVersions {
       versions.add(
           Pointers.withText(name.get(), present)
               .setPatch(pointer.bufferForPatch())
+              .setReaders(readers(noteId).orElse(null))
               .setTimeMillis(now));
     }
     // At the time 0, no version is old.
@@ -392,6 +396,40 @@ public final class NoteVersions {
         .deepCopy()
         .setHistory(
             kept.isEmpty() ? null : Retention.pointer(chain.addList(list, kept), kept, present));
+  }
+
+  private boolean keepsReaders() {
+    return metadata.local().format().number() >= Format.SAFE_DEFAULTS;
+  }
+
+  /** Those who can read the note now, or could at its removal. */
+  private Optional<List<String>> readers(String noteId) {
+    MetadataView view = metadata.local();
+    return view.value(Schema.PERMISSIONS, noteId)
+        .or(() -> view.value(Schema.REMOVED_NOTES, noteId).map(RemovedEntry::getPermission))
+        .filter(any -> keepsReaders())
+        .map(VersionReaders::of);
+  }
+
+  /** Applies a change of {@link VersionReaders} to all versions of the note. */
+  public void changeReaders(String noteId, long claim, Consumer<StoredRevision> change)
+      throws IOException {
+    update(
+        noteId,
+        claim,
+        (last, with) -> {
+          StoredText list = storedList(noteId, last.pointer());
+          List<StoredRevision> versions = Pointers.revisions(list.bytes());
+          versions.forEach(change);
+          if (!keepsReaders() || versions.equals(Pointers.revisions(list.bytes()))) {
+            return last.pointer();
+          }
+          SegmentRef changed =
+              new TextChain(committer, noteId, claim, with).addList(list, versions);
+          ContentEntry pointer = last.pointer().deepCopy();
+          pointer.getHistory().setVersions(Pointers.to(changed));
+          return pointer;
+        });
   }
 
   /** A list that no disk has counts as empty, or the note would never get a version again. */

@@ -39,8 +39,11 @@ public final class HistoryRequests {
 
   /** The own storage, from any server. */
   public interface Notes {
-    /** The revisions and the automatic versions, the newest last. */
-    List<StoredRevision> versions(String noteId) throws IOException;
+    /**
+     * The revisions and versions that a reader with this name and these roles sees, the newest
+     * last.
+     */
+    List<StoredRevision> versions(String noteId, Set<String> names) throws IOException;
 
     /** Deletes one of them, or all. Returns false if there is none with the id. */
     boolean purge(String noteId, Optional<String> id, String user) throws IOException;
@@ -83,7 +86,7 @@ public final class HistoryRequests {
       return unknown(request);
     }
     JsonArray versions = new JsonArray();
-    for (StoredRevision each : Lists.reverse(notes.versions(noteId))) {
+    for (StoredRevision each : Lists.reverse(notes.versions(noteId, Rights.names(request.asker)))) {
       JsonObject version = new JsonObject();
       version.addProperty("id", each.getId());
       version.addProperty("time", ClusterApi.time(each.getTimeMillis()));

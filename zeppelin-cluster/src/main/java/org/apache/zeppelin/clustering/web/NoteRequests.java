@@ -107,6 +107,16 @@ public final class NoteRequests {
         && parameter(path, "reload").isEmpty();
   }
 
+  /** Returns the id of the revision or version that a call reads, sets or clones. */
+  public static Optional<String> version(String method, String path, byte[] body) {
+    String[] parts = parts(path);
+    if (change(method, path) == Change.NEW_NOTE) {
+      return inBody(body, "revisionId");
+    }
+    boolean names = parts.length == 4 && parts[0].equals(NOTEBOOK) && parts[2].equals("revision");
+    return names ? Optional.of(parts[3]) : Optional.empty();
+  }
+
   /** Returns whether the call exports a note. */
   public static boolean exports(String method, String path) {
     String[] parts = parts(path);

@@ -25,6 +25,7 @@ import org.apache.zeppelin.clustering.zeppelin.browsers.Broadcasts;
 import org.apache.zeppelin.clustering.zeppelin.browsers.Browsers;
 import org.apache.zeppelin.clustering.zeppelin.browsers.MessageRouter;
 import org.apache.zeppelin.clustering.zeppelin.browsers.ParagraphNotices;
+import org.apache.zeppelin.clustering.zeppelin.browsers.Subscriptions;
 import org.apache.zeppelin.clustering.zeppelin.cron.ScheduledNotes;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinProcesses;
 import org.apache.zeppelin.clustering.zeppelin.notes.FileImport;
@@ -115,10 +116,7 @@ final class ClusterMember {
     contexts = new RequestContexts(openNotes.owners(), localNotes, saver, requests);
     backupSaves = make.backupSaves(saver);
     imports = make.imports();
-    history =
-        services
-            .storage()
-            .map(own -> new MemberHistory(own, services.servers().reconciler(), this));
+    history = make.history(this);
     history.ifPresent(own -> parts.add(own, MemberHistory::start, MemberHistory::close));
     parts.onStart(
         () -> openNotes.followPages(new MemberMoves(services, localNotes, saver, contexts)));
@@ -221,6 +219,10 @@ final class ClusterMember {
 
   Broadcasts broadcasts() {
     return broadcasts;
+  }
+
+  Subscriptions subscriptions() {
+    return pages.subscriptions;
   }
 
   Browsers browsers() {

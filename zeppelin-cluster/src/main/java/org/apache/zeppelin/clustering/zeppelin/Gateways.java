@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.access.SharedCredentials;
 import org.apache.zeppelin.clustering.config.Settings;
@@ -47,6 +48,7 @@ import org.apache.zeppelin.clustering.web.StatusApi;
 import org.apache.zeppelin.clustering.web.StoredCredentials;
 import org.apache.zeppelin.clustering.web.TokenRequests;
 import org.apache.zeppelin.clustering.zeppelin.access.NoteRights;
+import org.apache.zeppelin.clustering.zeppelin.access.VisibleVersions;
 import org.apache.zeppelin.clustering.zeppelin.access.ZeppelinCredentialsFile;
 import org.apache.zeppelin.clustering.zeppelin.audit.AuditGateway;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
@@ -118,6 +120,9 @@ final class Gateways implements AutoCloseable {
   final AccessGateway access;
   final NoteRights rights;
 
+  /** Empty with a shared storage. */
+  final Optional<VisibleVersions> versions;
+
   /** The notice of the administrators to all users. */
   final Notices notices;
 
@@ -155,7 +160,12 @@ final class Gateways implements AutoCloseable {
             connections,
             joined);
 
-    this.own = parts.add(new OwnNotes(services, zeppelin, kept, joined::await), OwnNotes::close);
+    Predicate<Set<String>> ownsAll =
+        names -> NoteRights.actorOf(settings.zeppelin(), names).isEmpty();
+    this.versions =
+        services.storage().map(it -> new VisibleVersions(it, services.metadata(), ownsAll));
+    this.own =
+        parts.add(new OwnNotes(services, zeppelin, kept, versions, joined::await), OwnNotes::close);
 
     this.noteLimit =
         new NoteLimit(
@@ -166,7 +176,10 @@ final class Gateways implements AutoCloseable {
     this.access = new AccessGateway(zeppelin, joined::await, runs::needsNoCredentialsNow);
     this.rights =
         new NoteRights(
-            !settings.zeppelin().getShiroPath().isBlank(), access, access.permissions()::service);
+            !settings.zeppelin().getShiroPath().isBlank(),
+            access,
+            access.permissions()::service,
+            versions);
     this.audit = new AuditGateway(serverId, settings.zeppelin(), zeppelin, this::path);
     this.fence = new StorageFence(services.metadata());
     this.storages =
@@ -243,10 +256,7 @@ final class Gateways implements AutoCloseable {
                 homes,
                 new OutsideRequests(services.metadata()),
                 new HistoryRequests(
-                    services.metadata(),
-                    () -> joined.await().history(),
-                    rights::allowed,
-                    names -> NoteRights.actorOf(settings.zeppelin(), names).isEmpty()),
+                    services.metadata(), () -> joined.await().history(), rights::allowed, ownsAll),
                 new Rights(settings.config().get(Settings.ADMIN_ROLE)),
                 settings.securityWarning().orElse("")),
             clientSessions,

@@ -92,6 +92,7 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
       NoteManager notes,
       AccessGateway own,
       Subscriptions subscriptions,
+      PermissionGateway.Member sharing,
       Runnable show) {
     this.services = services;
     this.subscriptions = subscriptions;
@@ -101,7 +102,7 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
     this.permissions =
         new Permissions(services.metadata(), services.servers(), owners, subscriptions::check);
     this.permissionImport = new PermissionImport(services.metadata(), services.servers());
-    this.permissionGateway = new PermissionGateway(permissions, notes, configuration);
+    this.permissionGateway = new PermissionGateway(permissions, notes, configuration, sharing);
     boolean fileBesideCopy =
         services.settings().allowsRemoteCopy() && !ConfigurationCopy.isLocal(configuration);
     this.permissionFollower =

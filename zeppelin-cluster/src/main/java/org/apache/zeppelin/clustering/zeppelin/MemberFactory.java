@@ -195,7 +195,18 @@ final class MemberFactory {
         known,
         gateways.access,
         subscriptions,
+        new MemberSharing(this::member),
         () -> member().lists().showNotes(gateways.access.permissions().service()));
+  }
+
+  /** Empty with a shared storage. */
+  Optional<MemberHistory> history(ClusterMember member) {
+    return services
+        .storage()
+        .map(
+            own ->
+                new MemberHistory(
+                    own, gateways.versions.orElseThrow(), services.servers().reconciler(), member));
   }
 
   ScheduledNotes cron(OpenNotes openNotes, ZeppelinRuns noteRuns) {

@@ -3,11 +3,14 @@ package org.apache.zeppelin.clustering.zeppelin;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.gson.Gson;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.records.Run;
@@ -23,6 +26,7 @@ import org.apache.zeppelin.clustering.storage.HistoryExpiry;
 import org.apache.zeppelin.clustering.storage.OwnStorage;
 import org.apache.zeppelin.clustering.storage.RecycleBin;
 import org.apache.zeppelin.clustering.web.HistoryRequests;
+import org.apache.zeppelin.clustering.zeppelin.access.VisibleVersions;
 import org.apache.zeppelin.clustering.zeppelin.notes.OwnNotebookRepo;
 import org.apache.zeppelin.clustering.zeppelin.pages.PageLinks;
 import org.apache.zeppelin.common.Message;
@@ -41,10 +45,13 @@ final class MemberHistory implements HistoryRequests.Notes {
   private static final int FAILED = 503;
 
   private final OwnStorage storage;
+  private final VisibleVersions visible;
   private final ClusterMember member;
   private final Task lists;
 
-  MemberHistory(OwnStorage storage, Reconciler reconciler, ClusterMember member) {
+  MemberHistory(
+      OwnStorage storage, VisibleVersions visible, Reconciler reconciler, ClusterMember member) {
+    this.visible = visible;
     this.storage = storage;
     this.member = member;
     this.lists = reconciler.task("revision-list", this::showList);
@@ -62,15 +69,26 @@ final class MemberHistory implements HistoryRequests.Notes {
   /** Zeppelin's pages ask for the list only when they open a note. */
   private boolean showList(String noteId) throws IOException {
     if (member.openNotes().owners().owns(noteId) && !member.browsers().unwatched(noteId)) {
-      Message list =
-          new Message(Message.OP.LIST_REVISION_HISTORY)
-              .withMsgId(PageLinks.FOR_SCRIPT)
-              .put("revisionList", OwnNotebookRepo.newestFirst(versions(noteId)));
-      member
-          .notebookServer()
-          .ifPresent(server -> server.getConnectionManager().broadcast(noteId, list));
+      member.subscriptions().tell(noteId, visible.of(noteId).andThen(MemberHistory::message));
     }
     return true;
+  }
+
+  private static Optional<String> message(List<StoredRevision> versions) {
+    return Optional.of(
+        new Gson()
+            .toJson(
+                new Message(Message.OP.LIST_REVISION_HISTORY)
+                    .withMsgId(PageLinks.FOR_SCRIPT)
+                    .put("revisionList", OwnNotebookRepo.newestFirst(versions))));
+  }
+
+  /** Changes who sees the versions of a note that this server owns. */
+  void changeReaders(String noteId, Consumer<StoredRevision> change) throws IOException {
+    member
+        .openNotes()
+        .writer()
+        .write(noteId, (session, claim) -> storage.history().changeReaders(noteId, claim, change));
   }
 
   /** See {@link HistoryExpiry.Claims}. */
@@ -102,8 +120,8 @@ final class MemberHistory implements HistoryRequests.Notes {
   }
 
   @Override
-  public List<StoredRevision> versions(String noteId) throws IOException {
-    return storage.history().list(noteId);
+  public List<StoredRevision> versions(String noteId, Set<String> names) throws IOException {
+    return visible.of(noteId).apply(names);
   }
 
   @Override

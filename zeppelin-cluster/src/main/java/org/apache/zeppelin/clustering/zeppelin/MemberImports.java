@@ -62,6 +62,8 @@ final class MemberImports implements FileImport.Member {
             note,
             user,
             session -> member.get().access().gateway().ofRestored(session, noteId, permission));
+    // Pages can still show a removed note that had this id, and other permissions.
+    member.get().subscriptions().endUnpermitted(noteId);
   }
 
   @Override

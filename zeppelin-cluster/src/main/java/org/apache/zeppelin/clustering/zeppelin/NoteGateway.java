@@ -56,8 +56,13 @@ final class NoteGateway implements ClusterNotes {
   }
 
   @Override
-  public void findNote(String noteId) {
-    joined.present().ifPresent(member -> member.tree().find(noteId));
+  public boolean findNote(String noteId) {
+    Optional<ClusterMember> present = joined.present();
+    if (present.filter(member -> member.contexts().current().lacks(noteId)).isPresent()) {
+      return false;
+    }
+    present.ifPresent(member -> member.tree().find(noteId));
+    return true;
   }
 
   @Override

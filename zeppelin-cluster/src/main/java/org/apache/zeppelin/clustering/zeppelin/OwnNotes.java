@@ -23,6 +23,7 @@ import org.apache.zeppelin.clustering.storage.transfer.ImportMarker;
 import org.apache.zeppelin.clustering.storage.transfer.RestoredMetadata;
 import org.apache.zeppelin.clustering.threads.ThreadFlag;
 import org.apache.zeppelin.clustering.words.Words;
+import org.apache.zeppelin.clustering.zeppelin.access.VisibleVersions;
 import org.apache.zeppelin.clustering.zeppelin.config.StorageChoice;
 import org.apache.zeppelin.clustering.zeppelin.notes.FormerNotes;
 import org.apache.zeppelin.clustering.zeppelin.notes.GitHistory;
@@ -45,6 +46,7 @@ final class OwnNotes {
   private final ClusterServices services;
   private final ZeppelinRelease zeppelin;
   private final ThreadFlag kept;
+  private final Optional<VisibleVersions> versions;
   private final Supplier<ClusterMember> member;
   private final List<Task> tasks = new CopyOnWriteArrayList<>();
   private volatile OwnNotebookRepo repo;
@@ -57,10 +59,12 @@ final class OwnNotes {
       ClusterServices services,
       ZeppelinRelease zeppelin,
       ThreadFlag kept,
+      Optional<VisibleVersions> versions,
       Supplier<ClusterMember> member) {
     this.services = services;
     this.zeppelin = zeppelin;
     this.kept = kept;
+    this.versions = versions;
     this.member = member;
   }
 
@@ -81,6 +85,7 @@ final class OwnNotes {
       repo =
           new OwnNotebookRepo(
               services.storage().get(),
+              versions.orElseThrow(),
               zeppelin,
               storages.get(0),
               () -> member.get().openNotes().writer(),

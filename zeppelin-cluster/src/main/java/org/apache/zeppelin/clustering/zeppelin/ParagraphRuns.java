@@ -128,10 +128,15 @@ final class ParagraphRuns implements ClusterRuns {
   public void startPage(String noteId, String paragraphs, ServiceContext context)
       throws IOException {
     ZeppelinRuns runs = member.get().noteRuns();
-    // MessageGate has checked the right. Zeppelin reports a missing note.
-    if (noteId != null && runs.listed(noteId)) {
-      runs.startPage(noteId, paragraphs, context);
+    if (noteId == null) {
+      return;
     }
+    // Zeppelin would go on in another thread, and find a note for which MessageGate has checked no
+    // right.
+    if (member.get().contexts().current().lacks(noteId) || !runs.listed(noteId)) {
+      throw new IOException("No such note: " + noteId);
+    }
+    runs.startPage(noteId, paragraphs, context);
   }
 
   @Override

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import org.apache.zeppelin.clustering.content.VersionReaders;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.web.NoteRename;
 import org.apache.zeppelin.clustering.zeppelin.runs.ZeppelinRuns;
@@ -41,6 +42,12 @@ final class RenamedUsers {
       }
     }
     member.localNotes().users().forget(noteId, rename.from);
+    if (member.hasOwnStorage()) {
+      Optional<String> successor = Optional.of(rename.to).filter(any -> !rename.handOver);
+      member
+          .history()
+          .changeReaders(noteId, version -> VersionReaders.rename(version, rename.from, successor));
+    }
     member
         .access()
         .permissions()

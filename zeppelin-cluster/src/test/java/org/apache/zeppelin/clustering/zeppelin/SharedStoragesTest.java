@@ -28,6 +28,7 @@ import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.notes.StorageFence;
 import org.apache.zeppelin.clustering.storage.OwnStorage;
 import org.apache.zeppelin.clustering.threads.ThreadFlag;
+import org.apache.zeppelin.clustering.zeppelin.access.VisibleVersions;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
 import org.apache.zeppelin.clustering.zeppelin.notes.NoteImport;
 import org.apache.zeppelin.clustering.zeppelin.notes.ParagraphUsers;
@@ -142,7 +143,13 @@ public class SharedStoragesTest {
     when(zeppelin.parse(storage, NOTE, "{}")).thenReturn(note);
     ClusterMember member = mock(ClusterMember.class, RETURNS_DEEP_STUBS);
     ParagraphUsers users = member.localNotes().users();
-    OwnNotes own = new OwnNotes(servicesWith(disks), zeppelin, new ThreadFlag(), () -> member);
+    OwnNotes own =
+        new OwnNotes(
+            servicesWith(disks),
+            zeppelin,
+            new ThreadFlag(),
+            Optional.of(mock(VisibleVersions.class)),
+            () -> member);
     List<NotebookRepo> repos = new ArrayList<>(List.of(storage));
     // A real import would outlive the test.
     try (MockedConstruction<NoteImport> imports =

@@ -456,16 +456,16 @@ public class SavedHistories implements org.apache.thrift.TBase<SavedHistories, S
           case 1: // VERSIONS
             if (schemeField.type == org.apache.thrift.protocol.TType.MAP) {
               {
-                org.apache.thrift.protocol.TMap _map16 = iprot.readMapBegin();
-                struct.versions = new java.util.HashMap<java.lang.String,org.apache.zeppelin.clustering.metadata.wire.HistoryPointer>(2*_map16.size);
-                @org.apache.thrift.annotation.Nullable java.lang.String _key17;
-                @org.apache.thrift.annotation.Nullable org.apache.zeppelin.clustering.metadata.wire.HistoryPointer _val18;
-                for (int _i19 = 0; _i19 < _map16.size; ++_i19)
+                org.apache.thrift.protocol.TMap _map24 = iprot.readMapBegin();
+                struct.versions = new java.util.HashMap<java.lang.String,org.apache.zeppelin.clustering.metadata.wire.HistoryPointer>(2*_map24.size);
+                @org.apache.thrift.annotation.Nullable java.lang.String _key25;
+                @org.apache.thrift.annotation.Nullable org.apache.zeppelin.clustering.metadata.wire.HistoryPointer _val26;
+                for (int _i27 = 0; _i27 < _map24.size; ++_i27)
                 {
-                  _key17 = iprot.readString();
-                  _val18 = new org.apache.zeppelin.clustering.metadata.wire.HistoryPointer();
-                  _val18.read(iprot);
-                  struct.versions.put(_key17, _val18);
+                  _key25 = iprot.readString();
+                  _val26 = new org.apache.zeppelin.clustering.metadata.wire.HistoryPointer();
+                  _val26.read(iprot);
+                  struct.versions.put(_key25, _val26);
                 }
                 iprot.readMapEnd();
               }
@@ -477,16 +477,16 @@ public class SavedHistories implements org.apache.thrift.TBase<SavedHistories, S
           case 2: // REMOVED
             if (schemeField.type == org.apache.thrift.protocol.TType.MAP) {
               {
-                org.apache.thrift.protocol.TMap _map20 = iprot.readMapBegin();
-                struct.removed = new java.util.HashMap<java.lang.String,org.apache.zeppelin.clustering.metadata.wire.RemovedEntry>(2*_map20.size);
-                @org.apache.thrift.annotation.Nullable java.lang.String _key21;
-                @org.apache.thrift.annotation.Nullable org.apache.zeppelin.clustering.metadata.wire.RemovedEntry _val22;
-                for (int _i23 = 0; _i23 < _map20.size; ++_i23)
+                org.apache.thrift.protocol.TMap _map28 = iprot.readMapBegin();
+                struct.removed = new java.util.HashMap<java.lang.String,org.apache.zeppelin.clustering.metadata.wire.RemovedEntry>(2*_map28.size);
+                @org.apache.thrift.annotation.Nullable java.lang.String _key29;
+                @org.apache.thrift.annotation.Nullable org.apache.zeppelin.clustering.metadata.wire.RemovedEntry _val30;
+                for (int _i31 = 0; _i31 < _map28.size; ++_i31)
                 {
-                  _key21 = iprot.readString();
-                  _val22 = new org.apache.zeppelin.clustering.metadata.wire.RemovedEntry();
-                  _val22.read(iprot);
-                  struct.removed.put(_key21, _val22);
+                  _key29 = iprot.readString();
+                  _val30 = new org.apache.zeppelin.clustering.metadata.wire.RemovedEntry();
+                  _val30.read(iprot);
+                  struct.removed.put(_key29, _val30);
                 }
                 iprot.readMapEnd();
               }
@@ -515,10 +515,10 @@ public class SavedHistories implements org.apache.thrift.TBase<SavedHistories, S
         oprot.writeFieldBegin(VERSIONS_FIELD_DESC);
         {
           oprot.writeMapBegin(new org.apache.thrift.protocol.TMap(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRUCT, struct.versions.size()));
-          for (java.util.Map.Entry<java.lang.String, org.apache.zeppelin.clustering.metadata.wire.HistoryPointer> _iter24 : struct.versions.entrySet())
+          for (java.util.Map.Entry<java.lang.String, org.apache.zeppelin.clustering.metadata.wire.HistoryPointer> _iter32 : struct.versions.entrySet())
           {
-            oprot.writeString(_iter24.getKey());
-            _iter24.getValue().write(oprot);
+            oprot.writeString(_iter32.getKey());
+            _iter32.getValue().write(oprot);
           }
           oprot.writeMapEnd();
         }
@@ -528,10 +528,10 @@ public class SavedHistories implements org.apache.thrift.TBase<SavedHistories, S
         oprot.writeFieldBegin(REMOVED_FIELD_DESC);
         {
           oprot.writeMapBegin(new org.apache.thrift.protocol.TMap(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRUCT, struct.removed.size()));
-          for (java.util.Map.Entry<java.lang.String, org.apache.zeppelin.clustering.metadata.wire.RemovedEntry> _iter25 : struct.removed.entrySet())
+          for (java.util.Map.Entry<java.lang.String, org.apache.zeppelin.clustering.metadata.wire.RemovedEntry> _iter33 : struct.removed.entrySet())
           {
-            oprot.writeString(_iter25.getKey());
-            _iter25.getValue().write(oprot);
+            oprot.writeString(_iter33.getKey());
+            _iter33.getValue().write(oprot);
           }
           oprot.writeMapEnd();
         }
@@ -557,18 +557,18 @@ public class SavedHistories implements org.apache.thrift.TBase<SavedHistories, S
       org.apache.thrift.protocol.TTupleProtocol oprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
       {
         oprot.writeI32(struct.versions.size());
-        for (java.util.Map.Entry<java.lang.String, org.apache.zeppelin.clustering.metadata.wire.HistoryPointer> _iter26 : struct.versions.entrySet())
+        for (java.util.Map.Entry<java.lang.String, org.apache.zeppelin.clustering.metadata.wire.HistoryPointer> _iter34 : struct.versions.entrySet())
         {
-          oprot.writeString(_iter26.getKey());
-          _iter26.getValue().write(oprot);
+          oprot.writeString(_iter34.getKey());
+          _iter34.getValue().write(oprot);
         }
       }
       {
         oprot.writeI32(struct.removed.size());
-        for (java.util.Map.Entry<java.lang.String, org.apache.zeppelin.clustering.metadata.wire.RemovedEntry> _iter27 : struct.removed.entrySet())
+        for (java.util.Map.Entry<java.lang.String, org.apache.zeppelin.clustering.metadata.wire.RemovedEntry> _iter35 : struct.removed.entrySet())
         {
-          oprot.writeString(_iter27.getKey());
-          _iter27.getValue().write(oprot);
+          oprot.writeString(_iter35.getKey());
+          _iter35.getValue().write(oprot);
         }
       }
     }
@@ -577,30 +577,30 @@ public class SavedHistories implements org.apache.thrift.TBase<SavedHistories, S
     public void read(org.apache.thrift.protocol.TProtocol prot, SavedHistories struct) throws org.apache.thrift.TException {
       org.apache.thrift.protocol.TTupleProtocol iprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
       {
-        org.apache.thrift.protocol.TMap _map28 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRUCT); 
-        struct.versions = new java.util.HashMap<java.lang.String,org.apache.zeppelin.clustering.metadata.wire.HistoryPointer>(2*_map28.size);
-        @org.apache.thrift.annotation.Nullable java.lang.String _key29;
-        @org.apache.thrift.annotation.Nullable org.apache.zeppelin.clustering.metadata.wire.HistoryPointer _val30;
-        for (int _i31 = 0; _i31 < _map28.size; ++_i31)
+        org.apache.thrift.protocol.TMap _map36 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRUCT); 
+        struct.versions = new java.util.HashMap<java.lang.String,org.apache.zeppelin.clustering.metadata.wire.HistoryPointer>(2*_map36.size);
+        @org.apache.thrift.annotation.Nullable java.lang.String _key37;
+        @org.apache.thrift.annotation.Nullable org.apache.zeppelin.clustering.metadata.wire.HistoryPointer _val38;
+        for (int _i39 = 0; _i39 < _map36.size; ++_i39)
         {
-          _key29 = iprot.readString();
-          _val30 = new org.apache.zeppelin.clustering.metadata.wire.HistoryPointer();
-          _val30.read(iprot);
-          struct.versions.put(_key29, _val30);
+          _key37 = iprot.readString();
+          _val38 = new org.apache.zeppelin.clustering.metadata.wire.HistoryPointer();
+          _val38.read(iprot);
+          struct.versions.put(_key37, _val38);
         }
       }
       struct.setVersionsIsSet(true);
       {
-        org.apache.thrift.protocol.TMap _map32 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRUCT); 
-        struct.removed = new java.util.HashMap<java.lang.String,org.apache.zeppelin.clustering.metadata.wire.RemovedEntry>(2*_map32.size);
-        @org.apache.thrift.annotation.Nullable java.lang.String _key33;
-        @org.apache.thrift.annotation.Nullable org.apache.zeppelin.clustering.metadata.wire.RemovedEntry _val34;
-        for (int _i35 = 0; _i35 < _map32.size; ++_i35)
+        org.apache.thrift.protocol.TMap _map40 = iprot.readMapBegin(org.apache.thrift.protocol.TType.STRING, org.apache.thrift.protocol.TType.STRUCT); 
+        struct.removed = new java.util.HashMap<java.lang.String,org.apache.zeppelin.clustering.metadata.wire.RemovedEntry>(2*_map40.size);
+        @org.apache.thrift.annotation.Nullable java.lang.String _key41;
+        @org.apache.thrift.annotation.Nullable org.apache.zeppelin.clustering.metadata.wire.RemovedEntry _val42;
+        for (int _i43 = 0; _i43 < _map40.size; ++_i43)
         {
-          _key33 = iprot.readString();
-          _val34 = new org.apache.zeppelin.clustering.metadata.wire.RemovedEntry();
-          _val34.read(iprot);
-          struct.removed.put(_key33, _val34);
+          _key41 = iprot.readString();
+          _val42 = new org.apache.zeppelin.clustering.metadata.wire.RemovedEntry();
+          _val42.read(iprot);
+          struct.removed.put(_key41, _val42);
         }
       }
       struct.setRemovedIsSet(true);

@@ -21,6 +21,8 @@ public class StoredRevision implements org.apache.thrift.TBase<StoredRevision, S
   private static final org.apache.thrift.protocol.TField KIND_FIELD_DESC = new org.apache.thrift.protocol.TField("kind", org.apache.thrift.protocol.TType.I32, (short)6);
   private static final org.apache.thrift.protocol.TField USER_FIELD_DESC = new org.apache.thrift.protocol.TField("user", org.apache.thrift.protocol.TType.STRING, (short)7);
   private static final org.apache.thrift.protocol.TField PATCH_FIELD_DESC = new org.apache.thrift.protocol.TField("patch", org.apache.thrift.protocol.TType.STRING, (short)8);
+  private static final org.apache.thrift.protocol.TField READERS_FIELD_DESC = new org.apache.thrift.protocol.TField("readers", org.apache.thrift.protocol.TType.LIST, (short)9);
+  private static final org.apache.thrift.protocol.TField SEALED_FIELD_DESC = new org.apache.thrift.protocol.TField("sealed", org.apache.thrift.protocol.TType.BOOL, (short)10);
 
   private static final org.apache.thrift.scheme.SchemeFactory STANDARD_SCHEME_FACTORY = new StoredRevisionStandardSchemeFactory();
   private static final org.apache.thrift.scheme.SchemeFactory TUPLE_SCHEME_FACTORY = new StoredRevisionTupleSchemeFactory();
@@ -33,6 +35,8 @@ public class StoredRevision implements org.apache.thrift.TBase<StoredRevision, S
   private @org.apache.thrift.annotation.Nullable VersionKind kind; // optional
   private @org.apache.thrift.annotation.Nullable java.lang.String user; // optional
   private @org.apache.thrift.annotation.Nullable java.nio.ByteBuffer patch; // optional
+  private @org.apache.thrift.annotation.Nullable java.util.List<java.lang.String> readers; // optional
+  private boolean sealed; // optional
 
   /** The set of fields this struct contains, along with convenience methods for finding and manipulating them. */
   public enum _Fields implements org.apache.thrift.TFieldIdEnum {
@@ -57,7 +61,16 @@ public class StoredRevision implements org.apache.thrift.TBase<StoredRevision, S
     /**
      * As in ContentEntry.
      */
-    PATCH((short)8, "patch");
+    PATCH((short)8, "patch"),
+    /**
+     * The users and roles that could read the note when the version was kept; empty for everybody.
+     * Absent if that is unknown. This field and the next one need format 15.
+     */
+    READERS((short)9, "readers"),
+    /**
+     * The note has had no owners since, so its owners see the version only as its readers.
+     */
+    SEALED((short)10, "sealed");
 
     private static final java.util.Map<java.lang.String, _Fields> byName = new java.util.HashMap<java.lang.String, _Fields>();
 
@@ -89,6 +102,10 @@ public class StoredRevision implements org.apache.thrift.TBase<StoredRevision, S
           return USER;
         case 8: // PATCH
           return PATCH;
+        case 9: // READERS
+          return READERS;
+        case 10: // SEALED
+          return SEALED;
         default:
           return null;
       }
@@ -133,8 +150,9 @@ public class StoredRevision implements org.apache.thrift.TBase<StoredRevision, S
 
   // isset id assignments
   private static final int __TIMEMILLIS_ISSET_ID = 0;
+  private static final int __SEALED_ISSET_ID = 1;
   private byte __isset_bitfield = 0;
-  private static final _Fields[] optionals = {_Fields.KIND,_Fields.USER,_Fields.PATCH};
+  private static final _Fields[] optionals = {_Fields.KIND,_Fields.USER,_Fields.PATCH,_Fields.READERS,_Fields.SEALED};
   public static final java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> metaDataMap;
   static {
     java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> tmpMap = new java.util.EnumMap<_Fields, org.apache.thrift.meta_data.FieldMetaData>(_Fields.class);
@@ -155,6 +173,11 @@ public class StoredRevision implements org.apache.thrift.TBase<StoredRevision, S
         new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.STRING)));
     tmpMap.put(_Fields.PATCH, new org.apache.thrift.meta_data.FieldMetaData("patch", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
         new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.STRING        , true)));
+    tmpMap.put(_Fields.READERS, new org.apache.thrift.meta_data.FieldMetaData("readers", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.ListMetaData(org.apache.thrift.protocol.TType.LIST, 
+            new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.STRING))));
+    tmpMap.put(_Fields.SEALED, new org.apache.thrift.meta_data.FieldMetaData("sealed", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.BOOL)));
     metaDataMap = java.util.Collections.unmodifiableMap(tmpMap);
     org.apache.thrift.meta_data.FieldMetaData.addStructMetaDataMap(StoredRevision.class, metaDataMap);
   }
@@ -209,6 +232,11 @@ public class StoredRevision implements org.apache.thrift.TBase<StoredRevision, S
     if (other.isSetPatch()) {
       this.patch = org.apache.thrift.TBaseHelper.copyBinary(other.patch);
     }
+    if (other.isSetReaders()) {
+      java.util.List<java.lang.String> __this__readers = new java.util.ArrayList<java.lang.String>(other.readers);
+      this.readers = __this__readers;
+    }
+    this.sealed = other.sealed;
   }
 
   @Override
@@ -227,6 +255,9 @@ public class StoredRevision implements org.apache.thrift.TBase<StoredRevision, S
     this.kind = null;
     this.user = null;
     this.patch = null;
+    this.readers = null;
+    setSealedIsSet(false);
+    this.sealed = false;
   }
 
   /**
@@ -480,6 +511,84 @@ public class StoredRevision implements org.apache.thrift.TBase<StoredRevision, S
     }
   }
 
+  public int getReadersSize() {
+    return (this.readers == null) ? 0 : this.readers.size();
+  }
+
+  @org.apache.thrift.annotation.Nullable
+  public java.util.Iterator<java.lang.String> getReadersIterator() {
+    return (this.readers == null) ? null : this.readers.iterator();
+  }
+
+  public void addToReaders(java.lang.String elem) {
+    if (this.readers == null) {
+      this.readers = new java.util.ArrayList<java.lang.String>();
+    }
+    this.readers.add(elem);
+  }
+
+  /**
+   * The users and roles that could read the note when the version was kept; empty for everybody.
+   * Absent if that is unknown. This field and the next one need format 15.
+   */
+  @org.apache.thrift.annotation.Nullable
+  public java.util.List<java.lang.String> getReaders() {
+    return this.readers;
+  }
+
+  /**
+   * The users and roles that could read the note when the version was kept; empty for everybody.
+   * Absent if that is unknown. This field and the next one need format 15.
+   */
+  public StoredRevision setReaders(@org.apache.thrift.annotation.Nullable java.util.List<java.lang.String> readers) {
+    this.readers = readers;
+    return this;
+  }
+
+  public void unsetReaders() {
+    this.readers = null;
+  }
+
+  /** Returns true if field readers is set (has been assigned a value) and false otherwise */
+  public boolean isSetReaders() {
+    return this.readers != null;
+  }
+
+  public void setReadersIsSet(boolean value) {
+    if (!value) {
+      this.readers = null;
+    }
+  }
+
+  /**
+   * The note has had no owners since, so its owners see the version only as its readers.
+   */
+  public boolean isSealed() {
+    return this.sealed;
+  }
+
+  /**
+   * The note has had no owners since, so its owners see the version only as its readers.
+   */
+  public StoredRevision setSealed(boolean sealed) {
+    this.sealed = sealed;
+    setSealedIsSet(true);
+    return this;
+  }
+
+  public void unsetSealed() {
+    __isset_bitfield = org.apache.thrift.EncodingUtils.clearBit(__isset_bitfield, __SEALED_ISSET_ID);
+  }
+
+  /** Returns true if field sealed is set (has been assigned a value) and false otherwise */
+  public boolean isSetSealed() {
+    return org.apache.thrift.EncodingUtils.testBit(__isset_bitfield, __SEALED_ISSET_ID);
+  }
+
+  public void setSealedIsSet(boolean value) {
+    __isset_bitfield = org.apache.thrift.EncodingUtils.setBit(__isset_bitfield, __SEALED_ISSET_ID, value);
+  }
+
   @Override
   public void setFieldValue(_Fields field, @org.apache.thrift.annotation.Nullable java.lang.Object value) {
     switch (field) {
@@ -551,6 +660,22 @@ public class StoredRevision implements org.apache.thrift.TBase<StoredRevision, S
       }
       break;
 
+    case READERS:
+      if (value == null) {
+        unsetReaders();
+      } else {
+        setReaders((java.util.List<java.lang.String>)value);
+      }
+      break;
+
+    case SEALED:
+      if (value == null) {
+        unsetSealed();
+      } else {
+        setSealed((java.lang.Boolean)value);
+      }
+      break;
+
     }
   }
 
@@ -582,6 +707,12 @@ public class StoredRevision implements org.apache.thrift.TBase<StoredRevision, S
     case PATCH:
       return getPatch();
 
+    case READERS:
+      return getReaders();
+
+    case SEALED:
+      return isSealed();
+
     }
     throw new java.lang.IllegalStateException();
   }
@@ -610,6 +741,10 @@ public class StoredRevision implements org.apache.thrift.TBase<StoredRevision, S
       return isSetUser();
     case PATCH:
       return isSetPatch();
+    case READERS:
+      return isSetReaders();
+    case SEALED:
+      return isSetSealed();
     }
     throw new java.lang.IllegalStateException();
   }
@@ -699,6 +834,24 @@ public class StoredRevision implements org.apache.thrift.TBase<StoredRevision, S
         return false;
     }
 
+    boolean this_present_readers = true && this.isSetReaders();
+    boolean that_present_readers = true && that.isSetReaders();
+    if (this_present_readers || that_present_readers) {
+      if (!(this_present_readers && that_present_readers))
+        return false;
+      if (!this.readers.equals(that.readers))
+        return false;
+    }
+
+    boolean this_present_sealed = true && this.isSetSealed();
+    boolean that_present_sealed = true && that.isSetSealed();
+    if (this_present_sealed || that_present_sealed) {
+      if (!(this_present_sealed && that_present_sealed))
+        return false;
+      if (this.sealed != that.sealed)
+        return false;
+    }
+
     return true;
   }
 
@@ -735,6 +888,14 @@ public class StoredRevision implements org.apache.thrift.TBase<StoredRevision, S
     hashCode = hashCode * 8191 + ((isSetPatch()) ? 131071 : 524287);
     if (isSetPatch())
       hashCode = hashCode * 8191 + patch.hashCode();
+
+    hashCode = hashCode * 8191 + ((isSetReaders()) ? 131071 : 524287);
+    if (isSetReaders())
+      hashCode = hashCode * 8191 + readers.hashCode();
+
+    hashCode = hashCode * 8191 + ((isSetSealed()) ? 131071 : 524287);
+    if (isSetSealed())
+      hashCode = hashCode * 8191 + ((sealed) ? 131071 : 524287);
 
     return hashCode;
   }
@@ -827,6 +988,26 @@ public class StoredRevision implements org.apache.thrift.TBase<StoredRevision, S
         return lastComparison;
       }
     }
+    lastComparison = java.lang.Boolean.compare(isSetReaders(), other.isSetReaders());
+    if (lastComparison != 0) {
+      return lastComparison;
+    }
+    if (isSetReaders()) {
+      lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.readers, other.readers);
+      if (lastComparison != 0) {
+        return lastComparison;
+      }
+    }
+    lastComparison = java.lang.Boolean.compare(isSetSealed(), other.isSetSealed());
+    if (lastComparison != 0) {
+      return lastComparison;
+    }
+    if (isSetSealed()) {
+      lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.sealed, other.sealed);
+      if (lastComparison != 0) {
+        return lastComparison;
+      }
+    }
     return 0;
   }
 
@@ -914,6 +1095,22 @@ public class StoredRevision implements org.apache.thrift.TBase<StoredRevision, S
       } else {
         org.apache.thrift.TBaseHelper.toString(this.patch, sb);
       }
+      first = false;
+    }
+    if (isSetReaders()) {
+      if (!first) sb.append(", ");
+      sb.append("readers:");
+      if (this.readers == null) {
+        sb.append("null");
+      } else {
+        sb.append(this.readers);
+      }
+      first = false;
+    }
+    if (isSetSealed()) {
+      if (!first) sb.append(", ");
+      sb.append("sealed:");
+      sb.append(this.sealed);
       first = false;
     }
     sb.append(")");
@@ -1055,6 +1252,32 @@ public class StoredRevision implements org.apache.thrift.TBase<StoredRevision, S
               org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
             }
             break;
+          case 9: // READERS
+            if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
+              {
+                org.apache.thrift.protocol.TList _list3 = iprot.readListBegin();
+                struct.readers = new java.util.ArrayList<java.lang.String>(_list3.size);
+                @org.apache.thrift.annotation.Nullable java.lang.String _elem4;
+                for (int _i5 = 0; _i5 < _list3.size; ++_i5)
+                {
+                  _elem4 = iprot.readString();
+                  struct.readers.add(_elem4);
+                }
+                iprot.readListEnd();
+              }
+              struct.setReadersIsSet(true);
+            } else { 
+              org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+            }
+            break;
+          case 10: // SEALED
+            if (schemeField.type == org.apache.thrift.protocol.TType.BOOL) {
+              struct.sealed = iprot.readBool();
+              struct.setSealedIsSet(true);
+            } else { 
+              org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+            }
+            break;
           default:
             org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
         }
@@ -1096,9 +1319,9 @@ public class StoredRevision implements org.apache.thrift.TBase<StoredRevision, S
         oprot.writeFieldBegin(OLDER_FIELD_DESC);
         {
           oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.older.size()));
-          for (org.apache.zeppelin.clustering.metadata.wire.SegmentPointer _iter3 : struct.older)
+          for (org.apache.zeppelin.clustering.metadata.wire.SegmentPointer _iter6 : struct.older)
           {
-            _iter3.write(oprot);
+            _iter6.write(oprot);
           }
           oprot.writeListEnd();
         }
@@ -1125,6 +1348,25 @@ public class StoredRevision implements org.apache.thrift.TBase<StoredRevision, S
           oprot.writeFieldEnd();
         }
       }
+      if (struct.readers != null) {
+        if (struct.isSetReaders()) {
+          oprot.writeFieldBegin(READERS_FIELD_DESC);
+          {
+            oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRING, struct.readers.size()));
+            for (java.lang.String _iter7 : struct.readers)
+            {
+              oprot.writeString(_iter7);
+            }
+            oprot.writeListEnd();
+          }
+          oprot.writeFieldEnd();
+        }
+      }
+      if (struct.isSetSealed()) {
+        oprot.writeFieldBegin(SEALED_FIELD_DESC);
+        oprot.writeBool(struct.sealed);
+        oprot.writeFieldEnd();
+      }
       oprot.writeFieldStop();
       oprot.writeStructEnd();
     }
@@ -1149,9 +1391,9 @@ public class StoredRevision implements org.apache.thrift.TBase<StoredRevision, S
       struct.note.write(oprot);
       {
         oprot.writeI32(struct.older.size());
-        for (org.apache.zeppelin.clustering.metadata.wire.SegmentPointer _iter4 : struct.older)
+        for (org.apache.zeppelin.clustering.metadata.wire.SegmentPointer _iter8 : struct.older)
         {
-          _iter4.write(oprot);
+          _iter8.write(oprot);
         }
       }
       java.util.BitSet optionals = new java.util.BitSet();
@@ -1164,7 +1406,13 @@ public class StoredRevision implements org.apache.thrift.TBase<StoredRevision, S
       if (struct.isSetPatch()) {
         optionals.set(2);
       }
-      oprot.writeBitSet(optionals, 3);
+      if (struct.isSetReaders()) {
+        optionals.set(3);
+      }
+      if (struct.isSetSealed()) {
+        optionals.set(4);
+      }
+      oprot.writeBitSet(optionals, 5);
       if (struct.isSetKind()) {
         oprot.writeI32(struct.kind.getValue());
       }
@@ -1173,6 +1421,18 @@ public class StoredRevision implements org.apache.thrift.TBase<StoredRevision, S
       }
       if (struct.isSetPatch()) {
         oprot.writeBinary(struct.patch);
+      }
+      if (struct.isSetReaders()) {
+        {
+          oprot.writeI32(struct.readers.size());
+          for (java.lang.String _iter9 : struct.readers)
+          {
+            oprot.writeString(_iter9);
+          }
+        }
+      }
+      if (struct.isSetSealed()) {
+        oprot.writeBool(struct.sealed);
       }
     }
 
@@ -1189,18 +1449,18 @@ public class StoredRevision implements org.apache.thrift.TBase<StoredRevision, S
       struct.note.read(iprot);
       struct.setNoteIsSet(true);
       {
-        org.apache.thrift.protocol.TList _list5 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-        struct.older = new java.util.ArrayList<org.apache.zeppelin.clustering.metadata.wire.SegmentPointer>(_list5.size);
-        @org.apache.thrift.annotation.Nullable org.apache.zeppelin.clustering.metadata.wire.SegmentPointer _elem6;
-        for (int _i7 = 0; _i7 < _list5.size; ++_i7)
+        org.apache.thrift.protocol.TList _list10 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+        struct.older = new java.util.ArrayList<org.apache.zeppelin.clustering.metadata.wire.SegmentPointer>(_list10.size);
+        @org.apache.thrift.annotation.Nullable org.apache.zeppelin.clustering.metadata.wire.SegmentPointer _elem11;
+        for (int _i12 = 0; _i12 < _list10.size; ++_i12)
         {
-          _elem6 = new org.apache.zeppelin.clustering.metadata.wire.SegmentPointer();
-          _elem6.read(iprot);
-          struct.older.add(_elem6);
+          _elem11 = new org.apache.zeppelin.clustering.metadata.wire.SegmentPointer();
+          _elem11.read(iprot);
+          struct.older.add(_elem11);
         }
       }
       struct.setOlderIsSet(true);
-      java.util.BitSet incoming = iprot.readBitSet(3);
+      java.util.BitSet incoming = iprot.readBitSet(5);
       if (incoming.get(0)) {
         struct.kind = org.apache.zeppelin.clustering.notes.wire.VersionKind.findByValue(iprot.readI32());
         struct.setKindIsSet(true);
@@ -1212,6 +1472,23 @@ public class StoredRevision implements org.apache.thrift.TBase<StoredRevision, S
       if (incoming.get(2)) {
         struct.patch = iprot.readBinary();
         struct.setPatchIsSet(true);
+      }
+      if (incoming.get(3)) {
+        {
+          org.apache.thrift.protocol.TList _list13 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRING);
+          struct.readers = new java.util.ArrayList<java.lang.String>(_list13.size);
+          @org.apache.thrift.annotation.Nullable java.lang.String _elem14;
+          for (int _i15 = 0; _i15 < _list13.size; ++_i15)
+          {
+            _elem14 = iprot.readString();
+            struct.readers.add(_elem14);
+          }
+        }
+        struct.setReadersIsSet(true);
+      }
+      if (incoming.get(4)) {
+        struct.sealed = iprot.readBool();
+        struct.setSealedIsSet(true);
       }
     }
   }

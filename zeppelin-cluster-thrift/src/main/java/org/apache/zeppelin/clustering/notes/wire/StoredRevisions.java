@@ -342,14 +342,14 @@ public class StoredRevisions implements org.apache.thrift.TBase<StoredRevisions,
           case 1: // REVISIONS
             if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
               {
-                org.apache.thrift.protocol.TList _list8 = iprot.readListBegin();
-                struct.revisions = new java.util.ArrayList<StoredRevision>(_list8.size);
-                @org.apache.thrift.annotation.Nullable StoredRevision _elem9;
-                for (int _i10 = 0; _i10 < _list8.size; ++_i10)
+                org.apache.thrift.protocol.TList _list16 = iprot.readListBegin();
+                struct.revisions = new java.util.ArrayList<StoredRevision>(_list16.size);
+                @org.apache.thrift.annotation.Nullable StoredRevision _elem17;
+                for (int _i18 = 0; _i18 < _list16.size; ++_i18)
                 {
-                  _elem9 = new StoredRevision();
-                  _elem9.read(iprot);
-                  struct.revisions.add(_elem9);
+                  _elem17 = new StoredRevision();
+                  _elem17.read(iprot);
+                  struct.revisions.add(_elem17);
                 }
                 iprot.readListEnd();
               }
@@ -378,9 +378,9 @@ public class StoredRevisions implements org.apache.thrift.TBase<StoredRevisions,
         oprot.writeFieldBegin(REVISIONS_FIELD_DESC);
         {
           oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.revisions.size()));
-          for (StoredRevision _iter11 : struct.revisions)
+          for (StoredRevision _iter19 : struct.revisions)
           {
-            _iter11.write(oprot);
+            _iter19.write(oprot);
           }
           oprot.writeListEnd();
         }
@@ -406,9 +406,9 @@ public class StoredRevisions implements org.apache.thrift.TBase<StoredRevisions,
       org.apache.thrift.protocol.TTupleProtocol oprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
       {
         oprot.writeI32(struct.revisions.size());
-        for (StoredRevision _iter12 : struct.revisions)
+        for (StoredRevision _iter20 : struct.revisions)
         {
-          _iter12.write(oprot);
+          _iter20.write(oprot);
         }
       }
     }
@@ -417,14 +417,14 @@ public class StoredRevisions implements org.apache.thrift.TBase<StoredRevisions,
     public void read(org.apache.thrift.protocol.TProtocol prot, StoredRevisions struct) throws org.apache.thrift.TException {
       org.apache.thrift.protocol.TTupleProtocol iprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
       {
-        org.apache.thrift.protocol.TList _list13 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-        struct.revisions = new java.util.ArrayList<StoredRevision>(_list13.size);
-        @org.apache.thrift.annotation.Nullable StoredRevision _elem14;
-        for (int _i15 = 0; _i15 < _list13.size; ++_i15)
+        org.apache.thrift.protocol.TList _list21 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+        struct.revisions = new java.util.ArrayList<StoredRevision>(_list21.size);
+        @org.apache.thrift.annotation.Nullable StoredRevision _elem22;
+        for (int _i23 = 0; _i23 < _list21.size; ++_i23)
         {
-          _elem14 = new StoredRevision();
-          _elem14.read(iprot);
-          struct.revisions.add(_elem14);
+          _elem22 = new StoredRevision();
+          _elem22.read(iprot);
+          struct.revisions.add(_elem22);
         }
       }
       struct.setRevisionsIsSet(true);

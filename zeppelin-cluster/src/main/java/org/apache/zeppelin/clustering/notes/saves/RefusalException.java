@@ -14,6 +14,7 @@ public final class RefusalException extends IOException {
     /** Other work on the note is in the way. */
     CONFLICT,
     TOO_MANY_STARTS,
+    GONE,
     FAILURE
   }
 
@@ -41,6 +42,14 @@ public final class RefusalException extends IOException {
         "The note was not reloaded: it is in use, or has changed too. If both have changed, the"
             + " text of the file becomes a second note in the same folder",
         Reason.CONFLICT);
+  }
+
+  /** The same for a version that the user may not see, and for one that never existed. */
+  public static RefusalException versionGone() {
+    return new RefusalException(
+        "This version of the note is gone: it has expired, an owner has purged it, or it is from a"
+            + " time when you could not read the note",
+        Reason.GONE);
   }
 
   public static RefusalException unreadable() {

@@ -49,6 +49,12 @@ public final class RequestContext {
   /** True while Zeppelin handles the request. Saves before, as for a claim, are not its own. */
   private boolean handling;
 
+  /** The note whose right is checked; null before that. */
+  private String checked;
+
+  /** True once a check has found no such note. */
+  private boolean missing;
+
   /** Null if the request names no note. */
   private Requester requester;
 
@@ -66,6 +72,36 @@ public final class RequestContext {
 
   public PageTurn turn() {
     return turn;
+  }
+
+  /**
+   * Call this before the user's right to the note of the request is checked.
+   *
+   * @param reads true if the right to read is enough; see {@link RequestContexts#awaitReads}
+   */
+  public void checks(String noteId, boolean reads) {
+    checked = noteId;
+    if (reads) {
+      all.reads.begin(this, noteId);
+    }
+  }
+
+  /**
+   * Call this if a check finds no such note.
+   *
+   * @return true if it is the note of this request, which {@link #lacks} it from now on
+   */
+  public boolean misses(String noteId) {
+    missing |= noteId.equals(checked);
+    return lacks(noteId);
+  }
+
+  /**
+   * True if the request must not get the note, even if that has appeared meanwhile: no right to it
+   * was checked. Zeppelin only reports that it is missing.
+   */
+  public boolean lacks(String noteId) {
+    return missing && checked.equals(noteId);
   }
 
   /** Call this before Zeppelin handles a request that names no note, but may add one. */

@@ -18,6 +18,7 @@ public final class RequestContexts {
   final LocalNotes notes;
   final NoteSaver saver;
   final Server server;
+  final OpenReads reads = new OpenReads();
 
   private final ThreadLocal<RequestContext> current = new ThreadLocal<>();
 
@@ -77,10 +78,22 @@ public final class RequestContexts {
 
   /** Ends the request of the calling thread, without a further save or receipt. */
   public void end() {
+    reads.end(current());
     current().endStart();
     current().endAnnouncement();
     current().turn().discard();
     current.remove();
+  }
+
+  /**
+   * Call this after a change of the note's permissions, before it is acknowledged. A request that
+   * has passed the former check must not get what is written afterwards.
+   *
+   * @param millis a client that does not receive its answer must not hold up the change
+   * @return false if such a request has not ended in this time
+   */
+  public boolean awaitReads(String noteId, long millis) {
+    return reads.await(noteId, millis);
   }
 
   /**

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.notes.saves;
 
+import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -58,6 +59,13 @@ public final class Requester {
 
   public String user() {
     return user;
+  }
+
+  /** The user's name and {@link #roles}. */
+  public Set<String> names() {
+    Set<String> names = new HashSet<>(roles());
+    names.add(user);
+    return names;
   }
 
   /** Can block, because Zeppelin may query a directory server. */

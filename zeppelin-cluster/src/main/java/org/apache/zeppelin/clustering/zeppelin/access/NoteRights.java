@@ -26,14 +26,21 @@ public final class NoteRights {
   private final boolean logins;
   private final ClusterAccess access;
   private final Supplier<AuthorizationService> service;
+  private final Optional<VisibleVersions> versions;
 
   /**
    * @param logins false if Zeppelin has no logins; all rights are then granted here, and only
    *     Zeppelin checks
    * @param access reads the permissions of many notes in one round trip
    * @param service Zeppelin's own service, which answers from the committed permissions
+   * @param versions empty with a shared storage
    */
-  public NoteRights(boolean logins, ClusterAccess access, Supplier<AuthorizationService> service) {
+  public NoteRights(
+      boolean logins,
+      ClusterAccess access,
+      Supplier<AuthorizationService> service,
+      Optional<VisibleVersions> versions) {
+    this.versions = versions;
     this.logins = logins;
     this.access = access;
     this.service = service;
@@ -118,6 +125,18 @@ public final class NoteRights {
             + missing.verb()
             + " this note. Users and roles with this right: "
             + new TreeSet<>(named(missing, noteId)));
+  }
+
+  /**
+   * Call this after the right to the note was checked. Zeppelin would answer a request for a
+   * missing version with nothing, and without a reason.
+   *
+   * @throws IOException if the user sees no such revision or version, with a message for the user
+   */
+  public void requireVersion(String noteId, String id, Set<String> names) throws IOException {
+    if (versions.isPresent()) {
+      versions.get().require(noteId, id, names);
+    }
   }
 
   private boolean grants(Right right, String noteId, Set<String> names) {

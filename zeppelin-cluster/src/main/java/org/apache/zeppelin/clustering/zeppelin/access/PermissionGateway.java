@@ -15,6 +15,7 @@ import org.apache.zeppelin.clustering.access.Permission.Kind;
 import org.apache.zeppelin.clustering.access.Permissions;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.notes.saves.RequestContext;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.apache.zeppelin.notebook.NoteManager;
 import org.apache.zeppelin.user.AuthenticationInfo;
@@ -29,6 +30,7 @@ public final class PermissionGateway {
   private final Permissions permissions;
   private final NoteManager notes;
   private final ZeppelinConfiguration configuration;
+  private final Member member;
 
   /**
    * The calling thread's changes that wait for {@link #save}, by note id. Null if changes are
@@ -36,8 +38,27 @@ public final class PermissionGateway {
    */
   private final ThreadLocal<Map<String, UnaryOperator<Permission>>> together = new ThreadLocal<>();
 
+  /** The notes whose changes the calling thread has begun to {@link #save}. */
+  private final ThreadLocal<Set<String>> saved = ThreadLocal.withInitial(HashSet::new);
+
+  /** The other parts of this server. */
+  public interface Member {
+    /** The request of the calling thread. */
+    RequestContext request();
+
+    /** Called before further users get a note that this server owns. */
+    void beforeSharing(String noteId, Permission present, Permission wanted) throws IOException;
+
+    /** Called before the user gets the answer. Waits for other requests, so hold no lock. */
+    void afterChange(String noteId);
+  }
+
   public PermissionGateway(
-      Permissions permissions, NoteManager notes, ZeppelinConfiguration configuration) {
+      Permissions permissions,
+      NoteManager notes,
+      ZeppelinConfiguration configuration,
+      Member member) {
+    this.member = member;
     this.permissions = permissions;
     this.notes = notes;
     this.configuration = configuration;
@@ -64,10 +85,13 @@ public final class PermissionGateway {
     if (committed.isPresent()) {
       return committed.get();
     }
-    // If the note does not exist, allow the access, so that Zeppelin reports the missing note.
-    return notes.getNotesInfo().containsKey(noteId)
-        ? Permission.denied(Permissions.MISSING)
-        : Permission.PUBLIC;
+    if (notes.getNotesInfo().containsKey(noteId)) {
+      return Permission.denied(Permissions.MISSING);
+    }
+    // The note can appear at any moment. Only a request that will never get it may pass.
+    return member.request().misses(noteId)
+        ? Permission.PUBLIC
+        : Permission.denied("there is no such note");
   }
 
   /** Commits the initial permissions of a note that the user has just created. */
@@ -117,7 +141,8 @@ public final class PermissionGateway {
         method == null ? any -> Permission.PUBLIC : present -> present.with(kind(method), names);
     Map<String, UnaryOperator<Permission>> waiting = together.get();
     if (waiting == null) {
-      permissions.change(noteId, change);
+      change(noteId, change);
+      member.afterChange(noteId);
     } else {
       waiting.merge(noteId, change, (first, next) -> p -> next.apply(first.apply(p)));
     }
@@ -131,16 +156,30 @@ public final class PermissionGateway {
   public void save() throws IOException {
     Map<String, UnaryOperator<Permission>> waiting = together.get();
     if (waiting != null) {
+      saved.get().addAll(waiting.keySet());
       for (Map.Entry<String, UnaryOperator<Permission>> each : waiting.entrySet()) {
-        permissions.change(each.getKey(), each.getValue());
+        change(each.getKey(), each.getValue());
       }
       waiting.clear();
     }
   }
 
+  private void change(String noteId, UnaryOperator<Permission> change) throws IOException {
+    Permission present = of(noteId);
+    Permission wanted = change.apply(present);
+    if (present.known() && wanted.sharesMoreThan(present)) {
+      member.beforeSharing(noteId, present, wanted);
+    }
+    permissions.change(noteId, change);
+  }
+
   /** Discards the calling thread's changes that were not saved. */
   public void endTogether() {
     together.remove();
+    // Zeppelin calls save() under a lock that each clone needs.
+    Set<String> noteIds = saved.get();
+    saved.remove();
+    noteIds.forEach(member::afterChange);
   }
 
   private static Kind kind(String method) {

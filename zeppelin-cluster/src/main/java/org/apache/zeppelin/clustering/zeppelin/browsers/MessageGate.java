@@ -27,6 +27,10 @@ public final class MessageGate {
   private static final Set<String> RUNS_WITH_TEXT =
       Set.of("RUN_PARAGRAPH", "PARAGRAPH_EXECUTED_BY_SPELL", "RUN_ALL_PARAGRAPHS");
 
+  private static final String COMPARE = "NOTE_REVISION_FOR_COMPARE";
+  private static final Set<String> WITH_VERSION =
+      Set.of("NOTE_REVISION", "SET_NOTE_REVISION", COMPARE);
+
   private final NoteRights rights;
   private final Metadata metadata;
   private final NoteManager notes;
@@ -71,6 +75,16 @@ public final class MessageGate {
                         + user.getPrincipal()
                         + " may run this note but not edit it. The text to run differs from the"
                         + " saved text. Reload the note to run the saved text"));
+  }
+
+  /** Call this after {@link #admit}. See {@link NoteRights#requireVersion}. */
+  void admitVersion(String noteId, TicketContainer.Entry user, MessageHead head)
+      throws IOException {
+    String id = head.data("revisionId").orElse("");
+    boolean presentText = head.operation().equals(COMPARE) && id.equals("Head");
+    if (WITH_VERSION.contains(head.operation()) && !presentText) {
+      rights.requireVersion(noteId, id, names(user));
+    }
   }
 
   /**

@@ -23,7 +23,7 @@ public final class MessageHead {
   private static final Set<String> PARTS =
       Set.of("op", "principal", "ticket", "roles", "clusterBeats", "clusterSeen", "cluster");
   private static final String DATA = "data";
-  private static final Set<String> DATA_PARTS = Set.of("id", "noteId", "known");
+  private static final Set<String> DATA_PARTS = Set.of("id", "noteId", "revisionId", "known");
 
   /** Zeppelin accepts a number where it expects text. */
   private static final Set<JsonToken> TEXTS = Set.of(JsonToken.STRING, JsonToken.NUMBER);
@@ -126,7 +126,7 @@ public final class MessageHead {
     return part("cluster").flatMap(Mark::parse);
   }
 
-  /** Returns the field {@code id}, {@code noteId} or {@code known} of the message's data. */
+  /** Returns a field of the message's data that is among {@link #DATA_PARTS}. */
   Optional<String> data(String name) {
     return part(DATA + "." + name);
   }

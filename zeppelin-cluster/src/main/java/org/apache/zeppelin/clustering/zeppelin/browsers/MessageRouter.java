@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.apache.zeppelin.clustering.access.Right;
 import org.apache.zeppelin.clustering.audit.AuditLine.Outcome;
 import org.apache.zeppelin.clustering.audit.MessageAudit;
 import org.apache.zeppelin.clustering.health.Operations;
@@ -228,17 +229,19 @@ public final class MessageRouter {
       audit.outcome(Outcome.FAILED);
     }
     if (noteId == null) {
-      // Zeppelin reports the missing note.
-      return hasTurn(message, routing, null)
-          ? Optional.of(message.forZeppelin())
-          : Optional.empty();
+      return withoutNote(message, routing);
     }
     try {
+      RequestContext request = contexts.current();
+      request.checks(noteId, operation.right().orElseThrow() == Right.READ);
       String admitted = gate.admit(operation, noteId, message.sender, message.forZeppelin());
+      if (request.lacks(noteId)) {
+        return withoutNote(message, routing);
+      }
+      gate.admitVersion(noteId, message.sender, message.head);
       if (!hasTurn(message, routing, noteId)) {
         return Optional.empty();
       }
-      RequestContext request = contexts.current();
       if (operation.name().equals("RUN_PARAGRAPH")) {
         contexts.admitStarts(noteId, 1);
       }
@@ -260,6 +263,11 @@ public final class MessageRouter {
       browsers.of(message.socket).ifPresent(browser -> requests.denied(browser, noteId));
       throw e;
     }
+  }
+
+  /** Zeppelin reports the missing note. */
+  private Optional<String> withoutNote(Incoming message, Routing routing) throws IOException {
+    return hasTurn(message, routing, null) ? Optional.of(message.forZeppelin()) : Optional.empty();
   }
 
   private boolean hasTurn(Incoming message, Routing routing, String noteId) throws IOException {

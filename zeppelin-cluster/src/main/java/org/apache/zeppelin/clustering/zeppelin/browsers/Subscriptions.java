@@ -161,13 +161,18 @@ public final class Subscriptions {
    * it, and tells the other pages.
    */
   public void check(String noteId) {
-    connections()
-        .ifPresent(c -> NoteConnections.of(c, noteId).forEach(socket -> check(c, socket, noteId)));
+    endUnpermitted(noteId);
     connections()
         .ifPresent(
             c ->
                 NoteConnections.of(c, noteId)
                     .forEach(socket -> ZeppelinBrowser.send(socket, PageLinks.PERMISSIONS)));
+  }
+
+  /** Ends the subscriptions of the users who may not read the note. */
+  public void endUnpermitted(String noteId) {
+    connections()
+        .ifPresent(c -> NoteConnections.of(c, noteId).forEach(socket -> check(c, socket, noteId)));
   }
 
   /** Called regularly, because users can lose roles. */

@@ -34,6 +34,7 @@ import org.apache.zeppelin.clustering.storage.NoteVersions;
 import org.apache.zeppelin.clustering.storage.OwnStorage;
 import org.apache.zeppelin.clustering.storage.remote.Stamp;
 import org.apache.zeppelin.clustering.storage.transfer.HistoryBackup;
+import org.apache.zeppelin.clustering.zeppelin.access.VisibleVersions;
 import org.apache.zeppelin.clustering.zeppelin.release.NoteBytes;
 import org.apache.zeppelin.clustering.zeppelin.release.NoteLoads;
 import org.apache.zeppelin.clustering.zeppelin.release.UnloadableNoteException;
@@ -55,6 +56,7 @@ import org.apache.zeppelin.user.AuthenticationInfo;
 public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
 
   private final OwnStorage storage;
+  private final VisibleVersions visible;
   private final ZeppelinRelease zeppelin;
   private final NotebookRepo former;
   private final Supplier<NoteWriter> writer;
@@ -69,6 +71,7 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
    */
   public OwnNotebookRepo(
       OwnStorage storage,
+      VisibleVersions visible,
       ZeppelinRelease zeppelin,
       NotebookRepo former,
       Supplier<NoteWriter> writer,
@@ -76,6 +79,7 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
       Supplier<Optional<Requester>> requester) {
     this.requester = requester;
     this.storage = storage;
+    this.visible = visible;
     this.zeppelin = zeppelin;
     this.former = former;
     this.writer = writer;
@@ -185,6 +189,8 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
   @Override
   public Note get(String noteId, String notePath, String revId, AuthenticationInfo subject)
       throws IOException {
+    // The gates refuse the requests that they know, with a reason. Zeppelin hides this error.
+    visible.require(noteId, revId, requester.get().map(Requester::names).orElse(Set.of()));
     Streamed text = storage.stream(noteId, revId);
     try {
       return NoteLoads.load(
@@ -280,8 +286,11 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
   public List<Revision> revisionHistory(String noteId, String notePath, AuthenticationInfo subject)
       throws IOException {
     // Programs that use Zeppelin's REST API expect only the revisions that somebody has named.
-    boolean all = requester.get().filter(Requester::isFromPage).isPresent();
-    return newestFirst(all ? storage.history().list(noteId) : storage.revisions(noteId));
+    Optional<Requester> page = requester.get().filter(Requester::isFromPage);
+    return newestFirst(
+        page.isPresent()
+            ? visible.of(noteId).apply(page.get().names())
+            : storage.revisions(noteId));
   }
 
   /** Converts a list that has the newest revision last. */
@@ -295,7 +304,7 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
   public Note setNoteRevision(
       String noteId, String notePath, String revId, AuthenticationInfo subject) throws IOException {
     Note note = get(noteId, notePath, revId, subject);
-    // The hook of this method sets the user of a restored schedule.
+    // The hook of this method gives the note its present schedule.
     note.setConfig(note.getConfig());
     saver.get().save(noteId, note, () -> save(note, subject));
     return note;

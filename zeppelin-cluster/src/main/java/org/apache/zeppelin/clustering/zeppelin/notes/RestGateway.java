@@ -22,7 +22,6 @@ import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.records.Run;
 import org.apache.zeppelin.clustering.notes.forwarding.LongAnswer;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
-import org.apache.zeppelin.clustering.notes.saves.Change;
 import org.apache.zeppelin.clustering.notes.saves.RefusalException;
 import org.apache.zeppelin.clustering.notes.saves.RequestContext;
 import org.apache.zeppelin.clustering.notes.saves.RequestContexts;
@@ -253,26 +252,39 @@ public final class RestGateway implements ClusterRest {
     if (noteId.isEmpty()) {
       return null;
     }
-    Answer denied = asker.hasToLogIn() ? denial(call, noteId.get(), asker) : null;
     Optional<RequestContexts> present = contexts.get();
-    if (denied != null || present.isEmpty()) {
-      return denied;
+    if (present.isEmpty()) {
+      return denial(call, noteId.get(), asker).orElse(null);
+    }
+    RequestContext request = present.get().begin();
+    request.checks(noteId.get(), NoteRequests.right(call.method(), call.path()) == Right.READ);
+    Optional<Answer> denied = denial(call, noteId.get(), asker);
+    if (denied.isPresent() || request.lacks(noteId.get())) {
+      return denied.orElse(null);
     }
     try {
-      Change change = NoteRequests.change(call.method(), call.path());
-      RequestContext request = present.get().begin();
-      request.admit(
+      Requester requester =
           new Requester(
               noteId.get(),
-              change,
+              NoteRequests.change(call.method(), call.path()),
               call.user(),
               asker::roles,
               NoteRequests.cause(call.method(), call.path()),
-              false));
+              false);
+      Optional<String> version = NoteRequests.version(call.method(), call.path(), call.body());
+      if (version.isPresent()) {
+        rights.requireVersion(noteId.get(), version.get(), requester.names());
+      }
+      request.admit(requester);
       if (NoteRequests.exports(call.method(), call.path())) {
+        // The stored text can be newer than the permissions of the first check.
         return exports
             .body(noteId.get())
-            .map(body -> new Answer(200, "application/json", body))
+            .map(
+                body ->
+                    denial(call, noteId.get(), asker)
+                        .orElse(new Answer(200, "application/json", body)))
+            .filter(any -> !request.lacks(noteId.get()))
             .orElse(null);
       }
       if (NoteRequests.awaitsParagraph(call.method(), call.path())) {
@@ -293,15 +305,17 @@ public final class RestGateway implements ClusterRest {
     }
   }
 
-  private Answer denial(Call call, String noteId, Asker asker) {
+  private Optional<Answer> denial(Call call, String noteId, Asker asker) {
+    if (!asker.hasToLogIn()) {
+      return Optional.empty();
+    }
     Set<String> names = new HashSet<>(asker.roles());
     names.add(asker.name());
     Right right = NoteRequests.right(call.method(), call.path());
     return rights
         .refusal(right, noteId, asker.name(), names)
         .or(() -> refusalOfSession(call, asker.name(), names))
-        .map(sentence -> answer(403, "FORBIDDEN", sentence))
-        .orElse(null);
+        .map(sentence -> answer(403, "FORBIDDEN", sentence));
   }
 
   /**
@@ -414,6 +428,8 @@ public final class RestGateway implements ClusterRest {
     switch (e.reason()) {
       case CONFLICT:
         return answer(409, "CONFLICT", e.getMessage());
+      case GONE:
+        return answer(404, "NOT_FOUND", e.getMessage());
       case TOO_MANY_STARTS:
         return answer(429, "TOO_MANY_REQUESTS", e.getMessage());
       default:

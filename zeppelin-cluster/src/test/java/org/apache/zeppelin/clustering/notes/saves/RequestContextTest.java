@@ -43,6 +43,7 @@ import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
 import org.apache.zeppelin.clustering.rpc.wire.RestCall;
 import org.apache.zeppelin.clustering.storage.NoteVersions;
 import org.apache.zeppelin.clustering.storage.OwnStorage;
+import org.apache.zeppelin.clustering.zeppelin.access.VisibleVersions;
 import org.apache.zeppelin.clustering.zeppelin.notes.FileImport;
 import org.apache.zeppelin.clustering.zeppelin.notes.OwnNotebookRepo;
 import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinNotes;
@@ -411,7 +412,14 @@ public class RequestContextTest {
     ZeppelinRelease zeppelin = mock(ZeppelinRelease.class);
     when(zeppelin.parse(null, NOTE, "{}")).thenReturn(parsed);
     when(storage.history()).thenReturn(mock(NoteVersions.class, Mockito.RETURNS_MOCKS));
-    return new OwnNotebookRepo(storage, zeppelin, null, () -> writer, () -> saver, Optional::empty);
+    return new OwnNotebookRepo(
+        storage,
+        mock(VisibleVersions.class),
+        zeppelin,
+        null,
+        () -> writer,
+        () -> saver,
+        Optional::empty);
   }
 
   /** A write that has failed may be durable, so the storage can differ from the memory. */

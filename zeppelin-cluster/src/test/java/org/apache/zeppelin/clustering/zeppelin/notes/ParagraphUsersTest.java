@@ -139,7 +139,7 @@ public class ParagraphUsersTest {
     ZeppelinRelease zeppelin = mock(ZeppelinRelease.class);
     when(zeppelin.parse(null, ID, file)).thenReturn(parsed);
     OwnNotebookRepo repo =
-        new OwnNotebookRepo(storage, zeppelin, null, () -> null, () -> null, Optional::empty);
+        new OwnNotebookRepo(storage, null, zeppelin, null, () -> null, () -> null, Optional::empty);
     repo.afterRead(users::parsed);
     return repo.get(ID, "/name", AuthenticationInfo.ANONYMOUS).getParagraph(0);
   }

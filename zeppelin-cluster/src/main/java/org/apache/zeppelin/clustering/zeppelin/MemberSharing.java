@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.zeppelin;
+
+import java.io.IOException;
+import java.util.function.Supplier;
+import org.apache.zeppelin.clustering.access.Permission;
+import org.apache.zeppelin.clustering.content.VersionReaders;
+import org.apache.zeppelin.clustering.notes.saves.RequestContext;
+import org.apache.zeppelin.clustering.zeppelin.access.PermissionGateway;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The steps around a change of a note's permissions, on its owner. New readers get nothing from
+ * before the change, and former readers nothing from after it. Any thread may call.
+ */
+final class MemberSharing implements PermissionGateway.Member {
+  private static final Logger LOGGER = LoggerFactory.getLogger(MemberSharing.class);
+
+  /** Far longer than a read takes, unless its client stalls. */
+  private static final long READ_MILLIS = 10_000;
+
+  private final Supplier<ClusterMember> member;
+
+  MemberSharing(Supplier<ClusterMember> member) {
+    this.member = member;
+  }
+
+  @Override
+  public void afterChange(String noteId) {
+    if (!member.get().contexts().awaitReads(noteId, READ_MILLIS)) {
+      LOGGER.warn("Permissions changed during a read that has not ended note={}", noteId);
+    }
+    // Those reads can have subscribed their pages.
+    member.get().subscriptions().endUnpermitted(noteId);
+  }
+
+  @Override
+  public RequestContext request() {
+    return member.get().contexts().current();
+  }
+
+  @Override
+  public void beforeSharing(String noteId, Permission present, Permission wanted)
+      throws IOException {
+    ClusterMember owner = member.get();
+    if (!owner.hasOwnStorage()) {
+      return;
+    }
+    try {
+      // A later save would keep a version with the text that a user has just deleted.
+      owner.saver().flush(noteId);
+      if (wanted.disowns(present)) {
+        owner
+            .history()
+            .changeReaders(
+                noteId,
+                version -> VersionReaders.seal(version, present.names(Permission.Kind.OWNERS)));
+      }
+    } catch (IOException e) {
+      throw new IOException(
+          "The note's permissions were not changed, because it must be saved before it is shared: "
+              + e.getMessage(),
+          e);
+    }
+  }
+}

@@ -1,0 +1,129 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.storage;
+
+import static org.apache.zeppelin.clustering.content.VersionCause.DELETE_PARAGRAPH;
+import static org.apache.zeppelin.clustering.storage.VersionedNote.ID;
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.content.VersionReaders;
+import org.apache.zeppelin.clustering.metadata.Format;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
+import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
+import org.junit.After;
+import org.junit.Rule;
+import org.junit.Test;
+import org.junit.rules.TemporaryFolder;
+
+/** Who sees the stored versions of a note. */
+public class VersionReadersTest {
+  private static final List<String> USERS = List.of("ann", "bob", "eve", "kim");
+  private static final List<String> ANN = List.of("ann");
+
+  @Rule public final TemporaryFolder folder = new TemporaryFolder();
+
+  private VersionedNote note;
+  private int texts;
+
+  private void create(int format) throws IOException {
+    note = new VersionedNote(folder.newFolder().toPath(), format);
+    note.create("/plan", "first");
+  }
+
+  @After
+  public void close() {
+    note.close();
+  }
+
+  private void keepVersionFor(PermissionEntry permission) throws IOException {
+    note.metadata.apply(Schema.PERMISSIONS.put(ID, permission));
+    note.change(DELETE_PARAGRAPH, "text " + ++texts);
+  }
+
+  private void changeReaders(Consumer<StoredRevision> change) throws IOException {
+    note.versions.changeReaders(ID, note.claim(), change);
+  }
+
+  /** The users who see each version, the newest last. */
+  private List<List<String>> seers(String... owners) throws IOException {
+    return note.versions.list(ID).stream()
+        .map(
+            version ->
+                USERS.stream()
+                    .filter(user -> VersionReaders.sees(version, List.of(owners), Set.of(user)))
+                    .collect(Collectors.toList()))
+        .collect(Collectors.toList());
+  }
+
+  private static List<String> some(Random random) {
+    return random.nextInt(8) == 0 ? List.of() : List.of(USERS.get(random.nextInt(USERS.size())));
+  }
+
+  @Test
+  public void aVersionIsForThoseWhoHadAnyRightAlsoAfterAPurgeAndARestore() throws IOException {
+    create(Format.UNDERSTOOD);
+    Random random = new Random(1);
+    List<List<String>> expected = new ArrayList<>();
+    for (int i = 0; i < 15; i++) {
+      List<List<String>> sets = List.of(some(random), some(random), some(random), some(random));
+      keepVersionFor(new PermissionEntry(sets.get(0), sets.get(1), sets.get(2), sets.get(3)));
+      expected.add(
+          USERS.stream()
+              .filter(user -> sets.stream().anyMatch(set -> set.isEmpty() || set.contains(user)))
+              .collect(Collectors.toList()));
+    }
+    assertEquals(expected, seers());
+
+    note.versions.purge(ID, note.claim(), Optional.of(note.versions.list(ID).get(0).getId()));
+    note.remove();
+    note.failOver();
+    note.restore();
+    expected.remove(0);
+    // The text at the removal.
+    expected.add(expected.get(expected.size() - 1));
+    assertEquals(expected, seers());
+  }
+
+  @Test
+  public void theFormatOfTheLastReleaseHasVersionsOnlyForOwners() throws IOException {
+    create(Format.HISTORIES + 1);
+    keepVersionFor(new PermissionEntry(ANN, List.of(), List.of(), List.of()));
+    changeReaders(version -> VersionReaders.seal(version, Set.of("ann")));
+
+    assertFalse(note.versions.list(ID).get(0).isSetReaders());
+    assertEquals(List.of(ANN), seers("ann"));
+    assertEquals(List.of(List.of()), seers());
+  }
+
+  @Test
+  public void laterOwnersGetThePastUnlessTheNoteHasHadNoOwners() throws IOException {
+    create(Format.UNDERSTOOD);
+    keepVersionFor(new PermissionEntry(ANN, ANN, ANN, ANN));
+    keepVersionFor(new PermissionEntry(ANN, List.of(), ANN, ANN));
+    assertEquals(List.of(List.of("ann", "bob"), USERS), seers("bob"));
+
+    changeReaders(version -> VersionReaders.seal(version, Set.of("bob")));
+    changeReaders(version -> VersionReaders.seal(version, Set.of("eve")));
+    assertEquals(List.of(List.of("ann", "bob"), USERS), seers("eve"));
+  }
+
+  @Test
+  public void aRenameMovesTheVersionsAndAHandOverGivesThemToNobody() throws IOException {
+    create(Format.UNDERSTOOD);
+    keepVersionFor(new PermissionEntry(ANN, ANN, ANN, ANN));
+    changeReaders(version -> VersionReaders.rename(version, "ann", Optional.of("bob")));
+    assertEquals(List.of(List.of("bob")), seers());
+
+    changeReaders(version -> VersionReaders.rename(version, "bob", Optional.empty()));
+    assertEquals(List.of(List.of("kim")), seers("kim"));
+  }
+}
