@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import {tellRefusedSettings} from './script.mjs';
+import {guardCalls, tellRefusedSettings} from './script.mjs';
 
 function told(method, path, status, response) {
   class Request extends EventTarget {
@@ -30,4 +30,29 @@ test('other requests are left to Zeppelin', () => {
   assert.equal(told('GET', 'interpreter/setting/sh', 404, '{}'), '');
   assert.equal(told('PUT', 'interpreter/setting/restart/sh', 500, '{}'), '');
   assert.equal(told('PUT', 'notebook/A', 500, '{}'), '');
+});
+
+test("a request to Zeppelin's server that is not admitted goes nowhere", () => {
+  const sent = [];
+  class Request {
+    open(...parameters) {
+      sent.push(parameters.join(' '));
+    }
+  }
+  const link = () => ({
+    set href(target) {
+      const {host, pathname} = new URL(target, 'http://host/');
+      Object.assign(this, {host, pathname});
+    },
+  });
+  const fetch = (target) => sent.push(target.url ?? target);
+  const page = {location: {host: 'host'}, document: {createElement: link}, XMLHttpRequest: Request, fetch};
+  guardCalls(page, (method, path) => method === 'GET' || path !== '/api/n');
+  new Request().open('PUT', 'api/n', true);
+  new Request().open('GET', 'api/n', true);
+  page.fetch('/api/n', {method: 'POST'});
+  page.fetch({url: 'http://host/api/n', method: 'DELETE'});
+  page.fetch('/api/n');
+  page.fetch('http://other/api/n', {method: 'POST'});
+  assert.deepEqual(sent, ['PUT about:invalid true', 'GET api/n true', 'about:invalid', 'about:invalid', '/api/n', 'http://other/api/n']);
 });

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import {trials} from './random.mjs';
-import {applyPatch, changed, digest, hunks, makePatch, merge} from './script.mjs';
+import {applyPatch, changed, digest, encodeHalves, hunks, makePatch, merge, movedSelection, startOfPatch} from './script.mjs';
 
 const PIECES = ['a', 'b', 'word', ' ', '\r\n', '%20', '+', '@@', '\u00e4', '\u{1f600}', '\u{1f601}', '\u{1fa00}'];
 
@@ -27,6 +27,47 @@ test('a patch gives the new text', () => trials(1000, (random) => {
   const [base, text] = [start + someText(random) + end, start + someText(random) + end];
   assert.equal(applyPatch(base, makePatch(base, text)), text);
 }));
+
+test('a patch tells where its author has typed', () => trials(1000, (random) => {
+  const [start, typed, end] = [someText(random), random.pick(PIECES) + someText(random), someText(random)];
+  const [base, text] = [start + end, start + typed + end];
+  const patch = makePatch(base, text, start.length);
+  assert.equal(applyPatch(base, patch), text);
+  assert.deepEqual(hunks(base, text, startOfPatch(patch)), [{from: start.length, to: start.length, text: typed}]);
+}));
+
+test('a wrong position changes no text, and splits no character or line end', () => trials(3000, (random) => {
+  const [base, text] = [1, 2].map(() => someText(random, ['\r\n', '\u{1f600}']));
+  const at = random.below(base.length + 2);
+  assert.equal(applyPatch(base, makePatch(base, text, at)), text);
+  assert.equal(changed(base, hunks(base, text, at)), text);
+  hunks(base, text, at).forEach(({from}) => assert.doesNotMatch(base.slice(0, from), /\p{Cs}|\r$/u));
+}));
+
+test("Zeppelin's patches can begin and end inside a surrogate pair", () => trials(1000, (random) => {
+  const [base, added] = [1, 2].map(() => someText(random, [...PIECES, '%u1234']));
+  const at = random.below(base.length + 1);
+  const lines = [` ${base.slice(0, at)}`, `+${added}`, ` ${base.slice(at)}`].map((line) => line[0] + encodeHalves(line.slice(1), encodeURI));
+  assert.equal(applyPatch(base, `@@ -1,1 +1,1 @@\n${lines.join('\n')}\n`), base.slice(0, at) + added + base.slice(at));
+}));
+
+for (const [before, text, after] of [
+  ['# todo[]', '# todo\nmilk', '# todo[]\nmilk'],
+  ['a[]b', 'a-b', 'a[]-b'],
+  ['a\n[]', 'a\nb\n', 'a\n[]b\n'],
+  ['a\n[]c', 'a\nb\nc', 'a\nb\n[]c'],
+  ['a[b]c', 'a-b-c', 'a-[b]-c'],
+  ['a]b[c', 'a-b-c', 'a-]b[-c'],
+  ['one tw[]o end', 'one end', 'one []end'],
+  ['a b[] c', 'xyz b d', 'xyz b[] d'],
+]) {
+  test(`the selection ${JSON.stringify(before)} becomes ${JSON.stringify(after)}`, () => {
+    const endsIn = (marked) => [marked.replace(']', '').indexOf('['), marked.replace('[', '').indexOf(']')];
+    const base = before.replace(/[[\]]/g, '');
+    const moved = movedSelection(base, hunks(base, text), endsIn(before));
+    assert.deepEqual(moved, endsIn(after));
+  });
+}
 
 test('a patch for another text is refused', () => {
   assert.equal(applyPatch('other', makePatch('one', 'two')), undefined);

@@ -58,11 +58,17 @@
       getValue: () => area.value,
       getNewLineCharacter: () => '\n',
       indexToPosition: (index) => index,
+      positionToIndex: (position) => position,
       replace: ({start, end}, text) => area.setRangeText(text, start, end, 'preserve'),
     };
     const session = {getDocument: () => lines, markUndoGroup() {}, getUndoManager: () => ({reset() {}})};
     const setReadOnly = (readOnly) => Object.assign(area, {readOnly});
-    area.env = {editor: {getSession: () => session, _signal() {}, getReadOnly: () => area.readOnly, setReadOnly}};
+    const selection = {
+      getSelectionAnchor: () => area.selectionDirection === 'backward' ? area.selectionEnd : area.selectionStart,
+      getSelectionLead: () => area.selectionDirection === 'backward' ? area.selectionStart : area.selectionEnd,
+      setSelectionRange: ({start, end}, backward) => area.setSelectionRange(start, end, backward ? 'backward' : 'forward'),
+    };
+    area.env = {editor: {getSession: () => session, selection, _signal() {}, getReadOnly: () => area.readOnly, setReadOnly}};
     area.oninput = () => typed(area);
     area.onblur = () => setTimeout(() => commit(area));
     area.onkeydown = ({ctrlKey, altKey, shiftKey, key}) => {

@@ -40,6 +40,7 @@ public final class MenuEntry {
           "editors",
           "banner",
           "refusals",
+          "past",
           "socket");
 
   private MenuEntry() {}

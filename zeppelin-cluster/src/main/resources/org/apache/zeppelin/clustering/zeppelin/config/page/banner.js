@@ -45,9 +45,9 @@ export class Banner {
    * @param {string} sentence
    * @param {{id: string, text: string}} [unsaved] a text that the user can copy
    * @param {() => void} [closed]
+   * @param {string} [key] as for `card`
    */
-  tell(sentence, unsaved, closed) {
-    const key = unsaved?.id ?? sentence;
+  tell(sentence, unsaved, closed, key = unsaved?.id ?? sentence) {
     const card = this.card(key, sentence);
     const close = document.createElement('button');
     close.textContent = 'Close';

@@ -4,11 +4,12 @@
 
 import {WHOLE_NOTE, isValueOf, withForm} from './fields.js';
 import {follow} from './note.js';
-import {hunks} from './text.js';
+import {hunks, movedSelection} from './text.js';
 
 /**
  * @import {Editor} from './edits.js'
  * @import {Message, Note} from './note.js'
+ * @import {Hunk} from './text.js'
  */
 
 const EDITORS = '.monaco-editor[data-uri], .ace_editor';
@@ -18,49 +19,94 @@ const TEXT_BOXES = '.dynamicForm input.form-control, zeppelin-notebook-paragraph
 const FOCUS_MILLIS = 1500;
 
 /**
- * @param {any} model
- * @param {() => void} written
- * @returns {Pick<Editor, 'read' | 'write'>}
+ * @typedef {object} Surface the text of an editor of either kind; positions count UTF-16 code units
+ * @property {() => string} read
+ * @property {() => string} lineEnd
+ * @property {() => number[]} selection its anchor and its cursor; empty if they are unknown
+ * @property {(ends: number[]) => void} select
+ * @property {(changes: Hunk[]) => void} apply also clears the undo history
+ * @property {() => void} [announce] lets Zeppelin's code read the new text
  */
-function ofMonaco(model, written) {
+
+/**
+ * @param {any} model
+ * @param {any} [monaco] its editor
+ * @returns {Surface}
+ */
+function ofMonaco(model, monaco) {
   return {
     read: () => model.getValue(),
-    write(text) {
-      const changes = hunks(model.getValue(), text.replace(/\r?\n/g, model.getEOL())).map((hunk) => {
+    lineEnd: () => model.getEOL(),
+    selection() {
+      const [only, other] = monaco?.getSelections() ?? [];
+      return !only || other ? [] : [
+        model.getOffsetAt({lineNumber: only.selectionStartLineNumber, column: only.selectionStartColumn}),
+        model.getOffsetAt(only.getPosition()),
+      ];
+    },
+    select(ends) {
+      const [anchor, cursor] = ends.map((at) => model.getPositionAt(at));
+      monaco.setSelection({
+        selectionStartLineNumber: anchor.lineNumber, selectionStartColumn: anchor.column,
+        positionLineNumber: cursor.lineNumber, positionColumn: cursor.column,
+      });
+    },
+    apply(changes) {
+      model.applyEdits(changes.map((hunk) => {
         const [start, end] = [hunk.from, hunk.to].map((at) => model.getPositionAt(at));
         const range = {
           startLineNumber: start.lineNumber, startColumn: start.column, endLineNumber: end.lineNumber, endColumn: end.column,
         };
+        /* Otherwise a cursor at an insertion would select it. */
         return {range, text: hunk.text, forceMoveMarkers: true};
-      });
-      model.applyEdits(changes);
+      }));
       /* The only public way to clear the history is setValue, which moves the cursor to the start. */
       model._commandManager.clear();
-      written();
     },
   };
 }
 
 /**
  * @param {any} ace
- * @param {() => void} written
- * @returns {Pick<Editor, 'read' | 'write'>}
+ * @returns {Surface}
  */
-function ofAce(ace, written) {
+function ofAce(ace) {
   const lines = ace.getSession().getDocument();
   return {
     read: () => lines.getValue(),
-    write(text) {
-      for (const hunk of hunks(lines.getValue(), text.replace(/\r?\n/g, lines.getNewLineCharacter())).reverse()) {
+    lineEnd: () => lines.getNewLineCharacter(),
+    selection: () => ace.inMultiSelectMode ? []
+      : [ace.selection.getSelectionAnchor(), ace.selection.getSelectionLead()].map((each) => lines.positionToIndex(each)),
+    select(ends) {
+      const [start, end] = [Math.min(...ends), Math.max(...ends)].map((at) => lines.indexToPosition(at));
+      ace.selection.setSelectionRange({start, end}, ends[0] > ends[1]);
+    },
+    apply(changes) {
+      for (const hunk of [...changes].reverse()) {
         lines.replace({start: lines.indexToPosition(hunk.from), end: lines.indexToPosition(hunk.to)}, hunk.text);
       }
       ace.getSession().markUndoGroup();
       ace.getSession().getUndoManager().reset();
-      written();
-      /* After a patch, Zeppelin puts the cursor back at this event. It must come before the next key. */
-      ace._signal('input', {});
     },
+    /* After a patch, Zeppelin puts the cursor back at this event. It must come before the next key. */
+    announce: () => ace._signal('input', {}),
   };
+}
+
+/**
+ * Both editors would move a cursor behind what is inserted at it, and so into the words of a colleague.
+ * @param {Surface} surface
+ * @param {string} text
+ * @param {number} [at] as for `hunks`
+ */
+function writeInto(surface, text, at) {
+  const base = surface.read();
+  const changes = hunks(base, text.replace(/\r?\n/g, surface.lineEnd()), at);
+  const ends = movedSelection(base, changes, surface.selection());
+  surface.apply(changes);
+  if (ends.length > 0 && String(ends) !== String(surface.selection())) {
+    surface.select(ends);
+  }
 }
 
 /**
@@ -116,9 +162,11 @@ function classicFormOf(box) {
 }
 
 export class Editors {
-  constructor() {
-    /** @type {WeakSet<Element>} */
-    this.used = new WeakSet();
+  /** @param {() => boolean} locked whether the page shows an earlier version */
+  constructor(locked) {
+    this.locked = locked;
+    /** @type {WeakMap<Element, number | undefined>} the editors that have had a key or a click, and where the last input began */
+    this.used = new WeakMap();
     /** @type {Note} only the ids of the paragraphs that Zeppelin's code has got */
     this.note = {id: '', paragraphs: []};
     /** @type {Map<string, Element>} the paragraphs of the new interface, which have no id before 0.12.1 */
@@ -137,6 +185,10 @@ export class Editors {
     this.touched = false;
     addEventListener('pointerdown', ({target}) => {
       this.touched ||= target instanceof Element && Boolean(target.closest(`${EDITORS}, input, textarea`));
+      const element = target instanceof Element && target.closest(EDITORS);
+      if (element) {
+        this.used.set(element, undefined);
+      }
     }, true);
     for (const type of ['keydown', 'input', 'paste', 'cut', 'drop']) {
       addEventListener(type, (event) => event.target instanceof Element && this.takeInput(event, event.target), true);
@@ -166,20 +218,22 @@ export class Editors {
     }
     const element = target.closest(EDITORS);
     if (element) {
-      this.used.add(element);
+      this.used.set(element, Math.min(...this.surfaceOf(element)?.selection() ?? []));
       this.keepWritable(element);
     }
   }
 
   /**
    * Zeppelin locks an editor when the status of a run arrives, and so drops keys in the middle of a word. The run has
-   * its own copy of the code.
+   * its own copy of the code. The classic interface does not lock the editors of a version.
    * @param {any} element
    */
   keepWritable(element) {
     const ace = element.env?.editor;
     const monaco = this.monacos.get(element.parentElement);
-    if (!(ace?.getReadOnly() ?? monaco?.getRawOptions().readOnly)) {
+    if (this.locked()) {
+      ace?.setReadOnly(true);
+    } else if (!(ace?.getReadOnly() ?? monaco?.getRawOptions().readOnly)) {
       this.writable = element;
     } else if (element === this.writable) {
       ace?.setReadOnly(false);
@@ -255,13 +309,28 @@ export class Editors {
     /** @type {any} */
     const element = document.getElementById(`${paragraphId}_editor`) ?? this.boxes.get(paragraphId)
       ?.querySelector('zeppelin-notebook-paragraph-code-editor .monaco-editor[data-uri]');
-    if (!element?.isConnected) {
-      return undefined;
-    }
+    const surface = element?.isConnected ? this.surfaceOf(element) : undefined;
+    return surface && {
+      used: this.used.has(element),
+      focused: element.contains(document.activeElement),
+      typedFrom: this.used.get(element),
+      read: surface.read,
+      write(text, at) {
+        writeInto(surface, text, at);
+        written();
+        surface.announce?.();
+      },
+    };
+  }
+
+  /**
+   * @param {any} element
+   * @returns {Surface | undefined}
+   */
+  surfaceOf(element) {
     const {monaco} = /** @type {any} */ (window);
     const model = element.dataset.uri && monaco?.editor.getModel(monaco.Uri.parse(element.dataset.uri));
-    const editor = model ? ofMonaco(model, written) : element.env && ofAce(element.env.editor, written);
-    return editor && {...editor, used: this.used.has(element), focused: element.contains(document.activeElement)};
+    return model ? ofMonaco(model, this.monacos.get(element.parentElement)) : element.env && ofAce(element.env.editor);
   }
 
   /** For a moment, only the user can move the focus, or move the view away from the present editor or field. */

@@ -6,7 +6,7 @@ import {WHOLE_NOTE, WITH_TEXT, carried, carrying, contents, digestsOf, fieldsOf,
 import {differences, equal, follow, isInTrash, looksSame} from './note.js';
 import {PersonalCopies} from './personal.js';
 import {placeOf, premiseOf, refuseBehind} from './premises.js';
-import {applyPatch, digest, forEditors, makePatch, merge, sameLines} from './text.js';
+import {applyPatch, digest, forEditors, makePatch, merge, sameLines, startOfPatch} from './text.js';
 
 /**
  * @import {Fields} from './fields.js'
@@ -16,8 +16,10 @@ import {applyPatch, digest, forEditors, makePatch, merge, sameLines} from './tex
  * @typedef {object} Editor
  * @property {boolean} used false while it may still be loading the text that the page was sent
  * @property {boolean} focused
+ * @property {number} [typedFrom] where the user's last input has begun
  * @property {() => string} read
- * @property {(text: string) => void} write keeps cursor and selection; clears the undo history, as Zeppelin does
+ * @property {(text: string, at?: number) => void} write keeps cursor and selection; clears the undo history, as Zeppelin
+ *   does; at: where the author of the text has probably typed
  *
  * @typedef {object} Page
  * @property {(message: Message) => void} show passes a message to Zeppelin's code
@@ -38,8 +40,8 @@ import {applyPatch, digest, forEditors, makePatch, merge, sameLines} from './tex
  * @property {number} [since] when the user made it, in milliseconds; absent if this script did
  * @property {boolean} [late] it has waited while the page may have missed changes
  * @property {boolean} [outage] it has waited while no server could take it
- * @property {{id: string, before: string, after: string, base?: string, sent?: string, conflict?: string}} [edit]
- *   its change of a text; base and sent are before and after at its last transmission; conflict: its signs
+ * @property {{id: string, before: string, after: string, at?: number, base?: string, sent?: string, conflict?: string}} [edit]
+ *   its change of a text; at: where it has probably begun; base and sent are before and after at its last transmission; conflict: its signs
  * @property {Premise} [premise]
  * @property {Request[]} [binds] the variables that a button has set for its run
  * @property {boolean} [early] it sets a variable that an earlier run may not have read yet
@@ -169,7 +171,7 @@ export class Edits {
     const at = view < 0 ? this.requests.length : view;
     if (text !== undefined) {
       const {id} = message.data;
-      request.edit = {id, before: this.wanted(id), after: text};
+      request.edit = {id, before: this.wanted(id), after: text, at: this.usedEditor(id)?.typedFrom};
       if (message.op === 'PATCH_PARAGRAPH') {
         const last = this.requests[at - 1];
         if (sameLines(request.edit.before, text)) {
@@ -267,6 +269,11 @@ export class Edits {
     }
   }
 
+  /** The new interface makes no patch for an editor that the user has emptied. */
+  addEmptied() {
+    this.addDrafts(this.note.paragraphs.filter(({id}) => this.usedEditor(id)?.read() === ''));
+  }
+
   /** Zeppelin reads the permissions, and whether the note is in the trash, only when it gets a whole note. */
   redrawLater() {
     this.redrawDue = true;
@@ -340,7 +347,7 @@ export class Edits {
         op = 'COMMIT_PARAGRAPH';
         Object.assign(data, this.content(paragraph, edit.after));
       } else {
-        Object.assign(data, {noteId: this.note.id, patch: makePatch(before, edit.after)});
+        Object.assign(data, {noteId: this.note.id, patch: makePatch(before, edit.after, edit.at)});
       }
       if (edit.conflict && op !== 'RUN_PARAGRAPH') {
         const signs = `${digest(edit.after)} ${edit.conflict} ${paragraph.config?.[CONFLICT]}`;
@@ -417,9 +424,10 @@ export class Edits {
    * Records the text of the owner, and puts the user's changes on top of it.
    * @param {Paragraph} paragraph
    * @param {string} text
+   * @param {number} [at] where its author has typed
    * @returns {boolean} whether the page needs a message with the result
    */
-  takeText(paragraph, text) {
+  takeText(paragraph, text, at) {
     const {id} = paragraph;
     const echo = this.requests.some(({edit, state}) => state === 'sent' && edit?.id === id && edit.after === text);
     if (echo || text === (paragraph.text ?? '')) {
@@ -427,16 +435,17 @@ export class Edits {
       return false;
     }
     this.addDrafts([paragraph]);
-    return this.rebase(paragraph, text, this.wanted(id));
+    return this.rebase(paragraph, text, this.wanted(id), at);
   }
 
   /**
    * @param {Paragraph} paragraph
    * @param {string} text of the owner
    * @param {string} shown the text of the page
+   * @param {number} [at] as for `takeText`
    * @returns {boolean} whether the page needs a message with the result
    */
-  rebase(paragraph, text, shown) {
+  rebase(paragraph, text, shown, at) {
     let result = {text, conflict: false};
     let signs = '';
     const origin = this.waiting(paragraph.id)[0]?.before;
@@ -458,7 +467,7 @@ export class Edits {
       return false;
     }
     const editor = this.usedEditor(paragraph.id);
-    editor?.write(forEditors(result.text));
+    editor?.write(forEditors(result.text), at);
     return !editor;
   }
 
@@ -549,7 +558,7 @@ export class Edits {
       if (paragraph && this.personal()) {
         this.copies.patched(paragraph, false);
       }
-      if (paragraph && text !== undefined && this.takeText(paragraph, text)) {
+      if (paragraph && text !== undefined && this.takeText(paragraph, text, startOfPatch(data.patch))) {
         this.show({op, data: {...data, patch: makePatch(forEditors(shown), forEditors(this.wanted(paragraph.id)))}});
       }
       return text !== undefined || this.personal();

@@ -5,7 +5,9 @@ import {Banner} from './banner.js';
 import {Editors, keepingTextBoxes, keepingTitle} from './editors.js';
 import {Exchange} from './exchange.js';
 import {Link} from './link.js';
-import {tellRefusedSettings} from './refusals.js';
+import {Past} from './past.js';
+import {guardCalls, tellRefusedSettings} from './refusals.js';
+import {encodeHalves} from './text.js';
 
 const TICK_MILLIS = 250;
 
@@ -17,7 +19,8 @@ const NativeSocket = WebSocket;
 const listen = EventTarget.prototype.addEventListener;
 
 const banner = new Banner();
-const editors = new Editors();
+const past = new Past(() => location.hash, (sentence) => sentence ? banner.tell(sentence, undefined, undefined, 'past') : banner.card('past', ''));
+const editors = new Editors(() => past.isOpen());
 
 /** @type {LastingSocket | undefined} */
 let lasting;
@@ -165,6 +168,11 @@ class LastingSocket extends EventTarget {
 
   /** @param {import('./note.js').Message} message */
   show(message) {
+    past.forPage(message).forEach((each) => this.draw(each));
+  }
+
+  /** @param {import('./note.js').Message} message */
+  draw(message) {
     if (message.op === 'COLLABORATIVE_MODE_STATUS') {
       this.together = message.data.status;
     }
@@ -214,13 +222,16 @@ class LastingSocket extends EventTarget {
   /** @param {string} text */
   pass(text) {
     if (!text.startsWith('{"op":"CLUSTER_') && !text.includes('{"clusterKnown":')) {
-      this.deliver(text);
+      past.forPage(JSON.parse(text)).forEach((message) => this.deliver(JSON.stringify(message)));
     }
   }
 
   /** @param {string} text */
   send(text) {
-    this.step(() => this.exchange.fromPage(JSON.parse(text)), () => this.link.wire?.send(text));
+    const message = JSON.parse(text);
+    if (past.admits(message)) {
+      this.step(() => this.exchange.fromPage(message), () => this.link.wire?.send(text));
+    }
   }
 
   close() {
@@ -242,7 +253,11 @@ class LastingSocket extends EventTarget {
   tick() {
     const {exchange, link} = this;
     link.tick();
+    past.missingRequests().forEach((message) => this.send(JSON.stringify(message)));
     this.step(() => {
+      if (this.together) {
+        exchange.edits?.addEmptied();
+      }
       exchange.tick(link.transferring());
       const oldest = exchange.requests.find(({kind}) => kind === 'change');
       const reason = !link.wire ? 'No server can be reached'
@@ -284,6 +299,11 @@ window.WebSocket = new Proxy(NativeSocket, {
   },
 });
 tellRefusedSettings(XMLHttpRequest.prototype, (sentence) => banner.tell(sentence));
+guardCalls(window, (method, path) => past.admitsCall(method, path));
+/* Zeppelin's patches can begin or end inside a surrogate pair. It would then fail, and send nothing. */
+window.encodeURI = new Proxy(encodeURI, {
+  apply: (encode, _, [text]) => lasting && !lasting.link.passive ? encodeHalves(String(text), encode) : encode(text),
+});
 setInterval(() => lasting?.tick(), TICK_MILLIS);
 addEventListener('offline', (event) => {
   /* The new interface would close its websocket, and load the note again over all that is typed meanwhile. */

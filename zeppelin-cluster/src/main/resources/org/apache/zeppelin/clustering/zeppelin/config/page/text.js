@@ -150,12 +150,43 @@ function wordHunks(base, text) {
 }
 
 /**
+ * The change as one insertion at this position, if it can be that. Two texts alone do not tell which of two equal
+ * characters is new, such as which of two line ends.
+ * @param {string} base
+ * @param {string} text
+ * @param {number} at
+ * @returns {Hunk | undefined}
+ */
+function insertion(base, text, at = Infinity) {
+  const added = text.slice(at, at + text.length - base.length);
+  const fits = added && !splitsCharacter(base, at) && base[at - 1] !== '\r' && text === base.slice(0, at) + added + base.slice(at);
+  return fits ? {from: at, to: at, text: added} : undefined;
+}
+
+/**
  * The same changes as single characters, which move a cursor least.
  * @param {string} base
  * @param {string} text
+ * @param {number} [at] where the author of the text has probably typed
  */
-export function hunks(base, text) {
-  return wordHunks(base, text).flatMap((hunk) => refined(base, trimmed(base, hunk), CHARACTERS));
+export function hunks(base, text, at) {
+  const typed = insertion(base, text, at);
+  return typed ? [typed] : wordHunks(base, text).flatMap((hunk) => refined(base, trimmed(base, hunk), CHARACTERS));
+}
+
+/**
+ * Where a selection is after the changes of somebody else. What they insert at its ends stays outside. A cursor stays
+ * in front of an insertion, because their own cursor is behind it. At the start of a line, it stays with that line.
+ * @param {string} base
+ * @param {Hunk[]} changes
+ * @param {number[]} ends in any order; equal for a cursor
+ */
+export function movedSelection(base, changes, ends) {
+  return ends.map((end) => changes.reduce((moved, {from, to, text}) => {
+    const beginsLine = text.endsWith('\n') && (base[end - 1] ?? '\n') === '\n' && /[^\r\n]/.test(base.charAt(end));
+    const passes = from < end || (to === end && (end < Math.max(...ends) || beginsLine));
+    return passes ? moved + from + text.length - Math.min(to, end) : moved;
+  }, end));
 }
 
 /**
@@ -260,9 +291,10 @@ export function merge(base, mine, theirs) {
  * Creates a patch in the text format of diff-match-patch, which Zeppelin uses.
  * @param {string} base
  * @param {string} text
+ * @param {number} [at] as for `hunks`
  */
-export function makePatch(base, text) {
-  const hunk = trimmed(base, {from: 0, to: base.length, text});
+export function makePatch(base, text, at) {
+  const hunk = insertion(base, text, at) ?? trimmed(base, {from: 0, to: base.length, text});
   let from = Math.max(0, hunk.from - CONTEXT);
   let to = Math.min(base.length, hunk.to + CONTEXT);
   from -= Number(splitsCharacter(base, from));
@@ -275,6 +307,29 @@ export function makePatch(base, text) {
     + line('-', base.slice(hunk.from, hunk.to))
     + line('+', hunk.text)
     + line(' ', base.slice(hunk.to, to));
+}
+
+/**
+ * Encodes a part of a patch. Half of a surrogate pair has no form in a URI, so it gets one that `decoded` reads.
+ * @param {string} text
+ * @param {(text: string) => string} encode
+ */
+export function encodeHalves(text, encode) {
+  return text.split(/(\p{Cs})/u).map((part, i) => i % 2 ? `%u${part.charCodeAt(0).toString(16)}` : encode(part)).join('');
+}
+
+/** @param {string} encoded */
+function decoded(encoded) {
+  return encoded.split(/%u(\w{4})/).map((part, i) => i % 2 ? String.fromCharCode(parseInt(part, 16)) : decodeURIComponent(part)).join('');
+}
+
+/**
+ * The position of the first change of a patch.
+ * @param {string} patch
+ */
+export function startOfPatch(patch) {
+  const [, from, context = ''] = /^@@ -(\d+).*\n(?: (.*))?/.exec(patch) ?? [];
+  return Math.max(0, Number(from ?? 0) - 1) + decoded(context).length;
 }
 
 /**
@@ -292,7 +347,7 @@ export function applyPatch(base, patch) {
       at = Number(header[1]) - (header[2] === ',0' ? 0 : 1);
       continue;
     }
-    const part = decodeURIComponent(line.slice(1));
+    const part = decoded(line.slice(1));
     const old = line[0] === '+' ? '' : part;
     const fresh = line[0] === '-' ? '' : part;
     if (!text.startsWith(old, at)) {
