@@ -2,9 +2,7 @@
 package org.apache.zeppelin.clustering.config;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -14,7 +12,7 @@ import java.util.function.Consumer;
 /** The values of all {@link Settings} on one server. Immutable. */
 public final class Config {
 
-  public static final Config DEFAULTS = new Config(Map.of(), Map.of(), List.of());
+  public static final Config DEFAULTS = new Config(Map.of(), Map.of());
 
   /** What an administrator has set. */
   public interface Source {
@@ -45,15 +43,9 @@ public final class Config {
   /** Of the settings whose value differs from the default, by key. */
   private final Map<String, String> places;
 
-  private final List<InvalidSettingException> misread;
-
-  private Config(
-      Map<Setting<?>, Object> values,
-      Map<String, String> places,
-      List<InvalidSettingException> misread) {
+  private Config(Map<Setting<?>, Object> values, Map<String, String> places) {
     this.values = values;
     this.places = places;
-    this.misread = List.copyOf(misread);
   }
 
   /**
@@ -75,10 +67,8 @@ public final class Config {
   public static Config read(Source source, Path home, Consumer<InvalidSettingException> invalid) {
     Map<Setting<?>, Object> values = new HashMap<>();
     Map<String, String> places = new HashMap<>();
-    List<InvalidSettingException> misread = new ArrayList<>();
     for (Setting<?> setting : Settings.ofServers()) {
       String key = setting.key();
-      String text = source.text(key, setting.defaultText);
       Path base = setting == Settings.NOTES_COPY_DIR ? (Path) values.get(Settings.DIR) : home;
       Object otherwise = setting.parse(setting.defaultText, base);
       try {
@@ -91,9 +81,8 @@ public final class Config {
       if (!values.get(setting).equals(otherwise)) {
         places.put(key, source.place(key));
       }
-      setting.misread(text, base).ifPresent(e -> misread.add(e.at(source.place(key))));
     }
-    return new Config(values, places, misread);
+    return new Config(values, places);
   }
 
   @SuppressWarnings("unchecked") // Only values of the setting's type are stored.
@@ -114,7 +103,7 @@ public final class Config {
   public <T> Config with(Setting<T> setting, T value) {
     Map<Setting<?>, Object> changed = new HashMap<>(values);
     changed.put(setting, value);
-    return new Config(changed, places, misread);
+    return new Config(changed, places);
   }
 
   public Config with(Setting<Long> setting, long value) {
@@ -140,11 +129,6 @@ public final class Config {
       }
     }
     return same;
-  }
-
-  /** The values that are in effect, but not with the meaning that they seem to have. */
-  public List<InvalidSettingException> misread() {
-    return misread;
   }
 
   /**

@@ -24,7 +24,7 @@ public final class InterpreterProperties {
     }
     try {
       row.get().parse(text, Path.of(""));
-      return row.get().misread(text, Path.of("")).map(Exception::getMessage);
+      return Optional.empty();
     } catch (InvalidSettingException e) {
       return Optional.of(e.getMessage());
     }

@@ -71,33 +71,40 @@ public final class Setting<T> {
   }
 
   /**
-   * Reads a value, also one that is {@link #misread}.
-   *
    * @param base of a relative path
    * @throws InvalidSettingException if the text is invalid
    */
   public T parse(String text, Path base) {
+    T value;
     try {
-      return type.parse(text.trim(), base);
+      value = type.parse(text.trim(), base);
     } catch (Type.Refusal e) {
       throw new InvalidSettingException(this, quotable(text), e.getMessage(), e.remedy);
     } catch (IllegalArgumentException | ArithmeticException e) {
       throw new InvalidSettingException(this, quotable(text), "invalid value", "use " + type.forms);
     }
+    Optional<String> doubt = type.doubt(text.trim());
+    if (doubt.isPresent()) {
+      String literal = show(value);
+      throw new InvalidSettingException(
+          this,
+          quotable(text),
+          doubt.get() + ", so it would mean '" + literal + "'",
+          remedy(literal));
+    }
+    return value;
   }
 
-  /** Present if {@link #parse} takes the text literally, and its author meant something else. */
-  public Optional<InvalidSettingException> misread(String text, Path base) {
-    return type.doubt(text.trim())
-        .map(
-            problem ->
-                new InvalidSettingException(
-                    this,
-                    quotable(text),
-                    problem + ", so it means '" + show(parse(text, base)) + "'",
-                    this == Settings.DIR
-                        ? "set exactly that path, or stop the server and move its data to a plain path"
-                        : "use " + type.forms));
+  /** A server can have files at the literal path. Another path would hide them. */
+  private String remedy(String literal) {
+    if (!type.forms.equals(Types.PATH.forms)) {
+      return "use " + type.forms;
+    }
+    return "use "
+        + type.forms
+        + ". If that path has files, "
+        + (type.doubt(literal).isEmpty() ? "set exactly that path, or " : "")
+        + "move them while the server is stopped";
   }
 
   /** A refused URL can have a secret. */

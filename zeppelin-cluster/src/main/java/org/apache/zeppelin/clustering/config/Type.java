@@ -37,7 +37,7 @@ final class Type<T> {
   /**
    * @param parser gets the text and the base of relative paths; throws {@link
    *     IllegalArgumentException} or {@link ArithmeticException} for an invalid text
-   * @param doubts find the texts that the parser accepts and misreads
+   * @param doubts find the texts that the parser would misread, which are refused
    */
   Type(String forms, BiFunction<String, Path, T> parser, List<Doubt> doubts) {
     this.forms = forms;
@@ -52,7 +52,7 @@ final class Type<T> {
     return new Type<>(forms, parser, all);
   }
 
-  /** A type that misreads nothing. Its parser gets the text without spaces and quotes around it. */
+  /** A type without doubts. Its parser gets the text without spaces and quotes around it. */
   static <T> Type<T> exact(String forms, Function<String, T> parser) {
     return new Type<>(forms, (text, base) -> parser.apply(bare(text)), List.of());
   }

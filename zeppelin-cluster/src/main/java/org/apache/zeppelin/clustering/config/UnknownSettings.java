@@ -12,9 +12,9 @@ import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import org.apache.commons.text.similarity.LevenshteinDistance;
 
-/** Warns of misspelled and former settings, which would be ignored without a word. */
+/** Warns of misspelled settings, which would be ignored without a word. */
 public final class UnknownSettings {
 
   private static final String PREFIX = "zeppelin.cluster.";
@@ -23,13 +23,6 @@ public final class UnknownSettings {
   private static final int SLIPS = 2;
 
   private static final Pattern SEPARATORS = Pattern.compile("[^a-z0-9]");
-
-  /** Settings of former releases and of Zeppelin's old cluster mode, with their successors. */
-  private static final Map<String, String> SUCCESSORS =
-      Map.of(
-          "zeppelin.cluster.rpc.frame.max.bytes", Settings.RPC_CALL_MAX_BYTES.key(),
-          "zeppelin.cluster.heartbeat.interval", "zeppelin.cluster.heartbeat.interval.ms",
-          "zeppelin.cluster.heartbeat.timeout", "zeppelin.cluster.session.timeout.ms");
 
   /** Environment variables of the command line and of interpreter processes. */
   private static final Set<String> OTHER_VARIABLES =
@@ -56,11 +49,6 @@ public final class UnknownSettings {
         .collect(Collectors.toList());
   }
 
-  /** True for a setting that a former release had. Scripts may still set it. */
-  public static boolean isFormer(String key) {
-    return SUCCESSORS.containsKey(key);
-  }
-
   /**
    * Says why a name that looks like one of the module's has no effect.
    *
@@ -69,14 +57,6 @@ public final class UnknownSettings {
    */
   static Optional<String> warning(
       String name, UnaryOperator<String> spelling, boolean ofInterpreter) {
-    for (Map.Entry<String, String> former : SUCCESSORS.entrySet()) {
-      if (spelling.apply(former.getKey()).equals(name)) {
-        return Optional.of(
-            name
-                + " has no effect any more. Its successor is "
-                + spelling.apply(former.getValue()));
-      }
-    }
     Map<Boolean, List<String>> fitting =
         Settings.all()
             .collect(
@@ -101,7 +81,8 @@ public final class UnknownSettings {
 
   private static Optional<String> unknown(String name, Collection<String> known, int most) {
     String letters = letters(name);
-    ToIntFunction<String> distance = key -> distance(letters, letters(key));
+    ToIntFunction<String> distance =
+        key -> LevenshteinDistance.getDefaultInstance().apply(letters, letters(key));
     return known.contains(name)
         ? Optional.empty()
         : known.stream()
@@ -115,19 +96,5 @@ public final class UnknownSettings {
   /** Other separators and another case count as no slip. */
   private static String letters(String name) {
     return SEPARATORS.matcher(name.toLowerCase(Locale.ROOT)).replaceAll("");
-  }
-
-  /** The Levenshtein distance. */
-  private static int distance(String from, String to) {
-    int[] row = IntStream.rangeClosed(0, to.length()).toArray();
-    for (int i = 1; i <= from.length(); i++) {
-      int[] above = row.clone();
-      row[0] = i;
-      for (int j = 1; j <= to.length(); j++) {
-        int replaced = above[j - 1] + (from.charAt(i - 1) == to.charAt(j - 1) ? 0 : 1);
-        row[j] = Math.min(replaced, Math.min(above[j], row[j - 1]) + 1);
-      }
-    }
-    return row[to.length()];
   }
 }

@@ -17,7 +17,6 @@ import java.security.spec.ECPoint;
 import java.security.spec.ECPrivateKeySpec;
 import java.security.spec.ECPublicKeySpec;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
 import javax.crypto.SecretKeyFactory;
@@ -105,34 +104,21 @@ final class SecretAuthority {
    * @param host name or address that other servers connect to
    */
   Credentials certify(String host) throws GeneralSecurityException {
-    return certify(host, this);
-  }
-
-  /**
-   * Creates credentials that also work with the servers of another authority. The chain then has a
-   * cross-certificate from that authority.
-   */
-  Credentials certify(String host, SecretAuthority other) throws GeneralSecurityException {
     KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
     generator.initialize(new ECGenParameterSpec(CURVE));
     KeyPair server = generator.generateKeyPair();
     try {
-      List<X509Certificate> chain = new ArrayList<>(List.of(server(server.getPublic(), host)));
-      List<X509Certificate> trusted = new ArrayList<>(List.of(authority(this)));
-      if (!other.keys.getPublic().equals(keys.getPublic())) {
-        chain.add(other.authority(this));
-        trusted.add(other.authority(other));
-      }
-      return Credentials.of(server.getPrivate(), chain, trusted);
+      return Credentials.of(
+          server.getPrivate(), List.of(server(server.getPublic(), host)), List.of(authority()));
     } catch (CertIOException | OperatorCreationException e) {
       throw new GeneralSecurityException("This JDK cannot sign a certificate", e);
     }
   }
 
-  private X509Certificate authority(SecretAuthority subject)
+  private X509Certificate authority()
       throws CertIOException, OperatorCreationException, GeneralSecurityException {
     return sign(
-        builder(name, subject.keys.getPublic())
+        builder(name, keys.getPublic())
             .addExtension(Extension.basicConstraints, true, new BasicConstraints(0))
             .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign)));
   }

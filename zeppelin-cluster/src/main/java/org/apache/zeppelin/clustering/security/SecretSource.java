@@ -1,10 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.security;
 
-import com.google.common.base.Utf8;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.List;
@@ -45,11 +42,7 @@ final class SecretSource implements CredentialSource {
 
   @Override
   public Credentials load() throws IOException, GeneralSecurityException {
-    String text = PrivateFile.read(file);
-    byte[] content = Files.readAllBytes(file);
-    // For servers of 0.2.0, a byte order mark and carriage returns are part of the secret.
-    String secret =
-        Utf8.isWellFormed(content) ? new String(content, StandardCharsets.UTF_8).trim() : text;
+    String secret = PrivateFile.read(file);
     if (secret.length() < LEAST_CHARACTERS) {
       throw new GeneralSecurityException(
           file
@@ -57,12 +50,7 @@ final class SecretSource implements CredentialSource {
               + LEAST_CHARACTERS
               + " characters and can be guessed: create a secret with 'openssl rand -base64 32'");
     }
-    SecretAuthority authority = new SecretAuthority(secret.toCharArray(), clusterName, iterations);
-    String meant = secret.replaceFirst("^\ufeff", "").replaceAll("\r\n?", "\n").trim();
-    return meant.equals(secret)
-        ? authority.certify(host)
-        : authority.certify(
-            host, new SecretAuthority(meant.toCharArray(), clusterName, iterations));
+    return new SecretAuthority(secret.toCharArray(), clusterName, iterations).certify(host);
   }
 
   @Override

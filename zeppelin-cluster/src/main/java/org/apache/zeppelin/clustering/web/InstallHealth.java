@@ -19,7 +19,7 @@ import org.apache.zeppelin.clustering.web.Statement.Level;
 import org.apache.zeppelin.clustering.words.Words;
 
 /**
- * The part of {@link Health} about the installation: what was left behind, and misread settings.
+ * The part of {@link Health} about the installation: what was left behind, and ignored settings.
  * Thread-safe.
  */
 final class InstallHealth {

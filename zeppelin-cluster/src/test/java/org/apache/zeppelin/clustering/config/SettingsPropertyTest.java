@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.config;
 
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 
 import java.nio.file.Path;
@@ -41,7 +42,6 @@ public class SettingsPropertyTest {
         Spellings value = spellings(setting);
         for (String text : value.right) {
           assertEquals(setting + "=" + text, value.meant, Setting.show(setting.parse(text, base)));
-          assertEquals(setting + "=" + text, Optional.empty(), setting.misread(text, base));
         }
       }
     }
@@ -60,7 +60,7 @@ public class SettingsPropertyTest {
         texts.put(each.getKey(), each.getValue().get(round % each.getValue().size()));
       }
       List<InvalidSettingException> errors = new ArrayList<>();
-      errors.addAll(Config.read(TestConfig.source(texts), HOME, errors::add).misread());
+      Config.read(TestConfig.source(texts), HOME, errors::add);
       for (InvalidSettingException error : errors) {
         assertTrue(
             error.getMessage(),
@@ -123,12 +123,19 @@ public class SettingsPropertyTest {
   }
 
   @Test
-  public void valuesThatTheReleaseHasMisreadKeepTheirMeaning() {
-    Config config =
-        TestConfig.read(Map.of(Settings.DIR.key(), "~/cluster", Settings.LABELS.key(), "big gpu"));
-    assertEquals(Path.of("/home/~/cluster"), config.get(Settings.DIR));
-    assertEquals(Set.of("big gpu"), config.get(Settings.LABELS));
-    assertEquals(2, config.misread().size());
+  public void aRefusedPathNamesTheValueThatKeepsItsFiles() {
+    String tilde = refusalOfDirectory("~/cluster");
+    assertTrue(tilde, tilde.contains("'/home/~/cluster'") && tilde.contains("set exactly that"));
+    assertEquals(Path.of("/home/~/cluster"), Settings.DIR.parse("/home/~/cluster", HOME));
+    // No value can name this directory.
+    String variable = refusalOfDirectory("$HOME/cluster");
+    assertTrue(variable, variable.contains("'/home/$HOME/cluster'") && variable.contains("move"));
+    assertFalse(variable, variable.contains("set exactly that"));
+  }
+
+  private static String refusalOfDirectory(String text) {
+    return assertThrows(InvalidSettingException.class, () -> Settings.DIR.parse(text, HOME))
+        .getMessage();
   }
 
   @Test

@@ -30,7 +30,7 @@ public final class Spellings {
   /** Each must be understood. */
   public final List<String> right;
 
-  /** Each must be refused, or be reported as misread. */
+  /** Each must be refused. */
   public final List<String> wrong;
 
   /**

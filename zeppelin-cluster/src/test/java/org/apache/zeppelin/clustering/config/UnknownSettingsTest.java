@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.Test;
 
-/** Tests the warnings for misspelled and former settings. */
+/** Tests the warnings for misspelled settings. */
 public class UnknownSettingsTest {
 
   private static final String FRAME = "zeppelin.cluster.rpc.frame.max.bytes";
@@ -25,7 +25,7 @@ public class UnknownSettingsTest {
     assertEquals(
         List.of(
             FRAME
-                + " has no effect any more. Its successor is zeppelin.cluster.rpc.call.max.bytes"),
+                + " is unknown and has no effect. The nearest setting is zeppelin.cluster.rpc.call.max.bytes"),
         UnknownSettings.warnings(released));
   }
 
@@ -44,7 +44,7 @@ public class UnknownSettingsTest {
         List.of(
             "ZEPPELIN_CLUSTER_ADR is unknown and has no effect. The nearest setting is"
                 + " ZEPPELIN_CLUSTER_ADDR",
-            "ZEPPELIN_CLUSTER_RPC_FRAME_MAX_BYTES has no effect any more. Its successor is"
+            "ZEPPELIN_CLUSTER_RPC_FRAME_MAX_BYTES is unknown and has no effect. The nearest setting is"
                 + " ZEPPELIN_CLUSTER_RPC_CALL_MAX_BYTES"),
         UnknownSettings.ofVariables(List.of("ZEPPELIN_CLUSTER_ADR", Setting.variable(FRAME))));
     assertEquals(

@@ -254,7 +254,7 @@ public class ClusterTlsTest {
     }
   }
 
-  /** With another count, servers would not trust those of 0.2.0. */
+  /** With another count, servers would not trust those of the last release. */
   @Category(Slow.class)
   @Test
   public void theKeyOfASecretTakesAllItsIterations() throws Exception {
@@ -355,15 +355,11 @@ public class ClusterTlsTest {
   public void aSecretIsTheSameAfterWindowsHasSavedIt() throws Exception {
     String saved = "\ufeff" + SECRET + "\r\n" + SECRET;
     Credentials windows = credentials(saved);
-    // Release 0.2.0 takes each character of the file.
-    Credentials released = new SecretAuthority(saved.toCharArray(), "c", 1).certify("localhost");
-    for (Credentials peer : List.of(windows, released, credentials(SECRET + "\n" + SECRET))) {
-      accept(windows, peer);
-      accept(peer, windows);
-    }
+    Credentials clean = credentials(SECRET + "\n" + SECRET);
+    accept(windows, clean);
+    accept(clean, windows);
     Credentials stranger = credentials("\ufeff" + SECRET);
     assertThrows(CertificateException.class, () -> accept(windows, stranger));
-    assertThrows(CertificateException.class, () -> accept(released, stranger));
   }
 
   private Credentials credentials(String text) throws Exception {

@@ -110,10 +110,6 @@ public final class ClusterSettings {
     if (foreign.isPresent()) {
       throw new StartRefusedException(foreign.get());
     }
-    if (!given.misread().isEmpty() && MetadataServer.storedFormat(directory).isEmpty()) {
-      // No earlier start relies on the literal meaning.
-      throw given.misread().get(0);
-    }
     try {
       return new ClusterSettings(configuration, home, given);
     } catch (InvalidSettingException e) {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.config;
 
-import com.google.common.collect.Sets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -78,24 +77,19 @@ public final class GivenSettings {
     return invalid.stream().map(Exception::getMessage).collect(Collectors.toList());
   }
 
-  /** Sentences about what is ignored or misread. A server that has data starts nevertheless. */
+  /** Sentences about what is ignored. A server starts nevertheless. */
   public List<String> problems() {
-    Set<String> keys = keys();
-    keys.removeIf(UnknownSettings::isFormer);
-    List<String> problems = new ArrayList<>(UnknownSettings.warnings(keys));
+    List<String> problems = new ArrayList<>(UnknownSettings.warnings(keys()));
     problems.replaceAll(sentence -> Words.printable(sentence) + ".");
     problems.addAll(problemsOfFiles());
-    config.misread().forEach(error -> problems.add(error.getMessage()));
     return problems;
   }
 
-  /** About former settings, and variables that may belong to other programs. No final full stop. */
+  /** About variables that may belong to other programs. No final full stop. */
   public List<String> warnings() {
     Set<String> names = new TreeSet<>(new Environment(System.getenv()).names());
     reader.installed.values.keySet().forEach(key -> names.remove(Setting.variable(key)));
-    List<String> warnings = new ArrayList<>(UnknownSettings.ofVariables(names));
-    warnings.addAll(UnknownSettings.warnings(Sets.filter(keys(), UnknownSettings::isFormer)));
-    return warnings;
+    return UnknownSettings.ofVariables(names);
   }
 
   private Set<String> keys() {
@@ -112,11 +106,7 @@ public final class GivenSettings {
     Optional<ConfVars> own =
         Stream.of(ConfVars.values()).filter(each -> each.getVarName().equals(key)).findFirst();
     if (key.startsWith("zeppelin.cluster.")) {
-      return config.misread().stream()
-          .filter(error -> error.key().equals(key))
-          .map(Exception::getMessage)
-          .findFirst()
-          .or(() -> UnknownSettings.isFormer(key) ? Optional.empty() : unknown(key))
+      return unknown(key)
           .or(() -> overridden(key, Setting.variable(key), reader.installed.values.get(key)));
     }
     if (own.isEmpty()) {

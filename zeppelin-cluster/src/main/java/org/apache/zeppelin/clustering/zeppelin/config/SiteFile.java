@@ -13,7 +13,6 @@ import javax.xml.parsers.DocumentBuilder;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
 import org.apache.zeppelin.clustering.config.Settings;
-import org.apache.zeppelin.clustering.config.UnknownSettings;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 import org.xml.sax.InputSource;
@@ -56,11 +55,10 @@ final class SiteFile {
     return problems;
   }
 
-  /** A mere copy of the template, also of a former release, misleads nobody. */
+  /** A mere copy of the template misleads nobody. */
   private static boolean isChanged(Path template) {
     List<String> problems = new ArrayList<>();
     return properties(template, problems).stream()
-            .filter(each -> !UnknownSettings.isFormer(each.getKey()))
             .anyMatch(
                 each ->
                     !Settings.meaning(each.getKey(), each.getValue())

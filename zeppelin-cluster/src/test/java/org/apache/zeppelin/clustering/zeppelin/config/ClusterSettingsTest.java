@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.InvalidSettingException;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.config.TestConfig;
@@ -85,7 +84,7 @@ public class ClusterSettingsTest {
   }
 
   @Test
-  public void aTildeStopsOnlyAServerThatHasNeverRun() throws IOException {
+  public void aTildeAlsoStopsAServerThatHasData() throws IOException {
     Path root = home.getRoot().toPath();
     when(configuration.getAbsoluteDir(anyString())).thenReturn(root.toString());
     set("zeppelin.cluster.backup.dir", "~/backup");
@@ -96,9 +95,7 @@ public class ClusterSettingsTest {
     Files.writeString(
         home.newFolder("cluster").toPath().resolve("member"),
         "cluster=zeppelin\nserver=localhost:6000\n");
-    Config upgraded = ClusterSettings.read(configuration).config();
-    assertEquals(Optional.of(root.resolve("~/backup")), upgraded.get(Settings.BACKUP_DIR));
-    assertEquals(message, upgraded.misread().get(0).getMessage());
+    assertEquals(message, refusal());
   }
 
   @Test

@@ -1,15 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.config;
 
-import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.InvalidSettingException;
 import org.apache.zeppelin.clustering.config.Settings;
@@ -51,7 +48,6 @@ public class MirrorReaderTest {
             "ssh://git@host:22/a",
             "/srv/a@b")) {
       assertTrue(url, read(url, true));
-      assertEquals(Optional.empty(), Settings.MIRROR_URL.misread(url, Path.of("")));
       assertThrows(InvalidSettingException.class, () -> read(url, false));
     }
     assertFalse(read("", false));
