@@ -16,7 +16,7 @@ with what went in. This takes about five minutes. The exit status is 0 if nothin
 
   --zeppelin DIR   unpacked binary release, which is not changed (default: Zeppelin 0.10.0, assembled
                    from the Maven repository)
-  --from COMMIT    install the module of this commit, 0.4.0 or later, and upgrade it to this build
+  --from COMMIT    install the module of this commit, 0.5.0 or later, and upgrade it to this build
                    (default: the last release)
 USAGE
 }

@@ -12,20 +12,17 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
 
 /**
  * Upgrades three servers of the last release one at a time, with unchanged settings, while a user
- * works. Nobody logs in again. The servers share a storage; {@link DrillIT} upgrades the own one.
+ * works. Nobody logs in again.
  */
 public class UpgradeIT {
 
   private static final int SERVERS = 3;
-  private static final String FRAME = "zeppelin.cluster.rpc.frame.max.bytes";
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
 
@@ -33,14 +30,9 @@ public class UpgradeIT {
 
   /** A used and a warm process of the older release pass through managers of both releases. */
   @Test
-  public void withASharedStorageAndDrains() throws Exception {
-    Path notes = folder.newFolder("notes").toPath();
+  public void withDrains() throws Exception {
     String[] options =
-        options(
-            RealCluster.SHARED_STORAGE,
-            "zeppelin.notebook.dir=" + notes,
-            "zeppelin.cluster.warm.memory.fraction=1",
-            "zeppelin.cluster.idle.check.ms=200");
+        options("zeppelin.cluster.warm.memory.fraction=1", "zeppelin.cluster.idle.check.ms=200");
     try (RealCluster cluster =
         Launcher.with(Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS).up(dir(), SERVERS, options)) {
       ann = cluster.as(SERVERS, "ann", "spring");
@@ -65,7 +57,6 @@ public class UpgradeIT {
           ann.note(1, "busy"),
           upgrade::drain,
           server -> {
-            assertTrue(cluster.log(server).contains(FRAME + " has no effect any more"));
             assertProcessesKept(pid);
             if (server == 1) {
               // An older server reads the record of an upgraded one.
@@ -75,7 +66,6 @@ public class UpgradeIT {
               assertTrue(reason, reason.contains("was restarted"));
             }
           });
-      assertTrue("the directory is still in use", contains(notes, upgrade.lastEdit()));
       assertProcessesKept(pid);
       assertEquals(warmPid, bob.run(1, "%warm pid").success());
       assertFalse(ann.statusOfProcess("warm").get("warm").getAsBoolean());
@@ -87,8 +77,8 @@ public class UpgradeIT {
 
   @Test
   @SuppressWarnings("try") // The servers start again after close().
-  public void release030NeedsAStopOfAllServers() throws Exception {
-    String jar = Released.jar("a36a02f4");
+  public void release040NeedsAStopOfAllServers() throws Exception {
+    String jar = Released.jar("c1dc1a7f");
     try (RealCluster cluster =
         Launcher.with(Unusual.NO_WARMING, Unusual.LONG_ELECTIONS)
             .up(dir(), 2, "--module", "1:" + jar, "--module", "2:" + jar)) {
@@ -149,17 +139,6 @@ public class UpgradeIT {
     return folder.getRoot().toPath().resolve("cluster");
   }
 
-  private static boolean contains(Path notes, String text) throws IOException {
-    try (Stream<Path> files = Files.list(notes)) {
-      for (Path file : files.filter(Files::isRegularFile).collect(Collectors.toList())) {
-        if (Files.readString(file).contains(text)) {
-          return true;
-        }
-      }
-    }
-    return false;
-  }
-
   private String[] options(String... settings) throws Exception {
     Path shiro = folder.newFile("shiro.ini").toPath();
     Logins.writeShared(shiro);
@@ -169,7 +148,6 @@ public class UpgradeIT {
     all.addAll(List.of(settings));
     all.add("zeppelin.notebook.cron.enable=true");
     all.add("zeppelin.cluster.placement.policy=local-first");
-    all.add(FRAME + "=33554432");
     all.forEach(setting -> options.addAll(List.of("--set", setting)));
     return options.toArray(new String[0]);
   }

@@ -59,14 +59,14 @@ public final class Format {
   /** The first format of release 0.2.0, in which all servers continue jobs. */
   public static final int JOBS = 8;
 
-  /**
-   * The first format of release 0.4.0, with records about what is outside the cluster. Servers read
-   * all lower formats, but raise them before they serve users.
-   */
+  /** The first format of release 0.4.0, with records about what is outside the cluster. */
   public static final int SITES = 10;
 
   /** The first format of release 0.5.0, which tells two histories of one cluster apart. */
   public static final int HISTORIES = 12;
+
+  /** Servers read all lower formats, but raise them before they serve users. */
+  public static final int OLDEST_IN_USE = HISTORIES;
 
   /** The first format of release 0.6.0. */
   public static final int SAFE_DEFAULTS = 14;

@@ -16,8 +16,8 @@ import org.apache.zeppelin.clustering.metadata.wire.RaiseFormatCommand;
 import org.apache.zeppelin.clustering.servers.wire.ClusterLoads;
 
 /**
- * Brings new metadata, or that of a release before 0.4.0, to the present format before this server
- * writes anything else. So no other code handles a format below {@link Format#SITES}.
+ * Brings new metadata, or that of a release before 0.5.0, to the present format before this server
+ * writes anything else. So no other code handles a format below {@link Format#OLDEST_IN_USE}.
  *
  * <p>Each member offers its format to the leader ({@link FormatOffers}). The format is raised when
  * all have done so. Until then, the earlier release can still open the data. A member that works in
@@ -29,8 +29,8 @@ public final class FormatOffer {
   private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(10);
   private static final long TELL_NANOS = TimeUnit.MINUTES.toNanos(1);
   private static final String MIXTURE =
-      "This server cannot work beside a server with an earlier release of zeppelin-cluster, because the cluster is new or has the data of a release before 0.4.0."
-          + " Stop all servers, upgrade all, and start them again. For an upgrade without a stop, first complete the upgrade to 0.4.0 on all servers";
+      "This server cannot work beside a server with an earlier release of zeppelin-cluster, because the cluster is new or has the data of a release before 0.5.0."
+          + " Stop all servers, upgrade all, and start them again. For an upgrade without a stop, first complete the upgrade to 0.5.0 on all servers";
 
   private final Metadata metadata;
   private final int format;
@@ -59,7 +59,7 @@ public final class FormatOffer {
     while (isMember.getAsBoolean()) {
       String obstacle;
       try {
-        if (metadata.latest().format().number() >= Format.SITES) {
+        if (metadata.latest().format().number() >= Format.OLDEST_IN_USE) {
           break;
         } else if (refused) {
           // Only after the read: the format may just have been raised.
@@ -99,7 +99,7 @@ public final class FormatOffer {
           "upgrade and start "
               + words[1]
               + ". A server that has lost its disk can start with an empty one. If it is gone for good, start the former release again, and remove it first");
-    } else if (common < Format.SITES) {
+    } else if (common < Format.OLDEST_IN_USE) {
       return Optional.empty();
     }
     Blocking.await(

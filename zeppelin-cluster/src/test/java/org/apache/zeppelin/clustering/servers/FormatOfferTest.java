@@ -69,8 +69,8 @@ public class FormatOfferTest {
     assertEquals(Optional.empty(), offer(lead(), Format.UNDERSTOOD));
     assertEquals(Format.FIRST, cluster.view().format());
 
-    assertEquals(Optional.empty(), offer(second, Format.SITES));
-    assertEquals(Format.SITES, cluster.view().format().number());
+    assertEquals(Optional.empty(), offer(second, Format.HISTORIES));
+    assertEquals(Format.HISTORIES, cluster.view().format().number());
     assertEquals("next", cluster.view().format().release());
   }
 
@@ -86,35 +86,35 @@ public class FormatOfferTest {
   @Test
   public void aLeaderIsRefusedBesideAFollowerOfAnEarlierRelease() throws Exception {
     Metadata first = lead();
-    openSessionOfRelease030("b:1");
+    openSessionOfRelease040("b:1");
     assertEquals("a session alone", Optional.empty(), offer(first, Format.UNDERSTOOD));
     Heartbeat heartbeat =
         new Heartbeat("b:1", "s", new Load(1, 2, 3, 4), 1)
-            .setFormat(Format.JOBS)
+            .setFormat(Format.SITES)
             .setProcesses(List.of());
     leader.answer(LeaderMessages.HEARTBEAT, LeaderMessages.write(heartbeat));
     assertTrue(
         offer(first, Format.UNDERSTOOD).orElseThrow().contains("Stop all servers, upgrade all"));
-    assertEquals(Format.JOBS, cluster.view().format().number());
+    assertEquals(Format.SITES, cluster.view().format().number());
   }
 
-  private void openSessionOfRelease030(String server) {
-    cluster.apply(List.of(Commands.raise(Format.JOBS, "0.3.0"), Commands.open("s", server)));
+  private void openSessionOfRelease040(String server) {
+    cluster.apply(List.of(Commands.raise(Format.SITES, "0.4.0"), Commands.open("s", server)));
   }
 
   @Test
   public void olderDataAreRaisedAfterACrashOfAllServers() throws Exception {
-    openSessionOfRelease030("a:1");
+    openSessionOfRelease040("a:1");
     assertEquals(Optional.empty(), offer(lead(), Format.UNDERSTOOD_SHARED));
     assertEquals(Optional.empty(), offer(second, Format.UNDERSTOOD_SHARED));
     assertEquals(Format.UNDERSTOOD_SHARED, cluster.view().format().number());
   }
 
   @Test
-  public void noNewClusterIsFormedWithRelease030() throws Exception {
+  public void noNewClusterIsFormedWithRelease040() throws Exception {
     Metadata first = lead();
     leader.answer(
-        LeaderMessages.FORMAT_OFFER, (Format.JOBS + " b:1").getBytes(StandardCharsets.UTF_8));
+        LeaderMessages.FORMAT_OFFER, (Format.SITES + " b:1").getBytes(StandardCharsets.UTF_8));
     assertTrue(offer(first, Format.UNDERSTOOD).orElseThrow().contains("Stop all servers"));
     assertEquals(0, cluster.commits());
   }
@@ -122,7 +122,7 @@ public class FormatOfferTest {
   @Test
   public void aNewMemberJoinsUnderALeaderOfTheReleaseBefore() throws Exception {
     leadWithAnEarlierRelease();
-    cluster.apply(List.of(Commands.raise(Format.SITES, "0.4.0")));
+    cluster.apply(List.of(Commands.raise(Format.HISTORIES, "0.5.0")));
 
     assertEquals(Optional.empty(), offer(second, Format.UNDERSTOOD));
   }

@@ -289,7 +289,7 @@ public final class ClusterServices {
     leader.start(metadata);
     try {
       metadataServer.awaitMember(LOGGER::warn);
-      if (stored.orElse(0) < Format.SITES) {
+      if (stored.orElse(0) < Format.OLDEST_IN_USE) {
         new FormatOffer(metadata, settings.config().get(Format.ACCEPTED), release)
             .await(() -> metadataServer.problem().isEmpty(), LOGGER::warn)
             .ifPresent(

@@ -113,7 +113,7 @@ public class ReleasedDataTest {
       assertTrue(Blocking.await(metadata.get(Keys.CREDENTIAL_PREFIX + "anonymous")).isPresent());
       assertTrue(Blocking.await(metadata.get(Keys.SETTING_PREFIX + "md")).isPresent());
       int raised = metadata.local().format().number();
-      assertTrue("lower formats are raised at the start", raised >= Format.SITES);
+      assertTrue("lower formats are raised at the start", raised >= Format.OLDEST_IN_USE);
       assertEquals(settings.ownStorage(), Format.hasOwnNotes(raised));
       if (format >= Format.OWN_NOTES) {
         assertTrue(metadata.local().notes().noteAt("/team/kept").isPresent());
