@@ -17,7 +17,9 @@ struct NoteCopies {
    * Notes of the former storage that the server still has to import. Absent until the server has
    * counted them.
    */
-  5: optional i32 notesToImport
+  5: optional i32 notesToImport,
+  /** The disk space that must become free. Absent unless the disk refuses saves. */
+  6: optional i64 missingBytes
 }
 
 /** An operation that keeps failing for the users of a server. */

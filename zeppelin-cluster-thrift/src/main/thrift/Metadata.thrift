@@ -425,6 +425,15 @@ struct ScheduleEntry {
   3: required i64 sinceMillis
 }
 
+/** The last purge of history. It names no note. */
+struct PurgeEntry {}
+
+/** History that was deleted for lack of disk space. */
+struct HistoryCutEntry {
+  /** For people, such as "the automatic versions of 2 notes". */
+  1: required string deleted
+}
+
 /** A message that the webhook has neither delivered nor given up. */
 struct WebhookEntry {
   /** The JSON of the request. */
@@ -465,7 +474,9 @@ union EntryValue {
   30: ConfEntry conf,
   44: ChosenServersEntry chosenServers,
   45: ScheduleEntry schedule,
-  46: WebhookEntry webhook
+  46: WebhookEntry webhook,
+  60: PurgeEntry purge,
+  61: HistoryCutEntry historyCut
 }
 
 /** A value with its place in history. */

@@ -18,6 +18,7 @@ import org.junit.runners.Suite.SuiteClasses;
 @SuiteClasses({
   AskedChangesCases.class,
   HistoryCases.class,
+  KeptHistoryCases.class,
   LostDiskCases.class,
   LastUsersCases.class
 })

@@ -124,9 +124,21 @@ public class HistoryPageIT {
     open("/api/cluster/console/#notes");
     click("#list [id='note " + note + "'] button", "Delete history");
     awaitText("What to delete");
+    click("dialog button", "Cancel");
+    click("button", "Delete the history of another note");
+    awaitText("Path of the note");
+    browser.run(
+        "return document.querySelector('dialog input').value = arguments[0]",
+        bob.notePaths(1).get(note));
+    picture("choose");
+    click("dialog button", "Show its versions");
+    awaitText("What to delete");
     browser.run("return document.querySelector('dialog select').value = 'all'");
     picture("purge");
     click("dialog button", "Delete for good");
+    awaitText("Zeppelin's log files");
+    picture("purged");
+    click("dialog button", "Close");
     bob.awaitBody(1, "/cluster/history/" + note, "\"versions\":[]");
   }
 

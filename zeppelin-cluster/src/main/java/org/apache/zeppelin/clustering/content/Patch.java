@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.content;
 
+import com.google.common.collect.Range;
+import com.google.common.collect.RangeSet;
+import com.google.common.collect.TreeRangeSet;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -68,6 +71,26 @@ public final class Patch {
       written = at;
     }
     return Optional.of(Arrays.copyOf(patch.array(), patch.position()));
+  }
+
+  /** True if the text certainly has all of the base, except for fewer than so many bytes. */
+  public static boolean keepsAllBut(int bytes, byte[] base, byte[] text) {
+    Optional<ByteBuffer> patch = between(base, text).map(ByteBuffer::wrap);
+    if (patch.isEmpty()) {
+      return false;
+    }
+    RangeSet<Integer> dropped = TreeRangeSet.create();
+    dropped.add(Range.closedOpen(0, base.length));
+    ByteBuffer steps = patch.get().position(2 * Integer.BYTES);
+    while (steps.hasRemaining()) {
+      int added = steps.getChar();
+      int from = steps.position(steps.position() + added).getInt();
+      dropped.remove(Range.closedOpen(from, from + steps.getInt()));
+    }
+    return dropped.asRanges().stream()
+            .mapToInt(part -> part.upperEndpoint() - part.lowerEndpoint())
+            .sum()
+        < bytes;
   }
 
   /**

@@ -36,6 +36,14 @@ public final class PendingChanges {
       this.user = user;
     }
 
+    public String user() {
+      return user;
+    }
+
+    public boolean isEdit() {
+      return cause == VersionCause.EDIT;
+    }
+
     /** See {@link VersionCause#describe}. */
     public StoredRevision version() {
       return cause.describe(user);

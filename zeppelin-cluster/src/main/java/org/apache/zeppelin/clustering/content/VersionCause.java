@@ -10,6 +10,8 @@ public enum VersionCause {
   EDIT("changed the note"),
   DELETE_PARAGRAPH("deleted a paragraph"),
   CLEAR_OUTPUT("cleared all output"),
+  REPLACE_TEXT("replaced text"),
+  REPLACE_RESULTS("replaced results in a run that nobody watched"),
   SET_REVISION("restored a revision"),
   RELOAD("reloaded the note"),
   IMPORT("imported a file"),
@@ -28,7 +30,8 @@ public enum VersionCause {
    */
   public StoredRevision describe(String user) {
     return new StoredRevision()
-        .setKind(this == EDIT ? VersionKind.EDIT : VersionKind.LOSS)
+        // A script can replace results often, and must not displace a deleted paragraph.
+        .setKind(this == EDIT || this == REPLACE_RESULTS ? VersionKind.EDIT : VersionKind.LOSS)
         .setUser(user.isEmpty() ? null : user)
         .setMessage("Before " + (user.isEmpty() ? "somebody" : user) + " " + deed);
   }

@@ -38,6 +38,7 @@ import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.metadata.wire.CredentialEntry;
 import org.apache.zeppelin.clustering.metadata.wire.FileEntry;
 import org.apache.zeppelin.clustering.metadata.wire.FiringEntry;
+import org.apache.zeppelin.clustering.metadata.wire.HistoryCutEntry;
 import org.apache.zeppelin.clustering.metadata.wire.HomeEntry;
 import org.apache.zeppelin.clustering.metadata.wire.IdleNoticeEntry;
 import org.apache.zeppelin.clustering.metadata.wire.LastUsedEntry;
@@ -49,6 +50,7 @@ import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEndEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessUsersEntry;
+import org.apache.zeppelin.clustering.metadata.wire.PurgeEntry;
 import org.apache.zeppelin.clustering.metadata.wire.RemovedEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ScheduleEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
@@ -243,6 +245,20 @@ public final class Schema {
           .onRename(RenameRule.permissions("Removed notes", RemovedEntry::getPermission))
           .writtenBy("metadata.state", "storage")
           .about("a removed note that its owners can bring back");
+
+  public static final Table<PurgeEntry> PURGE =
+      table("purge/last", struct(PurgeEntry.class))
+          .since(Format.SAFE_DEFAULTS)
+          .backup(DROPPED)
+          .writtenBy("storage")
+          .about("an owner has purged history; the version is the log index of the last purge");
+
+  public static final Table<HistoryCutEntry> HISTORY_CUT =
+      table("history-cut/last", struct(HistoryCutEntry.class))
+          .since(Format.SAFE_DEFAULTS)
+          .backup(DROPPED)
+          .writtenBy("storage")
+          .about("what history was deleted for lack of disk space, for a day");
 
   public static final Table<BackupState> BACKUPS =
       table("lock/backup/<server>", StorageCodecs.BACKUP)
@@ -551,7 +567,7 @@ public final class Schema {
           .endsWithNote(Format.HISTORIES)
           .backup(CARRIED_IN_ORDER)
           .onRename(RenameRule.kept())
-          .writtenBy("runs")
+          .writtenBy("runs", "storage")
           .about("the outcome of a run");
 
   public static final Table<WebhookEntry> WEBHOOK_MESSAGES =

@@ -11,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.files.DurableFiles;
 import org.apache.zeppelin.clustering.metadata.Blocking;
@@ -36,6 +37,9 @@ public final class IndexFollower {
   private static final int NOTES_PER_RUN = 500;
   private static final int RUNS_UNTIL_RETRY = 60;
 
+  /** A scrub rewrites files of the index, so the purges of this time share one. */
+  private static final int RUNS_PER_SCRUB = 30;
+
   private final Metadata metadata;
   private final Optional<Path> file;
   private final Index index;
@@ -49,6 +53,11 @@ public final class IndexFollower {
 
   private long runs;
 
+  /** The log index of the last purge that the index has followed. */
+  private long purge;
+
+  private long nextScrubRun;
+
   /** The search index of this server. */
   @FunctionalInterface
   public interface Index {
@@ -61,6 +70,9 @@ public final class IndexFollower {
 
     /** Makes the refreshed entries survive a crash. */
     default void commit() {}
+
+    /** Deletes the entries of these notes, and the traces of all deleted entries in the files. */
+    default void scrub(Predicate<String> noteIds) throws IOException {}
   }
 
   /**
@@ -105,7 +117,14 @@ public final class IndexFollower {
       new DurableFiles()
           .replace(file.get(), String.join("\n", lines).getBytes(StandardCharsets.UTF_8));
     }
+    if (view.version(Schema.PURGE) > purge && runs >= nextScrubRun) {
+      // The owner's index answers for a note that waits.
+      index.scrub(id -> !view.hasNote(id) || waiting.contains(id) || due.contains(id));
+      purge = view.version(Schema.PURGE);
+      nextScrubRun = runs + RUNS_PER_SCRUB;
+    }
     return due.isEmpty()
+        && view.version(Schema.PURGE) <= purge
         && waiting.stream().allMatch(id -> view.version(Schema.NOTE_CLAIMS, id) > 0);
   }
 

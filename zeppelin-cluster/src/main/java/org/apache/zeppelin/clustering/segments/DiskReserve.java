@@ -18,11 +18,21 @@ final class DiskReserve {
   private final long freeMinBytes;
 
   /** Total length of the files that are being written. */
-  private final AtomicLong expected = new AtomicLong();
+  private final AtomicLong expected;
 
   DiskReserve(Path directory, long freeMinBytes) {
+    this(directory, freeMinBytes, new AtomicLong());
+  }
+
+  private DiskReserve(Path directory, long freeMinBytes, AtomicLong expected) {
     this.directory = directory;
     this.freeMinBytes = freeMinBytes;
+    this.expected = expected;
+  }
+
+  /** The same reserve, for files that may use half of it. */
+  DiskReserve half() {
+    return new DiskReserve(directory, freeMinBytes / 2, expected);
   }
 
   /**

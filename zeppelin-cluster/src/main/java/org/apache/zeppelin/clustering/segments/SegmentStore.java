@@ -208,6 +208,15 @@ public final class SegmentStore {
     return new SegmentWriter(this, noteId, segment, unfinished, reserve, disk);
   }
 
+  /**
+   * As {@link #write}, for a segment that a request must read. It may use half of the reserve, so
+   * that a server with a full disk still opens notes and keeps their versions.
+   */
+  public SegmentWriter writeToRead(String noteId, SegmentRef segment) throws IOException {
+    folder(noteId);
+    return new SegmentWriter(this, noteId, segment, unfinished, reserve.half(), disk);
+  }
+
   /** Stores a segment. When this returns, the segment is on disk (fsync). */
   public void write(String noteId, NewSegment segment) throws IOException {
     try (SegmentWriter writer = write(noteId, segment.ref())) {

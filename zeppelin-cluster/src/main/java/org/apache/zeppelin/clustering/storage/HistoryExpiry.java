@@ -124,7 +124,7 @@ public final class HistoryExpiry {
     Optional<Row<RemovedEntry>> removed = metadata.local().row(Schema.REMOVED_NOTES, noteId);
     try {
       if (ended != null) {
-        bin.purge(ended);
+        bin.delete(ended);
       } else if (removed.isPresent()) {
         claims.write(noteId, claim -> bin.fold(removed.get(), claim));
       } else {

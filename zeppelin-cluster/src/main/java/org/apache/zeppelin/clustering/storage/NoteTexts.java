@@ -390,7 +390,7 @@ final class NoteTexts {
 
   TextReader reader(String noteId) throws IOException {
     return new TextReader(
-        disk.store(), noteId, missing -> transfer.fetchOne(noteId, missing.segment()));
+        disk.store(), noteId, missing -> transfer.fetchToRead(noteId, missing.segment()));
   }
 
   /** The length of a note without its patch; 0 if it is unknown, which a read will explain. */

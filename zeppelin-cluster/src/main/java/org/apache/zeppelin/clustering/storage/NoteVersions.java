@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.storage;
 
+import com.google.common.collect.Iterables;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -35,6 +36,7 @@ import org.apache.zeppelin.clustering.metadata.records.Run;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
+import org.apache.zeppelin.clustering.metadata.wire.PurgeEntry;
 import org.apache.zeppelin.clustering.metadata.wire.RemovedEntry;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
 import org.apache.zeppelin.clustering.notes.wire.VersionKind;
@@ -68,6 +70,7 @@ public final class NoteVersions {
   private final LongSupplier nanoTicker;
   private final Map<String, PendingChanges> pending = new ConcurrentHashMap<>();
   private volatile Consumer<String> listener = noteId -> {};
+  private volatile Predicate<String> unwatched = noteId -> false;
 
   /**
    * @param clusterMillis the time on which the servers have agreed
@@ -102,6 +105,11 @@ public final class NoteVersions {
    */
   public void onChange(Consumer<String> changed) {
     listener = changed;
+  }
+
+  /** The test says whether no page shows a note. It must not block. */
+  public void followPages(Predicate<String> test) {
+    unwatched = test;
   }
 
   /**
@@ -139,6 +147,7 @@ public final class NoteVersions {
     List<Announcement> announced = changes.all();
     Optional<Announcement> due = changes.due(announced, claim, nanoTicker.getAsLong());
     AtomicBoolean kept = new AtomicBoolean();
+    AtomicBoolean added = new AtomicBoolean();
     texts.save(
         noteId,
         claim,
@@ -151,18 +160,47 @@ public final class NoteVersions {
             kept.set(true);
             return inherit(noteId, claim).apply(last, with);
           }
-          kept.set(due.isPresent() && !Arrays.equals(last.bytes(), text));
+          byte[] former = last.bytes();
+          Optional<StoredRevision> version =
+              due.filter(change -> !change.isEdit())
+                  .map(Announcement::version)
+                  .or(() -> beforeDestruction(noteId, announced, former, text))
+                  .or(() -> due.map(Announcement::version))
+                  .filter(any -> !Arrays.equals(former, text));
+          kept.set(version.isPresent());
+          added.set(kept.get());
           return kept.get()
-              ? tryToAdd(noteId, claim, last.pointer(), due.get().version(), with)
+              ? tryToAdd(noteId, claim, last.pointer(), version.get(), with)
               : last.pointer();
         });
     // Otherwise this save has come between an announcement and its change.
     if (due.isEmpty() || kept.get()) {
       changes.saved(announced, kept.get(), claim, nanoTicker.getAsLong());
     }
-    if (due.isPresent() && kept.get()) {
+    if (added.get()) {
       listener.accept(noteId);
     }
+  }
+
+  private Optional<StoredRevision> beforeDestruction(
+      String noteId, List<Announcement> announced, byte[] former, byte[] text) {
+    if (!retention.keepsChanges() || !isSupported()) {
+      return Optional.empty();
+    }
+    String user = announced.isEmpty() ? "" : Iterables.getLast(announced).user();
+    return Destruction.of(former, text, () -> losesResultsUnseen(noteId))
+        .filter(cause -> cause != VersionCause.REPLACE_RESULTS || !hasAllResults(noteId))
+        .map(cause -> cause.describe(user));
+  }
+
+  /** A run of a whole note that nobody attends has its own versions. */
+  private boolean losesResultsUnseen(String noteId) {
+    return unwatched.test(noteId)
+        && metadata
+            .local()
+            .value(Schema.RUNS, noteId)
+            .filter(present -> keepsResultsOf(present.run))
+            .isEmpty();
   }
 
   /**
@@ -512,9 +550,24 @@ public final class NoteVersions {
             }
             dropLost(reader, staying);
           }
+          with.add(Schema.PURGE.put(new PurgeEntry()));
+          with.addAll(withoutOutput(noteId, id));
           return new TextChain(committer, noteId, claim, with)
               .copy(reader, staying, Pointers.read(reader, last.pointer()));
         });
+  }
+
+  /** The records of runs have their parameters, and a line that a failed paragraph has printed. */
+  private List<Command> withoutOutput(String noteId, Optional<String> runId) {
+    List<Command> commands = new ArrayList<>();
+    for (Row<Run> row : metadata.latest().rows(Schema.ENDED_RUNS, noteId + "/")) {
+      Run run = row.value();
+      if (runId.orElse(run.id()).equals(run.id()) && run.outcome() == Run.Outcome.FAILED) {
+        Run purged = run.toBuilder().error("The error was deleted with the history").build();
+        commands.add(Schema.ENDED_RUNS.set(row.id(), row.version(), purged));
+      }
+    }
+    return commands;
   }
 
   /**

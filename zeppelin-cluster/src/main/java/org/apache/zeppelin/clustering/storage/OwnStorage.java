@@ -10,6 +10,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
@@ -44,6 +45,7 @@ import org.apache.zeppelin.clustering.segments.TextReader;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.servers.ScheduleClock;
 import org.apache.zeppelin.clustering.servers.wire.NoteCopies;
+import org.apache.zeppelin.clustering.servers.wire.ServerLoad;
 import org.apache.zeppelin.clustering.storage.remote.RemoteCopy;
 import org.apache.zeppelin.clustering.storage.transfer.BackupReport;
 import org.apache.zeppelin.clustering.storage.transfer.BackupSchedule;
@@ -75,13 +77,8 @@ public final class OwnStorage implements AutoCloseable {
   private static final int HEAP_PART = 8;
   private static final long EXPIRY_MILLIS = 60_000;
 
-  /** The history makes room if saves have less than this, and less than this part of the disk. */
-  private static final long SHORT_BYTES = 256L << 20;
-
-  private static final int SHORT_PART = 20;
-
-  /** The time that the repair needs to delete the files. */
-  private static final long FREEING_MILLIS = 5_000;
+  /** Other programs fill a disk without a trace in the log. */
+  private static final long SPACE_MILLIS = 5_000;
 
   /** Calls that wait for the disk must fail before the timeout of the caller. */
   private static final int DISK_WAIT_PART = 4;
@@ -131,6 +128,8 @@ public final class OwnStorage implements AutoCloseable {
   /** The real paths of the notes to import, by id, if they come from a backup. */
   private volatile Map<String, String> formerPaths = Map.of();
 
+  private volatile OptionalLong missingBytes = OptionalLong.empty();
+  private volatile Supplier<List<ServerLoad>> reports = List::of;
   private volatile Optional<GitMirror> mirror = Optional.empty();
   private volatile Optional<RemoteCopy> remote = Optional.empty();
 
@@ -243,7 +242,7 @@ public final class OwnStorage implements AutoCloseable {
     repair.onRecheck(() -> repairing.wakeAfter(PERIOD_MILLIS));
     repairing.onLog(PERIOD_MILLIS).wake();
     scrubbing.onLog(PERIOD_MILLIS);
-    freeing.onLog(PERIOD_MILLIS).backOff(FREEING_MILLIS, FREEING_MILLIS);
+    freeing.onLog(PERIOD_MILLIS).every(SPACE_MILLIS);
     copies.ifPresent(each -> each.start(reconciler));
   }
 
@@ -258,9 +257,21 @@ public final class OwnStorage implements AutoCloseable {
     }
     space.count();
     File files = directory.toFile();
-    return !space.makeRoom(
-        files.getUsableSpace() - settings.get(Settings.NOTES_FREE_MIN_BYTES),
-        Math.min(SHORT_BYTES, files.getTotalSpace() / SHORT_PART));
+    // A disk without a size has failed, and no deletion helps.
+    missingBytes =
+        files.getTotalSpace() == 0
+            ? OptionalLong.empty()
+            : HistorySpace.missing(
+                files.getUsableSpace() - settings.get(Settings.NOTES_FREE_MIN_BYTES));
+    space.follow(reports, System.nanoTime());
+    return true;
+  }
+
+  /**
+   * Lets the history give way to saves. The supplier returns the last heartbeats, and may block.
+   */
+  public void followDisks(Supplier<List<ServerLoad>> heartbeats) {
+    reports = heartbeats;
   }
 
   /** Starts to delete old versions and removed notes. One wrong clock deletes nothing. */
@@ -305,13 +316,7 @@ public final class OwnStorage implements AutoCloseable {
    */
   public void save(String noteId, long claim, Text text) throws IOException {
     synchronized (writes.of(noteId)) {
-      try {
-        history.save(noteId, claim, ofDraft(noteId), text.get(), folding.admits(noteId, claim));
-      } catch (IOException e) {
-        // A refused save adds nothing to the log.
-        freeing.wake();
-        throw e;
-      }
+      history.save(noteId, claim, ofDraft(noteId), text.get(), folding.admits(noteId, claim));
     }
   }
 
@@ -357,7 +362,9 @@ public final class OwnStorage implements AutoCloseable {
 
   /** State of the notes on the disk of this server. Returns at once. */
   public NoteCopies state() {
-    return paths.withImport(repair.state());
+    NoteCopies state = paths.withImport(repair.state()).deepCopy();
+    missingBytes.ifPresent(state::setMissingBytes);
+    return state;
   }
 
   /** Disk space in bytes that notes can still use. */

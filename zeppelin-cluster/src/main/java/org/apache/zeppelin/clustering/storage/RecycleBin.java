@@ -15,6 +15,7 @@ import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.records.Flag;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
+import org.apache.zeppelin.clustering.metadata.wire.PurgeEntry;
 import org.apache.zeppelin.clustering.metadata.wire.RemovedEntry;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
@@ -81,8 +82,16 @@ public final class RecycleBin {
     texts.saveImported(noteId, claim, with, text, history.inherit(noteId, claim));
   }
 
-  /** Each server then deletes the files of the note. Returns false if the row has changed. */
+  /** As {@link #delete}, and each server also deletes the traces of the note in its other data. */
   public boolean purge(Row<RemovedEntry> removed) {
+    return commit(
+        List.of(
+            Schema.REMOVED_NOTES.remove(removed.id(), removed.version()),
+            Schema.PURGE.put(new PurgeEntry())));
+  }
+
+  /** Each server then deletes the files of the note. Returns false if the row has changed. */
+  boolean delete(Row<RemovedEntry> removed) {
     return commit(List.of(Schema.REMOVED_NOTES.remove(removed.id(), removed.version())));
   }
 

@@ -235,9 +235,9 @@ final class SegmentTransfer {
    * @param sources servers that probably have the segments
    */
   void fetch(String noteId, SegmentRef segment, Collection<String> sources) throws IOException {
-    fetchOne(noteId, segment, sources);
+    fetchOne(noteId, segment, sources, false);
     for (SegmentRef older : disk.store().older(noteId, segment)) {
-      fetchOne(noteId, older, sources);
+      fetchOne(noteId, older, sources, false);
     }
   }
 
@@ -247,10 +247,16 @@ final class SegmentTransfer {
    * @throws NoCopyException if no other server can send it
    */
   void fetchOne(String noteId, SegmentRef segment) throws IOException {
-    fetchOne(noteId, segment, peers.others(self));
+    fetchOne(noteId, segment, peers.others(self), false);
   }
 
-  private void fetchOne(String noteId, SegmentRef segment, Collection<String> sources)
+  /** See {@link SegmentStore#writeToRead}. */
+  void fetchToRead(String noteId, SegmentRef segment) throws IOException {
+    fetchOne(noteId, segment, peers.others(self), true);
+  }
+
+  private void fetchOne(
+      String noteId, SegmentRef segment, Collection<String> sources, boolean toRead)
       throws IOException {
     SegmentStore store = disk.store();
     if (store.has(noteId, segment)) {
@@ -264,7 +270,8 @@ final class SegmentTransfer {
           return;
         }
         String reason;
-        try (SegmentWriter writer = store.write(noteId, segment)) {
+        try (SegmentWriter writer =
+            toRead ? store.writeToRead(noteId, segment) : store.write(noteId, segment)) {
           if (copy(noteId, segment, source, writer)) {
             writer.finish();
             return;

@@ -4,11 +4,15 @@ package org.apache.zeppelin.clustering.web;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.zeppelin.clustering.metadata.wire.HistoryCutEntry;
 import org.apache.zeppelin.clustering.storage.transfer.BackupReport;
 import org.apache.zeppelin.clustering.web.Statement.Level;
 import org.apache.zeppelin.clustering.words.Words;
 
-/** Tells administrators about backups, the plain copy and the Git mirror. Pure functions. */
+/**
+ * Tells administrators about backups, the history, the plain copy and the Git mirror. Pure
+ * functions.
+ */
 final class BackupHealth {
 
   private BackupHealth() {}
@@ -54,6 +58,21 @@ final class BackupHealth {
         title,
         (failure.isEmpty() ? "The next backup is overdue." : failure + ".") + place,
         "Check zeppelin.cluster.backup.dir and the log of " + server + ".");
+  }
+
+  static Statement historyCut(HistoryCutEntry what) {
+    return Statement.of(
+        Level.WARNING,
+        "History was deleted within the last day, because the disks were full.",
+        deleted(what),
+        "Free disk space in zeppelin.cluster.dir. The log of the leader names the notes, and"
+            + " earlier backups still have their history.");
+  }
+
+  static String deleted(HistoryCutEntry what) {
+    return "A majority of the disks refused saves, so the cluster deleted "
+        + what.getDeleted()
+        + ".";
   }
 
   static Statement plainCopy(String server, String problem) {

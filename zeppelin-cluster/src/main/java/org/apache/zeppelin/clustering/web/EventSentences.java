@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.wire.HistoryCutEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
@@ -49,6 +50,9 @@ final class EventSentences {
     }
     for (LogStep.Change<StoreEntry> change : step.changes(Schema.NOTE_STORE)) {
       sentences.storage(change.before, change.after);
+    }
+    for (LogStep.Change<HistoryCutEntry> change : step.changes(Schema.HISTORY_CUT)) {
+      change.after.ifPresent(what -> sentences.add(STORAGE, "", BackupHealth.deleted(what)));
     }
     for (LogStep.Change<String> change : step.changes(Schema.LEADER)) {
       change.after.ifPresent(after -> sentences.leader(change.before, after));

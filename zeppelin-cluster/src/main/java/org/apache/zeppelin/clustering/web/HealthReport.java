@@ -189,6 +189,7 @@ public final class HealthReport {
     List<Statement> all = new ArrayList<>(health);
     storage.ifPresent(
         own -> own.backups().forEach(report -> all.add(BackupHealth.of(report, names, now))));
+    view.value(Schema.HISTORY_CUT).map(BackupHealth::historyCut).ifPresent(all::add);
     storage
         .flatMap(OwnStorage::plainCopyProblem)
         .ifPresent(problem -> all.add(BackupHealth.plainCopy(self, problem)));

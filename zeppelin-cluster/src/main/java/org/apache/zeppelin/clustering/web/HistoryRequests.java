@@ -32,6 +32,12 @@ import org.apache.zeppelin.clustering.storage.RecycleBin;
  * permissions of a note count, not the role of administrators. Thread safe; methods block.
  */
 public final class HistoryRequests {
+  private static final String REACH =
+      ". Within two minutes, no running server has this in its data. It can remain in the present"
+          + " note, in Zeppelin's log files, which have the output of failed paragraphs, and in"
+          + " running interpreters, backups, clones, exported files, the Git mirror and the earlier"
+          + " versions of a bucket";
+
   private final Metadata metadata;
   private final Supplier<Notes> member;
   private final Permitted permitted;
@@ -79,6 +85,16 @@ public final class HistoryRequests {
     return notes;
   }
 
+  /** A server of the former release would keep the text in its log. */
+  private Notes purgeableNotes() {
+    Notes notes = notes();
+    if (!metadata.local().supports(Schema.PURGE)) {
+      throw new ServerChangeException(
+          "Nothing was deleted: finish the upgrade of all servers first");
+    }
+    return notes;
+  }
+
   Outcome versions(Request request) throws IOException {
     Notes notes = notes();
     String noteId = noteId(request);
@@ -103,7 +119,7 @@ public final class HistoryRequests {
 
   /** The word {@code all} must be given, so that a script with an empty id deletes nothing. */
   Outcome purge(Request request) throws IOException {
-    Notes notes = notes();
+    Notes notes = purgeableNotes();
     String noteId = noteId(request);
     Optional<String> id = Optional.of(request.part(1)).filter(given -> !given.equals("all"));
     if (!may(Right.READ, noteId, request)) {
@@ -118,7 +134,9 @@ public final class HistoryRequests {
             : "The version is deleted";
     return notes.purge(noteId, id, request.asker.name())
         ? Outcome.done(
-            id.isPresent() ? deleted : "All versions and revisions of the note are deleted", null)
+            (id.isPresent() ? deleted : "All versions and revisions of the note are deleted")
+                + REACH,
+            null)
         : Outcome.missing("Note " + noteId + " has no version " + request.part(1));
   }
 
@@ -181,13 +199,13 @@ public final class HistoryRequests {
   }
 
   Outcome purgeRemoved(Request request) {
-    RecycleBin bin = notes().recycleBin();
+    RecycleBin bin = purgeableNotes().recycleBin();
     Optional<Row<RemovedEntry>> note = find(request, bin);
     while (note.isPresent() && !bin.purge(note.get())) {
       note = find(request, bin);
     }
     return note.isPresent()
-        ? Outcome.done("The note is deleted for good", null)
+        ? Outcome.done("The note is deleted for good" + REACH, null)
         : notRemoved(request);
   }
 

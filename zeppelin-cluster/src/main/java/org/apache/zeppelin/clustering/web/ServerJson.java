@@ -143,12 +143,16 @@ final class ServerJson {
     /** Null if unknown. */
     final Integer notesToImport;
 
+    /** Null unless the disk refuses saves. */
+    final Long missingBytes;
+
     Notes(NoteCopies copies) {
       this.complete = copies.isComplete();
       this.incompleteNotes = copies.getIncompleteNotes();
       this.lostNotes = copies.getLostNotes();
       this.damagedSegments = copies.getDamagedSegments();
       this.notesToImport = copies.isSetNotesToImport() ? copies.getNotesToImport() : null;
+      this.missingBytes = copies.isSetMissingBytes() ? copies.getMissingBytes() : null;
     }
   }
 

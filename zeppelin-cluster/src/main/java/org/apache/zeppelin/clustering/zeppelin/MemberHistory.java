@@ -59,6 +59,7 @@ final class MemberHistory implements HistoryRequests.Notes {
 
   void start() {
     storage.history().onChange(lists::wake);
+    storage.history().followPages(noteId -> member.browsers().unwatched(noteId));
     storage.startExpiry(this::write);
   }
 

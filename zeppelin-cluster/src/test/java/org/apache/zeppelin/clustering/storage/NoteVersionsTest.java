@@ -9,6 +9,7 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 
+import com.google.common.collect.Iterables;
 import com.google.gson.JsonParser;
 import java.io.IOException;
 import java.io.InputStream;
@@ -338,11 +339,10 @@ public class NoteVersionsTest {
     HistorySpace space = new HistorySpace(note.metadata, note.disk, note.bin);
     space.count();
     assertEquals(2, space.share().versions);
-    assertFalse(space.makeRoom(1_000, 1_000));
-    assertFalse(space.makeRoom(-100_000, 1_000));
-    assertFalse("a disk without a size has failed", space.makeRoom(-1_000, 0));
+    assertFalse(space.makeRoom(0));
+    assertFalse(space.makeRoom(101_000));
     long before = note.collect();
-    assertTrue(space.makeRoom(999, 1_000));
+    assertTrue(space.makeRoom(1));
     assertEquals(space.share().versionBytes, before - note.collect(), 2_000);
     note.change(EDIT, "the owner goes on");
     assertEquals(List.of("named: 0"), note.shown());
@@ -357,8 +357,61 @@ public class NoteVersionsTest {
             space.share().versionBytes,
             space.share().removedNotes,
             space.share().removedBytes));
-    space.makeRoom(999, 1_000);
+    space.makeRoom(1);
     assertEquals(0, note.collect());
+  }
+
+  @Test
+  public void onlyAMajorityOfFullDisksNeedsSpace() {
+    assertTrue(HistorySpace.missing(36 << 20).isEmpty());
+    assertEquals(0, HistorySpace.needed(3, List.of(9L)));
+    assertEquals(5, HistorySpace.needed(3, List.of(9L, 5L)));
+    assertEquals(5, HistorySpace.needed(3, List.of(1L, 9L, 5L)));
+    assertEquals(9, HistorySpace.needed(2, List.of(9L)));
+    assertEquals(0, HistorySpace.needed(5, List.of(9L, 5L)));
+  }
+
+  private static String json(String first, String second, String finished, String result) {
+    return String.format(
+        "{'paragraphs':[{'text':'%s','id':'a'},{'text':'%s','id':'b','dateFinished':'%s',"
+                .replace('\'', '"')
+            + "'results':{'data':'%s'}}]}".replace('\'', '"'),
+        first,
+        second,
+        finished,
+        result);
+  }
+
+  private String newest() throws IOException {
+    return Iterables.getLast(note.versions.list(ID)).getMessage();
+  }
+
+  @Test
+  public void anEditThatDestroysMuchKeepsAVersionWithoutAPause() throws IOException {
+    String work = VersionedNote.letters(random, 3_600);
+    String other = VersionedNote.letters(random, 3_600);
+    note.change(EDIT, json(work, other, "1", ""));
+    int before = note.shown().size();
+    note.change(EDIT, json(work.substring(50), other + "more", "1", ""));
+    assertEquals("small edits", before, note.shown().size());
+    for (String replacement : List.of("x", other, VersionedNote.letters(random, 30_000))) {
+      note.change(EDIT, json(work, other, "1", ""));
+      note.change(EDIT, json(replacement, other, "1", ""));
+      assertEquals("Before ann replaced text", newest());
+      assertTrue(Iterables.getLast(note.shown()).contains(work));
+    }
+  }
+
+  @Test
+  public void resultsThatNobodySeesReplacedAreKept() throws IOException {
+    note.save(json("", "", "1", VersionedNote.letters(random, 2_000)));
+    String byHand = VersionedNote.letters(random, 2_000);
+    note.save(json("", "", "2", byHand));
+    assertEquals(List.of(), note.shown());
+    note.versions.followPages(any -> true);
+    note.save(json("", "", "3", "short"));
+    note.save(json("", "", "4", "short too"));
+    assertTrue(Iterables.getOnlyElement(note.shown()).contains(byHand));
   }
 
   @Test

@@ -151,7 +151,7 @@ public class VersionsPropertyTest {
       } else if (choice == 17 && random.nextInt(3) == 0) {
         HistorySpace space = new HistorySpace(note.metadata, note.disk, note.bin);
         space.count();
-        space.makeRoom(0, 1);
+        space.makeRoom(1);
       } else if (!ids.isEmpty()) {
         purge(
             ids,

@@ -43,6 +43,8 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
   private static final org.apache.thrift.protocol.TField CHOSEN_SERVERS_FIELD_DESC = new org.apache.thrift.protocol.TField("chosenServers", org.apache.thrift.protocol.TType.STRUCT, (short)44);
   private static final org.apache.thrift.protocol.TField SCHEDULE_FIELD_DESC = new org.apache.thrift.protocol.TField("schedule", org.apache.thrift.protocol.TType.STRUCT, (short)45);
   private static final org.apache.thrift.protocol.TField WEBHOOK_FIELD_DESC = new org.apache.thrift.protocol.TField("webhook", org.apache.thrift.protocol.TType.STRUCT, (short)46);
+  private static final org.apache.thrift.protocol.TField PURGE_FIELD_DESC = new org.apache.thrift.protocol.TField("purge", org.apache.thrift.protocol.TType.STRUCT, (short)60);
+  private static final org.apache.thrift.protocol.TField HISTORY_CUT_FIELD_DESC = new org.apache.thrift.protocol.TField("historyCut", org.apache.thrift.protocol.TType.STRUCT, (short)61);
 
   /** The set of fields this struct contains, along with convenience methods for finding and manipulating them. */
   public enum _Fields implements org.apache.thrift.TFieldIdEnum {
@@ -76,7 +78,9 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
     CONF((short)30, "conf"),
     CHOSEN_SERVERS((short)44, "chosenServers"),
     SCHEDULE((short)45, "schedule"),
-    WEBHOOK((short)46, "webhook");
+    WEBHOOK((short)46, "webhook"),
+    PURGE((short)60, "purge"),
+    HISTORY_CUT((short)61, "historyCut");
 
     private static final java.util.Map<java.lang.String, _Fields> byName = new java.util.HashMap<java.lang.String, _Fields>();
 
@@ -154,6 +158,10 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
           return SCHEDULE;
         case 46: // WEBHOOK
           return WEBHOOK;
+        case 60: // PURGE
+          return PURGE;
+        case 61: // HISTORY_CUT
+          return HISTORY_CUT;
         default:
           return null;
       }
@@ -261,6 +269,10 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
         new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, ScheduleEntry.class)));
     tmpMap.put(_Fields.WEBHOOK, new org.apache.thrift.meta_data.FieldMetaData("webhook", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
         new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, WebhookEntry.class)));
+    tmpMap.put(_Fields.PURGE, new org.apache.thrift.meta_data.FieldMetaData("purge", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, PurgeEntry.class)));
+    tmpMap.put(_Fields.HISTORY_CUT, new org.apache.thrift.meta_data.FieldMetaData("historyCut", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, HistoryCutEntry.class)));
     metaDataMap = java.util.Collections.unmodifiableMap(tmpMap);
     org.apache.thrift.meta_data.FieldMetaData.addStructMetaDataMap(EntryValue.class, metaDataMap);
   }
@@ -467,6 +479,18 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
     return x;
   }
 
+  public static EntryValue purge(PurgeEntry value) {
+    EntryValue x = new EntryValue();
+    x.setPurge(value);
+    return x;
+  }
+
+  public static EntryValue historyCut(HistoryCutEntry value) {
+    EntryValue x = new EntryValue();
+    x.setHistoryCut(value);
+    return x;
+  }
+
 
   @Override
   protected void checkType(_Fields setField, java.lang.Object value) throws java.lang.ClassCastException {
@@ -626,6 +650,16 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
           break;
         }
         throw new java.lang.ClassCastException("Was expecting value of type WebhookEntry for field 'webhook', but got " + value.getClass().getSimpleName());
+      case PURGE:
+        if (value instanceof PurgeEntry) {
+          break;
+        }
+        throw new java.lang.ClassCastException("Was expecting value of type PurgeEntry for field 'purge', but got " + value.getClass().getSimpleName());
+      case HISTORY_CUT:
+        if (value instanceof HistoryCutEntry) {
+          break;
+        }
+        throw new java.lang.ClassCastException("Was expecting value of type HistoryCutEntry for field 'historyCut', but got " + value.getClass().getSimpleName());
       default:
         throw new java.lang.IllegalArgumentException("Unknown field id " + setField);
     }
@@ -946,6 +980,26 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
             org.apache.thrift.protocol.TProtocolUtil.skip(iprot, field.type);
             return null;
           }
+        case PURGE:
+          if (field.type == PURGE_FIELD_DESC.type) {
+            PurgeEntry purge;
+            purge = new PurgeEntry();
+            purge.read(iprot);
+            return purge;
+          } else {
+            org.apache.thrift.protocol.TProtocolUtil.skip(iprot, field.type);
+            return null;
+          }
+        case HISTORY_CUT:
+          if (field.type == HISTORY_CUT_FIELD_DESC.type) {
+            HistoryCutEntry historyCut;
+            historyCut = new HistoryCutEntry();
+            historyCut.read(iprot);
+            return historyCut;
+          } else {
+            org.apache.thrift.protocol.TProtocolUtil.skip(iprot, field.type);
+            return null;
+          }
         default:
           throw new java.lang.IllegalStateException("setField wasn't null, but didn't match any of the case statements!");
       }
@@ -1081,6 +1135,14 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
       case WEBHOOK:
         WebhookEntry webhook = (WebhookEntry)value_;
         webhook.write(oprot);
+        return;
+      case PURGE:
+        PurgeEntry purge = (PurgeEntry)value_;
+        purge.write(oprot);
+        return;
+      case HISTORY_CUT:
+        HistoryCutEntry historyCut = (HistoryCutEntry)value_;
+        historyCut.write(oprot);
         return;
       default:
         throw new java.lang.IllegalStateException("Cannot write union with unknown field " + setField_);
@@ -1247,6 +1309,16 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
           webhook = new WebhookEntry();
           webhook.read(iprot);
           return webhook;
+        case PURGE:
+          PurgeEntry purge;
+          purge = new PurgeEntry();
+          purge.read(iprot);
+          return purge;
+        case HISTORY_CUT:
+          HistoryCutEntry historyCut;
+          historyCut = new HistoryCutEntry();
+          historyCut.read(iprot);
+          return historyCut;
         default:
           throw new java.lang.IllegalStateException("setField wasn't null, but didn't match any of the case statements!");
       }
@@ -1382,6 +1454,14 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
         WebhookEntry webhook = (WebhookEntry)value_;
         webhook.write(oprot);
         return;
+      case PURGE:
+        PurgeEntry purge = (PurgeEntry)value_;
+        purge.write(oprot);
+        return;
+      case HISTORY_CUT:
+        HistoryCutEntry historyCut = (HistoryCutEntry)value_;
+        historyCut.write(oprot);
+        return;
       default:
         throw new java.lang.IllegalStateException("Cannot write union with unknown field " + setField_);
     }
@@ -1452,6 +1532,10 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
         return SCHEDULE_FIELD_DESC;
       case WEBHOOK:
         return WEBHOOK_FIELD_DESC;
+      case PURGE:
+        return PURGE_FIELD_DESC;
+      case HISTORY_CUT:
+        return HISTORY_CUT_FIELD_DESC;
       default:
         throw new java.lang.IllegalArgumentException("Unknown field id " + setField);
     }
@@ -1877,6 +1961,32 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
     value_ = java.util.Objects.requireNonNull(value,"_Fields.WEBHOOK");
   }
 
+  public PurgeEntry getPurge() {
+    if (getSetField() == _Fields.PURGE) {
+      return (PurgeEntry)getFieldValue();
+    } else {
+      throw new java.lang.RuntimeException("Cannot get field 'purge' because union is currently set to " + getFieldDesc(getSetField()).name);
+    }
+  }
+
+  public void setPurge(PurgeEntry value) {
+    setField_ = _Fields.PURGE;
+    value_ = java.util.Objects.requireNonNull(value,"_Fields.PURGE");
+  }
+
+  public HistoryCutEntry getHistoryCut() {
+    if (getSetField() == _Fields.HISTORY_CUT) {
+      return (HistoryCutEntry)getFieldValue();
+    } else {
+      throw new java.lang.RuntimeException("Cannot get field 'historyCut' because union is currently set to " + getFieldDesc(getSetField()).name);
+    }
+  }
+
+  public void setHistoryCut(HistoryCutEntry value) {
+    setField_ = _Fields.HISTORY_CUT;
+    value_ = java.util.Objects.requireNonNull(value,"_Fields.HISTORY_CUT");
+  }
+
   public boolean isSetServer() {
     return setField_ == _Fields.SERVER;
   }
@@ -2029,6 +2139,16 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
 
   public boolean isSetWebhook() {
     return setField_ == _Fields.WEBHOOK;
+  }
+
+
+  public boolean isSetPurge() {
+    return setField_ == _Fields.PURGE;
+  }
+
+
+  public boolean isSetHistoryCut() {
+    return setField_ == _Fields.HISTORY_CUT;
   }
 
 

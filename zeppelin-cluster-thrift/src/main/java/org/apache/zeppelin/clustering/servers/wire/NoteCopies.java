@@ -18,6 +18,7 @@ public class NoteCopies implements org.apache.thrift.TBase<NoteCopies, NoteCopie
   private static final org.apache.thrift.protocol.TField LOST_NOTES_FIELD_DESC = new org.apache.thrift.protocol.TField("lostNotes", org.apache.thrift.protocol.TType.I32, (short)3);
   private static final org.apache.thrift.protocol.TField DAMAGED_SEGMENTS_FIELD_DESC = new org.apache.thrift.protocol.TField("damagedSegments", org.apache.thrift.protocol.TType.I32, (short)4);
   private static final org.apache.thrift.protocol.TField NOTES_TO_IMPORT_FIELD_DESC = new org.apache.thrift.protocol.TField("notesToImport", org.apache.thrift.protocol.TType.I32, (short)5);
+  private static final org.apache.thrift.protocol.TField MISSING_BYTES_FIELD_DESC = new org.apache.thrift.protocol.TField("missingBytes", org.apache.thrift.protocol.TType.I64, (short)6);
 
   private static final org.apache.thrift.scheme.SchemeFactory STANDARD_SCHEME_FACTORY = new NoteCopiesStandardSchemeFactory();
   private static final org.apache.thrift.scheme.SchemeFactory TUPLE_SCHEME_FACTORY = new NoteCopiesTupleSchemeFactory();
@@ -27,6 +28,7 @@ public class NoteCopies implements org.apache.thrift.TBase<NoteCopies, NoteCopie
   private int lostNotes; // required
   private int damagedSegments; // required
   private int notesToImport; // optional
+  private long missingBytes; // optional
 
   /** The set of fields this struct contains, along with convenience methods for finding and manipulating them. */
   public enum _Fields implements org.apache.thrift.TFieldIdEnum {
@@ -50,7 +52,11 @@ public class NoteCopies implements org.apache.thrift.TBase<NoteCopies, NoteCopie
      * Notes of the former storage that the server still has to import. Absent until the server has
      * counted them.
      */
-    NOTES_TO_IMPORT((short)5, "notesToImport");
+    NOTES_TO_IMPORT((short)5, "notesToImport"),
+    /**
+     * The disk space that must become free. Absent unless the disk refuses saves.
+     */
+    MISSING_BYTES((short)6, "missingBytes");
 
     private static final java.util.Map<java.lang.String, _Fields> byName = new java.util.HashMap<java.lang.String, _Fields>();
 
@@ -76,6 +82,8 @@ public class NoteCopies implements org.apache.thrift.TBase<NoteCopies, NoteCopie
           return DAMAGED_SEGMENTS;
         case 5: // NOTES_TO_IMPORT
           return NOTES_TO_IMPORT;
+        case 6: // MISSING_BYTES
+          return MISSING_BYTES;
         default:
           return null;
       }
@@ -124,8 +132,9 @@ public class NoteCopies implements org.apache.thrift.TBase<NoteCopies, NoteCopie
   private static final int __LOSTNOTES_ISSET_ID = 2;
   private static final int __DAMAGEDSEGMENTS_ISSET_ID = 3;
   private static final int __NOTESTOIMPORT_ISSET_ID = 4;
+  private static final int __MISSINGBYTES_ISSET_ID = 5;
   private byte __isset_bitfield = 0;
-  private static final _Fields[] optionals = {_Fields.NOTES_TO_IMPORT};
+  private static final _Fields[] optionals = {_Fields.NOTES_TO_IMPORT,_Fields.MISSING_BYTES};
   public static final java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> metaDataMap;
   static {
     java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> tmpMap = new java.util.EnumMap<_Fields, org.apache.thrift.meta_data.FieldMetaData>(_Fields.class);
@@ -139,6 +148,8 @@ public class NoteCopies implements org.apache.thrift.TBase<NoteCopies, NoteCopie
         new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.I32)));
     tmpMap.put(_Fields.NOTES_TO_IMPORT, new org.apache.thrift.meta_data.FieldMetaData("notesToImport", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
         new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.I32)));
+    tmpMap.put(_Fields.MISSING_BYTES, new org.apache.thrift.meta_data.FieldMetaData("missingBytes", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.I64)));
     metaDataMap = java.util.Collections.unmodifiableMap(tmpMap);
     org.apache.thrift.meta_data.FieldMetaData.addStructMetaDataMap(NoteCopies.class, metaDataMap);
   }
@@ -173,6 +184,7 @@ public class NoteCopies implements org.apache.thrift.TBase<NoteCopies, NoteCopie
     this.lostNotes = other.lostNotes;
     this.damagedSegments = other.damagedSegments;
     this.notesToImport = other.notesToImport;
+    this.missingBytes = other.missingBytes;
   }
 
   @Override
@@ -192,6 +204,8 @@ public class NoteCopies implements org.apache.thrift.TBase<NoteCopies, NoteCopie
     this.damagedSegments = 0;
     setNotesToImportIsSet(false);
     this.notesToImport = 0;
+    setMissingBytesIsSet(false);
+    this.missingBytes = 0;
   }
 
   /**
@@ -341,6 +355,35 @@ public class NoteCopies implements org.apache.thrift.TBase<NoteCopies, NoteCopie
     __isset_bitfield = org.apache.thrift.EncodingUtils.setBit(__isset_bitfield, __NOTESTOIMPORT_ISSET_ID, value);
   }
 
+  /**
+   * The disk space that must become free. Absent unless the disk refuses saves.
+   */
+  public long getMissingBytes() {
+    return this.missingBytes;
+  }
+
+  /**
+   * The disk space that must become free. Absent unless the disk refuses saves.
+   */
+  public NoteCopies setMissingBytes(long missingBytes) {
+    this.missingBytes = missingBytes;
+    setMissingBytesIsSet(true);
+    return this;
+  }
+
+  public void unsetMissingBytes() {
+    __isset_bitfield = org.apache.thrift.EncodingUtils.clearBit(__isset_bitfield, __MISSINGBYTES_ISSET_ID);
+  }
+
+  /** Returns true if field missingBytes is set (has been assigned a value) and false otherwise */
+  public boolean isSetMissingBytes() {
+    return org.apache.thrift.EncodingUtils.testBit(__isset_bitfield, __MISSINGBYTES_ISSET_ID);
+  }
+
+  public void setMissingBytesIsSet(boolean value) {
+    __isset_bitfield = org.apache.thrift.EncodingUtils.setBit(__isset_bitfield, __MISSINGBYTES_ISSET_ID, value);
+  }
+
   @Override
   public void setFieldValue(_Fields field, @org.apache.thrift.annotation.Nullable java.lang.Object value) {
     switch (field) {
@@ -384,6 +427,14 @@ public class NoteCopies implements org.apache.thrift.TBase<NoteCopies, NoteCopie
       }
       break;
 
+    case MISSING_BYTES:
+      if (value == null) {
+        unsetMissingBytes();
+      } else {
+        setMissingBytes((java.lang.Long)value);
+      }
+      break;
+
     }
   }
 
@@ -405,6 +456,9 @@ public class NoteCopies implements org.apache.thrift.TBase<NoteCopies, NoteCopie
 
     case NOTES_TO_IMPORT:
       return getNotesToImport();
+
+    case MISSING_BYTES:
+      return getMissingBytes();
 
     }
     throw new java.lang.IllegalStateException();
@@ -428,6 +482,8 @@ public class NoteCopies implements org.apache.thrift.TBase<NoteCopies, NoteCopie
       return isSetDamagedSegments();
     case NOTES_TO_IMPORT:
       return isSetNotesToImport();
+    case MISSING_BYTES:
+      return isSetMissingBytes();
     }
     throw new java.lang.IllegalStateException();
   }
@@ -490,6 +546,15 @@ public class NoteCopies implements org.apache.thrift.TBase<NoteCopies, NoteCopie
         return false;
     }
 
+    boolean this_present_missingBytes = true && this.isSetMissingBytes();
+    boolean that_present_missingBytes = true && that.isSetMissingBytes();
+    if (this_present_missingBytes || that_present_missingBytes) {
+      if (!(this_present_missingBytes && that_present_missingBytes))
+        return false;
+      if (this.missingBytes != that.missingBytes)
+        return false;
+    }
+
     return true;
   }
 
@@ -508,6 +573,10 @@ public class NoteCopies implements org.apache.thrift.TBase<NoteCopies, NoteCopie
     hashCode = hashCode * 8191 + ((isSetNotesToImport()) ? 131071 : 524287);
     if (isSetNotesToImport())
       hashCode = hashCode * 8191 + notesToImport;
+
+    hashCode = hashCode * 8191 + ((isSetMissingBytes()) ? 131071 : 524287);
+    if (isSetMissingBytes())
+      hashCode = hashCode * 8191 + org.apache.thrift.TBaseHelper.hashCode(missingBytes);
 
     return hashCode;
   }
@@ -570,6 +639,16 @@ public class NoteCopies implements org.apache.thrift.TBase<NoteCopies, NoteCopie
         return lastComparison;
       }
     }
+    lastComparison = java.lang.Boolean.compare(isSetMissingBytes(), other.isSetMissingBytes());
+    if (lastComparison != 0) {
+      return lastComparison;
+    }
+    if (isSetMissingBytes()) {
+      lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.missingBytes, other.missingBytes);
+      if (lastComparison != 0) {
+        return lastComparison;
+      }
+    }
     return 0;
   }
 
@@ -613,6 +692,12 @@ public class NoteCopies implements org.apache.thrift.TBase<NoteCopies, NoteCopie
       if (!first) sb.append(", ");
       sb.append("notesToImport:");
       sb.append(this.notesToImport);
+      first = false;
+    }
+    if (isSetMissingBytes()) {
+      if (!first) sb.append(", ");
+      sb.append("missingBytes:");
+      sb.append(this.missingBytes);
       first = false;
     }
     sb.append(")");
@@ -706,6 +791,14 @@ public class NoteCopies implements org.apache.thrift.TBase<NoteCopies, NoteCopie
               org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
             }
             break;
+          case 6: // MISSING_BYTES
+            if (schemeField.type == org.apache.thrift.protocol.TType.I64) {
+              struct.missingBytes = iprot.readI64();
+              struct.setMissingBytesIsSet(true);
+            } else { 
+              org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+            }
+            break;
           default:
             org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
         }
@@ -751,6 +844,11 @@ public class NoteCopies implements org.apache.thrift.TBase<NoteCopies, NoteCopie
         oprot.writeI32(struct.notesToImport);
         oprot.writeFieldEnd();
       }
+      if (struct.isSetMissingBytes()) {
+        oprot.writeFieldBegin(MISSING_BYTES_FIELD_DESC);
+        oprot.writeI64(struct.missingBytes);
+        oprot.writeFieldEnd();
+      }
       oprot.writeFieldStop();
       oprot.writeStructEnd();
     }
@@ -777,9 +875,15 @@ public class NoteCopies implements org.apache.thrift.TBase<NoteCopies, NoteCopie
       if (struct.isSetNotesToImport()) {
         optionals.set(0);
       }
-      oprot.writeBitSet(optionals, 1);
+      if (struct.isSetMissingBytes()) {
+        optionals.set(1);
+      }
+      oprot.writeBitSet(optionals, 2);
       if (struct.isSetNotesToImport()) {
         oprot.writeI32(struct.notesToImport);
+      }
+      if (struct.isSetMissingBytes()) {
+        oprot.writeI64(struct.missingBytes);
       }
     }
 
@@ -794,10 +898,14 @@ public class NoteCopies implements org.apache.thrift.TBase<NoteCopies, NoteCopie
       struct.setLostNotesIsSet(true);
       struct.damagedSegments = iprot.readI32();
       struct.setDamagedSegmentsIsSet(true);
-      java.util.BitSet incoming = iprot.readBitSet(1);
+      java.util.BitSet incoming = iprot.readBitSet(2);
       if (incoming.get(0)) {
         struct.notesToImport = iprot.readI32();
         struct.setNotesToImportIsSet(true);
+      }
+      if (incoming.get(1)) {
+        struct.missingBytes = iprot.readI64();
+        struct.setMissingBytesIsSet(true);
       }
     }
   }

@@ -38,6 +38,7 @@ import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataStatus;
 import org.apache.zeppelin.clustering.metadata.RestartNeededException;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.ApplyResult;
 import org.apache.zeppelin.clustering.security.ClusterTls;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
@@ -329,6 +330,7 @@ public final class MetadataServer implements AutoCloseable {
   private void supervise() {
     if (problem().isEmpty()) {
       restarts.run();
+      node.scrub(metadata.local().version(Schema.PURGE));
     } else {
       raft.close();
     }

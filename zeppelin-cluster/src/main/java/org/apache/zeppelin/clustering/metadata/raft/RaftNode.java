@@ -66,6 +66,7 @@ final class RaftNode {
   private volatile DivisionInfo info;
   private volatile Supplier<RaftConfiguration> configuration;
   private volatile RaftLog log;
+  private volatile LogScrub scrub;
   private volatile Throwable threadFailure;
   private long lastStored;
   private int stalledChecks;
@@ -144,6 +145,7 @@ final class RaftNode {
       ListenerTimer.end(division);
       configuration = division::getRaftConf;
       log = division.getRaftLog();
+      scrub = new LogScrub(new RatisStore(division));
       info = division.getInfo();
       flushVote();
       home.markUsed();
@@ -175,6 +177,17 @@ final class RaftNode {
     stalledChecks = stalled ? stalledChecks + 1 : 0;
     if (stalledChecks >= STALLED_CHECKS) {
       throw new IllegalStateException("The Raft server does not write its log");
+    }
+  }
+
+  /** See {@link LogScrub#tick}. Does nothing while the Raft server does not run. */
+  void scrub(long purge) {
+    try {
+      if (info != null && info.isAlive()) {
+        scrub.tick(purge);
+      }
+    } catch (IOException e) {
+      LOG.warn("Purged text not deleted from the log, retrying", e);
     }
   }
 

@@ -18,6 +18,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.apache.zeppelin.clustering.files.DurableFiles;
 import org.apache.zeppelin.clustering.files.PrivateFiles;
 import org.apache.zeppelin.clustering.heap.Streamed;
@@ -295,6 +296,17 @@ public final class ExportDirectory {
   void expire(long millis) throws IOException {
     for (Path file : removed()) {
       if (millis(file) < millis) {
+        Files.delete(file);
+        removeEmpty(file.getParent());
+      }
+    }
+  }
+
+  /** Deletes the files of the removed notes with these ids. */
+  void deleteRemoved(Predicate<String> noteIds) throws IOException {
+    for (Path file : removed()) {
+      if (NoteFiles.isNote(file.toString())
+          && noteIds.test(NoteFiles.noteId(file.getFileName().toString()))) {
         Files.delete(file);
         removeEmpty(file.getParent());
       }

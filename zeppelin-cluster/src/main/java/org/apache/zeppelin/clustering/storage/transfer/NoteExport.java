@@ -29,7 +29,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Keeps a copy of all notes as .zpln files up to date. Writes a note a minute after the last
  * change, and after 15 minutes at the latest. Follows moves and removals within seconds, and keeps
- * the files of removed notes for a day.
+ * the files of removed notes for a day. After a purge, it writes all changes at once, and deletes
+ * the files of removed notes that can have the purged text.
  *
  * <p>Life cycle: new, {@link #start started}, {@link #close closed}.
  */
@@ -71,6 +72,9 @@ public final class NoteExport implements AutoCloseable {
 
   /** Changes that are not copied yet, by note. */
   private final Map<String, Change> changes = new HashMap<>();
+
+  /** The log index of the last purge that the copy has followed. */
+  private long purge;
 
   private String reported = "";
   private int failedRuns;
@@ -180,15 +184,21 @@ public final class NoteExport implements AutoCloseable {
         files.expire(wallMillis.getAsLong() - REMOVED_MILLIS);
         expiredNanos = OptionalLong.of(startNanos);
       }
+      boolean purged = view.version(Schema.PURGE) > purge;
+      Set<String> outdated = Set.copyOf(due);
       for (String noteId : List.copyOf(due)) {
         if (nanoTicker.getAsLong() - startNanos < maxNanos) {
           try {
-            follow(view, noteId, all);
+            follow(view, noteId, all || purged);
           } catch (IOException | RuntimeException | Error e) {
             // A failure must not keep other notes from being copied.
             problems.add("note " + noteId + ": " + e.getMessage());
           }
         }
+      }
+      if (purged) {
+        files.deleteRemoved(id -> outdated.contains(id) || !view.has(Schema.REMOVED_NOTES, id));
+        purge = due.isEmpty() ? view.version(Schema.PURGE) : purge;
       }
     } catch (IOException | RuntimeException e) {
       problems.add(String.valueOf(e.getMessage()));

@@ -7,12 +7,19 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import org.apache.lucene.document.Document;
 import org.apache.lucene.document.Field;
+import org.apache.lucene.index.ConcurrentMergeScheduler;
+import org.apache.lucene.index.DirectoryReader;
 import org.apache.lucene.index.IndexWriter;
 import org.apache.lucene.index.IndexWriterConfig;
 import org.apache.lucene.index.IndexableField;
+import org.apache.lucene.index.LeafReaderContext;
 import org.apache.lucene.index.Term;
+import org.apache.lucene.index.TermsEnum;
+import org.apache.lucene.index.TieredMergePolicy;
+import org.apache.lucene.util.BytesRef;
 import org.apache.zeppelin.clustering.heap.HeapRoom;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.notebook.Paragraph;
@@ -102,6 +109,46 @@ public final class IndexWrites {
     }
     WRITER.write(written, new IndexWriter(writer.getDirectory(), new IndexWriterConfig()));
     return Set.copyOf(uncommitted);
+  }
+
+  /** Deletes all entries of these notes. Returns the ids of those that had some. */
+  public synchronized Set<String> delete(SearchService index, Predicate<String> noteIds)
+      throws IOException {
+    written = index;
+    Set<String> found = new HashSet<>();
+    IndexWriter writer = (IndexWriter) WRITER.read(index);
+    try (DirectoryReader reader = DirectoryReader.open(writer)) {
+      for (LeafReaderContext part : reader.leaves()) {
+        TermsEnum ids = part.reader().terms("id").iterator();
+        for (BytesRef id = ids.next(); id != null; id = ids.next()) {
+          String noteId = id.utf8ToString().split("/", 2)[0];
+          if (noteIds.test(noteId)) {
+            found.add(noteId);
+            writer.deleteDocuments(new Term("id", id.utf8ToString()));
+          }
+        }
+      }
+    }
+    return found;
+  }
+
+  /** False for another kind of index, which a later Zeppelin can have. */
+  public static boolean isLucene(SearchService index) {
+    return index != null && index.getClass().getName().equals(INDEX);
+  }
+
+  /** Lucene only marks an entry as deleted. This rewrites the files that have such entries. */
+  public static void dropDeleted(SearchService index) throws IOException {
+    IndexWriter writer = (IndexWriter) WRITER.read(index);
+    ConcurrentMergeScheduler merges =
+        (ConcurrentMergeScheduler) writer.getConfig().getMergeScheduler();
+    // A merge that is running keeps the entries that were deleted since its start.
+    merges.sync();
+    ((TieredMergePolicy) writer.getConfig().getMergePolicy()).setForceMergeDeletesPctAllowed(0);
+    writer.forceMergeDeletes();
+    // That call skips the files of merges that Lucene has begun by itself.
+    merges.sync();
+    writer.commit();
   }
 
   /** Call this before a search. Zeppelin's stop also commits. */

@@ -114,6 +114,11 @@ public final class SearchPages implements SearchCalls, AutoCloseable {
               public void commit() {
                 writes.commit();
               }
+
+              @Override
+              public void scrub(Predicate<String> noteIds) throws IOException {
+                SearchPages.this.scrub(noteIds);
+              }
             });
     this.index = index;
     this.writes = writes;
@@ -170,6 +175,22 @@ public final class SearchPages implements SearchCalls, AutoCloseable {
       refreshing.writeLock().unlock();
       unowned.forget(noteId);
     }
+  }
+
+  private void scrub(Predicate<String> noteIds) throws IOException {
+    SearchService present = index.get();
+    if (!IndexWrites.isLucene(present)) {
+      return;
+    }
+    refreshing.writeLock().lock();
+    try {
+      writes.delete(present, noteIds).forEach(noteId -> index(noteId, note -> true));
+      writes.commit();
+    } finally {
+      refreshing.writeLock().unlock();
+    }
+    IndexWrites.dropDeleted(present);
+    LOGGER.info("Deleted entries dropped from the search index");
   }
 
   /**

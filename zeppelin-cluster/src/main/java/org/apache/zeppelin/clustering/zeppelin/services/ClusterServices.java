@@ -182,6 +182,7 @@ public final class ClusterServices {
           parts.onClose(own::close);
           service.serve(own.rpc());
           servers.heartbeats().reportNotes(own::state);
+          own.followDisks(() -> servers.loads().getServers());
         });
     this.retries = parts.add(new RetryQueue(config, metadata::commit), RetryQueue::close);
     this.directory =

@@ -11,7 +11,7 @@ export class LoggedOut extends Error {}
 /** The server answered that it cannot do this. The message is for the user. */
 export class Refused extends Error {}
 
-/** Returns the body of the answer, and the server's time in milliseconds. */
+/** Returns the body and the message of the answer, and the server's time in milliseconds. */
 export async function call(method, path, content) {
   const response = await fetch('../' + path, {
     method,
@@ -29,7 +29,7 @@ export async function call(method, path, content) {
   if (!response.ok) {
     throw new Refused(answer.message || `The server answers with status ${response.status}.`);
   }
-  return {body: answer.body, time: Date.parse(response.headers.get('Date')) || Date.now()};
+  return {body: answer.body, message: answer.message, time: Date.parse(response.headers.get('Date')) || Date.now()};
 }
 
 /** Returns the path of a server or process with this id. Slashes stay, because web servers refuse encoded ones. */

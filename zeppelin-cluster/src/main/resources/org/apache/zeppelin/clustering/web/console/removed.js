@@ -6,6 +6,7 @@ import {folder, name, noteLink} from './bar.js';
 import {ask} from './dialogs.js';
 import {icon} from './icons.js';
 import {action, cell, head, isSorted, row, sorted, table, valued} from './table.js';
+import {purge} from './versions.js';
 import {ago, duration, untilThen} from './words.js';
 
 /** @typedef {{id: string, path: string, removed: string, expires: string}} RemovedNote */
@@ -58,10 +59,10 @@ export function removed(changed) {
   }, load);
 
   /** @param {RemovedNote} note */
-  const purge = note => ask({
+  const remove = note => ask({
     title: `Delete ${name(note)} for good?`,
     lines: ['Its text, its results and its history are deleted. You cannot undo this.', 'Backups and other copies can still have the note.'],
-    yes: 'Delete for good', harm: true, send: () => call('DELETE', path('removed', note.id))
+    yes: 'Delete for good', harm: true, send: () => purge(`${name(note)} is purged`, path('removed', note.id))
   }, load);
 
   /** @param {{works: boolean, limit: (rows: Element[]) => Element[], rest: (rows: {length: number}, empty: string) => Element}} view */
@@ -74,7 +75,7 @@ export function removed(changed) {
           head(h('b', null, name(note)), ' ', h('small', null, folder(note))),
           cell('when', ago(note.removed)),
           valued(Date.parse(note.expires), cell('kept', duration(untilThen(note.expires)))),
-          cell('acts', works && [action('Restore', () => restore(note)), action('Delete for good', () => purge(note))])))))),
+          cell('acts', works && [action('Restore', () => restore(note)), action('Delete for good', () => remove(note))])))))),
       rest({length: answer.matching}, answer.keptMillis > 0
         ? `You own no note that was removed in the last ${duration(answer.keptMillis / 1000)}.`
         : 'This cluster keeps no removed notes.'))

@@ -9,6 +9,43 @@ import {ask} from './dialogs.js';
 export const versionLink = (noteId, version, text) =>
   h('a', {href: `${ROOT}#/notebook/${encodeURIComponent(noteId)}/revision/${encodeURIComponent(version)}`}, text);
 
+/**
+ * Sends a purge, and shows what it has reached.
+ * @param {string} title
+ * @param {string} route
+ */
+export async function purge(title, route) {
+  const {message} = await call('DELETE', route);
+  ask({title, lines: message.split(/(?<=\.) /)});
+}
+
+/** Lets the user choose among all notes, because a note need not be open. */
+export async function chooseHistory() {
+  const title = 'Delete the history of a note';
+  /** @type {{id: string, path: string}[]} */
+  let notes;
+  try {
+    notes = (await call('GET', '../notebook')).body;
+  } catch (error) {
+    return ask({title, lines: [error instanceof Refused ? error.message : 'The server does not answer.']});
+  }
+  return ask({
+    title,
+    content: h('label', null, 'Path of the note',
+      h('input', {class: 'field', name: 'path', list: 'paths', required: true, autocomplete: 'off'}),
+      h('datalist', {id: 'paths'}, notes.map(note => h('option', {value: note.path})))),
+    yes: 'Show its versions',
+    send: (/** @type {FormData} */ form) => {
+      const given = String(form.get('path')).trim();
+      const note = notes.find(each => [each.path, each.path.slice(1), each.id].includes(given));
+      if (!note) {
+        throw new Refused(`There is no note ${given} that you may read.`);
+      }
+      return purgeHistory(note);
+    }
+  });
+}
+
 /** @param {{id: string, path: string}} note */
 export async function purgeHistory(note) {
   const title = `Delete history of ${name(note)}`;
@@ -29,6 +66,7 @@ export async function purgeHistory(note) {
         h('option', {value: 'all'}, 'All versions and all named revisions'),
         history.versions.map(({id, time, message}) => h('option', {value: id}, `${new Date(time).toLocaleString()}: ${message}`)))),
     yes: 'Delete for good', harm: true,
-    send: (/** @type {FormData} */ form) => call('DELETE', path('history', note.id, String(form.get('version'))))
+    send: (/** @type {FormData} */ form) =>
+      purge(`The history of ${name(note)} is purged`, path('history', note.id, String(form.get('version'))))
   });
 }

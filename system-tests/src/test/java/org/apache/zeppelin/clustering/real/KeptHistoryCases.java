@@ -1,0 +1,180 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.real;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.junit.Assert.assertTrue;
+
+import com.google.gson.JsonObject;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.zeppelin.clustering.segments.AllChunks;
+import org.apache.zeppelin.clustering.segments.SegmentStore;
+import org.junit.Before;
+import org.junit.ClassRule;
+import org.junit.Test;
+
+/** What the history must keep, and what a purge must leave on no disk. Bob owns the notes. */
+public class KeptHistoryCases {
+  @ClassRule public static final SharedServers SHARED = AskedChangesIT.SHARED;
+
+  /** No part occurs twice, so that the search index cannot compress them. */
+  private static final String IN_VERSION = "qzj7xk2vw9fy4gb";
+
+  private static final String IN_REMOVED = "wv8pq3zh6jx1kd5";
+  private static final String WORK =
+      "%sample echo " + "a line of long work, not to be lost. ".repeat(98);
+
+  private RealCluster ann;
+  private RealCluster bob;
+
+  @Before
+  public void logIn() throws Exception {
+    ann = SHARED.cluster().as(3, "ann", "spring");
+    bob = SHARED.cluster().as(3, "bob", "autumn");
+  }
+
+  private List<JsonObject> versions(String note) throws IOException, InterruptedException {
+    return RealCluster.objects(
+        bob.get(1, "/cluster/history/" + note).getAsJsonObject().get("versions"));
+  }
+
+  private void assertNewest(String note, String message, String part) throws Exception {
+    List<JsonObject> versions = versions(note);
+    assertTrue(
+        versions.toString(),
+        !versions.isEmpty() && versions.get(0).get("message").getAsString().endsWith(message));
+    try (Browser page = Browser.connect(bob, 3)) {
+      Map<String, String> version =
+          Map.of("noteId", note, "revisionId", versions.get(0).get("id").getAsString());
+      String shown = page.ask("NOTE_REVISION", version, "NOTE_REVISION").toString();
+      assertTrue(shown, shown.contains(part));
+    }
+  }
+
+  @Test
+  public void whateverDestroysMuchKeepsAVersionFirst() throws Exception {
+    String note = bob.note(2, "kept/replaced", "%sample echo first");
+    String id = bob.paragraphIds(2, note).get(0);
+    String paragraph = "/notebook/" + note + "/paragraph/" + id;
+    try (Browser page = Browser.open(bob, 2, note);
+        Browser other = Browser.open(ann, 1, note)) {
+      bob.put(2, paragraph, Map.of("text", WORK + "by page"));
+      other.commitText(note, id, "x");
+      bob.await(
+          "the new text",
+          () -> bob.paragraphOf(2, note, id).get("text").getAsString(),
+          "x"::equals);
+      bob.put(2, paragraph, Map.of("text", "x"));
+      assertNewest(note, "Before ann replaced text", WORK + "by page");
+
+      bob.put(2, paragraph, Map.of("text", WORK + "by script"));
+      ann.put(2, paragraph, Map.of("text", "y"));
+      assertNewest(note, "Before ann replaced text", WORK + "by script");
+
+      bob.put(2, paragraph, Map.of("text", WORK + "by keys"));
+      int before = versions(note).size();
+      String patch = "@@ -1," + (WORK.length() + 7) + " +0,0 @@\n-" + WORK + "by keys\n";
+      page.say(
+          "PATCH_PARAGRAPH", Map.of("id", id, "noteId", note, "patch", patch.replace("%", "%25")));
+      bob.await("a version", () -> versions(note).size(), count -> count > before);
+      assertNewest(note, "Before bob replaced text", WORK + "by keys");
+    }
+  }
+
+  @Test
+  public void aRunThatNobodyWatchesKeepsTheResultThatItReplaces() throws Exception {
+    String note = bob.note(2, "kept/unwatched", "%sample echo first");
+    String id = bob.paragraphIds(2, note).get(0);
+    String paragraph = "/notebook/" + note + "/paragraph/" + id;
+    bob.put(2, paragraph, Map.of("text", WORK + "printed"));
+    bob.run(2, note, id).success();
+    bob.put(2, paragraph, Map.of("text", "%sample echo short"));
+    // Until now, the newest version has had the result.
+    bob.delete(2, "/cluster/history/" + note + "/all");
+    bob.run(2, note, id).success();
+    assertNewest(note, "replaced results in a run that nobody watched", "lost. printed");
+  }
+
+  @Test
+  public void noFileOfAServerHasAPurgedText() throws Exception {
+    String note = bob.note(1, "kept/secret", "%sample echo stays", "%sample throw " + IN_VERSION);
+    String removed = bob.note(1, "kept/removed", "%sample throw " + IN_REMOVED);
+    for (String each : List.of(note, removed)) {
+      bob.post(1, "/cluster/runs/" + each, Map.of());
+      bob.awaitBody(1, "/cluster/runs/" + each, each.equals(note) ? IN_VERSION : IN_REMOVED);
+    }
+    for (String secret : List.of(IN_VERSION, IN_REMOVED)) {
+      bob.awaitOnEach(
+          3,
+          "the secret in the log, the segments and the search index",
+          server -> filesWith(server, secret).toString(),
+          files -> Stream.of("/log_", "notes/", "search/").allMatch(files::contains));
+    }
+    try (Browser page = Browser.open(bob, 2, note)) {
+      // A stop writes the plain copy and a snapshot.
+      bob.script("stop", "3");
+      assertTrue(filesWith(3, IN_REMOVED).toString().contains("notebook-copy/"));
+      page.ask(
+          "PARAGRAPH_REMOVE", Map.of("id", bob.paragraphIds(2, note).get(1)), "PARAGRAPH_REMOVED");
+      bob.delete(1, "/notebook/" + removed);
+      List<String> answers =
+          List.of(
+              bob.call(1, "DELETE", "/cluster/history/" + note + "/all", null).body(),
+              bob.call(2, "DELETE", "/cluster/removed/" + removed, null).body());
+      awaitGone(1);
+      awaitGone(2);
+      answers.forEach(answer -> assertTrue(answer, answer.contains("log files")));
+      SHARED.startIfDown(3);
+      awaitGone(3);
+      bob.awaitBody(3, "/notebook/search?q=stays", note);
+    } finally {
+      SHARED.startIfDown(3);
+    }
+    bob.awaitBody(3, "/cluster/runs/" + note, "\"failed\"");
+    assertTrue(filesWith(3, "echo stays").toString().contains("notebook-copy/"));
+  }
+
+  private void awaitGone(int server) throws Exception {
+    for (String secret : List.of(IN_VERSION, IN_REMOVED)) {
+      bob.await(
+          "no file of server " + server + " has " + secret,
+          Long.getLong("purge.seconds", 120),
+          1_000,
+          () -> filesWith(server, secret),
+          Set::isEmpty);
+    }
+  }
+
+  /** Leaves out the log files of Zeppelin. Fails if the server deletes a file meanwhile. */
+  private static Set<String> filesWith(int server, String text) throws IOException {
+    Path home = SHARED.dir().resolve("n" + server);
+    Set<String> found = new TreeSet<>();
+    try (Stream<Path> all = Files.walk(home)) {
+      for (Path file : all.filter(Files::isRegularFile).collect(Collectors.toList())) {
+        Path name = home.relativize(file);
+        if (!name.startsWith("logs")
+            && !name.startsWith("webapps")
+            && new String(Files.readAllBytes(file), ISO_8859_1).contains(text)) {
+          found.add(name.toString());
+        }
+      }
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    }
+    SegmentStore compressed = SegmentStore.readOnly(home.resolve("raft/notes"));
+    for (String note : compressed.notes()) {
+      if (AllChunks.of(compressed, note).contains(text)) {
+        found.add("raft/notes/" + note);
+      }
+    }
+    return found;
+  }
+}

@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: Apache-2.0
+package org.apache.zeppelin.clustering.storage;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.base.Strings;
+import com.google.gson.stream.JsonReader;
+import com.google.gson.stream.JsonToken;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.apache.zeppelin.clustering.content.Patch;
+import org.apache.zeppelin.clustering.content.VersionCause;
+
+/**
+ * Finds out whether a save destroys much, by comparing the two texts of the note. So it does not
+ * matter which request has made the change. Pure functions.
+ */
+final class Destruction {
+  /** About five lines of code. */
+  static final int MUCH = 400;
+
+  private Destruction() {}
+
+  /**
+   * Returns why the former text needs a version; empty if it needs none.
+   *
+   * @param resultsCount asked only if the save may destroy results
+   */
+  static Optional<VersionCause> of(byte[] former, byte[] next, BooleanSupplier resultsCount) {
+    // Spares an ordinary edit the parser.
+    if (Patch.keepsAllBut(MUCH, former, next)) {
+      return Optional.empty();
+    }
+    try {
+      Map<String, String> texts = texts(next);
+      long lost =
+          texts(former).entrySet().stream()
+              .mapToLong(each -> replaced(each.getValue(), texts.getOrDefault(each.getKey(), "")))
+              .sum();
+      if (lost >= MUCH) {
+        return Optional.of(VersionCause.REPLACE_TEXT);
+      }
+      return resultsCount.getAsBoolean()
+              && !ResultMarks.of(next).containsAll(ResultMarks.of(former))
+          ? Optional.of(VersionCause.REPLACE_RESULTS)
+          : Optional.empty();
+    } catch (IOException | IllegalStateException notANote) {
+      return Optional.empty();
+    } catch (OutOfMemoryError e) {
+      // A version costs no heap.
+      return Optional.of(VersionCause.REPLACE_TEXT);
+    }
+  }
+
+  /** The number of characters from the first to the last one that the next text has changed. */
+  private static int replaced(String former, String next) {
+    int start = Strings.commonPrefix(former, next).length();
+    int end = Strings.commonSuffix(former.substring(start), next.substring(start)).length();
+    return former.length() - start - end;
+  }
+
+  /** The text of each paragraph, by id. */
+  private static Map<String, String> texts(byte[] json) throws IOException {
+    Map<String, String> texts = new HashMap<>();
+    try (JsonReader note =
+        new JsonReader(new InputStreamReader(new ByteArrayInputStream(json), UTF_8))) {
+      note.beginObject();
+      while (!note.nextName().equals("paragraphs")) {
+        note.skipValue();
+      }
+      note.beginArray();
+      while (note.hasNext()) {
+        Map<String, String> fields = new HashMap<>();
+        note.beginObject();
+        while (note.hasNext()) {
+          String name = note.nextName();
+          if ((name.equals("id") || name.equals("text")) && note.peek() == JsonToken.STRING) {
+            fields.put(name, note.nextString());
+          } else {
+            note.skipValue();
+          }
+        }
+        note.endObject();
+        texts.put(fields.get("id"), fields.getOrDefault("text", ""));
+      }
+    }
+    return texts;
+  }
+}
