@@ -363,14 +363,17 @@ public class RunReportsCases {
     assumeTrue("not found: chromedriver. Install it, as for ConsoleCases", driver.isPresent());
     String slow = bob.note(1, "page/a slow one", "%sample echo first", ENDLESS);
     schedule(slow, NEVER);
-    runToItsEnd(bob.note(1, "page/broken <i>", "%sample throw " + MARKUP));
+    String broken = bob.note(1, "page/broken <i>", "%sample echo ${day}\nthrow " + MARKUP);
+    bob.post(
+        1, "/notebook/job/" + broken + "?blocking=true", Map.of("params", Map.of("day", "<i>")));
     try (Chromium browser = Chromium.start(driver.orElseThrow(), cluster)) {
       browser.logIn(cluster.url(2), "bob", "s3cret-b");
       browser.open(cluster.url(2) + "/api/cluster/console/");
       press(browser, "Runs");
       filter(browser, "page/");
       awaitRows(
-          browser, "broken <i>.*Failed at .*\\Q" + MARKUP + "\\E.*\na slow one.*No run yet.*");
+          browser,
+          "broken <i>.*Failed at .*day=<i>.*\\Q" + MARKUP + "\\E.*\na slow one.*No run yet.*");
       assertEquals("0", browser.run("return document.querySelectorAll('img, #list i').length"));
 
       filter(browser, "slow");

@@ -31,6 +31,7 @@ import org.junit.runners.Suite.SuiteClasses;
 @SuiteClasses({
   CertificateCases.class,
   RunReportsCases.class,
+  RunRecordsCases.class,
   AuditCases.class,
   EventServerCases.class,
 })

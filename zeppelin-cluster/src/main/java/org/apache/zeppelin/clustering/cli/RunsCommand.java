@@ -325,7 +325,16 @@ final class RunsCommand extends ClusterCommand {
   private static String history(Json note) {
     Table table =
         new Table(
-            "RUN", "DUE", "START", "TIME", "TRIGGER", "USER", "SERVERS", "OUTCOME", "VERSION");
+            "RUN",
+            "DUE",
+            "START",
+            "TIME",
+            "TRIGGER",
+            "USER",
+            "SERVERS",
+            "OUTCOME",
+            "VERSION",
+            "PARAMETERS");
     List<Json> runs =
         Stream.concat(unfinished(note), note.get("history").items().stream())
             .collect(Collectors.toList());
@@ -342,7 +351,10 @@ final class RunsCommand extends ClusterCommand {
               .map(Json::text)
               .collect(Collectors.joining(",")),
           outcome(run),
-          run.get("version").text());
+          run.get("version").text(),
+          run.get("params").names().stream()
+              .map(name -> name + "=" + run.get("params").get(name).text())
+              .collect(Collectors.joining(", ")));
     }
     String head =
         note.get("path").text()

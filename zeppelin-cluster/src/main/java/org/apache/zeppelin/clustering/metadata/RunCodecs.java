@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import org.apache.zeppelin.clustering.metadata.records.Run;
 import org.apache.zeppelin.clustering.metadata.records.RunPlan;
@@ -58,6 +59,8 @@ final class RunCodecs {
     json.addProperty("version", run.version().isEmpty() ? null : run.version());
     json.addProperty(
         "parameterWarning", run.parameterWarning().isEmpty() ? null : run.parameterWarning());
+    json.add("parameters", run.parameters().isEmpty() ? null : textObject(run.parameters()));
+    json.addProperty("origin", run.origin().map(Run.Trigger::name).orElse(null));
     return withoutNulls(json);
   }
 
@@ -112,6 +115,8 @@ final class RunCodecs {
         .warning(text(json, "warning"))
         .version(text(json, "version"))
         .parameterWarning(text(json, "parameterWarning"))
+        .parameters(map(json, "parameters", JsonElement::getAsString))
+        .origin(Optional.ofNullable(textOrNull(json, "origin")).map(Run.Trigger::valueOf))
         .build();
   }
 

@@ -3,6 +3,7 @@
 package org.apache.zeppelin.clustering.runs;
 
 import java.io.IOException;
+import java.util.Map;
 import org.apache.zeppelin.clustering.metadata.records.Run;
 import org.apache.zeppelin.clustering.metadata.records.RunPlan;
 
@@ -26,6 +27,11 @@ public interface LocalRun {
    */
   default String parameterWarning(boolean succeeded) {
     return "";
+  }
+
+  /** See {@link Run#parameters}; none if this server cannot read them. */
+  default Map<String, String> parameters() {
+    return Map.of();
   }
 
   /** Shows the note as running. */

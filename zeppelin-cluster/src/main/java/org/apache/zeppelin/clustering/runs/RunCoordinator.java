@@ -21,6 +21,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
@@ -566,6 +567,23 @@ public final class RunCoordinator implements Runs, MetadataListener, AutoCloseab
             .plan(noteId)
             .map(plan -> plan.paragraphs().lastIndexOf(paragraphId) >= state.get().run.position())
             .orElse(true);
+  }
+
+  /**
+   * The {@link Run#origin} for a {@code z.runNote} in this paragraph. Clones share its id, so the
+   * run of a clone counts too. Blocks.
+   */
+  public Optional<Run.Trigger> originOfCall(String paragraphId) throws IOException {
+    try {
+      return metadata.latest().rows(Schema.RUNS).stream()
+          .map(Row::value)
+          .filter(state -> state.sent.equals(paragraphId))
+          .map(state -> state.run)
+          .flatMap(run -> run.isUnattended() ? Stream.of(run.trigger()) : run.origin().stream())
+          .findFirst();
+    } catch (MetadataException e) {
+      throw new IOException("The run was not started: " + e.getMessage(), e);
+    }
   }
 
   /** The processes to which the present runs of all servers have sent a paragraph. */

@@ -4,7 +4,9 @@ package org.apache.zeppelin.clustering.runs;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -157,7 +159,9 @@ public final class RunDriver {
 
   private synchronized void checkParameters() {
     String warning = local.parameterWarning(state.run.outcome() == Run.Outcome.SUCCEEDED);
-    state.run = state.run.toBuilder().parameterWarning(warning).build();
+    Map<String, String> parameters = new HashMap<>(state.run.parameters());
+    parameters.putAll(local.parameters());
+    state.run = state.run.toBuilder().parameterWarning(warning).parameters(parameters).build();
   }
 
   /** Completes what a former driver has begun. Returns true if the run goes on. */

@@ -2,9 +2,11 @@
 package org.apache.zeppelin.clustering.storage;
 
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
@@ -17,6 +19,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.apache.zeppelin.clustering.content.PendingChanges;
 import org.apache.zeppelin.clustering.content.PendingChanges.Announcement;
 import org.apache.zeppelin.clustering.content.Pointers;
@@ -24,7 +27,9 @@ import org.apache.zeppelin.clustering.content.Retention;
 import org.apache.zeppelin.clustering.content.VersionCause;
 import org.apache.zeppelin.clustering.content.VersionReaders;
 import org.apache.zeppelin.clustering.heap.HeapRoom;
+import org.apache.zeppelin.clustering.heap.NoRoomException;
 import org.apache.zeppelin.clustering.heap.Streamed;
+import org.apache.zeppelin.clustering.heap.TooLargeException;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
@@ -304,11 +309,14 @@ public final class NoteVersions {
   }
 
   /**
-   * Keeps the saved note as a run has left it.
+   * Keeps the version of a run that has ended.
    *
+   * @param ofRun turns the saved text into that of the version; returns its argument if they are
+   *     the same
    * @return the id of the version; empty if such runs keep none
    */
-  public Optional<String> keepAfter(Run run, long claim) throws IOException {
+  public Optional<String> keepAfter(Run run, long claim, UnaryOperator<byte[]> ofRun)
+      throws IOException {
     if (!keepsResultsOf(run)) {
       return Optional.empty();
     }
@@ -322,11 +330,43 @@ public final class NoteVersions {
             .setUser(run.user())
             .setKind(run.outcome() == Run.Outcome.FAILED ? VersionKind.FAILED_RUN : VersionKind.RUN)
             .setMessage("After a " + outcome + describe(run));
-    add(run.noteId(), claim, version);
+    String noteId = run.noteId();
+    synchronized (writes.of(noteId)) {
+      Optional<byte[]> text = ownText(run, ofRun);
+      update(
+          noteId,
+          claim,
+          (last, with) -> {
+            StoredRevision added = version;
+            if (text.isPresent()) {
+              TextChain chain = new TextChain(committer, noteId, claim, with);
+              added = Pointers.withText(version, chain.addTo(last.text(), text.get()).refs());
+            }
+            return revised(noteId, claim, last.pointer(), Optional.of(added), with);
+          });
+    }
     return Optional.of(run.id());
   }
 
-  /** Keeps the saved note if the run would replace results that the newest version lacks. */
+  /** Empty if the saved text is the version of the run. */
+  private Optional<byte[]> ownText(Run run, UnaryOperator<byte[]> ofRun) throws IOException {
+    HeapRoom.Load<Optional<byte[]>> load =
+        () -> {
+          byte[] saved = texts.read(run.noteId());
+          return Optional.of(ofRun.apply(saved)).filter(text -> !Arrays.equals(text, saved));
+        };
+    try {
+      return HeapRoom.OWN.withoutWaiting(() -> HeapRoom.OWN.load(texts.length(run.noteId()), load));
+    } catch (TooLargeException | NoRoomException | OutOfMemoryError e) {
+      if (run.outcome() == Run.Outcome.SUCCEEDED && run.parameters().isEmpty()) {
+        // The saved note has the inputs and results of such a run, unless a user has changed it.
+        return Optional.empty();
+      }
+      throw new IOException("the heap has no room for a copy of the note", e);
+    }
+  }
+
+  /** Keeps the saved note if the run would replace results that no recent version has. */
   public void keepBefore(Run run, long claim) throws IOException {
     if (!keepsResultsOf(run) || !retention.keepsChanges() || hasAllResults(run.noteId())) {
       return;
@@ -349,7 +389,10 @@ public final class NoteVersions {
     return (run.trigger() == Run.Trigger.SCHEDULE ? "scheduled run as " : "run by ") + run.user();
   }
 
-  /** True if the newest version or revision certainly has all results of the saved note. */
+  /**
+   * True if each result of the saved note is certainly in the newest revision, or in the newest
+   * version of some kind. The version of a run has only the results of that run.
+   */
   private boolean hasAllResults(String noteId) {
     try {
       Set<List<String>> results = marks(texts.length(noteId), () -> texts.read(noteId));
@@ -358,14 +401,16 @@ public final class NoteVersions {
         return true;
       }
       TextReader reader = texts.reader(noteId);
-      List<StoredRevision> versions = Pointers.readLists(reader, pointer);
-      if (versions.isEmpty()) {
-        return false;
+      Set<VersionKind> seen = new HashSet<>();
+      for (StoredRevision each : Lists.reverse(Pointers.readLists(reader, pointer))) {
+        if (!results.isEmpty() && seen.add(each.getKind())) {
+          Streamed text = Pointers.read(reader, each);
+          results.removeAll(marks(text.length(), text::whole));
+        }
       }
-      Streamed newest = Pointers.read(reader, versions.get(versions.size() - 1));
-      return marks(newest.length(), newest::whole).containsAll(results);
+      return results.isEmpty();
     } catch (IOException | OutOfMemoryError e) {
-      LOG.debug("Results not compared with the newest version note={}", noteId, e);
+      LOG.debug("Results not compared with the newest versions note={}", noteId, e);
       return false;
     }
   }
@@ -405,7 +450,8 @@ public final class NoteVersions {
   /**
    * Stores a list of the versions that stay, and returns a pointer with it.
    *
-   * @param name of a new version with the text of the pointer; ignored if the list has its id
+   * @param name of a new version, which gets the text of the pointer unless it names one; ignored
+   *     if the list has its id
    */
   private ContentEntry revised(
       String noteId,
@@ -421,11 +467,11 @@ public final class NoteVersions {
     List<SegmentRef> present = texts.reader(noteId).segments(Pointers.target(pointer.getNote()));
     if (name.isPresent()
         && versions.stream().noneMatch(each -> each.getId().equals(name.get().getId()))) {
-      versions.add(
-          Pointers.withText(name.get(), present)
-              .setPatch(pointer.bufferForPatch())
-              .setReaders(readers(noteId).orElse(null))
-              .setTimeMillis(now));
+      StoredRevision added =
+          name.get().isSetNote()
+              ? name.get()
+              : Pointers.withText(name.get(), present).setPatch(pointer.bufferForPatch());
+      versions.add(added.setReaders(readers(noteId).orElse(null)).setTimeMillis(now));
     }
     // At the time 0, no version is old.
     List<StoredRevision> kept = retention.kept(versions, present, ages ? now : 0);
@@ -562,8 +608,10 @@ public final class NoteVersions {
     List<Command> commands = new ArrayList<>();
     for (Row<Run> row : metadata.latest().rows(Schema.ENDED_RUNS, noteId + "/")) {
       Run run = row.value();
-      if (runId.orElse(run.id()).equals(run.id()) && run.outcome() == Run.Outcome.FAILED) {
-        Run purged = run.toBuilder().error("The error was deleted with the history").build();
+      boolean failed = run.outcome() == Run.Outcome.FAILED;
+      if (runId.orElse(run.id()).equals(run.id()) && (failed || !run.parameters().isEmpty())) {
+        String error = failed ? "The error was deleted with the history" : run.error();
+        Run purged = run.toBuilder().error(error).parameters(Map.of()).build();
         commands.add(Schema.ENDED_RUNS.set(row.id(), row.version(), purged));
       }
     }

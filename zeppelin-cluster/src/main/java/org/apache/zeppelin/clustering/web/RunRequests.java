@@ -310,7 +310,7 @@ public final class RunRequests {
     }
 
     private JsonObject json(Run run) {
-      return RunJson.of(run, admin);
+      return RunJson.forReader(run, admin);
     }
 
     private <T> JsonArray array(List<T> items, Function<T, JsonElement> json) {

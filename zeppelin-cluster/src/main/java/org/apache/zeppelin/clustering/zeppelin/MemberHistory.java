@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.records.Run;
@@ -110,13 +111,14 @@ final class MemberHistory implements HistoryRequests.Notes {
         .write(run.noteId(), (session, claim) -> storage.history().keepBefore(run, claim));
   }
 
-  Optional<String> keepAfter(Run run) throws IOException {
+  Optional<String> keepAfter(Run run, UnaryOperator<byte[]> ofRun) throws IOException {
     AtomicReference<Optional<String>> version = new AtomicReference<>();
     member
         .openNotes()
         .writer()
         .write(
-            run.noteId(), (session, claim) -> version.set(storage.history().keepAfter(run, claim)));
+            run.noteId(),
+            (session, claim) -> version.set(storage.history().keepAfter(run, claim, ofRun)));
     return version.get();
   }
 

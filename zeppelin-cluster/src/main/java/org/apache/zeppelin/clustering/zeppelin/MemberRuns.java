@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
 import org.apache.zeppelin.clustering.metadata.records.Run;
@@ -79,9 +80,9 @@ final class MemberRuns implements ZeppelinRuns.Member {
   }
 
   @Override
-  public Optional<String> keepVersion(Run ended) throws IOException {
+  public Optional<String> keepVersion(Run ended, UnaryOperator<byte[]> ofRun) throws IOException {
     return member.get().hasOwnStorage()
-        ? member.get().history().keepAfter(ended)
+        ? member.get().history().keepAfter(ended, ofRun)
         : Optional.empty();
   }
 

@@ -154,16 +154,16 @@ final class ParagraphRuns implements ClusterRuns {
     }
     Note note = runs.note(noteId);
     List<Paragraph> called = new ArrayList<>();
-    ids.forEach(id -> called.add(note.getParagraph(id)));
+    for (String id : ids) {
+      called.add(
+          Optional.ofNullable(note.getParagraph(id))
+              .orElseThrow(() -> new IOException("Note " + noteId + " has no paragraph " + id)));
+    }
     for (int index : indices) {
       if (index < 0 || index >= note.getParagraphCount()) {
-        // Zeppelin means to say this, but fails like a broken connection.
-        throw new IOException("Not existed paragraphIndex: " + index);
+        throw new IOException("Note " + noteId + " has no paragraph with the index " + index);
       }
       called.add(note.getParagraph(index));
-    }
-    if (called.contains(null)) {
-      return false;
     }
     if (called.isEmpty()) {
       if (runs.runCalled(noteId, caller, member.get().interpreters().events().runner())) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.storage;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.apache.zeppelin.clustering.content.VersionCause.EDIT;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
@@ -12,10 +13,13 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.metadata.Format;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.records.Run;
 import org.apache.zeppelin.interpreter.InterpreterResult;
 import org.apache.zeppelin.notebook.Note;
@@ -83,6 +87,35 @@ public class ReplacedResultsTest {
       scheduled("hour " + hour);
     }
     assertEquals(List.of(BEFORE + result("by hand")), keptBefore());
+  }
+
+  @Test
+  public void aVersionWithItsOwnTextLeavesTheFormerResultToTheFormerVersion() throws IOException {
+    scheduled("Monday");
+    Run failed =
+        Run.builder(Run.newId(), VersionedNote.ID).user("bob").outcome(Run.Outcome.FAILED).build();
+    note.versions.keepAfter(failed, note.claim(), saved -> NEVER_RUN.getBytes(UTF_8));
+    note.failOver();
+    start(Run.Trigger.SCHEDULE);
+    assertEquals(
+        List.of(AFTER + result("Monday"), "After a failed run by bob: " + NEVER_RUN), note.shown());
+  }
+
+  @Test
+  public void aPurgeDeletesTheParametersOfARunThatHasSucceeded() throws IOException {
+    String row = VersionedNote.ID + "/run";
+    Run run =
+        Run.builder("run", VersionedNote.ID)
+            .outcome(Run.Outcome.SUCCEEDED)
+            .parameters(Map.of("day", "Monday"))
+            .build();
+    note.metadata.commit(List.of(Schema.ENDED_RUNS.put(row, run))).join();
+    note.versions.keepAfter(run, note.claim(), saved -> result("Monday").getBytes(UTF_8));
+    note.versions.purge(VersionedNote.ID, note.claim(), Optional.of("run"));
+
+    Run purged = note.metadata.latest().value(Schema.ENDED_RUNS, row).orElseThrow();
+    assertEquals(Map.of(), purged.parameters());
+    assertEquals("", purged.error());
   }
 
   @Test

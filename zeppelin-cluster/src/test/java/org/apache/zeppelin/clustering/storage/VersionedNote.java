@@ -143,7 +143,8 @@ final class VersionedNote implements AutoCloseable {
     save(results);
     return versions.keepAfter(
         Run.builder(Run.newId(), ID).user("bob").trigger(trigger).outcome(outcome).build(),
-        claim());
+        claim(),
+        text -> text);
   }
 
   Optional<String> name(String message) throws IOException {

@@ -87,6 +87,11 @@ public final class Json {
     return items;
   }
 
+  /** Returns the names of the fields of an object. Other values have none. */
+  public List<String> names() {
+    return value.isJsonObject() ? List.copyOf(value.getAsJsonObject().keySet()) : List.of();
+  }
+
   /** Returns the text of a string, number or boolean, and an empty text for other values. */
   public String text() {
     return value.isJsonPrimitive() ? value.getAsString() : "";

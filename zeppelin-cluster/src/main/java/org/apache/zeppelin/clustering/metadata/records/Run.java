@@ -2,7 +2,11 @@
 
 package org.apache.zeppelin.clustering.metadata.records;
 
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
 
@@ -48,10 +52,17 @@ public final class Run implements Cloneable {
   /** Begins the error of a run whose next paragraph was removed. */
   public static final String NO_PARAGRAPH = "The note has no paragraph ";
 
+  /** Stands for a value that a record or a message must not have. */
+  public static final String HIDDEN = "***";
+
+  /** Follows the beginning of a long value. */
+  public static final String CUT = "...";
+
   private final String id;
   private final String noteId;
   private String user = "";
   private Trigger trigger = Trigger.REST;
+  private Optional<Trigger> origin = Optional.empty();
   private long dueMillis;
   private long startMillis;
   private long endMillis;
@@ -65,6 +76,7 @@ public final class Run implements Cloneable {
   private int attempt = 1;
   private String warning = "";
   private String parameterWarning = "";
+  private Map<String, String> parameters = Map.of();
   private String version = "";
 
   private Run(String id, String noteId) {
@@ -106,6 +118,14 @@ public final class Run implements Cloneable {
 
   public Trigger trigger() {
     return trigger;
+  }
+
+  /**
+   * For a {@code z.runNote} in a run that {@link #isUnattended}, the trigger of that run. Further
+   * calls pass it on.
+   */
+  public Optional<Trigger> origin() {
+    return origin;
   }
 
   /** False if a browser or a paragraph has started the run. */
@@ -168,6 +188,14 @@ public final class Run implements Cloneable {
   }
 
   /**
+   * The form values that the request has given, sorted by name. Users' text, only for the readers
+   * of the note. A value can be {@link #HIDDEN} or {@link #CUT}.
+   */
+  public Map<String, String> parameters() {
+    return parameters;
+  }
+
+  /**
    * Names the parameters that no form has, and the forms; empty if there are no such parameters.
    */
   public String parameterWarning() {
@@ -175,7 +203,7 @@ public final class Run implements Cloneable {
   }
 
   /**
-   * The id of the automatic version with the note as the run has left it; empty if it has kept
+   * The id of the automatic version with the inputs and results of the run; empty if it has kept
    * none.
    */
   public String version() {
@@ -219,6 +247,11 @@ public final class Run implements Cloneable {
 
     public Builder trigger(Trigger value) {
       run.trigger = value;
+      return this;
+    }
+
+    public Builder origin(Optional<Trigger> value) {
+      run.origin = value;
       return this;
     }
 
@@ -274,6 +307,11 @@ public final class Run implements Cloneable {
 
     public Builder warning(String value) {
       run.warning = value;
+      return this;
+    }
+
+    public Builder parameters(Map<String, String> value) {
+      run.parameters = Collections.unmodifiableMap(new TreeMap<>(value));
       return this;
     }
 

@@ -116,6 +116,7 @@ public final class Webhook {
     boolean blocks = run.outcome() == Run.Outcome.OVERDUE && !run.isUnattended();
     return settings.get(Settings.RUNS_WEBHOOK_OUTCOMES).contains(RunJson.word(run.outcome()))
         && (triggers.contains(RunJson.word(run.trigger()))
+            || run.origin().map(RunJson::word).filter(triggers::contains).isPresent()
             || (blocks && triggers.contains(RunJson.word(Run.Trigger.SCHEDULE))));
   }
 
@@ -129,7 +130,8 @@ public final class Webhook {
    *
    * @param path of the note; empty if it was removed
    */
-  String body(Run run, Optional<String> path) {
+  String body(Run recorded, Optional<String> path) {
+    Run run = RunJson.withoutValues(recorded);
     JsonObject json = RunJson.of(run, true);
     json.addProperty("id", id(run));
     json.addProperty("cluster", settings.get(Settings.NAME));

@@ -21,7 +21,6 @@ import org.apache.zeppelin.clustering.zeppelin.interpreters.AngularVariables;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.Launches;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.LiveOutput;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.SharedValues;
-import org.apache.zeppelin.clustering.zeppelin.release.CheckedEvents;
 import org.apache.zeppelin.clustering.zeppelin.release.LaunchReport;
 import org.apache.zeppelin.display.AngularObject;
 import org.apache.zeppelin.interpreter.RemoteInterpreterEventServer;
@@ -152,7 +151,7 @@ public final class EventGateway {
     try {
       return route(method, arguments, address, verdict);
     } catch (TException | RuntimeException e) {
-      if (relay == null && method.equals(RUN) && !isWrongId(e)) {
+      if (relay == null && method.equals(RUN)) {
         String paragraphId = ((RunParagraphsEvent) arguments[0]).getCurParagraphId();
         verdict.caller().groups().forEach(group -> lostStarts.failed(group, paragraphId));
       }
@@ -168,12 +167,6 @@ public final class EventGateway {
       WebUrlInfo info = (WebUrlInfo) arguments[0];
       info.setInterpreterGroupId(LaunchMark.groupOf(info.getInterpreterGroupId()));
     }
-  }
-
-  private static boolean isWrongId(Exception e) {
-    return e instanceof InterpreterRPCException
-        && String.valueOf(((InterpreterRPCException) e).getErrorMessage())
-            .startsWith(CheckedEvents.MISTAKE);
   }
 
   private Object[] route(

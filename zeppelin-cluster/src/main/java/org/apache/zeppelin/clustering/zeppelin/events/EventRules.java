@@ -189,6 +189,9 @@ final class EventRules {
     if (current == null || note == null) {
       return Optional.of("the call does not name the paragraph that makes it");
     }
+    if (note.contains("/")) {
+      return Optional.of(note + " is a path. Give the id of the note, which ends its URL");
+    }
     if (ran(caller, note, current)) {
       return Optional.empty();
     }

@@ -26,9 +26,6 @@ import org.apache.zeppelin.resource.ResourceSet;
  */
 @TouchesZeppelin("fail a z.run that no server has confirmed, and let z.get wait for a server")
 public final class CheckedEvents extends RemoteInterpreterEventClient {
-  /** Zeppelin's errors for a wrong id. Notes that have one succeed on a plain server. */
-  public static final String MISTAKE = "java.io.IOException: Not existed ";
-
   private static final long WAIT_SECONDS = 60;
   private static final long PAUSE_MILLIS = 1_000;
 
@@ -72,10 +69,8 @@ public final class CheckedEvents extends RemoteInterpreterEventClient {
           });
     } catch (RuntimeException e) {
       String reason = Objects.toString(e.getMessage(), "no server has answered");
-      if (!reason.startsWith(MISTAKE)) {
-        throw new IllegalStateException(
-            "The paragraphs may not have started. Check them before you try again: " + reason, e);
-      }
+      throw new IllegalStateException(
+          "The paragraphs may not have started. Check them before you try again: " + reason, e);
     }
   }
 

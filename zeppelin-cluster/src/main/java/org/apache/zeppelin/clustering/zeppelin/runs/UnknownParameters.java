@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.zeppelin.runs;
 
 import com.google.common.base.Ascii;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -46,9 +47,9 @@ final class UnknownParameters {
     for (Paragraph paragraph : ZeppelinRuns.paragraphs(note)) {
       String text = Objects.toString(paragraph.getText(), "");
       forms.addAll(paragraph.settings.getForms().keySet());
-      ofNote.addAll(formsIn(text, true));
+      ofNote.addAll(formsIn(text, true).keySet());
       if (!succeeded) {
-        forms.addAll(formsIn(text, false));
+        forms.addAll(formsIn(text, false).keySet());
         // As in z.textbox("day"), whose form exists only after the call.
         unknown.removeIf(
             name -> text.contains('"' + name + '"') || text.contains("'" + name + "'"));
@@ -67,12 +68,12 @@ final class UnknownParameters {
         + (ofNote.isEmpty() ? "" : ". Parameters do not set the forms of the whole note");
   }
 
-  private static Set<String> formsIn(String text, boolean ofNote) {
+  static Map<String, ?> formsIn(String text, boolean ofNote) {
     try {
-      return Input.extractSimpleQueryForm(text, ofNote).keySet();
+      return Input.extractSimpleQueryForm(text, ofNote);
     } catch (RuntimeException e) {
       // Zeppelin's parser refuses some code that only looks like a form.
-      return Set.of();
+      return Map.of();
     }
   }
 

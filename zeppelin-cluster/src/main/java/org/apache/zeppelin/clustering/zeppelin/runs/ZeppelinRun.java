@@ -19,6 +19,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -92,6 +93,14 @@ public final class ZeppelinRun implements LocalRun {
   /** Takes back the browser's content of each paragraph that the run has not reached. */
   private final Map<String, List<Runnable>> unreached = new HashMap<>();
 
+  /** The code of each step on this server. {@link #code} drops it at the end of the step. */
+  private final Map<String, Code> executedCode = new HashMap<>();
+
+  /** The result that each step has left in its paragraph; null if it has left none. */
+  private final Map<String, InterpreterResult> results = new HashMap<>();
+
+  private final boolean wasPersonalised;
+
   private RunSetup.Parameters parameters = new RunSetup.Parameters(Map.of());
   private RunCode code = new RunCode();
 
@@ -118,6 +127,7 @@ public final class ZeppelinRun implements LocalRun {
     this.user = user;
     this.setup = setup;
     this.isolated = isolated;
+    this.wasPersonalised = note.isPersonalizedMode();
   }
 
   void add(String paragraphId) {
@@ -147,6 +157,9 @@ public final class ZeppelinRun implements LocalRun {
   void continues(String reason, boolean savedParameters) {
     continued = true;
     obstacle = reason;
+    paragraphs(Iterables.limit(paragraphIds, run.position())).stream()
+        .filter(done -> !codeOf(done).isDisabled(done.getConfig()))
+        .forEach(this::takeResult);
     if (savedParameters) {
       ZeppelinRuns.paragraphs(note).forEach(this::takeBackSavedParameters);
     }
@@ -237,6 +250,60 @@ public final class ZeppelinRun implements LocalRun {
   @Override
   public String parameterWarning(boolean succeeded) {
     return UnknownParameters.warning(note, parameters.given.keySet(), succeeded);
+  }
+
+  @Override
+  public Map<String, String> parameters() {
+    return parameters.given.isEmpty() || hasPersonalValues()
+        ? Map.of()
+        : formValues().recorded(parameters.given);
+  }
+
+  private boolean hasPersonalValues() {
+    return wasPersonalised || note.isPersonalizedMode();
+  }
+
+  private FormValues formValues() {
+    FormValues values = new FormValues(note);
+    paragraphs(paragraphIds).forEach(paragraph -> values.add(paragraph, inputOf(paragraph)));
+    return values;
+  }
+
+  /** Leaves out the paragraphs that were removed. */
+  private List<Paragraph> paragraphs(Iterable<String> ids) {
+    List<Paragraph> found = new ArrayList<>();
+    ids.forEach(id -> Optional.ofNullable(note.getParagraph(id)).ifPresent(found::add));
+    return found;
+  }
+
+  /** As {@link #codeOf}, also after the step of the paragraph. */
+  private Code inputOf(Paragraph paragraph) {
+    return Objects.requireNonNullElseGet(
+        executedCode.get(paragraph.getId()), () -> codeOf(paragraph));
+  }
+
+  private void takeResult(Paragraph paragraph) {
+    results.put(paragraph.getId(), paragraph.getReturn());
+  }
+
+  /** The version of a personalised note shows neither values nor results of a user. */
+  private UnaryOperator<byte[]> version() {
+    if (hasPersonalValues()) {
+      return UnaryOperator.identity();
+    }
+    FormValues forms = formValues();
+    RunVersion version = new RunVersion();
+    for (Paragraph paragraph : paragraphs(paragraphIds)) {
+      String id = paragraph.getId();
+      Code input = inputOf(paragraph);
+      Map<String, Object> values = input.values();
+      values.keySet().removeIf(name -> !parameters.given.isEmpty() && !forms.shows(id, name));
+      // A user can have run the paragraph since its step.
+      boolean own = results.containsKey(id) && results.get(id) == paragraph.getReturn();
+      version.add(id, input.text(), values, own);
+      version.setNoteValues(input.noteValues(note.getNoteParams()));
+    }
+    return version;
   }
 
   @Override
@@ -424,6 +491,7 @@ public final class ZeppelinRun implements LocalRun {
 
   /** Sets date and user as Zeppelin does, but keeps later edits. Returns {@link #shown}. */
   private Paragraph prepare(Paragraph paragraph) {
+    executedCode.put(paragraph.getId(), codeOf(shown(paragraph)));
     AuthenticationInfo actor = userOf(paragraph);
     for (Paragraph each : changed(paragraph)) {
       Optional.ofNullable(page.get(each.getId()))
@@ -490,6 +558,7 @@ public final class ZeppelinRun implements LocalRun {
   }
 
   private Step step(Outcome outcome, Paragraph paragraph) {
+    takeResult(paragraph);
     switch (outcome) {
       case FINISHED:
         // Zeppelin also calls a killed shell finished, and code that breaks off within a statement.
@@ -525,7 +594,9 @@ public final class ZeppelinRun implements LocalRun {
         : ErrorLine.of(texts(paragraph));
   }
 
-  /** The texts of a failed paragraph; at least one. A plot can follow the error. */
+  /**
+   * The texts of a failed paragraph; at least one, without passwords. A plot can follow the error.
+   */
   private List<String> texts(Paragraph paragraph) {
     InterpreterResult result = resultOf(paragraph);
     List<InterpreterResultMessage> parts = result == null ? List.of() : result.message();
@@ -540,6 +611,7 @@ public final class ZeppelinRun implements LocalRun {
     if (texts.isEmpty()) {
       texts.add(Objects.toString(paragraph.getErrorMessage(), "The paragraph has failed"));
     }
+    texts.replaceAll(formValues()::withoutPasswords);
     return texts;
   }
 
@@ -548,6 +620,7 @@ public final class ZeppelinRun implements LocalRun {
     Paragraph paragraph = note.getParagraph(paragraphId);
     if (paragraph != null) {
       runs.recovery().fail(shown(paragraph), error);
+      takeResult(paragraph);
     }
   }
 
@@ -566,7 +639,7 @@ public final class ZeppelinRun implements LocalRun {
   private void keepVersion(Run ended, RunDriver control) {
     do {
       try {
-        runs.keepVersion(ended).ifPresent(control::kept);
+        runs.keepVersion(ended, version()).ifPresent(control::kept);
         return;
       } catch (IOException | RuntimeException e) {
         LOGGER.warn("Version of a run not kept {} reason={}", ended, e.getMessage());
@@ -733,6 +806,7 @@ public final class ZeppelinRun implements LocalRun {
           setValues(paragraph, ownValues(former));
           code.giveBack(paragraph.getId());
         }
+        takeResult(paragraph);
         job.release();
       }
     }

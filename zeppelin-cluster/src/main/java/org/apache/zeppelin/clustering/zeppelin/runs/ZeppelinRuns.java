@@ -22,6 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.apache.zeppelin.clustering.access.Right;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
@@ -87,9 +88,11 @@ public final class ZeppelinRuns implements LocalRuns {
     NoteSaver saver();
 
     /**
-     * Keeps the saved note as a run has left it. Returns the id of the version, if it keeps one.
+     * Keeps the version of a run. Returns its id, if such runs keep one.
+     *
+     * @param ofRun turns the JSON of the saved note into that of the version
      */
-    Optional<String> keepVersion(Run ended) throws IOException;
+    Optional<String> keepVersion(Run ended, UnaryOperator<byte[]> ofRun) throws IOException;
 
     /** Keeps the saved note before a run replaces results that no version has. */
     void keepResults(Run starting) throws IOException;
@@ -348,7 +351,11 @@ public final class ZeppelinRuns implements LocalRuns {
     List<Paragraph> paragraphs = paragraphs(note);
     paragraphs.removeIf(paragraph -> paragraph.getId().equals(caller));
     String name = runner.orElse(paragraphs.isEmpty() ? ANONYMOUS : userOf(paragraphs.get(0)));
-    Run run = coordinator.newRun(noteId, Run.Trigger.PARAGRAPH, name).build();
+    Run run =
+        coordinator
+            .newRun(noteId, Run.Trigger.PARAGRAPH, name)
+            .origin(coordinator.originOfCall(caller))
+            .build();
     RunSetup setup = new RunSetup(RunSetup.Mode.CALL);
     AuthenticationInfo user = withPresentRoles(name);
     setup.permitted = mayRun(noteId, user);
@@ -681,8 +688,8 @@ public final class ZeppelinRuns implements LocalRuns {
                 server.getConnectionManager().broadcast(paragraph.getNote().getId(), message));
   }
 
-  Optional<String> keepVersion(Run ended) throws IOException {
-    return member.keepVersion(ended);
+  Optional<String> keepVersion(Run ended, UnaryOperator<byte[]> ofRun) throws IOException {
+    return member.keepVersion(ended, ofRun);
   }
 
   /** Saves the note a moment later. */

@@ -45,7 +45,9 @@ function outcome(run) {
   ];
 }
 
-const reason = run => [run.error, run.warning, run.parameterWarning]
+const parameters = run => Object.entries(run.params || {}).map(([key, value]) => `${key}=${value}`).join(', ');
+
+const reason = run => [parameters(run), run.error, run.warning, run.parameterWarning]
   .map(text => text && h('p', {class: 'reason', title: text}, text));
 
 const unfinished = note => [...note.overdue ? [note.overdue] : note.running, note.waiting].filter(Boolean);

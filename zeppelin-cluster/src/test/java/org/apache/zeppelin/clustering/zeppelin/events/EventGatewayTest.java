@@ -22,6 +22,7 @@ import static org.mockito.Mockito.verifyNoInteractions;
 import static org.mockito.Mockito.when;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -121,6 +122,7 @@ public class EventGatewayTest {
 
   private void calls(EventCaller caller) throws Exception {
     when(connections.caller(anyBoolean(), any())).thenReturn(caller);
+    when(connections.address()).thenReturn(InetAddress.getLoopbackAddress());
   }
 
   private static byte[] request() throws TException {
@@ -366,16 +368,17 @@ public class EventGatewayTest {
   }
 
   @Test
-  public void aFailedSaveIsALostStartButAWrongIdIsNot() throws Exception {
+  public void aFailedSaveOrAWrongIdIsALostStart() throws Exception {
     when(runs.notesOf("md", "p")).thenReturn(List.of("N"));
     when(runs.ran("md", "N", "p")).thenReturn(true);
-    BooleanSupplier lost = watch("N");
     Object[] run = of(new RunParagraphsEvent("N", List.of("q"), List.of(), "p"));
     gateway.forward("runParagraphs", run);
     for (String error : List.of("java.io.IOException: Not existed paragraphId: q", "not saved")) {
+      BooleanSupplier lost = watch("N");
+      assertFalse(lost.getAsBoolean());
       doThrow(new InterpreterRPCException(error)).when(server).runParagraphs(any());
       assertThrows(InterpreterRPCException.class, () -> gateway.forward("runParagraphs", run));
-      assertEquals(error.equals("not saved"), lost.getAsBoolean());
+      assertTrue(lost.getAsBoolean());
     }
   }
 

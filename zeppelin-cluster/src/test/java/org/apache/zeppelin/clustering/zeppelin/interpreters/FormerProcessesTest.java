@@ -654,7 +654,7 @@ public class FormerProcessesTest {
       codes.add(
           client.interpret("session", Counting.class.getName(), "call q", ofJob(number)).getCode());
     }
-    assertEquals(List.of("SUCCESS", "SUCCESS", "ERROR", "ERROR"), codes);
+    assertEquals(List.of("SUCCESS", "ERROR", "ERROR", "ERROR"), codes);
   }
 
   /** Opens at the second attempt, and then fails with its code as the output. */
