@@ -587,6 +587,11 @@ public final class NoteVersions {
         noteId,
         claim,
         (last, with) -> {
+          if (!id.equals(Optional.of(LOST)) && metadata.latest().has(Schema.RUNS, noteId)) {
+            throw new IOException(
+                "the note is running, and the run has its own copy of the code and the parameters. Wait"
+                    + " for its end or cancel it, and purge again");
+          }
           List<StoredRevision> staying = new ArrayList<>();
           if (id.isPresent()) {
             staying.addAll(listed(reader, last.pointer()));

@@ -7,6 +7,7 @@ import static org.apache.zeppelin.clustering.content.VersionCause.EDIT;
 import static org.apache.zeppelin.clustering.storage.VersionedNote.ID;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 
 import com.google.common.collect.Iterables;
@@ -33,7 +34,9 @@ import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.content.Pointers;
 import org.apache.zeppelin.clustering.metadata.Format;
+import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.records.Run;
+import org.apache.zeppelin.clustering.metadata.records.RunState;
 import org.apache.zeppelin.clustering.metadata.wire.TreeCommand;
 import org.apache.zeppelin.clustering.metadata.wire.TreeStep;
 import org.apache.zeppelin.clustering.segments.AllChunks;
@@ -412,6 +415,18 @@ public class NoteVersionsTest {
     note.save(json("", "", "3", "short"));
     note.save(json("", "", "4", "short too"));
     assertTrue(Iterables.getOnlyElement(note.shown()).contains(byHand));
+  }
+
+  @Test
+  public void aPurgeIsRefusedWhileARunCanBringTheTextBack() throws IOException {
+    note.metadata.apply(Schema.RUNS.put(ID, new RunState(Run.builder("run", ID).build())));
+    note.change(DELETE_PARAGRAPH, "without the secret");
+    IOException refusal =
+        assertThrows(
+            IOException.class, () -> note.versions.purge(ID, note.claim(), Optional.empty()));
+    assertTrue(refusal.getMessage(), refusal.getMessage().contains("cancel"));
+    assertEquals(List.of(DELETED + "0"), note.shown());
+    assertTrue(note.versions.purge(ID, note.claim(), Optional.of(NoteVersions.LOST)));
   }
 
   @Test
