@@ -18,8 +18,8 @@ import org.apache.zeppelin.clustering.metadata.records.RunPlan;
 import org.apache.zeppelin.clustering.metadata.records.RunState;
 
 /**
- * Stores runs as JSON. Names and order of the members are those of release 0.4.0, and a null is
- * left out. The records of earlier releases lack some members.
+ * Stores runs as JSON. Names and order of the members never change, and a null is left out. A
+ * record can lack members.
  */
 final class RunCodecs {
   private static final String CANCELLED = "cancelled";
@@ -67,8 +67,7 @@ final class RunCodecs {
   private static JsonObject json(RunPlan plan) {
     JsonObject json = new JsonObject();
     json.add("paragraphs", array(plan.paragraphs()));
-    // Only releases before 0.2.0 fill this list, and nobody reads its elements.
-    json.add("finished", array(plan.isOutdated() ? List.of("") : List.of()));
+    json.add("finished", new JsonArray());
     json.addProperty("goesOn", plan.goesOn());
     json.addProperty("restarts", plan.restarts());
     json.addProperty("setup", plan.setup());
@@ -123,7 +122,6 @@ final class RunCodecs {
   private static RunPlan plan(JsonObject json) {
     return new RunPlan(
         list(json, "paragraphs"),
-        !list(json, "finished").isEmpty(),
         flag(json, "goesOn"),
         (int) number(json, "restarts"),
         json.has("timeoutMillis") ? number(json, "timeoutMillis") : null,

@@ -29,13 +29,8 @@ public interface LocalRuns {
    */
   LocalRun open(Run run, Set<String> roles, String sealed) throws IOException;
 
-  /**
-   * Prepares the continuation of a run that has begun.
-   *
-   * @param savedParameters true if a former owner may have saved the parameters as form values
-   */
-  LocalRun reopen(Run run, RunPlan plan, String isolation, boolean savedParameters)
-      throws IOException;
+  /** Prepares the continuation of a run that has begun. */
+  LocalRun reopen(Run run, RunPlan plan, String isolation) throws IOException;
 
   /**
    * Stops the processes that belong only to one run. Blocks.

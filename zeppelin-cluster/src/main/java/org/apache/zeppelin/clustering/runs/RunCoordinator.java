@@ -511,7 +511,7 @@ public final class RunCoordinator implements Runs, MetadataListener, AutoCloseab
     }
     LocalRun execution =
         continued
-            ? local.reopen(run, plan.get(), state.isolation, !state.savesOwnValues)
+            ? local.reopen(run, plan.get(), state.isolation)
             : local.open(run, state.roles, state.parameters);
     RunDriver driver = driver(execution, continued ? plan.get() : execution.plan(), state);
     if (!driver.take(Optional.of(entry))) {
@@ -541,13 +541,9 @@ public final class RunCoordinator implements Runs, MetadataListener, AutoCloseab
     return entries.present(noteId).map(entry -> entry.value().shown());
   }
 
-  /** The paragraph that the run has sent last, unless only its dates tell whether it has ended. */
+  /** The paragraph that the run has sent last. */
   public Optional<String> openStep(String noteId) {
-    return entries
-        .present(noteId)
-        .map(Row::value)
-        .filter(state -> state.started == null)
-        .map(state -> state.sent);
+    return entries.present(noteId).map(Row::value).map(state -> state.sent);
   }
 
   /** True if the run of the note may have sent this paragraph, and recovers it itself. */

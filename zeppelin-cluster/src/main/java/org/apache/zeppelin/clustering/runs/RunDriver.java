@@ -341,14 +341,6 @@ public final class RunDriver {
     return false;
   }
 
-  /**
-   * The date at which the sent paragraph has started, as its note stores it. Only an owner of
-   * release 0.2.0 has one, and saves no outcome.
-   */
-  public synchronized Optional<String> formerStart() {
-    return Optional.ofNullable(state.started);
-  }
-
   /** Adds the text to {@link Run#warning}, once. The next commit includes it. */
   public synchronized void warn(String text) {
     String before = state.run.warning();

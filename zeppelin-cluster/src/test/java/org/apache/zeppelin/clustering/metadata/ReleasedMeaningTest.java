@@ -199,7 +199,6 @@ public class ReleasedMeaningTest {
     assertEquals(3, plan.restarts());
     assertEquals(Optional.of(60_000L), plan.timeoutMillis());
     assertEquals(TEXT, plan.setup());
-    assertFalse(plan.isOutdated());
     assertEquals(Optional.empty(), value(Schema.RUN_PLANS, "empty").timeoutMillis());
   }
 

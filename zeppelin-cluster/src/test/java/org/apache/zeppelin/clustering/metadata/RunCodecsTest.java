@@ -63,10 +63,4 @@ public class RunCodecsTest {
         Optional.of(0L),
         unchanged(RunCodecs.PLAN, json + ",'timeoutMillis':0}", "").timeoutMillis());
   }
-
-  @Test
-  public void onlyThePlanOfAReleaseBefore020IsOutdated() {
-    assertTrue(RunCodecs.PLAN.decode(stored("{'finished':['']}", "")).isOutdated());
-    assertFalse(RunCodecs.PLAN.decode(stored("{'finished':[]}", "")).isOutdated());
-  }
 }

@@ -7,7 +7,6 @@ import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
-import static org.mockito.ArgumentMatchers.anyBoolean;
 import static org.mockito.ArgumentMatchers.anyString;
 import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.mock;
@@ -76,7 +75,6 @@ public class RunCoordinatorTest {
   private final Set<String> removed = ConcurrentHashMap.newKeySet();
   private final Set<String> stopped = ConcurrentHashMap.newKeySet();
   private String isolation = "";
-  private volatile Boolean savedParameters;
   private volatile int restarts;
   private volatile Long timeoutMillis;
   private final AtomicInteger seconds = new AtomicInteger();
@@ -105,8 +103,7 @@ public class RunCoordinatorTest {
       when(local.listed(anyString())).then(call -> !removed.contains(call.<String>getArgument(0)));
       when(local.owns(anyString())).thenReturn(node == NODES.get(0));
       when(local.open(any(), any(), any())).then(call -> new Paragraphs(2));
-      when(local.reopen(any(), any(), any(), anyBoolean()))
-          .then(call -> reopen(call.getArgument(3)));
+      when(local.reopen(any(), any(), any())).then(call -> reopen());
       doAnswer(call -> stopped.add(call.getArgument(0) + " " + call.getArgument(1)))
           .when(local)
           .stopProcesses(any(), any());
@@ -128,8 +125,7 @@ public class RunCoordinatorTest {
     }
   }
 
-  private LocalRun reopen(boolean saved) throws IOException {
-    savedParameters = saved;
+  private LocalRun reopen() throws IOException {
     if (failingReads.getAndDecrement() > 0) {
       throw new IOException("unreadable");
     }
@@ -263,22 +259,11 @@ public class RunCoordinatorTest {
   }
 
   @Test
-  public void theNextOwnerKeepsTheSavedValuesOfForms() throws Exception {
+  public void theLastReleaseCanContinueARun() throws Exception {
     abandon();
+    assertTrue(
+        NODES.get(0).metadata.latest().value(Schema.RUNS, note).orElseThrow().savesOwnValues);
     resumed();
-    assertEquals(Boolean.FALSE, savedParameters);
-  }
-
-  @Test
-  public void theNextOwnerTakesBackParametersIfRelease030HasContinuedTheRun() throws Exception {
-    abandon();
-    Row<RunState> entry = NODES.get(0).metadata.latest().row(Schema.RUNS, note).orElseThrow();
-    RunState rewritten = entry.value();
-    rewritten.savesOwnValues = false;
-    NODES.get(0).metadata.commit(List.of(RunEntries.set(entry.version(), rewritten))).get();
-    NODES.get(0).metadata.latest();
-    resumed();
-    assertEquals(Boolean.TRUE, savedParameters);
   }
 
   /** Loses the owner after it has sent the first of three paragraphs. */

@@ -61,8 +61,7 @@ final class SimulatedRuns implements LocalRuns {
   }
 
   @Override
-  public LocalRun reopen(Run run, RunPlan plan, String isolation, boolean savedParameters)
-      throws IOException {
+  public LocalRun reopen(Run run, RunPlan plan, String isolation) throws IOException {
     return open(run, Set.of(), null);
   }
 

@@ -11,7 +11,6 @@ import java.util.Optional;
  */
 public final class RunPlan {
   private final List<String> paragraphs;
-  private final boolean outdated;
   private final boolean goesOn;
   private final int restarts;
   private final String setup;
@@ -26,18 +25,6 @@ public final class RunPlan {
    */
   public RunPlan(
       List<String> paragraphs, boolean goesOn, int restarts, Long timeoutMillis, String setup) {
-    this(paragraphs, false, goesOn, restarts, timeoutMillis, setup);
-  }
-
-  /** For a stored plan, which can be {@link #isOutdated outdated}. */
-  public RunPlan(
-      List<String> paragraphs,
-      boolean outdated,
-      boolean goesOn,
-      int restarts,
-      Long timeoutMillis,
-      String setup) {
-    this.outdated = outdated;
     this.paragraphs = List.copyOf(paragraphs);
     this.goesOn = goesOn;
     this.restarts = restarts;
@@ -51,11 +38,6 @@ public final class RunPlan {
 
   public List<String> paragraphs() {
     return paragraphs;
-  }
-
-  /** True if the run may have begun on a server that kept its code and properties to itself. */
-  public boolean isOutdated() {
-    return outdated;
   }
 
   public boolean goesOn() {

@@ -34,7 +34,7 @@ public final class RunState {
   /** The paragraph at the position if it may have been sent; otherwise empty. */
   public String sent = "";
 
-  /** See {@code RunDriver.formerStart}. Only release 0.2.0 writes it. */
+  /** Unused. A stored value is kept until the next step. */
   public String started;
 
   /** See {@code RunDriver.sends}. */
@@ -46,22 +46,16 @@ public final class RunState {
   /** The session of the manager of each of these processes. */
   public Map<String, String> managers = new TreeMap<>();
 
-  /** The host that keeps the files of each process, or empty. Release 0.3.0 drops it. */
+  /** The host that keeps the files of each process, or empty. */
   public Map<String, String> hosts = new TreeMap<>();
 
-  /**
-   * The log index since which the run uses each of the {@code Variables.parts}. Release 0.3.0 drops
-   * it.
-   */
+  /** The log index since which the run uses each of the {@code Variables.parts}. */
   public Map<String, Long> parts = new TreeMap<>();
 
   /** The parts with variables of earlier steps that the sent paragraph uses, with their group. */
   public Map<String, String> needed = new TreeMap<>();
 
-  /**
-   * False once release 0.3.0 has had the run. It drops this field, and saves the parameters of the
-   * run in the paragraph that runs.
-   */
+  /** True from the first driver on. Servers of 0.5.0 need that to continue the run. */
   public boolean savesOwnValues;
 
   /** True if the run has failed, and starts again from its top. */

@@ -43,12 +43,9 @@ final class RunSetup {
     this.mode = mode;
   }
 
-  /** The values that a run gives to all forms, and the values that they had before. */
+  /** The values that a run gives to all forms. */
   static final class Parameters {
     final Map<String, Object> given;
-
-    /** By paragraph; none for one without values. Only for takeovers from or by 0.3.0. */
-    final Map<String, Map<String, Object>> former = new HashMap<>();
 
     Parameters(Map<String, Object> given) {
       this.given = given;

@@ -4,11 +4,7 @@ package org.apache.zeppelin.clustering.zeppelin.runs;
 
 import com.google.common.collect.Iterables;
 import java.io.IOException;
-import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
-import java.util.Date;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -48,7 +44,6 @@ import org.apache.zeppelin.interpreter.InterpreterResultMessage;
 import org.apache.zeppelin.interpreter.InterpreterSetting;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
-import org.apache.zeppelin.scheduler.Job;
 import org.apache.zeppelin.user.AuthenticationInfo;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -152,30 +147,19 @@ public final class ZeppelinRun implements LocalRun {
    * Prepares a run that has begun on another server.
    *
    * @param reason why no further paragraph may run; null if there is none
-   * @param savedParameters see {@link org.apache.zeppelin.clustering.runs.LocalRuns#reopen}
    */
-  void continues(String reason, boolean savedParameters) {
+  void continues(String reason) {
     continued = true;
     obstacle = reason;
     paragraphs(Iterables.limit(paragraphIds, run.position())).stream()
         .filter(done -> !codeOf(done).isDisabled(done.getConfig()))
         .forEach(this::takeResult);
-    if (savedParameters) {
-      ZeppelinRuns.paragraphs(note).forEach(this::takeBackSavedParameters);
-    }
   }
 
   /** Prepares a run that a former owner has promised to a page. */
   void promised(RunCode saved) {
     code = saved;
     saved.requested().forEach(this::add);
-  }
-
-  private void takeBackSavedParameters(Paragraph paragraph) {
-    if (!parameters.given.isEmpty()
-        && paragraph.settings.getParams().entrySet().containsAll(parameters.given.entrySet())) {
-      setValues(paragraph, parameters.former.getOrDefault(paragraph.getId(), new HashMap<>()));
-    }
   }
 
   /** Pages must know the values, or they would take them for the change of a colleague. */
@@ -509,11 +493,6 @@ public final class ZeppelinRun implements LocalRun {
     if (paragraph == null || NO_PROCESS.equals(mark) || hasEnd(paragraph)) {
       return execute(paragraphId, control);
     }
-    if (control.formerStart().filter(start -> hasResultOf(paragraph, start)).isPresent()) {
-      return step(
-          paragraph.getStatus() == Job.Status.FINISHED ? Outcome.FINISHED : Outcome.FAILED,
-          paragraph);
-    }
     Matcher sent = JOB.matcher(Objects.toString(mark, ""));
     boolean known = sent.matches();
     if (!known && (isPersonal() || !paragraph.isRunning())) {
@@ -535,19 +514,6 @@ public final class ZeppelinRun implements LocalRun {
                 known ? Long.parseLong(sent.group(1)) : JobRecord.ANY_PROCESS);
     refusal.ifPresent(job.life()::forbid);
     return new Execution(job, control).await();
-  }
-
-  /** Release 0.2.0 tells only by the dates that a result is that of the step. */
-  private static boolean hasResultOf(Paragraph paragraph, String start) {
-    Date started = paragraph.getDateStarted();
-    Date finished = paragraph.getDateFinished();
-    return EnumSet.of(Job.Status.FINISHED, Job.Status.ERROR).contains(paragraph.getStatus())
-        && started != null
-        && finished != null
-        && !finished.toInstant().isBefore(started.toInstant())
-        && DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSS")
-            .format(started.toInstant().atZone(ZoneId.systemDefault()))
-            .equals(start);
   }
 
   /** The step of a finished job also depends on its result, which a waiting job has removed. */

@@ -448,9 +448,6 @@ public final class ZeppelinRuns implements LocalRuns {
     RunSetup.Parameters parameters = new RunSetup.Parameters(given == null ? Map.of() : given);
     for (Paragraph paragraph : paragraphs(note)) {
       execution.add(paragraph.getId());
-      if (!paragraph.settings.getParams().isEmpty()) {
-        parameters.former.put(paragraph.getId(), paragraph.settings.getParams());
-      }
     }
     if (!parameters.given.isEmpty()) {
       execution.use(parameters);
@@ -527,8 +524,7 @@ public final class ZeppelinRuns implements LocalRuns {
   }
 
   @Override
-  public LocalRun reopen(Run run, RunPlan plan, String isolation, boolean savedParameters)
-      throws IOException {
+  public LocalRun reopen(Run run, RunPlan plan, String isolation) throws IOException {
     Note note = note(run.noteId());
     RunSetup setup = GSON.fromJson(plan.setup(), RunSetup.class);
     AuthenticationInfo user = withPresentRoles(run.user());
@@ -541,7 +537,6 @@ public final class ZeppelinRuns implements LocalRuns {
     plan.paragraphs().forEach(execution::add);
     String obstacle =
         setup.tooLarge ? "its parameters exceed " + Settings.RUNS_PARAMETERS_MAX_BYTES : null;
-    obstacle = plan.isOutdated() ? "it has begun before the upgrade to 0.2.0" : obstacle;
     try {
       if (setup.parameters != null) {
         execution.use(stored(setup));
@@ -549,7 +544,7 @@ public final class ZeppelinRuns implements LocalRuns {
     } catch (IOException e) {
       obstacle = e.getMessage();
     }
-    execution.continues(obstacle, savedParameters);
+    execution.continues(obstacle);
     return execution;
   }
 

@@ -21,10 +21,7 @@ import static org.mockito.Mockito.when;
 
 import com.google.gson.Gson;
 import java.io.IOException;
-import java.time.LocalDateTime;
-import java.time.ZoneId;
 import java.util.ArrayList;
-import java.util.Date;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -86,21 +83,10 @@ public class ZeppelinRunTest {
   /** Returns what the next owner does about the sent paragraph. */
   private String recovery(String mark, boolean personal, Job.Status stored, String run)
       throws IOException {
-    return recovery(mark, personal, stored, run, Optional.empty());
-  }
-
-  private String recovery(
-      String mark, boolean personal, Job.Status stored, String run, Optional<String> formerStart)
-      throws IOException {
     Note real = new Note();
     ZeppelinRun continued = personalRun(real);
     real.setPersonalizedMode(personal);
     real.getParagraph("p").setStatusWithoutNotification(stored);
-    Date started =
-        Date.from(
-            LocalDateTime.parse("2026-05-04T10:00:00").atZone(ZoneId.systemDefault()).toInstant());
-    real.getParagraph("p").setDateStarted(started);
-    real.getParagraph("p").setDateFinished(started);
     List<String> done = new ArrayList<>();
     when(job.shown()).thenReturn(real.getParagraph("p"));
 
@@ -110,7 +96,6 @@ public class ZeppelinRunTest {
     when(runs.jobs()).thenReturn(recording);
     when(runs.owns(any())).thenReturn(true);
     when(control.givesUp()).thenReturn(true);
-    when(control.formerStart()).thenReturn(formerStart);
     continued.begin();
 
     return Step.DONE.equals(continued.recover("p", mark, control))
@@ -130,37 +115,10 @@ public class ZeppelinRunTest {
   }
 
   @Test
-  public void aResultThatRelease020HasSavedIsKept() throws IOException {
-    Optional<String> same = Optional.of("2026-05-04 10:00:00.000");
-    Optional<String> later = Optional.of("2026-05-04 10:00:00.001");
-    assertEquals("done[]", recovery(MARK, false, Job.Status.FINISHED, "{}", same));
-    assertEquals("done[]", recovery(null, false, Job.Status.FINISHED, "{}", same));
-    assertEquals("[continued]", recovery(MARK, false, Job.Status.FINISHED, "{}", later));
-    assertEquals("[continued]", recovery(MARK, false, Job.Status.RUNNING, "{}", same));
-  }
-
-  @Test
   public void aStepWithoutAnIdIsContinuedOnlyIfItWasSavedAsRunningForAllUsers() throws IOException {
     assertEquals("[continued]", recovery(null, false, Job.Status.RUNNING, "{}"));
     assertEquals("[unknown]", recovery(null, false, Job.Status.FINISHED, "{}"));
     assertEquals("[unknown]", recovery(null, true, Job.Status.RUNNING, "{}"));
-  }
-
-  @Test
-  public void pagesGetTheFormerValuesOfANoteThatRelease030HasSavedWithParameters() {
-    Note real = new Note();
-    ZeppelinRun run = personalRun(real);
-    real.setPersonalizedMode(false);
-    Paragraph shared = real.getParagraph("p");
-    shared.settings.setParams(Map.of("day", "tue"));
-    run.use(new RunSetup.Parameters(Map.of("day", "tue")));
-
-    run.continues(null, false);
-    assertEquals("a user has chosen it", Map.of("day", "tue"), shared.settings.getParams());
-    run.continues(null, true);
-
-    assertEquals(Map.of(), shared.settings.getParams());
-    verify(runs).showToScripts(shared);
   }
 
   @Test
