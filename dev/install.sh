@@ -503,7 +503,7 @@ prepare_env() {
 }
 
 install_module() {
-  local name=zeppelin-cluster-$version.jar previous='' kept=() small
+  local name=zeppelin-cluster-$version.jar previous='' small
   small=$(dirname -- "$jar")/${process_jar##*/}
   trap finish EXIT
   trap 'exit 130' INT TERM HUP
@@ -547,15 +547,9 @@ install_module() {
   fi
   for previous in ${jars[@]+"${jars[@]}"}; do
     [[ $previous != "$name" && -e $lib/$previous ]] || continue
-    # Servers of 0.2.0 let processes load this name. It stays until the next release is installed.
-    if [[ $previous == zeppelin-cluster-0.2.0.jar && " $previous $name " == *" ${jars[0]} "* ]]; then
-      put_link "${process_jar##*/}" "$lib/$previous"
-      kept=("$previous")
-    else
-      drop "$lib/$previous"
-    fi
+    drop "$lib/$previous"
   done
-  write_marker "$name" ${kept[@]+"${kept[@]}"} >"$marker$new"
+  write_marker "$name" >"$marker$new"
   chmod 644 "$marker$new"
   mv -f -- "$marker$new" "$marker"
   done=true

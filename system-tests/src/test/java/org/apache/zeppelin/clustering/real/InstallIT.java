@@ -177,21 +177,15 @@ public class InstallIT extends InstallScripts {
   }
 
   @Test
-  public void processesFindTheirJarUnderEachNameThatServersKnow() throws Exception {
+  public void processesFindTheirJarUnderTheSameNameInEachRelease() throws Exception {
     Map<String, String> before = digest(home);
-    Path former = home.resolve("lib/zeppelin-cluster-0.2.0.jar");
     install(module("0.2.0"));
     // An upgrade, a change of settings, a downgrade, and two upgrades.
     for (String version : List.of("0.3.0", "0.3.0", "0.2.0", "0.3.0", "0.4.0")) {
       Files.writeString(top.resolve("jars/zeppelin-cluster.process"), version);
       install(module(version));
       assertEquals(version, Files.readString(home.resolve("lib/zeppelin-cluster.process")));
-      if (version.equals("0.3.0")) {
-        assertEquals(version, Files.readString(former));
-      } else {
-        assertEquals(List.of("zeppelin-cluster-" + version + ".jar"), modules());
-        assertFalse(Files.isSymbolicLink(former));
-      }
+      assertEquals(List.of("zeppelin-cluster-" + version + ".jar"), modules());
     }
     uninstall();
     assertEquals(before, digest(home));

@@ -115,8 +115,7 @@ final class RestoreCommand extends Subcommand {
     }
     Json request =
         Json.object("directory", backup.toString())
-            // A server before 0.2.0 ignores dryRun, and must find nothing to restore.
-            .with(dryRun ? "dryRunOnly" : "only", only)
+            .with("only", only)
             .with("replace", String.valueOf(replace))
             .with("force", String.valueOf(force))
             .with("dryRun", String.valueOf(dryRun));

@@ -101,10 +101,6 @@ final class AddressCheck {
     if (report.isPresent()) {
       return leadsHere(process, view) ? Finding.OURS : Finding.UNPROVEN;
     }
-    // A process of release 0.4.0 lacks the class that answers, and must survive the upgrade.
-    if (held.filter(moment -> !moment.hasLife()).isPresent()) {
-      return Finding.OURS;
-    }
     if (recorded) {
       return Finding.ANONYMOUS;
     }

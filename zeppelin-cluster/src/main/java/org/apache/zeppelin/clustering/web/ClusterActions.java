@@ -107,8 +107,7 @@ public final class ClusterActions {
     boolean dry = flag(body, "dryRun");
     String path = body.text("path", "");
     if (dry && path.isEmpty()) {
-      // The command line of 0.2.0 requires the first two fields.
-      return Outcome.done("", Map.of("backup", true, "plans", true, "maxBytes", maxFileBytes));
+      return Outcome.done("", Map.of("maxBytes", maxFileBytes));
     }
     Optional<JsonBody> saved = body.object("backup");
     Optional<JsonBody> found = body.object("found");

@@ -29,8 +29,7 @@ public class ImportCommandTest extends Terminal {
 
   @Before
   public void start() throws IOException {
-    server.on(
-        "POST import", "{\"result\":\"added\",\"backup\":true,\"plans\":true,\"maxBytes\":1000}");
+    server.on("POST import", "{\"result\":\"added\",\"maxBytes\":1000}");
   }
 
   private Path write(String name, String text) throws IOException {

@@ -207,11 +207,8 @@ public class AddressCheckTest {
   }
 
   @Test
-  public void anApplicationOfTheFormerReleaseIsOursUntilItHasEnded() throws IOException {
-    metadata = new InMemoryMetadata(Format.SITES);
+  public void anApplicationThatHasEndedIsAnotherLaunch() throws IOException {
     launchAnApplication();
-    metadata.apply(Commands.raise(Format.HISTORIES, "test"));
-    assertEquals(Finding.OURS, findingAfterARestart());
 
     ResourceManager yarn = mock(ResourceManager.class);
     when(yarn.ended(any())).thenReturn(Optional.of(SEEN));

@@ -178,12 +178,12 @@ public class ParagraphRunsTest {
   }
 
   @Test
-  public void theNextOwnerWarnsTheRunOfAnyCodeInAnOlderProcess() throws Exception {
+  public void theNextOwnerWarnsTheRunOfAnyCodeInAProcessWithoutTheJar() throws Exception {
     begin();
     when(job.life().isUnsent()).thenReturn(false);
     assertEquals("[]", resultIn(Reply.TELLS_STATE, 0));
     verify(step, never()).warn(any());
-    assertEquals("[]", resultIn(Reply.TAKES_IDS, 0));
+    assertEquals("[]", resultIn(null, 0));
     verify(step).warn(contains("not reachable while"));
   }
 

@@ -13,9 +13,7 @@ import java.util.regex.Pattern;
 public final class Mark {
   private static final Pattern FORM =
       Pattern.compile(
-          "(open|change|other) (\\w{1,64}) (\\d{1,15}) (\\d{1,15})(?: (\\S{1,32}) (\\S{1,32}))?"
-              // A page of 0.1.0 can still be open, and would repeat a request without a receipt.
-              + "(?: @\\S{0,528})?");
+          "(open|change|other) (\\w{1,64}) (\\d{1,15}) (\\d{1,15})(?: (\\S{1,32}) (\\S{1,32}))?");
 
   private static final String RECEIPT = "{\"op\":\"CLUSTER_RECEIPT\",\"data\":";
 

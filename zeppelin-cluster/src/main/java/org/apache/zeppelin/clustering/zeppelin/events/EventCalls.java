@@ -82,7 +82,7 @@ final class EventCalls {
   }
 
   /**
-   * Makes a call that Zeppelin never sees, and that a server of 0.2.0 only answers.
+   * Makes a call that Zeppelin never sees.
    *
    * @param paragraphId empty, or the paragraph of the note {@code about} whose z.run has failed
    */

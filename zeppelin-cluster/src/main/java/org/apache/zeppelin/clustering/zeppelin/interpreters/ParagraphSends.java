@@ -216,7 +216,7 @@ public final class ParagraphSends {
         .orElse(job.paragraphId());
   }
 
-  /** True if the process only logs a failed {@code z.run}: it has no jar, or that of 0.2.0. */
+  /** True if the process only logs a failed {@code z.run}: it lacks the module's jar. */
   public boolean hidesLostStarts(Client client, JobRecord job) {
     ProcessRef process = new ProcessRef(job.group(), job.epoch());
     try {
@@ -231,7 +231,7 @@ public final class ParagraphSends {
    * Cancels one job. Zeppelin's own call names only the paragraph, whose id clones share. The
    * process needs the session and the class of any interpreter that it has.
    *
-   * @return {@code WANTED}, without any effect, if the process lacks the jar of 0.2.0 or later
+   * @return {@code WANTED}, without any effect, if the process lacks the module's jar
    */
   public static Cancel cancel(
       Client client, Optional<String> id, String sessionId, String className) throws TException {
@@ -323,7 +323,7 @@ public final class ParagraphSends {
       }
     }
 
-    /** Empty if the process does not have the job, or has the jar of a release before 0.4.0. */
+    /** Empty if the process does not have the job, or lacks the module's jar. */
     Optional<RemoteInterpreterResult> arrival(String id) throws TException {
       return Optional.of(ask(Optional.of(ReceivedParagraphs.Question.ARRIVAL.about(id))))
           .filter(reply -> Code.SUCCESS.name().equals(reply.getCode()));

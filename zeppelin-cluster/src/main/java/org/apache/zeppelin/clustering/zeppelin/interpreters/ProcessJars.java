@@ -18,9 +18,6 @@ final class ProcessJars {
   /** A distribution that is built with -Pcluster has the module's archive there. */
   private static final String ARCHIVE = "../zeppelin-cluster/lib/";
 
-  /** For machines that are not upgraded yet. */
-  private static final String FORMER = "zeppelin-cluster-0.2.0.jar";
-
   private ProcessJars() {}
 
   static List<String> present() {
@@ -49,8 +46,7 @@ final class ProcessJars {
    * launch into the working directory.
    */
   static List<String> beside(Path module) {
-    return Stream.concat(
-            small(module), Stream.of(module, module.resolveSibling(FORMER), Path.of(SMALL)))
+    return Stream.concat(small(module), Stream.of(module, Path.of(SMALL)))
         .map(path -> path.normalize().toString())
         .distinct()
         .collect(Collectors.toList());

@@ -77,12 +77,13 @@ public final class ReceivedParagraphs extends Application {
 
   /**
    * What a process says about a job. Zeppelin's calls carry only text, so a reply travels as its
-   * name. Those that servers and processes of 0.2.0 know keep the code of that release.
+   * name or its sentence. Neither may change, because processes outlive an upgrade.
    */
   public enum Reply {
-    /** To the loading of this class. The process accepts each id once. */
-    TAKES_IDS("The process accepts each run once"),
-    /** The same if the loading names a paragraph. Requests for status and progress take ids too. */
+    /**
+     * To the loading of this class. The process accepts each id once, also in requests for status
+     * and progress.
+     */
     TELLS_STATE,
     /** The job has arrived before. */
     REPEATED("The process has received this run before"),
@@ -443,7 +444,7 @@ public final class ReceivedParagraphs extends Application {
 
     @Override
     public String apply(String id, String paragraphId) {
-      return (paragraphId.isEmpty() ? Reply.TAKES_IDS : Reply.TELLS_STATE).text;
+      return Reply.TELLS_STATE.text;
     }
   }
 

@@ -307,13 +307,6 @@ public class PageTurnTest {
   }
 
   @Test
-  public void aPageOfTheFirstReleaseGetsItsReceipts() throws IOException {
-    assertTrue(admit("RUN_PARAGRAPH", "change page 1 3 @3:python=1"));
-    turn().done();
-    assertEquals("done", told("outcome").get(0));
-  }
-
-  @Test
   public void copyCountsOnlyWithItsText() throws IOException {
     assertTrue(admit("COPY_PARAGRAPH", "change page 1 2"));
     notes.save(ID);

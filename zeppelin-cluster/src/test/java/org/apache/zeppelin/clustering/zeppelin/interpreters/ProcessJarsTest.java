@@ -19,15 +19,13 @@ public class ProcessJarsTest {
   public void theSmallJarComesFirstInBothKindsOfInstallation() throws Exception {
     Path lib = home.newFolder("lib").toPath();
     Path module = lib.resolve("zeppelin-cluster-0.3.0.jar");
-    String former = lib.resolve("zeppelin-cluster-0.2.0.jar").toString();
     String shipped = "zeppelin-cluster.process";
-    assertEquals(List.of(module.toString(), former, shipped), ProcessJars.beside(module));
+    assertEquals(List.of(module.toString(), shipped), ProcessJars.beside(module));
 
     for (Path folder : List.of(lib, home.newFolder("zeppelin-cluster", "lib").toPath())) {
       Path small = Files.createFile(folder.resolve("zeppelin-cluster.process"));
       assertEquals(
-          List.of(small.toString(), module.toString(), former, shipped),
-          ProcessJars.beside(module));
+          List.of(small.toString(), module.toString(), shipped), ProcessJars.beside(module));
       Files.delete(small);
     }
   }
