@@ -63,9 +63,7 @@ final class ActiveSchedules implements AutoCloseable {
   private void record() {
     checks++;
     MetadataView view = metadata.local();
-    if (!view.supports(Schema.ACTIVE_SCHEDULES)
-        || !metadata.status().leading()
-        || servers.session().isEmpty()) {
+    if (!metadata.status().leading() || servers.session().isEmpty()) {
       return;
     }
     Optional<Map<String, String>> active = local.activeSchedules();

@@ -59,7 +59,7 @@ final class ChosenServers {
   boolean record(String group, String server, long version) {
     MetadataView view = metadata.local();
     long epoch = claimEpoch(view, group);
-    if (epoch == 0 || !view.supports(Schema.CHOSEN_SERVERS)) {
+    if (epoch == 0) {
       return true;
     }
     if (view.version(Schema.CHOSEN_SERVERS) != version) {

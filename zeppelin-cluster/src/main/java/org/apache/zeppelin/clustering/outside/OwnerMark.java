@@ -84,9 +84,9 @@ final class OwnerMark {
     return Words.printable(text.substring(0, Math.min(text.length(), NAME_CHARS)));
   }
 
-  /** Whether the owner renews the mark when it is asked. Before format 12, it does so by itself. */
+  /** Whether the owner renews the mark when it is asked. */
   private boolean answers() {
-    return leaseMillis > 0 && moment.hasLife();
+    return leaseMillis > 0;
   }
 
   /** True while it means nothing that the mark stays the same. */
@@ -110,7 +110,7 @@ final class OwnerMark {
     JsonObject json = new JsonObject();
     json.addProperty("cluster", cluster);
     json.addProperty("name", name);
-    // Release 0.4.0 does not ask, and would take the place of an idle owner.
+    // A reader that does not ask must never take the place of an idle owner.
     json.addProperty("leaseMillis", answers() ? FOREVER : leaseMillis);
     json.addProperty("renewal", renewal);
     if (answers()) {

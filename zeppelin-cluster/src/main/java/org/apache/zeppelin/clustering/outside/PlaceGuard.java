@@ -187,11 +187,11 @@ public final class PlaceGuard {
 
   /**
    * Returns the mark for the present state of the owner, to be written in one step with the notes.
-   * Empty in a format without lives.
+   * Empty if this cluster is not the owner.
    */
   public synchronized Optional<String> presentMark() {
     return Optional.of(mark(leaseMillis, lastMark().renewal))
-        .filter(mark -> owner && mark.moment.hasLife())
+        .filter(mark -> owner)
         .map(OwnerMark::text);
   }
 
@@ -236,7 +236,7 @@ public final class PlaceGuard {
   }
 
   private void renew() throws IOException {
-    boolean outdated = changes.get() != markedChanges || !lastMark().moment.hasLife();
+    boolean outdated = changes.get() != markedChanges;
     if (lastMark().asked) {
       // A clone lacks this commit, although it can have all earlier ones.
       MetadataView view = metadata.local();

@@ -99,10 +99,6 @@ final class Standing {
 
   /** The standing after a mark of this history, which can be a late write. */
   Standing owner(OwnerMark own) {
-    if (!own.moment.hasLife()) {
-      // Release 0.4.0 expects this value.
-      return new Standing(Kind.OWNER, OwnerMark.UNKNOWN);
-    }
     return kind == Kind.OWNER && own.renewal < mark.renewal ? this : new Standing(Kind.OWNER, own);
   }
 

@@ -100,11 +100,6 @@ public final class NoteVersions {
     this.nanoTicker = nanoTicker;
   }
 
-  /** False until all servers have a release with automatic versions. */
-  public boolean isSupported() {
-    return metadata.local().supports(Schema.REMOVED_NOTES);
-  }
-
   /**
    * The listener gets the id of a note whose versions this server has changed. It must not block.
    */
@@ -124,7 +119,7 @@ public final class NoteVersions {
    * @return withdraws the change; run it when the change is saved, or will not be
    */
   public Runnable announce(String noteId, VersionCause cause, String user) {
-    if (!retention.keepsChanges() || !isSupported()) {
+    if (!retention.keepsChanges()) {
       return () -> {};
     }
     PendingChanges changes = pendingOf(noteId);
@@ -189,7 +184,7 @@ public final class NoteVersions {
 
   private Optional<StoredRevision> beforeDestruction(
       String noteId, List<Announcement> announced, byte[] former, byte[] text) {
-    if (!retention.keepsChanges() || !isSupported()) {
+    if (!retention.keepsChanges()) {
       return Optional.empty();
     }
     String user = announced.isEmpty() ? "" : Iterables.getLast(announced).user();
@@ -382,7 +377,7 @@ public final class NoteVersions {
   }
 
   private boolean keepsResultsOf(Run run) {
-    return run.isUnattended() && retention.keepsRuns() && isSupported();
+    return run.isUnattended() && retention.keepsRuns();
   }
 
   private static String describe(Run run) {
@@ -629,7 +624,7 @@ public final class NoteVersions {
    */
   public void importFrom(HistoryBackup backup, String noteId, long claim) throws IOException {
     List<StoredRevision> versions = backup.versions(noteId);
-    if (versions.isEmpty() || !isSupported()) {
+    if (versions.isEmpty()) {
       return;
     }
     TextReader reader = backup.reader(noteId);

@@ -113,7 +113,7 @@ public final class RecycleBin {
 
   /** Adds a removed note of a backup, unless the cluster has a note with its id. */
   public void importFrom(HistoryBackup backup, String noteId, long claim) throws IOException {
-    if (Pointers.kept(metadata.local(), noteId).isPresent() || !history.isSupported()) {
+    if (Pointers.kept(metadata.local(), noteId).isPresent()) {
       return;
     }
     RemovedEntry note = backup.removed().get(noteId);

@@ -150,7 +150,7 @@ public final class HealthReport {
         Optional.ofNullable(load.getLoad().getFailing()).ifPresent(it -> failing.put(id, it));
       }
     }
-    // A new leader has no reports yet, and one of release 0.2.0 does not pass them on.
+    // A new leader has no reports yet.
     failing.put(servers.id(), ownFailures());
     boolean changing = status.servers().stream().anyMatch(server -> server.drain().isPresent());
     DifferenceHealth.of(reports, changing).ifPresent(further::add);

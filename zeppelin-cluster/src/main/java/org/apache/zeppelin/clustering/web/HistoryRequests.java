@@ -78,10 +78,8 @@ public final class HistoryRequests {
 
   private Notes notes() {
     Notes notes = member.get();
-    if (!metadata.latest().supports(Schema.REMOVED_NOTES)) {
-      throw new ServerChangeException(
-          "The cluster keeps automatic versions and removed notes when all its servers are upgraded");
-    }
+    // The checks that follow read the local state.
+    metadata.latest();
     return notes;
   }
 

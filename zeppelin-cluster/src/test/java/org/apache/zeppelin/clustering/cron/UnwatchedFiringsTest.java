@@ -260,13 +260,4 @@ public class UnwatchedFiringsTest {
     restartAt(10_000, HOURLY);
     assertMissed();
   }
-
-  @Test
-  public void nothingIsWrittenDuringAnUpgrade() {
-    log = new InMemoryMetadata(Format.SITES);
-    long index = log.local().index();
-    restartAt(200, HOURLY);
-    assertMissed();
-    assertEquals(index, log.local().index());
-  }
 }

@@ -193,26 +193,6 @@ public class PlaceGuardTest {
     assertTrue(cluster.writes(Place.COPY) && cluster.writes(Place.MIRROR));
   }
 
-  /** Release 0.4.0 renews its mark without a question, and asks none. */
-  @Test
-  public void clustersOfTheFormerFormatAndIdleOnesLeaveEachOtherAlone() throws IOException {
-    Cluster former = new Cluster(Notes.OURS, Format.SITES + 1);
-    assertTrue(former.writes(Place.COPY));
-    Cluster second = new Cluster(Notes.OURS);
-    for (int look = 0; look < 20; look++) {
-      assertFalse(second.writes(Place.COPY));
-      assertFalse(marks.get(Place.COPY).contains("asked"));
-      assertTrue(former.writes(Place.COPY));
-    }
-    assertTrue(marks.get(Place.COPY).contains("\"leaseMillis\":60000"));
-
-    former.entries.metadata.commit(List.of(Commands.raise(Format.UNDERSTOOD, "test"))).join();
-    for (int look = 0; look < 4; look++) {
-      assertTrue(former.writes(Place.COPY));
-    }
-    assertTrue(marks.get(Place.COPY).contains("\"leaseMillis\":-1"));
-  }
-
   @Test
   public void aClusterThatHasSeenALiveOwnerNeverFollowsIt() throws IOException {
     Cluster owner = owner();

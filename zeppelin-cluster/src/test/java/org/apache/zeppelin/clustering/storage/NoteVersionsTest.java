@@ -183,18 +183,6 @@ public class NoteVersionsTest {
   }
 
   @Test
-  public void aClusterWithAnEarlierReleaseGetsNothingNew() throws IOException {
-    try (VersionedNote old = new VersionedNote(folder.newFolder().toPath(), Format.HISTORIES - 1)) {
-      old.create("/n", "0");
-      old.change(DELETE_PARAGRAPH, "1");
-      assertEquals(Optional.empty(), old.run(Run.Trigger.SCHEDULE, Run.Outcome.FAILED, "2"));
-      assertFalse(old.pointer().isSetHistory());
-      old.remove();
-      assertEquals(0, old.collect());
-    }
-  }
-
-  @Test
   public void aRemovedNoteComesBackOutsideTheTrashAndRunsNothing() throws IOException {
     note.change(
         DELETE_PARAGRAPH,

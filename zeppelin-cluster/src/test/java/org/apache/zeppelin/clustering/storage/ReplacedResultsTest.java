@@ -4,7 +4,6 @@ package org.apache.zeppelin.clustering.storage;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.apache.zeppelin.clustering.content.VersionCause.EDIT;
 import static org.junit.Assert.assertEquals;
-import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 
 import java.io.IOException;
@@ -167,7 +166,7 @@ public class ReplacedResultsTest {
   }
 
   @Test
-  public void nothingIsKeptIfAUseIsSwitchedOffOrAServerIsOlder() throws IOException {
+  public void nothingIsKeptIfAUseIsSwitchedOff() throws IOException {
     note.save(result("by hand"));
     for (Config off :
         List.of(
@@ -177,11 +176,5 @@ public class ReplacedResultsTest {
       start(Run.Trigger.SCHEDULE);
       assertTrue(note.shown().isEmpty());
     }
-
-    note.close();
-    note = new VersionedNote(folder.newFolder().toPath(), Format.HISTORIES - 1);
-    note.create("/report", result("by hand"));
-    start(Run.Trigger.SCHEDULE);
-    assertFalse(note.pointer().isSetHistory());
   }
 }

@@ -2,7 +2,6 @@
 package org.apache.zeppelin.clustering.web;
 
 import static org.junit.Assert.assertEquals;
-import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
@@ -116,20 +115,5 @@ public class HistoryRequestsTest {
     when(bin.keptMillis()).thenReturn(0L);
     assertEquals(List.of(), paths("ann guest", ""));
     expect(404, "ann guest", "POST removed/ANNS/restore");
-  }
-
-  @Test
-  public void duringAnUpgradeEachCallSaysWhenTheHistoryBegins() {
-    metadata = new InMemoryMetadata(Format.HISTORIES - 1);
-    for (String request :
-        List.of(
-            "GET removed",
-            "POST removed/N/restore",
-            "DELETE removed/N",
-            "GET history/N",
-            "DELETE history/N/all")) {
-      String answer = expect(409, "ann guest", request);
-      assertTrue(answer, answer.contains("when all its servers are upgraded"));
-    }
   }
 }

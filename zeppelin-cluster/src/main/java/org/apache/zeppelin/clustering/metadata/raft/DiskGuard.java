@@ -18,7 +18,7 @@ import org.apache.zeppelin.clustering.metadata.DiskState;
 /**
  * Adds the state of this server's disks to its status, and refuses Raft's messages while the server
  * is withdrawn. Ratis would wait for the disk with its locks held, and then answer no query for the
- * status. The state is a protobuf field that Ratis and earlier releases ignore.
+ * status. The state is a protobuf field that Ratis ignores.
  */
 final class DiskGuard implements ServerInterceptor {
   static final String REFUSAL = "A disk of the server hangs";
@@ -35,11 +35,9 @@ final class DiskGuard implements ServerInterceptor {
 
   @SuppressWarnings("EnumOrdinal") // Levels are sent by their number, so new ones go at the end.
   static RoleInfoProto mark(RoleInfoProto role, DiskState disk) {
-    // Release 0.3.0 takes an unknown level for a working disk.
-    DiskState.Level level = disk.unwritable() ? DiskState.Level.WITHDRAWN : disk.level();
     UnknownFieldSet.Field value =
         UnknownFieldSet.Field.newBuilder()
-            .addVarint(level.ordinal())
+            .addVarint(disk.level().ordinal())
             .addVarint(disk.waitMillis())
             .addLengthDelimited(ByteString.copyFromUtf8(disk.content()))
             .addLengthDelimited(ByteString.copyFromUtf8(disk.directory()))

@@ -133,10 +133,7 @@ public final class BackupSaves {
       pause(endNanos, "it is still saving");
       answer = peers.call(server, 2 * waitMillis, client -> client.restAnswer(pending));
     }
-    // A server of release 0.4.0 names no notes.
-    return answer.getStatus() == OK
-        ? new String(answer.getBody(), UTF_8).lines().collect(Collectors.toList())
-        : List.of();
+    return new String(answer.getBody(), UTF_8).lines().collect(Collectors.toList());
   }
 
   private static void pause(long endNanos, String reason) throws IOException {

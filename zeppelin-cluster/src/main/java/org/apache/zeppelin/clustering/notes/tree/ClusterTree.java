@@ -148,9 +148,7 @@ public final class ClusterTree {
   /** A leader whose clock is behind must not shorten the time for which a removed note stays. */
   private TreeCommand removal(TreeStep step, String subject) {
     TreeCommand removal = new TreeCommand(step, subject);
-    if (metadata.local().supports(Schema.REMOVED_NOTES)) {
-      servers.scheduleClock().now().ifPresent(removal::setTimeMillis);
-    }
+    servers.scheduleClock().now().ifPresent(removal::setTimeMillis);
     return removal;
   }
 

@@ -36,8 +36,7 @@ import org.slf4j.LoggerFactory;
  * names the session of its sender. When that session has ended, another server takes over, and may
  * repeat a message that has arrived.
  *
- * <p>Two kinds of messages are only in memory: those about late runs, which the next server finds
- * again, and all messages while a member has a release without the table.
+ * <p>Messages about late runs are only in memory, because the next server finds them again.
  *
  * <p>Life cycle: new, {@link #start started}, {@link #close closed}. Thread-safe.
  */
@@ -95,7 +94,7 @@ public final class Outbox implements AutoCloseable {
     if (!isWanted(view, run)) {
       return List.of();
     }
-    if (!view.supports(Schema.WEBHOOK_MESSAGES) || isFull(view)) {
+    if (isFull(view)) {
       uncommitted.add(run.id());
       return List.of();
     }

@@ -325,18 +325,6 @@ public class WebhookTest {
   }
 
   @Test
-  public void aRunIsSentWithoutARowDuringAnUpgradeAlsoIfThatEndsMeanwhile() throws Exception {
-    metadata = new InMemoryMetadata(Format.SITES + 1);
-    open(LONG_MILLIS, 503);
-    Run run = runs.next("A").outcome(Run.Outcome.FAILED).build();
-    assertEquals(List.of(), webhook.commands(run));
-    metadata.apply(Commands.raise(Format.UNDERSTOOD, "test"));
-    webhook.ended(run);
-    assertEquals(received(), received());
-    assertNothingIsLeft();
-  }
-
-  @Test
   public void aRehearsalKeepsNoMessageForLater() {
     open(LONG_MILLIS);
     metadata.apply(Schema.REHEARSAL.put(Flag.SET));
