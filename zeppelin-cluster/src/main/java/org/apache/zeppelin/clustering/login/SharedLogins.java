@@ -20,6 +20,7 @@ import org.apache.zeppelin.clustering.metadata.retry.RetryingWriter;
 import org.apache.zeppelin.clustering.metadata.wire.LoginEntry;
 import org.apache.zeppelin.clustering.metadata.wire.LoginPrincipal;
 import org.apache.zeppelin.clustering.metadata.wire.TokenEntry;
+import org.apache.zeppelin.clustering.migration.FirstLogins;
 
 /**
  * Manages logins that are valid on all servers: Shiro's sessions and websocket tickets. It needs
@@ -31,7 +32,7 @@ public final class SharedLogins {
   private final SharedSessions sessions;
   private final Tickets tickets;
   private final ApiTokens tokens;
-  private final FormerLogins former;
+  private final LoginMoves moves;
   private final LongSupplier wallClockMillis;
   private volatile boolean shiroAsks;
 
@@ -59,7 +60,7 @@ public final class SharedLogins {
     this.wallClockMillis = wallClockMillis;
     LoginEntries<LoginEntry> entries =
         new LoginEntries<>(
-            Schema.LOGINS, FormerLogins::restored, metadata, retryingWriter, settings, nanoTicker);
+            Schema.LOGINS, FirstLogins::restored, metadata, retryingWriter, settings, nanoTicker);
     LoginEntries<TokenEntry> tokenEntries = new LoginEntries<>(Schema.TOKENS, entries);
     this.users =
         new UserLogins(
@@ -69,7 +70,7 @@ public final class SharedLogins {
             settings,
             naming,
             accounts);
-    this.former = new FormerLogins(entries, users);
+    this.moves = new LoginMoves(entries, users);
     this.sessions =
         new SharedSessions(
             entries, users, settings, wallClockMillis, nanoTicker, readsStatus, isCallback);
@@ -188,7 +189,7 @@ public final class SharedLogins {
   public void sweep() {
     users.configured();
     tickets.sweep();
-    former.sweep();
+    moves.sweep();
     users.sweepTokens();
   }
 }

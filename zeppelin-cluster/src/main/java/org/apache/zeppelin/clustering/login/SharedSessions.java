@@ -48,7 +48,7 @@ final class SharedSessions extends AbstractSessionDAO {
 
   private final LoginEntries<LoginEntry> entries;
   private final UserLogins logins;
-  private final FormerLogins former;
+  private final LoginMoves moves;
   private final Config settings;
   private final LongSupplier wallClockMillis;
   private final OwnSessions own;
@@ -87,7 +87,7 @@ final class SharedSessions extends AbstractSessionDAO {
       BooleanSupplier isCallback) {
     this.entries = entries;
     this.logins = logins;
-    this.former = new FormerLogins(entries, logins);
+    this.moves = new LoginMoves(entries, logins);
     this.own = new OwnSessions(entries, logins, settings, wallClockMillis);
     this.sealed = new SealedSessions(settings, nanoTicker);
     this.nanoTicker = nanoTicker;
@@ -132,7 +132,7 @@ final class SharedSessions extends AbstractSessionDAO {
   }
 
   private Optional<Row<LoginEntry>> read(String id) {
-    return former
+    return moves
         .read(id, this::accepted)
         .flatMap(entry -> needsLatest(entry) ? entries.latest(entry.id()) : Optional.of(entry));
   }

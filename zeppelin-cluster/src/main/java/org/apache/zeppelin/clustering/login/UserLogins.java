@@ -26,6 +26,7 @@ import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.LoginEntry;
 import org.apache.zeppelin.clustering.metadata.wire.LoginPrincipal;
 import org.apache.zeppelin.clustering.metadata.wire.TokenEntry;
+import org.apache.zeppelin.clustering.migration.FirstLogins;
 import org.apache.zeppelin.clustering.words.Words;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -232,7 +233,7 @@ final class UserLogins {
   int end(String user) {
     int ended = removeAllOf(user);
     if (ended > 0) {
-      // A login of format 1 can have moved to its present key meanwhile. It moves only once.
+      // An old login can have moved to its present key meanwhile. It moves only once.
       removeAllOf(user);
     }
     // After the logins, which could create further tokens until they have ended.
@@ -341,7 +342,7 @@ final class UserLogins {
   private Map<String, Set<String>> rolesByUser(MetadataView view) {
     Map<String, Set<String>> byUser = new HashMap<>();
     for (Row<LoginEntry> entry : view.rows(Schema.LOGINS)) {
-      LoginEntry login = FormerLogins.restored(entry).value();
+      LoginEntry login = FirstLogins.restored(entry).value();
       if (login.isSetRoles()) {
         byUser.computeIfAbsent(userOf(login), name -> new HashSet<>()).addAll(login.getRoles());
       }

@@ -2,7 +2,6 @@
 package org.apache.zeppelin.clustering.metadata;
 
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -46,7 +45,7 @@ public final class FormatGuard {
       if (!view.supports(table)
           && commands.stream()
               .map(FormatGuard::key)
-              .filter(Objects::nonNull)
+              .flatMap(Optional::stream)
               .anyMatch(table::hasKey)) {
         return Optional.of(table);
       }
@@ -54,16 +53,18 @@ public final class FormatGuard {
     return Optional.empty();
   }
 
-  /** Null for a command without a key. An earlier release cannot even delete an unknown key. */
-  private static String key(Command command) {
+  /** The key that a command sets, deletes or requires. */
+  public static Optional<String> key(Command command) {
     if (command.isSetPut()) {
-      return command.getPut().getKey();
+      return Optional.of(command.getPut().getKey());
     } else if (command.isSetCompareAndSet()) {
-      return command.getCompareAndSet().getKey();
+      return Optional.of(command.getCompareAndSet().getKey());
     } else if (command.isSetRemove()) {
-      return command.getRemove().getKey();
+      return Optional.of(command.getRemove().getKey());
     }
-    return command.isSetRequireEntry() ? command.getRequireEntry().getKey() : null;
+    return command.isSetRequireEntry()
+        ? Optional.of(command.getRequireEntry().getKey())
+        : Optional.empty();
   }
 
   private static CompletableFuture<Result> refusal(Table<?> table, MetadataView view) {

@@ -129,6 +129,6 @@ public class SchemaUseTest {
   }
 
   private static boolean isFeature(MainFile file) {
-    return !file.name.startsWith("metadata/");
+    return !file.name.startsWith("metadata/") && !file.name.startsWith("migration/");
   }
 }

@@ -22,10 +22,10 @@ import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
 import org.apache.ratis.util.MD5FileUtil;
 import org.apache.zeppelin.clustering.files.DurableFiles;
 import org.apache.zeppelin.clustering.files.PrivateFiles;
-import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.state.MetadataState;
 import org.apache.zeppelin.clustering.metadata.state.SnapshotFile;
+import org.apache.zeppelin.clustering.migration.OldLogs;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -194,7 +194,7 @@ final class SnapshotStore {
   long take(MetadataState state, TermIndex applied) {
     CompletableFuture<SingleFileSnapshotInfo> last = running;
     if (last == null) {
-      if (!paused && applied.getIndex() > 0 && !hasLockRecords(state.format())) {
+      if (!paused && applied.getIndex() > 0 && OldLogs.allowsSnapshot(state.format())) {
         running = CompletableFuture.supplyAsync(() -> write(state, applied), writer);
       }
       return RaftLog.INVALID_LOG_INDEX;
@@ -209,14 +209,6 @@ final class SnapshotStore {
     }
     storage.updateLatestSnapshot(written);
     return written.getIndex();
-  }
-
-  /**
-   * A snapshot would have these records in their typed form. The earlier release cannot read that,
-   * and must be able to start again until the format is raised.
-   */
-  private static boolean hasLockRecords(Format present) {
-    return present.number() > Format.FIRST.number() && present.number() < Format.RECORDS;
   }
 
   /** Waits for a snapshot that is being written, and prevents new ones. */

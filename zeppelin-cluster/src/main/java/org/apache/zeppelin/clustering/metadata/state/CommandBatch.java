@@ -18,6 +18,8 @@ import org.apache.zeppelin.clustering.metadata.wire.RaiseFormatCommand;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.metadata.wire.Session;
+import org.apache.zeppelin.clustering.migration.LockRecords;
+import org.apache.zeppelin.clustering.migration.OldLogs;
 
 /**
  * Applies the commands of one request. Each command sees the changes of the earlier ones. If one
@@ -137,9 +139,9 @@ final class CommandBatch {
    */
   private void raise(RaiseFormatCommand command) {
     if (command.getFormat() > format.number()) {
-      int former = format.number();
+      Format before = format;
       format = new Format(command.getFormat(), command.getRelease());
-      new TreeRules(this, index).convert(former);
+      new TreeRules(this, index).convertFrom(before);
     }
   }
 
@@ -162,7 +164,7 @@ final class CommandBatch {
 
   /** Copies of a note identify its text by this time, and two patches can share a millisecond. */
   private long modifiedMillis(Entry before) {
-    if (before == null || !before.getValue().isSetContent() || format.number() < Format.PATCHES) {
+    if (before == null || !before.getValue().isSetContent() || !OldLogs.ordersTexts(format)) {
       return timeMillis;
     }
     long next = Math.max(timeMillis, before.getModifiedMillis() + 1);

@@ -21,6 +21,7 @@ import org.apache.zeppelin.clustering.metadata.wire.Request;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.metadata.wire.Session;
+import org.apache.zeppelin.clustering.migration.OldLogs;
 
 /**
  * The complete replicated state at one log index. Immutable: applying a record returns a new state,
@@ -107,7 +108,7 @@ public final class MetadataState implements MetadataView {
     if (!changes.isEmpty()) {
       changes.add(0, StateChange.proposed(logIndex, record.getLeaderTimeMillis()));
     }
-    if (state.format.number() >= Format.HISTORIES) {
+    if (OldLogs.hasLives(state.format)) {
       String client = requests.get(0).getId().getClient();
       state = state.with(history.after(term, logIndex, client, record.getLeaderTimeMillis()));
     }

@@ -9,6 +9,7 @@ import java.util.Set;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.LogRecord;
 import org.apache.zeppelin.clustering.metadata.wire.Request;
+import org.apache.zeppelin.clustering.migration.LockRecords;
 
 /**
  * Rules for requests that share a log entry. The entry is sent and written to disk once for all of

@@ -27,6 +27,8 @@ import org.apache.zeppelin.clustering.metadata.wire.ClientResults;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.Session;
 import org.apache.zeppelin.clustering.metadata.wire.SnapshotHeader;
+import org.apache.zeppelin.clustering.migration.LockRecords;
+import org.apache.zeppelin.clustering.migration.OldLogs;
 import org.apache.zeppelin.clustering.shaded.thrift.TBase;
 
 /**
@@ -69,7 +71,7 @@ public final class SnapshotFile {
       if (state.format().number() > Format.FIRST.number()) {
         header.setRelease(state.format().release());
       }
-      if (state.format().number() >= Format.HISTORIES) {
+      if (OldLogs.hasLives(state.format())) {
         header.setLives(state.history().lives());
       }
       writeStruct(out, header);

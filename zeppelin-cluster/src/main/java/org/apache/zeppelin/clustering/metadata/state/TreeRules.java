@@ -5,14 +5,12 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.NoteRemoval;
 import org.apache.zeppelin.clustering.metadata.NoteTree;
@@ -20,7 +18,6 @@ import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.Table;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
-import org.apache.zeppelin.clustering.metadata.wire.FileEntry;
 import org.apache.zeppelin.clustering.metadata.wire.PathEntry;
 import org.apache.zeppelin.clustering.metadata.wire.RemovedEntry;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
@@ -28,23 +25,22 @@ import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.metadata.wire.TreeCommand;
 import org.apache.zeppelin.clustering.metadata.wire.TreeRefusal;
 import org.apache.zeppelin.clustering.metadata.wire.TreeStep;
+import org.apache.zeppelin.clustering.migration.OldTree;
 
 /**
  * Applies the commands of the tree of notes, within a {@link CommandBatch}. A note has one path,
- * and a path has one note.
- *
- * <p>With a shared storage, a move or removal also records where the file of the note may be
- * ({@code file/}). A removed note then keeps its claim and its permissions until its owner has
- * deleted the file: a Zeppelin that finds a file without permissions makes it public.
+ * and a path has one note. {@link OldTree} has the differences of old logs.
  */
 final class TreeRules {
 
   private final CommandBatch batch;
   private final long index;
+  private final OldTree old;
 
   TreeRules(CommandBatch batch, long index) {
     this.batch = batch;
     this.index = index;
+    this.old = new OldTree(new BatchEntries(), batch.format());
   }
 
   /** Returns the error in a command, independently of the state; empty if there is none. */
@@ -112,7 +108,9 @@ final class TreeRules {
   }
 
   private Result draft(String noteId, String path, String session) {
-    if (tree().noteAt(path).isPresent() || tree().path(noteId).isPresent() || isBehind(noteId)) {
+    if (tree().noteAt(path).isPresent()
+        || tree().path(noteId).isPresent()
+        || old.isBehind(noteId)) {
       return refusal(TreeRefusal.PATH_TAKEN, path);
     }
     batch.delete(Schema.REMOVALS.key(noteId));
@@ -136,7 +134,7 @@ final class TreeRules {
     Entry present = batch.entries().get(Schema.PATHS.key(noteId));
     if ((present == null ? 0 : present.getVersion()) != version
         || tree().draftSession(noteId).isPresent()
-        || isBehind(noteId)) {
+        || old.isBehind(noteId)) {
       return;
     }
     if (place == null) {
@@ -147,11 +145,9 @@ final class TreeRules {
     String path = freePath(noteId, place);
     batch.put(Schema.PATHS.key(noteId), value(path), null);
     if (!path.equals(place)) {
-      leaveFile(noteId, place);
+      old.leaveFile(noteId, place);
     }
-    if (awaitsNotes()) {
-      batch.delete(Schema.FILES.key(noteId));
-    }
+    old.imported(noteId);
   }
 
   private String freePath(String noteId, String wanted) {
@@ -179,17 +175,12 @@ final class TreeRules {
    */
   private Map<String, String> affected(String folder, Set<String> actor) {
     Map<String, String> all = tree().in(folder);
-    if (actor == null || !sharesFolders() || !NoteTree.isInTrash(folder)) {
+    if (actor == null || !old.sharesFolders() || !NoteTree.isInTrash(folder)) {
       return all;
     }
     Map<String, String> own = new LinkedHashMap<>(all);
     own.keySet().removeIf(noteId -> !owns(actor, noteId));
     return own.isEmpty() ? all : own;
-  }
-
-  /** In earlier formats, the actor must own every note in the old folder and in the new one. */
-  private boolean sharesFolders() {
-    return batch.format().number() >= Format.RECORDS;
   }
 
   private Result moveFolder(String from, String to, Set<String> actor) {
@@ -199,7 +190,7 @@ final class TreeRules {
       return refusal(TreeRefusal.NOT_FOUND, "");
     }
     Set<String> touched = new HashSet<>(notes.keySet());
-    if (actor != null && !sharesFolders() && !to.equals("/")) {
+    if (actor != null && !old.sharesFolders() && !to.equals("/")) {
       touched.addAll(before.in(to).keySet());
     }
     Result foreign = requireOwner(touched, actor);
@@ -217,7 +208,7 @@ final class TreeRules {
   }
 
   private void move(String noteId, String path) {
-    leaveFile(noteId, tree().path(noteId).orElseThrow());
+    old.leaveFile(noteId, tree().path(noteId).orElseThrow());
     String session = tree().draftSession(noteId).orElse(null);
     batch.put(
         session == null ? Schema.PATHS.key(noteId) : Schema.DRAFTS.key(noteId),
@@ -236,12 +227,9 @@ final class TreeRules {
       keepLastPermission(noteId);
       keepRemoved(noteId, millis);
       String path = tree().path(noteId).orElseThrow();
-      leaveFile(noteId, path);
-      int format = batch.format().number();
-      NoteRemoval.keys(noteId, format, this::ids).forEach(batch::delete);
-      if (format >= Format.HISTORIES && batch.entries().hasNote(noteId)) {
-        batch.put(Schema.REMOVALS.key(noteId), EntryValue.file(new FileEntry(List.of(path))), null);
-      }
+      old.leaveFile(noteId, path);
+      NoteRemoval.keys(noteId, batch.format().number(), this::ids).forEach(batch::delete);
+      old.markRemoval(noteId, path);
     }
     return null;
   }
@@ -252,10 +240,7 @@ final class TreeRules {
     Entry permission = batch.entries().get(Schema.PERMISSIONS.key(noteId));
     Entry content = batch.entries().get(Schema.CONTENTS.key(noteId));
 
-    if (batch.format().number() >= Format.HISTORIES
-        && path != null
-        && permission != null
-        && content != null) {
+    if (old.recordsRemovals() && path != null && permission != null && content != null) {
       RemovedEntry removed =
           new RemovedEntry(
               path.getValue().getPath().getPath(),
@@ -274,18 +259,18 @@ final class TreeRules {
   private void keepLastPermission(String noteId) {
     Entry permission = batch.entries().get(Schema.PERMISSIONS.key(noteId));
     String key = Schema.LAST_PERMISSIONS.key(noteId);
-    if (permission == null
-        || batch.format().number() < Format.HISTORIES
-        || KeyCheck.faultOf(key).isPresent()) {
+    if (permission == null || !old.recordsRemovals() || KeyCheck.faultOf(key).isPresent()) {
       return;
     }
     // Each import ends with a change of this entry.
     Entry imports =
-        batch.entries().get(isShared() ? Schema.STORAGE_LISTED.key("") : Schema.NOTE_STORE.key(""));
+        batch
+            .entries()
+            .get(old.isShared() ? Schema.STORAGE_LISTED.key("") : Schema.NOTE_STORE.key(""));
     boolean imported = imports != null && permission.getEpoch() < imports.getVersion();
     boolean changed = permission.getVersion() != permission.getEpoch();
     boolean hidden = !permission.getValue().getPermission().getReaders().isEmpty();
-    boolean reloads = isShared() || batch.entries().get(Schema.COPY.key("")) != null;
+    boolean reloads = old.isShared() || batch.entries().get(Schema.COPY.key("")) != null;
     if (imported || changed || (hidden && reloads) || batch.entries().get(key) != null) {
       batch.put(key, permission.getValue(), null);
     }
@@ -306,62 +291,15 @@ final class TreeRules {
     return owners.isEmpty() || owners.stream().anyMatch(actor::contains);
   }
 
-  /** Changes the entry also if it has the place, so that the owner detects each move. */
-  private void leaveFile(String noteId, String place) {
-    if (isShared()) {
-      Entry former = batch.entries().get(Schema.FILES.key(noteId));
-      Set<String> places =
-          new LinkedHashSet<>(former == null ? List.of() : former.getValue().getFile().getPlaces());
-      places.add(place);
-      batch.put(
-          Schema.FILES.key(noteId), EntryValue.file(new FileEntry(List.copyOf(places))), null);
-    }
-  }
-
   /** Converts the entries after the format was raised. */
-  void convert(int former) {
-    if (isShared()) {
-      return;
-    }
-    if (Format.hasSharedTree(former)) {
-      // The import into own storage gives each note its path again, together with its content.
-      // If its file has not followed, the entry has the path for the import; none after a removal.
-      for (Entry entry : entries(Schema.FILES)) {
-        Optional<String> path = tree().path(Schema.FILES.id(entry.getKey()));
-        FileEntry wanted = new FileEntry(path.map(List::of).orElse(List.of()));
-        batch.put(entry.getKey(), EntryValue.file(wanted), null);
-      }
-      if (awaitsNotes()) {
-        for (Entry entry : entries(Schema.PATHS)) {
-          String noteId = Schema.PATHS.id(entry.getKey());
-          FileEntry wanted = new FileEntry(List.of(entry.getValue().getPath().getPath()));
-          batch.put(Schema.FILES.key(noteId), EntryValue.file(wanted), null);
-        }
-      } else {
-        batch.delete(Schema.STORAGE_LISTED.key(""));
-      }
-      Stream.of(Schema.PATHS, Schema.DRAFTS)
-          .flatMap(table -> entries(table).stream())
-          .forEach(entry -> batch.delete(entry.getKey()));
-    } else if (former == Format.OWN_NOTES) {
-      for (Entry entry : entries(Schema.PATHS)) {
-        String present = entry.getValue().getPath().getPath();
-        String path = freePath(Schema.PATHS.id(entry.getKey()), present);
-        if (!path.equals(present)) {
-          batch.put(entry.getKey(), value(path), null);
-        }
-      }
-    }
+  void convertFrom(Format before) {
+    old.convertFrom(before);
   }
 
   private List<String> ids(Table<?> table, String idPrefix) {
     return entries(table.key(idPrefix)).stream()
         .map(entry -> table.id(entry.getKey()))
         .collect(Collectors.toList());
-  }
-
-  private List<Entry> entries(Table<?> table) {
-    return entries(table.key(""));
   }
 
   private List<Entry> entries(String prefix) {
@@ -374,24 +312,43 @@ final class TreeRules {
     return batch.entries().notes();
   }
 
-  private boolean isShared() {
-    return !Format.hasOwnNotes(batch.format().number());
-  }
-
-  /** Whether each note of a shared storage has an entry {@code file/} until it is imported. */
-  private boolean awaitsNotes() {
-    return !isShared() && batch.format().number() >= Format.SITES;
-  }
-
-  private boolean isBehind(String noteId) {
-    return isShared() && batch.entries().get(Schema.FILES.key(noteId)) != null;
-  }
-
   private static EntryValue value(String path) {
     return EntryValue.path(new PathEntry(path));
   }
 
   private Result refusal(TreeRefusal reason, String detail) {
     return new Result(ResultCode.REFUSED, index).setRefusal(reason).setMessage(detail);
+  }
+
+  private final class BatchEntries implements OldTree.Entries {
+    @Override
+    public Entry get(String key) {
+      return batch.entries().get(key);
+    }
+
+    @Override
+    public List<Entry> below(String prefix) {
+      return entries(prefix);
+    }
+
+    @Override
+    public NoteTree tree() {
+      return TreeRules.this.tree();
+    }
+
+    @Override
+    public String freePath(String noteId, String wanted) {
+      return TreeRules.this.freePath(noteId, wanted);
+    }
+
+    @Override
+    public void put(String key, EntryValue value) {
+      batch.put(key, value, null);
+    }
+
+    @Override
+    public void delete(String key) {
+      batch.delete(key);
+    }
   }
 }

@@ -25,6 +25,7 @@ import org.apache.zeppelin.clustering.metadata.wire.UsedInterpreter;
 import org.apache.zeppelin.clustering.metadata.wire.WarmEntry;
 import org.apache.zeppelin.clustering.metadata.wire.WarmOfferEntry;
 import org.apache.zeppelin.clustering.metadata.wire.WarmUpEntry;
+import org.apache.zeppelin.clustering.migration.LockRecords;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.apache.zeppelin.clustering.metadata.state;
+package org.apache.zeppelin.clustering.migration;
 
 import com.google.common.primitives.Longs;
 import com.google.gson.Gson;
@@ -11,6 +11,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.metadata.Format;
+import org.apache.zeppelin.clustering.metadata.FormatGuard;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.Table;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
@@ -34,7 +35,7 @@ import org.apache.zeppelin.clustering.metadata.wire.WarmUpEntry;
  * well-formed commands and entries; anything else than such a record is returned as the same
  * object.
  */
-final class LockRecords {
+public final class LockRecords {
 
   private static final Gson GSON = new Gson();
   private static final String LOCK = "lock/";
@@ -51,7 +52,7 @@ final class LockRecords {
 
   private LockRecords() {}
 
-  static String key(String key) {
+  public static String key(String key) {
     String prefix = prefix(key);
     Table<?> other = PREFIXES.get(prefix);
     return other == null ? key : other.key(key.substring(prefix.length()));
@@ -62,9 +63,7 @@ final class LockRecords {
   }
 
   private static boolean translates(Command command) {
-    return command.isSetRequireEntry()
-        ? translates(command.getRequireEntry().getKey())
-        : CommandCheck.key(command).filter(LockRecords::translates).isPresent();
+    return FormatGuard.key(command).filter(LockRecords::translates).isPresent();
   }
 
   private static String prefix(String key) {
@@ -72,7 +71,7 @@ final class LockRecords {
     return key.substring(0, key.indexOf('/', from) + 1);
   }
 
-  static Command command(Command command) {
+  public static Command command(Command command) {
     if (!translates(command)) {
       return command;
     }
@@ -94,7 +93,7 @@ final class LockRecords {
     return copy;
   }
 
-  static Entry entry(Entry entry) {
+  public static Entry entry(Entry entry) {
     String key = entry.getKey();
     return translates(key)
         ? entry.deepCopy().setKey(key(key)).setValue(value(key, entry.getValue()))

@@ -24,10 +24,11 @@ import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.LoginEntry;
 import org.apache.zeppelin.clustering.metadata.wire.LoginPrincipal;
 import org.apache.zeppelin.clustering.metadata.wire.TicketEntry;
+import org.apache.zeppelin.clustering.migration.FirstLogins;
 import org.junit.Test;
 
 /** One server whose log has logins of format 1. */
-public class FormerLoginsTest {
+public class LoginMovesTest {
 
   private final AppliedLog log = new AppliedLog();
   private final Metadata metadata = log.server(false);
@@ -138,7 +139,7 @@ public class FormerLoginsTest {
                 "zeppelin-cluster.role.staff",
                 ""));
 
-    Row<LoginEntry> restored = FormerLogins.restored(Schema.LOGINS.committed("k", packed, 1));
+    Row<LoginEntry> restored = FirstLogins.restored(Schema.LOGINS.committed("k", packed, 1));
 
     assertEquals(
         new LoginEntry(1, 2, 3, List.of(), Map.of("theme", "dark"))
