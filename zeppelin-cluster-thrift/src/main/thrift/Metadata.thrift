@@ -729,7 +729,7 @@ struct TermAnswer {
   1: required i64 term
 }
 
-/** The requests that the log has from one Raft term. See History.java. */
+/** The requests that the log has from one Raft term. See Lineage.java. */
 struct Life {
   1: required string token,
   2: required i64 term,

@@ -26,8 +26,8 @@ final class AddressCheck {
     OURS,
     /** The process of the entry has ended. */
     OTHER_LAUNCH,
-    /** It is the process of the entry, but another history of this cluster uses it. */
-    OTHER_HISTORY,
+    /** It is the process of the entry, but another lineage of this cluster uses it. */
+    OTHER_LINEAGE,
     /** It is an application that this server has not witnessed, and its process cannot report. */
     ANONYMOUS,
     /** The answers prove none of these. A later check can. */
@@ -65,7 +65,7 @@ final class AddressCheck {
         || (report.filter(ProcessReport::namesItsLaunch).isEmpty() && hasEnded(before, entry))) {
       return Finding.OTHER_LAUNCH;
     }
-    // After the answer, so that it has each session of this history that the answer can name.
+    // After the answer, so that it has each session of this lineage that the answer can name.
     Optional<Proof> proof = proofs.get();
     if (proof.isPresent()) {
       return judge(entry, report, before, proof.get());
@@ -87,7 +87,7 @@ final class AddressCheck {
     if (report.filter(ProcessReport::hasWorkingManager).isPresent()) {
       return report.get().hasManagerIn(before) || report.get().hasManagerIn(view)
           ? Finding.OURS
-          : Finding.OTHER_HISTORY;
+          : Finding.OTHER_LINEAGE;
     }
     boolean recorded = ApplicationRecords.isRecorded(view, entry);
     Optional<Moment> held =

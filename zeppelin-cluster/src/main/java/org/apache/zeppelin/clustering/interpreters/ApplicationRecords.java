@@ -38,9 +38,9 @@ public final class ApplicationRecords {
   private static Optional<LaunchMark> mark(
       MetadataView view, ClusterIdentity cluster, Row<ProcessEntry> process) {
     String group = process.value().getInterpreterGroupId();
-    Optional<String> life = view.history().lifeAt(process.epoch());
+    Optional<String> life = view.lineage().lifeAt(process.epoch());
     LaunchMark mark = new LaunchMark(cluster, life.orElse(""), group, process.epoch());
-    // A process can outlive the oldest life that the history has.
+    // A process can outlive the oldest life that the lineage has.
     return life.isPresent()
         ? Optional.of(mark)
         : recorded(view).stream().flatMap(tag -> mark.withLifeOf(tag, cluster).stream()).findAny();
@@ -51,7 +51,7 @@ public final class ApplicationRecords {
     return view.versions(Schema.APPLICATIONS).keySet();
   }
 
-  /** Whether the launch with this tag is one of the present history alone. */
+  /** Whether the launch with this tag is one of the present lineage alone. */
   static boolean isWitnessed(Proof proof, String tag) {
     return written(proof.view(), tag).filter(proof::hasWitnessed).isPresent();
   }

@@ -31,7 +31,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the applications of this cluster, and kills those of its own history: see {@link
+ * Finds the applications of this cluster, and kills those of its own lineage: see {@link
  * ApplicationRecords}. Without an answer of the resource manager, there seem to be none, so nothing
  * is ended. Thread-safe; methods block.
  */
@@ -146,7 +146,7 @@ final class Applications {
     }
   }
 
-  /** Makes the application of a process, if it has one, that of this history. */
+  /** Makes the application of a process, if it has one, that of this lineage. */
   void acquire(Row<ProcessEntry> process) {
     MetadataView view = metadata.local();
     ApplicationRecords.mark(view, process)
@@ -155,7 +155,7 @@ final class Applications {
   }
 
   /**
-   * Gives up the application of a process that another history uses, so that no server kills it.
+   * Gives up the application of a process that another lineage uses, so that no server kills it.
    */
   void release(Row<ProcessEntry> process) {
     MetadataView view = metadata.local();
@@ -166,7 +166,7 @@ final class Applications {
   }
 
   /**
-   * For the last server: what this history would leave behind.
+   * For the last server: what this lineage would leave behind.
    *
    * @param spared the tags of the processes that go on
    */
@@ -227,7 +227,7 @@ final class Applications {
   }
 
   /**
-   * Does nothing without a proof that the application is one of this history. A failure is only
+   * Does nothing without a proof that the application is one of this lineage. A failure is only
    * logged: the next check for orphans tries again.
    */
   void kill(Application application, String reason) {
@@ -254,7 +254,7 @@ final class Applications {
   }
 
   /**
-   * No history can use what is left of the pod in a record, once the API server confirms its end.
+   * No lineage can use what is left of the pod in a record, once the API server confirms its end.
    */
   private boolean isEndedPod(MetadataView view, Application listed, String tag) {
     return listed.isPod()

@@ -73,7 +73,7 @@ final class Handles {
               "the process on "
                   + ProcessLife.machineOf(process)
                   + " has ended, and another one has its port");
-        case OTHER_HISTORY:
+        case OTHER_LINEAGE:
           applications.release(entry);
           throw new ForeignProcessException(
               "another cluster uses the process. The disks of one cluster are a copy of the other's;"
@@ -116,7 +116,7 @@ final class Handles {
         local.retire(process);
         return;
       }
-      if (finding == Finding.OTHER_HISTORY) {
+      if (finding == Finding.OTHER_LINEAGE) {
         applications.release(entry);
       } else if (finding == Finding.OTHER_LAUNCH) {
         return;

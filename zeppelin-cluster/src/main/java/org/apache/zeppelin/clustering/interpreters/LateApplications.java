@@ -131,7 +131,7 @@ public final class LateApplications {
   }
 
   private void record(MetadataView view, Row<ProcessEntry> entry, Application application) {
-    // Only while it serves: a write makes the application one of this history.
+    // Only while it serves: a write makes the application one of this lineage.
     if (supervisor.uses(ProcessCommands.ref(entry)) >= 0
         && ApplicationRecords.of(view, entry).filter(application::looksLike).isEmpty()) {
       LaunchMark mark = ApplicationRecords.mark(view, entry).orElseThrow();

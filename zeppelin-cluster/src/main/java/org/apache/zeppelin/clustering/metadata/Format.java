@@ -26,7 +26,7 @@ import org.apache.zeppelin.clustering.config.Setting;
  *   <tr><td>10</td><td>8 with the records about what is outside the cluster; the names of
  *       processes, and the calls for applications; renames of users; one message for several browsers</td></tr>
  *   <tr><td>11</td><td>9 and 10 together</td></tr>
- *   <tr><td>12</td><td>10 with the {@link History} in snapshots, and its lives in marks, stamps
+ *   <tr><td>12</td><td>10 with the {@link Lineage} in snapshots, and its lives in marks, stamps
  *       and tags outside the cluster</td></tr>
  *   <tr><td>13</td><td>11 and 12 together, with automatic versions and removed notes</td></tr>
  *   <tr><td>14</td><td>12 with the records of release 0.6.0</td></tr>

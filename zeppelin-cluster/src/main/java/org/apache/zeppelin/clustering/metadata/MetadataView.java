@@ -19,7 +19,7 @@ public interface MetadataView {
   Format format();
 
   /** Tells this log from another one that has the same beginning. */
-  History history();
+  Lineage lineage();
 
   /** Returns the row. No read of a table copies a value: see {@link Row#value}. */
   default <V> Optional<Row<V>> row(Table<V> table, String id) {

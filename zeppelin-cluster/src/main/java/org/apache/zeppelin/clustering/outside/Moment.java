@@ -4,11 +4,11 @@ package org.apache.zeppelin.clustering.outside;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.apache.zeppelin.clustering.metadata.History;
+import org.apache.zeppelin.clustering.metadata.Lineage;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 
 /**
- * One state of one {@link History}: a log index with the token of its life. Marks, stamps and tags
+ * One state of one {@link Lineage}: a log index with the token of its life. Marks, stamps and tags
  * outside the cluster carry it, because an index alone says nothing across a rollback or a clone.
  * It does not name the cluster: compare the identity too. Immutable and pure.
  */
@@ -26,7 +26,7 @@ public final class Moment {
      * with a majority, the moment is foreign. Otherwise, this server may just be behind.
      */
     LATER,
-    /** Of a history that was rolled back or cloned, or of a life that is too old to be known. */
+    /** Of a lineage that was rolled back or cloned, or of a life that is too old to be known. */
     FOREIGN;
 
     /** Whether the state has everything that the moment had. */
@@ -48,9 +48,9 @@ public final class Moment {
 
   /** The moment of this state. */
   public static Moment of(MetadataView view) {
-    History history = view.history();
+    Lineage lineage = view.lineage();
     return new Moment(
-        history.life(), history.life().isEmpty() ? view.index() : history.lastIndex());
+        lineage.life(), lineage.life().isEmpty() ? view.index() : lineage.lastIndex());
   }
 
   /**
@@ -58,7 +58,7 @@ public final class Moment {
    * lives, so store the result if it must stay the same.
    */
   public static Optional<Moment> at(MetadataView view, long index) {
-    return view.history().lifeAt(index).map(token -> new Moment(token, index));
+    return view.lineage().lifeAt(index).map(token -> new Moment(token, index));
   }
 
   /** Reads a result of {@link #toString}; empty for any other text. */
@@ -84,17 +84,17 @@ public final class Moment {
     if (index > view.index()) {
       return Relation.LATER;
     }
-    if (!view.history().lifeAt(index).equals(Optional.of(life))) {
+    if (!view.lineage().lifeAt(index).equals(Optional.of(life))) {
       return Relation.FOREIGN;
     }
-    return life.equals(view.history().life()) ? Relation.THIS_LIFE : Relation.EARLIER_LIFE;
+    return life.equals(view.lineage().life()) ? Relation.THIS_LIFE : Relation.EARLIER_LIFE;
   }
 
   /**
-   * Whether this moment of the history is in the life that has the log index, or in a later one.
+   * Whether this moment of the lineage is in the life that has the log index, or in a later one.
    */
   boolean isSinceLifeAt(MetadataView view, long other) {
-    return other <= view.index() && index >= view.history().beginOfLifeAt(other).orElse(0L);
+    return other <= view.index() && index >= view.lineage().beginOfLifeAt(other).orElse(0L);
   }
 
   @Override

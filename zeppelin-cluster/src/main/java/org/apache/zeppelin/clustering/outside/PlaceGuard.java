@@ -124,7 +124,7 @@ public final class PlaceGuard {
         .get()
         .flatMap(view::session)
         .ifPresent(own -> joinedAt.accumulateAndGet(own.getOpenedAt(), Math::min));
-    Set<String> present = new HashSet<>(Set.of(view.history().life()));
+    Set<String> present = new HashSet<>(Set.of(view.lineage().life()));
     view.sessions().forEach(open -> present.add(open.getId()));
     if (!present.containsAll(living.getAndSet(present))) {
       changes.incrementAndGet();
@@ -181,7 +181,7 @@ public final class PlaceGuard {
   /** Whether the mark of this cluster has a state that this server lacks. Needs no majority. */
   public synchronized boolean isBehind() throws IOException {
     return read()
-        .filter(mark -> author(mark, metadata.local()) == Standing.Author.OTHER_HISTORY)
+        .filter(mark -> author(mark, metadata.local()) == Standing.Author.OTHER_LINEAGE)
         .isPresent();
   }
 
@@ -209,7 +209,7 @@ public final class PlaceGuard {
   private static boolean mayBeAClone(MetadataView view) {
     return Standings.isAsking(view, Place.COPY)
         || Standings.otherOwner(view, Place.COPY)
-            .filter(Standings.OtherOwner::isOtherHistory)
+            .filter(Standings.OtherOwner::isOtherLineage)
             .isPresent();
   }
 
@@ -262,7 +262,7 @@ public final class PlaceGuard {
     String self = Standings.identity(metadata.local());
     Notes notes =
         found.filter(mark -> mark.cluster.equals(self)).isPresent() ? Notes.OURS : store.notes();
-    // After the read, so that a mark with a later state is that of another history.
+    // After the read, so that a mark with a later state is that of another lineage.
     MetadataView view =
         Proof.fromNow(metadata, session)
             .orElseThrow(() -> new MetadataException("this server has no session, or no majority"))

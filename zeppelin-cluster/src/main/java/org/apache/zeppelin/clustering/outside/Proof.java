@@ -53,7 +53,7 @@ public final class Proof {
   }
 
   /**
-   * Whether this history has made an object with this moment. An object that is newer than the
+   * Whether this lineage has made an object with this moment. An object that is newer than the
    * proof is not covered.
    */
   public boolean covers(Moment moment) {
@@ -67,7 +67,7 @@ public final class Proof {
    */
   public boolean hasWitnessed(Moment moment) {
     // Earlier formats have one life, whatever happens to the disks.
-    boolean withoutLives = view.history().lifeAt(openedAt).filter(String::isEmpty).isPresent();
+    boolean withoutLives = view.lineage().lifeAt(openedAt).filter(String::isEmpty).isPresent();
     return covers(moment)
         && (withoutLives ? moment.index() >= openedAt : moment.isSinceLifeAt(view, openedAt));
   }

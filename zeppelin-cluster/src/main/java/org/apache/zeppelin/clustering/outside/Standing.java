@@ -33,11 +33,11 @@ final class Standing {
   enum Author {
     THIS_CLUSTER,
     /**
-     * This history before this server has joined, without a release. Its original can still run.
+     * This lineage before this server has joined, without a release. Its original can still run.
      */
     BEFORE_START,
     /** This identity, from disks that were rolled back or cloned. */
-    OTHER_HISTORY,
+    OTHER_LINEAGE,
     OTHER_CLUSTER;
 
     /**
@@ -49,7 +49,7 @@ final class Standing {
         return OTHER_CLUSTER;
       }
       if (!mark.moment.seenFrom(view).isOurs() && !standing.hasRecognised(mark)) {
-        return OTHER_HISTORY;
+        return OTHER_LINEAGE;
       }
       boolean leased = mark.leaseMillis > 0;
       return !leased || mark.moment.isSinceLifeAt(view, joinedAt) ? THIS_CLUSTER : BEFORE_START;
@@ -97,12 +97,12 @@ final class Standing {
         : new Standing(Kind.BARRED, present);
   }
 
-  /** The standing after a mark of this history, which can be a late write. */
+  /** The standing after a mark of this lineage, which can be a late write. */
   Standing owner(OwnerMark own) {
     return kind == Kind.OWNER && own.renewal < mark.renewal ? this : new Standing(Kind.OWNER, own);
   }
 
-  /** The history forgets old lives, but the mark of an idle mirror stays. */
+  /** The lineage forgets old lives, but the mark of an idle mirror stays. */
   private boolean hasRecognised(OwnerMark own) {
     return (kind == Kind.OWNER || kind == Kind.WATCHING) && own.text().equals(mark.text());
   }

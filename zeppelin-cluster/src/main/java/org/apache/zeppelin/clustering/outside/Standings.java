@@ -18,16 +18,16 @@ public final class Standings {
   /** The cluster that keeps this one from writing a place. Immutable. */
   public static final class OtherOwner {
     private final Standing standing;
-    private final boolean otherHistory;
+    private final boolean otherLineage;
 
     private OtherOwner(Standing standing, String self) {
       this.standing = standing;
-      this.otherHistory = standing.mark.cluster.equals(self);
+      this.otherLineage = standing.mark.cluster.equals(self);
     }
 
     /** True if it has the identity of this cluster, whose disks were rolled back or cloned. */
-    public boolean isOtherHistory() {
-      return otherHistory;
+    public boolean isOtherLineage() {
+      return otherLineage;
     }
 
     /** Its name with a server; empty if it has left no readable mark. */
@@ -61,7 +61,7 @@ public final class Standings {
     return of(view, place).mark.renewal;
   }
 
-  /** The log index of the newest state from which this history can have written to the place. */
+  /** The log index of the newest state from which this lineage can have written to the place. */
   public static long writtenUntil(MetadataView view, Place place) {
     return otherOwner(view, place).isPresent()
         ? view.version(Schema.PLACES, place.word())

@@ -69,12 +69,12 @@ final class OutsideHealth {
     }
     return Standings.otherOwner(view, place)
         .map(
-            other -> other.isOtherHistory() ? otherHistory(place, other) : otherOwner(place, other))
+            other -> other.isOtherLineage() ? otherLineage(place, other) : otherOwner(place, other))
         .map(List::of)
         .orElse(usual);
   }
 
-  private static Statement otherHistory(Place place, Standings.OtherOwner other) {
+  private static Statement otherLineage(Place place, Standings.OtherOwner other) {
     return Statement.of(
         Level.WARNING,
         "Another history of this cluster has written " + place.phrase() + ".",

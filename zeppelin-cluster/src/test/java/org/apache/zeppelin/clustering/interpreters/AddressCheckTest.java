@@ -233,7 +233,7 @@ public class AddressCheckTest {
     for (int i = 0; i < 1_002; i++) {
       metadata.elect();
     }
-    assertEquals(Optional.empty(), metadata.local().history().lifeAt(entry.epoch()));
+    assertEquals(Optional.empty(), metadata.local().lineage().lifeAt(entry.epoch()));
     assertEquals(Set.of(tag), ApplicationRecords.tags(metadata.local()));
     applications().endOrphans(List.of(entry));
     assertEquals(Finding.OURS, finding());

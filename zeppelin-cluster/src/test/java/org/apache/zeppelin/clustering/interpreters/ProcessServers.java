@@ -59,7 +59,7 @@ abstract class ProcessServers {
 
   /** The mark of a launch with an epoch of the present life. */
   LaunchMark mark(ClusterIdentity identity, String group, long epoch) {
-    return new LaunchMark(identity, nodes.get(0).metadata.latest().history().life(), group, epoch);
+    return new LaunchMark(identity, nodes.get(0).metadata.latest().lineage().life(), group, epoch);
   }
 
   InterpreterCluster cluster(String server) {

@@ -46,7 +46,7 @@ final class SimulatedHistory {
   SimulatedHistory(MetadataState onDisks, Random random, boolean sameLife) {
     this.state = onDisks;
     this.random = random;
-    this.term = Iterables.getLast(onDisks.history().lives()).getTerm();
+    this.term = Iterables.getLast(onDisks.lineage().lives()).getTerm();
     this.elected = sameLife;
     SERVERS.forEach(any -> disks.add(onDisks));
   }

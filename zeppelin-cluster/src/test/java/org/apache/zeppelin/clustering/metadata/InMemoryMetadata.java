@@ -53,7 +53,7 @@ public final class InMemoryMetadata implements Metadata {
    */
   public synchronized void startFrom(MetadataView disks) {
     state = (MetadataState) disks;
-    term = Iterables.getLast(disks.history().lives()).getTerm();
+    term = Iterables.getLast(disks.lineage().lives()).getTerm();
     elect();
     apply(Commands.open("former", SERVER), Commands.open(SESSION, SERVER));
   }

@@ -7,7 +7,7 @@
 package org.apache.zeppelin.clustering.metadata.wire;
 
 /**
- * The requests that the log has from one Raft term. See History.java.
+ * The requests that the log has from one Raft term. See Lineage.java.
  */
 @SuppressWarnings({"cast", "rawtypes", "serial", "unchecked", "unused"})
 public class Life implements org.apache.thrift.TBase<Life, Life._Fields>, java.io.Serializable, Cloneable, Comparable<Life> {

@@ -14,7 +14,7 @@ import org.apache.zeppelin.clustering.metadata.records.Application;
 import org.apache.zeppelin.clustering.metadata.records.Application.State;
 
 /**
- * The tags that tie an application to one claim of one history of a cluster: {@code
+ * The tags that tie an application to one claim of one lineage of a cluster: {@code
  * zeppelin-cluster-IDENTITY} and {@code zeppelin-cluster-LIFE-EPOCH-GROUP}. A claim before format
  * 12 has the identity in place of the life; the label of a pod has no room for both. The group is a
  * hash, because YARN limits the length and the characters of a tag. All releases must create the
@@ -115,7 +115,7 @@ public final class LaunchMark {
 
   /**
    * The applications of the group's earlier claims whose processes could still register. They can
-   * be of another history.
+   * be of another lineage.
    */
   public List<Application> rivals(List<Application> applications) {
     return applications.stream()

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.zeppelin.clustering.metadata.Format;
-import org.apache.zeppelin.clustering.metadata.History;
+import org.apache.zeppelin.clustering.metadata.Lineage;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.NoteTree;
 import org.apache.zeppelin.clustering.metadata.Row;
@@ -34,7 +34,7 @@ public final class MetadataState implements MetadataView {
 
   private final long index;
   private final Format format;
-  private final History history;
+  private final Lineage lineage;
   private final EntryTable entries;
   private final SortedTree<String, Session> sessions;
   private final RememberedResults remembered;
@@ -42,13 +42,13 @@ public final class MetadataState implements MetadataView {
   MetadataState(
       long index,
       Format format,
-      History history,
+      Lineage lineage,
       EntryTable entries,
       SortedTree<String, Session> sessions,
       RememberedResults remembered) {
     this.index = index;
     this.format = format;
-    this.history = history;
+    this.lineage = lineage;
     this.entries = entries;
     this.sessions = sessions;
     this.remembered = remembered;
@@ -59,7 +59,7 @@ public final class MetadataState implements MetadataView {
     return new MetadataState(
         0,
         Format.FIRST,
-        History.NONE,
+        Lineage.NONE,
         EntryTable.empty(),
         SortedTree.empty(),
         RememberedResults.none());
@@ -69,7 +69,7 @@ public final class MetadataState implements MetadataView {
   static MetadataState of(
       long index,
       Format format,
-      History history,
+      Lineage lineage,
       List<Entry> entries,
       List<Session> sessions,
       List<ClientResults> clients) {
@@ -82,7 +82,7 @@ public final class MetadataState implements MetadataView {
       sessionTree = sessionTree.put(session.getId(), session);
     }
     return new MetadataState(
-        index, format, history, table, sessionTree, RememberedResults.of(clients));
+        index, format, lineage, table, sessionTree, RememberedResults.of(clients));
   }
 
   /**
@@ -110,12 +110,12 @@ public final class MetadataState implements MetadataView {
     }
     if (OldLogs.hasLives(state.format)) {
       String client = requests.get(0).getId().getClient();
-      state = state.with(history.after(term, logIndex, client, record.getLeaderTimeMillis()));
+      state = state.with(lineage.after(term, logIndex, client, record.getLeaderTimeMillis()));
     }
     return new ApplyResult(state, results, changes);
   }
 
-  private MetadataState with(History next) {
+  private MetadataState with(Lineage next) {
     return new MetadataState(index, format, next, entries, sessions, remembered);
   }
 
@@ -134,13 +134,13 @@ public final class MetadataState implements MetadataView {
     RememberedResults results = remembered.with(request.getId(), result, logIndex);
     if (result.getCode() != ResultCode.OK) {
       return new ApplyResult(
-          new MetadataState(logIndex, format, history, entries, sessions, results),
+          new MetadataState(logIndex, format, lineage, entries, sessions, results),
           List.of(result),
           List.of());
     }
     return new ApplyResult(
         new MetadataState(
-            logIndex, batch.format(), history, batch.entries(), batch.sessions(), results),
+            logIndex, batch.format(), lineage, batch.entries(), batch.sessions(), results),
         List.of(result),
         batch.changes());
   }
@@ -151,7 +151,7 @@ public final class MetadataState implements MetadataView {
 
   /** Returns the same content at a later log index, for an entry that changed nothing. */
   public MetadataState at(long logIndex) {
-    return new MetadataState(logIndex, format, history, entries, sessions, remembered);
+    return new MetadataState(logIndex, format, lineage, entries, sessions, remembered);
   }
 
   @Override
@@ -165,8 +165,8 @@ public final class MetadataState implements MetadataView {
   }
 
   @Override
-  public History history() {
-    return history;
+  public Lineage lineage() {
+    return lineage;
   }
 
   @Override

@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
 import org.apache.zeppelin.clustering.metadata.Format;
-import org.apache.zeppelin.clustering.metadata.History;
+import org.apache.zeppelin.clustering.metadata.Lineage;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.wire.ClientResults;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
@@ -72,7 +72,7 @@ public final class SnapshotFile {
         header.setRelease(state.format().release());
       }
       if (OldLogs.hasLives(state.format())) {
-        header.setLives(state.history().lives());
+        header.setLives(state.lineage().lives());
       }
       writeStruct(out, header);
       for (Entry entry : state.entryTree().values()) {
@@ -122,8 +122,8 @@ public final class SnapshotFile {
       List<Session> sessions = readAll(in, length, header.getSessions(), Session::new);
       List<ClientResults> clients = readAll(in, length, header.getClients(), ClientResults::new);
       require(in.readAllBytes().length == Integer.BYTES, file, "its header has wrong counts");
-      History history = header.isSetLives() ? History.of(header.getLives()) : History.NONE;
-      return MetadataState.of(index, format, history, entries, sessions, clients);
+      Lineage lineage = header.isSetLives() ? Lineage.of(header.getLives()) : Lineage.NONE;
+      return MetadataState.of(index, format, lineage, entries, sessions, clients);
     } catch (IllegalArgumentException | EOFException e) {
       throw new IOException("Snapshot " + file + " is damaged: " + e.getMessage(), e);
     }

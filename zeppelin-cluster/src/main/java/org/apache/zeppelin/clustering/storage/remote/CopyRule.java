@@ -10,7 +10,7 @@ import org.apache.zeppelin.clustering.metadata.records.CopyRecord;
  * Decides the next step for one note. The caller takes it, reads the files again, and asks again.
  * So a step that has failed in silence, or has come late, is just another state. Pure.
  *
- * <p>A file is overwritten or removed only if this history has written it, or has its text.
+ * <p>A file is overwritten or removed only if this lineage has written it, or has its text.
  */
 final class CopyRule {
 
@@ -20,14 +20,14 @@ final class CopyRule {
     /** This cluster, from a state that this server has not applied yet. */
     NEWER,
     /** This cluster before a rollback of its disks, a clone of it, or another cluster. */
-    OTHER_HISTORY,
+    OTHER_LINEAGE,
     OUTSIDE,
     /** Anybody, but it has no text to lose. */
     EMPTY;
 
     /** Whether the cluster may never have had the text. */
     boolean isForeign() {
-      return this == OTHER_HISTORY || this == OUTSIDE;
+      return this == OTHER_LINEAGE || this == OUTSIDE;
     }
   }
 
@@ -125,8 +125,8 @@ final class CopyRule {
     if (outside.isPresent()) {
       Action both = isKnown(outside.get()) ? Action.ACCEPT : Action.KEEP;
       boolean broken = outside.get().damaged && isAtHome(outside.get());
-      // A reload would give the text the permissions of this history, which can be outdated.
-      boolean apart = outside.get().origin == Origin.OTHER_HISTORY && both == Action.KEEP;
+      // A reload would give the text the permissions of this lineage, which can be outdated.
+      boolean apart = outside.get().origin == Origin.OTHER_LINEAGE && both == Action.KEEP;
       return new Move(unchanged && !broken && !apart ? Action.LEAVE : both, outside.get());
     }
     Optional<File> current =

@@ -211,7 +211,7 @@ final class NoteSync {
       return move.action != CopyRule.Action.KEEP;
     }
     CopyRule.File file = move.file;
-    if (file.origin == CopyRule.Origin.OTHER_HISTORY && view.has(Schema.REMOVED_NOTES, noteId)) {
+    if (file.origin == CopyRule.Origin.OTHER_LINEAGE && view.has(Schema.REMOVED_NOTES, noteId)) {
       // Under its own id, the text would get the permissions of the removed note.
       keep(file);
       return commit(Optional.of(accepted(file)), List.of());
@@ -332,13 +332,13 @@ final class NoteSync {
 
   private CopyRule.File stamped(String place, String read) {
     CopyRule.File file = Stamp.examine(cluster(), view, noteId, place, read);
-    return isOfOtherHistory(file, read)
-        ? new CopyRule.File(place, file.digest, CopyRule.Origin.OTHER_HISTORY)
+    return isOfOtherLineage(file, read)
+        ? new CopyRule.File(place, file.digest, CopyRule.Origin.OTHER_LINEAGE)
         : file;
   }
 
   /** Finds what the stamp alone does not show. */
-  private boolean isOfOtherHistory(CopyRule.File file, String read) {
+  private boolean isOfOtherLineage(CopyRule.File file, String read) {
     switch (file.origin) {
       case NEWER:
         // The cluster has not reached this moment even after the read.
@@ -354,9 +354,9 @@ final class NoteSync {
   }
 
   /**
-   * Each write of this history is older than the record of its note, or is in doubt. If it has
+   * Each write of this lineage is older than the record of its note, or is in doubt. If it has
    * another text than the note, it is also older than the last save. A snapshot with memory
-   * continues its life, so only this tells it from the history that it has lost.
+   * continues its life, so only this tells it from the lineage that it has lost.
    */
   private boolean isUnexplained(CopyRule.File file, String read) {
     long index = Stamp.moment(read).orElseThrow().index();
@@ -478,8 +478,8 @@ final class NoteSync {
     // The longest name that a storage accepts must not grow.
     int chars = Math.min(KEPT_NAME_CHARS, original.codePointCount(name, original.length()));
     String kept = original.substring(0, original.offsetByCodePoints(name, chars)) + KEPT;
-    // The other history can have made the note private.
-    boolean locked = file.origin == CopyRule.Origin.OTHER_HISTORY;
+    // The other lineage can have made the note private.
+    boolean locked = file.origin == CopyRule.Origin.OTHER_LINEAGE;
     sides.notes.keep(id, kept, outside.get(file.place), noteId, locked);
     LOG.warn("Note changed here and in the storage, both texts kept note={} other={}", noteId, id);
   }

@@ -98,7 +98,7 @@ public final class Stamp {
   }
 
   /** Whether this value of {@link #FIELD} names a moment that the cluster has passed. */
-  public static boolean isOfHistory(String value, MetadataView view) {
+  public static boolean isOfLineage(String value, MetadataView view) {
     return Moment.parse(value.split(" ", 2)[0])
         .filter(moment -> moment.hasLife() && moment.seenFrom(view).isOurs())
         .isPresent();
@@ -157,7 +157,7 @@ public final class Stamp {
     if (!value.startsWith(ownValue)) {
       boolean unedited = word(3).equals(textHash(noteId, digest.orElseThrow()));
       return unedited && !relation.isOurs()
-          ? CopyRule.Origin.OTHER_HISTORY
+          ? CopyRule.Origin.OTHER_LINEAGE
           : CopyRule.Origin.OUTSIDE;
     }
     if (relation.isOurs()) {
@@ -165,7 +165,7 @@ public final class Stamp {
     }
     return relation == Moment.Relation.LATER
         ? CopyRule.Origin.NEWER
-        : CopyRule.Origin.OTHER_HISTORY;
+        : CopyRule.Origin.OTHER_LINEAGE;
   }
 
   private static String value(

@@ -42,7 +42,7 @@ public final class StoredFiles {
       this.index = Stamp.moment(text).map(Moment::index).orElse(0L);
     }
 
-    /** Stamps with the same renewal are those of one history. */
+    /** Stamps with the same renewal are those of one lineage. */
     private boolean isBefore(Age other) {
       return renewal > 0 && BY_STAMP.compare(this, other) < 0;
     }

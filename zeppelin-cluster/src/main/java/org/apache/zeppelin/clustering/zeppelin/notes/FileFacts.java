@@ -125,7 +125,7 @@ final class FileFacts implements ImportFacts {
   @Override
   public boolean hasOwnStamp() {
     return file.json.get(Stamp.FIELD) instanceof JsonPrimitive
-        && Stamp.isOfHistory(file.json.get(Stamp.FIELD).getAsString(), view);
+        && Stamp.isOfLineage(file.json.get(Stamp.FIELD).getAsString(), view);
   }
 
   @Override

@@ -147,7 +147,7 @@ public class LockRecordsTest {
     Path file = folder.newFile().toPath();
     SnapshotFile.write(
         MetadataState.of(
-            1, log.state.format(), log.state.history(), List.of(stored), List.of(), List.of()),
+            1, log.state.format(), log.state.lineage(), List.of(stored), List.of(), List.of()),
         Log.TERM,
         file);
     assertEquals(

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Random;
 import org.apache.zeppelin.clustering.fixtures.Sample;
 import org.apache.zeppelin.clustering.metadata.Format;
-import org.apache.zeppelin.clustering.metadata.History;
+import org.apache.zeppelin.clustering.metadata.Lineage;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.NoteEntry;
@@ -75,7 +75,7 @@ public class ProcessCountsTest {
         MetadataState.of(
             5,
             Format.FIRST,
-            History.NONE,
+            Lineage.NONE,
             List.of(
                 new Entry("process/a", process("s1", "ann"), 1, 1, 1),
                 new Entry("process/b", process("s1", "bob"), 2, 2, 2),

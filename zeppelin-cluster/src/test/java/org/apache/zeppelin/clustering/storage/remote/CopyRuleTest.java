@@ -25,7 +25,7 @@ public class CopyRuleTest {
 
   private static final List<String> PLACES = List.of("/a", "/b", "/c", "/d");
   private static final List<String> TEXTS = List.of("1", "2", "3", "4", "5");
-  private static final Set<Origin> FOREIGN = Set.of(Origin.OUTSIDE, Origin.OTHER_HISTORY);
+  private static final Set<Origin> FOREIGN = Set.of(Origin.OUTSIDE, Origin.OTHER_LINEAGE);
 
   private final Set<Action> seen = EnumSet.noneOf(Action.class);
 

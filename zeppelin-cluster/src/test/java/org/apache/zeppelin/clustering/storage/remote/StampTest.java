@@ -55,7 +55,7 @@ public class StampTest {
     assertEquals(Origin.NEWER, origin(file));
     metadata.startFrom(view);
     assertEquals(
-        Origin.OTHER_HISTORY, Stamp.examine("cluster", metadata.local(), "ID", "/a", file).origin);
+        Origin.OTHER_LINEAGE, Stamp.examine("cluster", metadata.local(), "ID", "/a", file).origin);
   }
 
   @Test
@@ -70,7 +70,7 @@ public class StampTest {
   @Test
   public void editedMovedAndCopiedFilesAreThoseOfOthers() throws IOException {
     assertEquals(Origin.OUTSIDE, origin(file().replace("text", "title")));
-    assertEquals(Origin.OTHER_HISTORY, origin(file().replace("-1 ", "-0 ")));
+    assertEquals(Origin.OTHER_LINEAGE, origin(file().replace("-1 ", "-0 ")));
     assertEquals(Origin.OUTSIDE, Stamp.examine("cluster", view, "ID", "/b", file()).origin);
     assertEquals(Origin.OUTSIDE, Stamp.examine("cluster", view, "OTHER", "/a", file()).origin);
     assertEquals(Origin.OUTSIDE, Stamp.examine("other", view, "ID", "/a", file()).origin);
@@ -93,7 +93,7 @@ public class StampTest {
   public void theFileOfAnotherClusterIsThatOfAProgramOnlyAfterAnEdit() throws IOException {
     Moment other = Moment.parse("0123456789ab-1000").orElseThrow();
     String file = Stamp.stamped("other", other, 1, "ID", "/moved", NOTE.getBytes(UTF_8));
-    assertEquals(Origin.OTHER_HISTORY, origin(file));
+    assertEquals(Origin.OTHER_LINEAGE, origin(file));
     assertEquals(Origin.OUTSIDE, origin(file.replace("text", "title")));
   }
 }

@@ -151,7 +151,7 @@ public class ReleasedDataTest {
 
   private void assertLifeScheduleAndRemovalAreThere(MetadataView view, String noteId) {
     long created = view.row(Schema.PERMISSIONS, noteId).orElseThrow().epoch();
-    assertEquals(Optional.of(LIVES.get(format)), view.history().lifeAt(created));
+    assertEquals(Optional.of(LIVES.get(format)), view.lineage().lifeAt(created));
     assertEquals(
         "0 0 3 29 2 ?", view.value(Schema.ACTIVE_SCHEDULES, noteId).orElseThrow().getCron());
 

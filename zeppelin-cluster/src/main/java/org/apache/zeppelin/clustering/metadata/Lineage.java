@@ -20,10 +20,10 @@ import org.apache.zeppelin.clustering.metadata.wire.Life;
  *
  * <p>The life before {@link Format#HISTORIES} has an empty token. Immutable.
  */
-public final class History {
+public final class Lineage {
 
-  /** The history in earlier formats. */
-  public static final History NONE = new History(ImmutableList.of(), new Life("", 0, 0, 0));
+  /** The lineage in earlier formats. */
+  public static final Lineage NONE = new Lineage(ImmutableList.of(), new Life("", 0, 0, 0));
 
   /** Replicas must agree, so this changes only with the format. */
   static final int FORMER_LIVES = 1_000;
@@ -35,14 +35,14 @@ public final class History {
 
   private final Life present;
 
-  private History(ImmutableList<Life> former, Life present) {
+  private Lineage(ImmutableList<Life> former, Life present) {
     this.former = former;
     this.present = present;
   }
 
   /** Restores a result of {@link #lives}. */
-  public static History of(List<Life> lives) {
-    return new History(
+  public static Lineage of(List<Life> lives) {
+    return new Lineage(
         ImmutableList.copyOf(lives.subList(0, lives.size() - 1)), Iterables.getLast(lives));
   }
 
@@ -55,13 +55,13 @@ public final class History {
   }
 
   /**
-   * Returns the history with one more request.
+   * Returns the lineage with one more request.
    *
    * @param client the random id of its sender
    */
-  public History after(long term, long index, String client, long leaderMillis) {
+  public Lineage after(long term, long index, String client, long leaderMillis) {
     if (!life().isEmpty() && term == present.getTerm()) {
-      return new History(former, present.deepCopy().setLastIndex(index));
+      return new Lineage(former, present.deepCopy().setLastIndex(index));
     }
     String seed = life() + " " + term + " " + index + " " + client + " " + leaderMillis;
     String token = Hashing.sha256().hashUnencodedChars(seed).toString().substring(0, TOKEN_CHARS);
@@ -70,7 +70,7 @@ public final class History {
             .addAll(former.subList(former.size() < FORMER_LIVES ? 0 : 1, former.size()))
             .add(life().isEmpty() ? new Life("", 0, 0, index - 1) : present)
             .build();
-    return new History(ended, new Life(token, term, index, index));
+    return new Lineage(ended, new Life(token, term, index, index));
   }
 
   /** The token of the present life: 12 characters of 0-9 and a-f, or none. */
