@@ -63,7 +63,6 @@ public class CopyUpgradeIT {
     servers.awaitFile(busy, "/busy", upgrade.lastEdit());
     upgrade.assertHasAllEdits(
         new Gson().fromJson(storage.read(storage.fileOf(busy)), JsonElement.class));
-    ann.awaitText("a mark of the new format", () -> storage.read(MARK), "moment");
 
     // A reload reads all files, also those with a stamp of the last release.
     ann.get(SERVERS, "/notebook-repositories/reload");

@@ -34,7 +34,7 @@ final class Remaining {
         left.get("awaited").items().stream().map(Json::text).collect(Collectors.joining(", "));
   }
 
-  /** True if the server can be stopped. A server of release 0.2.0 sends no verdict. */
+  /** True if the server can be stopped. One that does not answer has no verdict. */
   boolean canStop() {
     return nothing() && Set.of("safe", "careful", "").contains(verdict);
   }

@@ -67,6 +67,7 @@ final class RunCodecs {
   private static JsonObject json(RunPlan plan) {
     JsonObject json = new JsonObject();
     json.add("paragraphs", array(plan.paragraphs()));
+    // Unused, but part of the stored form.
     json.add("finished", new JsonArray());
     json.addProperty("goesOn", plan.goesOn());
     json.addProperty("restarts", plan.restarts());
