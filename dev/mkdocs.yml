@@ -39,7 +39,6 @@ validation:
 # Other pages link to these.
 not_in_nav: |
   /docs/design/
-  /docs/upgrade-from-snapshots.md
   /patches/
   /system-tests/
 
