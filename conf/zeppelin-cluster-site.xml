@@ -573,6 +573,13 @@
       command).</description>
   </property>
   <property>
+    <name>zeppelin.cluster.runs.webhook.link.base</name>
+    <value></value>
+    <description>Per server. The address at which users open Zeppelin, usually that of the load
+      balancer. The webhook's links to notes begin with it. Empty: the address of this
+      server.</description>
+  </property>
+  <property>
     <name>zeppelin.cluster.runs.webhook.timeout.ms</name>
     <value>10s</value>
     <description>Per server. How long the webhook waits for an answer.</description>

@@ -183,7 +183,8 @@ public class RunReportsCases {
         },
         all -> all.get(0).equals(all.get(1)) && all.get(2).equals(all.get(3)));
     assertEquals("/night", text(awaitPost(note, "failed"), "path"));
-    assertEquals(failure.get("error"), awaitPost(note, "failed").get("error"));
+    assertFalse("the note is private", awaitPost(note, "failed").has("error"));
+    assertHas(text(awaitPost(note, "failed"), "link"), "/#/notebook/" + note);
     cluster.awaitText("the schedule", () -> runsOf(note), NEVER);
     assertEquals(SERVERS, metric(failing) - failingBefore, 0);
     assertFalse(cluster.log(1).contains("s3cret") || cluster.log(2).contains("s3cret"));
@@ -303,9 +304,15 @@ public class RunReportsCases {
   @Test
   public void errorAndChatLineHaveTheExceptionAsText() throws Exception {
     String note = bob.note(1, "chat", "%sample echo loading\nthrow <!channel> & co");
+    List<String> all = List.of();
+    bob.put(
+        1,
+        "/notebook/" + note + "/permissions",
+        Map.of("owners", List.of("bob"), "writers", all, "runners", all, "readers", all));
     assertHas(text(runToItsEnd(note), "error"), "Exception: <!channel> & co");
     String line = text(awaitPost(note, "failed"), "text");
-    assertTrue(line, line.matches("Run failed: note `/chat` [^<]*&lt;!channel&gt; &amp; co`"));
+    assertTrue(
+        line, line.matches("Run failed: note `/chat` [^<]*&lt;!channel&gt; &amp; co` http\\S+"));
   }
 
   @Test

@@ -32,6 +32,7 @@ import org.junit.runners.Suite.SuiteClasses;
   CertificateCases.class,
   RunReportsCases.class,
   RunRecordsCases.class,
+  ConfirmedCodeCases.class,
   AuditCases.class,
   EventServerCases.class,
 })

@@ -195,6 +195,15 @@ final class Player {
   private void create(String note, String owner, String text) throws InterruptedException {
     JsonObject body = Json.note("/" + name + "/" + note);
     notes.put(note, site.require(owner, server(), "POST", "/notebook", body).getAsString());
+    // In a cluster, the changes of other users would need a confirmation.
+    List<String> all = List.of();
+    site.require(
+        owner,
+        server(),
+        "PUT",
+        "/notebook/" + notes.get(note) + "/permissions",
+        Map.of(
+            "owners", List.of(owner), "writers", Sequence.USERS, "runners", all, "readers", all));
     paragraphs.put(note, addParagraph(note, text));
   }
 

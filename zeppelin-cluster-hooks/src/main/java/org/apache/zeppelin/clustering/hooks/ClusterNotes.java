@@ -90,8 +90,11 @@ public interface ClusterNotes {
   /** Called when Zeppelin has made a note from this JSON. */
   void parsed(Note note, String json);
 
-  /** True while this thread handles a message of a page that has the script of the module. */
-  boolean servesScript();
+  /**
+   * True if this thread's request for a completion must not change the paragraph: its page has the
+   * script of the module, or its user's changes need a confirmation.
+   */
+  boolean completesInCopy();
 
   /**
    * Called when Zeppelin has parsed a file that a user imports.

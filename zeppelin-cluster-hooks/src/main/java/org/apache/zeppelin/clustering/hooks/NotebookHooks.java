@@ -108,7 +108,7 @@ final class NotebookHooks {
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static boolean enter() {
       Cluster cluster = ClusterHooks.cluster();
-      return cluster != null && cluster.notes().servesScript();
+      return cluster != null && cluster.notes().completesInCopy();
     }
 
     @Advice.OnMethodExit

@@ -647,6 +647,12 @@ public final class Settings {
                   + " browser, paragraph (z.runNote), cluster (/api/cluster/runs, the page and the"
                   + " command).");
 
+  public static final Setting<String> RUNS_WEBHOOK_LINK_URL =
+      RUNS.perServer("zeppelin.cluster.runs.webhook.link.base", Types.WEB_URL, "")
+          .text(
+              "The address at which users open Zeppelin, usually that of the load balancer. The"
+                  + " webhook's links to notes begin with it. Empty: the address of this server.");
+
   public static final Setting<Integer> RUNS_WEBHOOK_TIMEOUT_MS =
       RUNS.perServer("zeppelin.cluster.runs.webhook.timeout.ms", Types.intMillis(100), "10s")
           .text("How long the webhook waits for an answer.");

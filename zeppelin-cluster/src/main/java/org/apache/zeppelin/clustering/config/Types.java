@@ -111,6 +111,14 @@ final class Types {
           Doubt.SWITCH,
           Doubt.NO_REMOTE);
 
+  static final Type<String> WEB_URL =
+      Type.exact(
+          "a URL such as https://zeppelin.example.com/, without a login or query",
+          text -> {
+            require(text.matches("((?i)https?://(" + HOST_FORM + ")(:\\d+)?(/[\\w.~%/-]*)?)?"));
+            return text;
+          });
+
   static final Type<List<String>> SERVERS = Type.exact("host:port,host:port,...", ServerIds::list);
   static final Type<String> SERVER =
       Type.exact("host:port", text -> text.isEmpty() ? "" : ServerIds.checked(text));

@@ -24,8 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lists the scheduled notes that run as one user, although other users can change their text. The
- * list is a file, because the command {@code doctor} has no login and needs no running server.
+ * Lists the scheduled notes that run as one user, although other users can change their code
+ * without a confirmation. The list is a file, because the command {@code doctor} has no login and
+ * needs no running server.
  */
 public final class ExposedSchedules implements AutoCloseable {
 
@@ -159,7 +160,8 @@ public final class ExposedSchedules implements AutoCloseable {
   }
 
   private static String others(PermissionEntry permission, String user) {
-    if (permission.getOwners().isEmpty() || permission.getWriters().isEmpty()) {
+    if (permission.getOwners().isEmpty()) {
+      // Each of them can become its owner.
       return "all of its readers";
     }
     Set<String> names = new TreeSet<>(permission.getOwners());

@@ -241,6 +241,14 @@ public final class JobList {
     }
   }
 
+  /** As {@link #setNoteValues}, but only for the run and the user of this job. */
+  public synchronized void setOwnNoteValues(JobLife source, Map<String, Object> set) {
+    jobs.stream()
+        .filter(job -> Objects.equals(job.record().user(), source.record().user()))
+        .forEach(job -> job.record().changeCode(code -> code.withNoteValues(set)));
+    Optional.ofNullable(steps.get(source)).ifPresent(run -> run.setNoteValues(set));
+  }
+
   /** By the id of the run. */
   public synchronized Map<String, RunCode> runs() {
     return Map.copyOf(runs);

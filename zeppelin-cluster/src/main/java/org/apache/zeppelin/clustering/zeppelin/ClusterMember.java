@@ -112,7 +112,7 @@ final class ClusterMember {
 
     saver = parts.add(make.saver(openNotes, localNotes), NoteSaver::start, NoteSaver::close);
     make.connect(tree, openNotes, saver);
-    requests = new MemberRequests(services, localNotes, pages.browsers, cron, saver);
+    requests = new MemberRequests(services, localNotes, pages.browsers, cron, saver, make.rights());
     contexts = new RequestContexts(openNotes.owners(), localNotes, saver, requests);
     backupSaves = make.backupSaves(saver);
     imports = make.imports();

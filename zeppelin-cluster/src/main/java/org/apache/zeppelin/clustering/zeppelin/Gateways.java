@@ -175,11 +175,7 @@ final class Gateways implements AutoCloseable {
     this.notes = new NoteGateway(zeppelin, kept, joined);
     this.access = new AccessGateway(zeppelin, joined::await, runs::needsNoCredentialsNow);
     this.rights =
-        new NoteRights(
-            !settings.zeppelin().getShiroPath().isBlank(),
-            access,
-            access.permissions()::service,
-            versions);
+        new NoteRights(settings.zeppelin(), access, access.permissions()::service, versions);
     this.audit = new AuditGateway(serverId, settings.zeppelin(), zeppelin, this::path);
     this.fence = new StorageFence(services.metadata());
     this.storages =

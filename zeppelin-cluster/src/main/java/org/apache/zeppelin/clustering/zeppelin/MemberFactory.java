@@ -21,6 +21,7 @@ import org.apache.zeppelin.clustering.storage.remote.RemoteCopy;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.web.Notices;
 import org.apache.zeppelin.clustering.web.SessionEntries;
+import org.apache.zeppelin.clustering.zeppelin.access.NoteRights;
 import org.apache.zeppelin.clustering.zeppelin.browsers.Browsers;
 import org.apache.zeppelin.clustering.zeppelin.browsers.MessageGate;
 import org.apache.zeppelin.clustering.zeppelin.browsers.MessageRouter;
@@ -97,8 +98,12 @@ final class MemberFactory {
   Optional<Outbox> webhook() {
     return settings
         .webhookUrl()
-        .map(url -> new Webhook(settings.config(), url))
+        .map(url -> new Webhook(settings.config(), url, settings.webUrl()))
         .map(hook -> new Outbox(services.metadata(), services.servers(), settings.config(), hook));
+  }
+
+  NoteRights rights() {
+    return gateways.rights;
   }
 
   NoteLimit noteLimit() {

@@ -61,6 +61,11 @@ final class MemberJobs implements JobServer {
   }
 
   @Override
+  public boolean isNamed(String noteId, AuthenticationInfo user) {
+    return member.get().noteRuns().isNamed(noteId, user);
+  }
+
+  @Override
   public String denial(String user) {
     return member.get().noteRuns().denial(user);
   }

@@ -17,6 +17,7 @@ import org.apache.zeppelin.clustering.notes.saves.RequestContext;
 import org.apache.zeppelin.clustering.notes.saves.Requester;
 import org.apache.zeppelin.clustering.storage.transfer.PageReceipts;
 import org.apache.zeppelin.clustering.threads.ThreadFlag;
+import org.apache.zeppelin.clustering.zeppelin.access.CodeAuthors;
 import org.apache.zeppelin.clustering.zeppelin.browsers.PersonalPages;
 import org.apache.zeppelin.clustering.zeppelin.notes.ParagraphUsers;
 import org.apache.zeppelin.clustering.zeppelin.notes.PluginFiles;
@@ -119,6 +120,7 @@ final class NoteGateway implements ClusterNotes {
       configures(note, note.getConfig());
       zeppelin.keep(note);
     }
+    CodeAuthors.saves(note);
     OwnerAction publish = member.cron().saveBegins(note);
 
     Optional<Runnable> jobsSaved = StoredJobs.of(note).map(JobList::saveBegins);
@@ -141,24 +143,43 @@ final class NoteGateway implements ClusterNotes {
     if (login.isPresent() && CONFIGURING.contains(login.get().change())) {
       ClusterMember member = joined.await();
       Optional<Note> present = member.localNotes().inMemory(login.get().noteId());
-      member.cron().configures(note, config, present, login.get());
+      // The storage saves a revision next. A copy for one user has no paragraphs yet.
+      if (login.get().change() == Change.RESTORE && note.getParagraphCount() > 0) {
+        CodeAuthors.saves(note);
+      }
+      if (member.cron().configures(note, config, present, login.get())) {
+        CodeAuthors.confirm(note, login.get().user(), () -> member.requests().isNamed(login.get()));
+      }
     }
   }
 
   @Override
-  public boolean servesScript() {
+  public boolean completesInCopy() {
     return joined
         .present()
-        .map(member -> member.contexts().current().turn().isActive())
-        .orElse(false);
+        .filter(
+            member -> {
+              RequestContext request = member.contexts().current();
+              return request.turn().isActive()
+                  || request.requester().filter(any -> !member.requests().isNamed(any)).isPresent();
+            })
+        .isPresent();
   }
 
   @Override
   public Runnable serializes(Note note) {
-    return joined
-        .present()
-        .map(member -> member.contexts().serializes(new ZeppelinNote(note)))
-        .orElse(() -> {});
+    Runnable end =
+        joined
+            .present()
+            .map(member -> member.contexts().serializes(new ZeppelinNote(note)))
+            .orElse(() -> {});
+    try {
+      CodeAuthors.compare(note);
+    } catch (RuntimeException | Error e) {
+      end.run();
+      throw e;
+    }
+    return end;
   }
 
   @Override

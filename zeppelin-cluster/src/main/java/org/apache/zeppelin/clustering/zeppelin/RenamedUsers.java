@@ -10,6 +10,7 @@ import java.util.function.Function;
 import org.apache.zeppelin.clustering.content.VersionReaders;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.web.NoteRename;
+import org.apache.zeppelin.clustering.zeppelin.access.CodeAuthors;
 import org.apache.zeppelin.clustering.zeppelin.runs.ZeppelinRuns;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
@@ -36,7 +37,8 @@ final class RenamedUsers {
       Set<String> newRoles = roles.apply(rename.to);
       boolean ran = renameInParagraphs(note.get(), rename, newRoles);
       boolean scheduled = member.cron().renameUser(note.get(), rename.from, rename.to, newRoles);
-      if (ran || scheduled || rename.stored) {
+      boolean edited = !rename.handOver && CodeAuthors.rename(note.get(), rename.from, rename.to);
+      if (ran || scheduled || edited || rename.stored) {
         // Saves the note, and tells the other servers of its schedule.
         member.cron().refreshed(noteId);
       }

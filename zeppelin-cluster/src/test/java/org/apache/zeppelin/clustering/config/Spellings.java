@@ -183,6 +183,12 @@ public final class Spellings {
             "git.invalid/a" + n,
             "https://@|HTTPS://@",
             "@|htps://@|https:/@|git clone https://@|\"https://@\"|~/a.git|none");
+      case "base":
+        return new Spellings(
+            "https://z.invalid/a" + n,
+            "z.invalid/a" + n,
+            "https://@|\"https://@\"",
+            "@|htps://@|https://ann:secret@|https://@?a=b|https://@/#/|none");
       case "name":
       case "at":
       case "code":

@@ -283,6 +283,11 @@ final class StorageZeppelin extends FollowingNotes implements RequestContexts.Se
   }
 
   @Override
+  public Runnable edits(Requester editor) {
+    return () -> {};
+  }
+
+  @Override
   public Runnable announce(String noteId, VersionCause cause, String user) {
     return server.storage.history().announce(noteId, cause, user);
   }

@@ -61,6 +61,9 @@ public final class RequestContext {
   /** Withdraws the change that the storage expects from this request. */
   private Optional<Runnable> announced = Optional.empty();
 
+  /** See {@link RequestContexts.Server#edits}. */
+  private Optional<Runnable> edit = Optional.empty();
+
   private Optional<Start> start = Optional.empty();
   private AfterSave afterSave = AfterSave.UNKNOWN;
   private Optional<RefusalException> refusal = Optional.empty();
@@ -125,6 +128,10 @@ public final class RequestContext {
     if (admitted.change() == Change.RESTORE && !all.notes.idle(admitted.noteId())) {
       throw RefusalException.restoreDuringRun();
     }
+    if (admitted.cause().isPresent()) {
+      endEdit();
+      edit = Optional.ofNullable(all.server.edits(admitted));
+    }
     requester = admitted;
     announced =
         admitted
@@ -143,6 +150,12 @@ public final class RequestContext {
 
   void endAnnouncement() {
     announced.ifPresent(withdraw -> all.saver.whenSaved(requester.noteId(), any -> withdraw.run()));
+  }
+
+  void endEdit() {
+    Optional<Runnable> open = edit;
+    edit = Optional.empty();
+    open.ifPresent(Runnable::run);
   }
 
   void endStart() {
@@ -171,6 +184,10 @@ public final class RequestContext {
    * @return must be run if the save has succeeded
    */
   public Runnable saveBegins(LoadedNote note) {
+    if (isAbout(Change.RUN) || isAbout(Change.RESULTS)) {
+      // The request only waits from now on, while others edit.
+      endEdit();
+    }
     // Before the receipt, which lets other threads save the note.
     start.ifPresent(requested -> requested.record(note));
     Runnable recorded = turn.saveBegins(note);
@@ -211,6 +228,7 @@ public final class RequestContext {
    *     user
    */
   public void complete(Consumer<String> client) throws IOException {
+    endEdit();
     endStart();
     Consumer<String> author = turn.executed().orElse(client);
     if (!handling) {

@@ -35,6 +35,9 @@ public final class RequestContexts {
     /** Lets the storage keep a version before a change. Returns what withdraws the change. */
     Runnable announce(String noteId, VersionCause cause, String user);
 
+    /** Called before a request that can change code. Returns what must be run after that. */
+    Runnable edits(Requester editor) throws IOException;
+
     /** See {@link RequestContexts#admitStarts}. */
     void admitStarts(String noteId, int count) throws IOException;
 
@@ -79,6 +82,7 @@ public final class RequestContexts {
   /** Ends the request of the calling thread, without a further save or receipt. */
   public void end() {
     reads.end(current());
+    current().endEdit();
     current().endStart();
     current().endAnnouncement();
     current().turn().discard();

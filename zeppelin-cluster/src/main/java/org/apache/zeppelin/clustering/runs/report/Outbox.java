@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.content.VersionReaders;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
@@ -135,7 +136,11 @@ public final class Outbox implements AutoCloseable {
   }
 
   private String body(MetadataView view, Run run) {
-    return webhook.body(run, view.notes().path(run.noteId()));
+    boolean isPublic =
+        view.value(Schema.PERMISSIONS, run.noteId())
+            .filter(permissions -> VersionReaders.of(permissions).isEmpty())
+            .isPresent();
+    return webhook.body(run, view.notes().path(run.noteId()), isPublic);
   }
 
   private void keepInMemory(Run run) {

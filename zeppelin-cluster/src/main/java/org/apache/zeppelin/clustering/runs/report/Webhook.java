@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -43,6 +44,9 @@ public final class Webhook {
 
   private final HttpClient http;
 
+  /** Ends with a slash. */
+  private final String pages;
+
   /** Why a message was not delivered. */
   static final class Failure {
     private final String reason;
@@ -65,8 +69,11 @@ public final class Webhook {
 
   /**
    * @param url from {@link #readUrl}
+   * @param ownPages the URL of this server's web interface
    */
-  public Webhook(Config settings, URI url) {
+  public Webhook(Config settings, URI url, String ownPages) {
+    String given = settings.get(Settings.RUNS_WEBHOOK_LINK_URL);
+    this.pages = (given.isEmpty() ? ownPages : given).replaceFirst("/*$", "/");
     this.settings = settings;
     this.url = url;
     this.http =
@@ -129,14 +136,26 @@ public final class Webhook {
    * Returns the message about a run.
    *
    * @param path of the note; empty if it was removed
+   * @param isPublic false if not every user may read the note
    */
-  String body(Run recorded, Optional<String> path) {
+  String body(Run recorded, Optional<String> path, boolean isPublic) {
     Run run = RunJson.withoutValues(recorded);
     JsonObject json = RunJson.of(run, true);
+    if (!isPublic) {
+      // These can quote the note or its output. Other outcomes have only texts of the cluster.
+      json.remove("warning");
+      json.remove("parameterWarning");
+      if (run.outcome() == Run.Outcome.FAILED || run.outcome() == Run.Outcome.CANCELLED) {
+        json.remove("error");
+      }
+    }
+    String link = pages + "#/notebook/" + URLEncoder.encode(run.noteId(), StandardCharsets.UTF_8);
+    String error = json.has("error") ? run.error() : "";
+    json.addProperty("link", link);
     json.addProperty("id", id(run));
     json.addProperty("cluster", settings.get(Settings.NAME));
     path.ifPresent(known -> json.addProperty("path", known));
-    json.addProperty("text", text(run, path.orElse(run.noteId())));
+    json.addProperty("text", text(run, path.orElse(run.noteId()), error) + " " + link);
     return GSON.toJson(json);
   }
 
@@ -171,14 +190,14 @@ public final class Webhook {
   }
 
   /** The line that a chat shows. */
-  private String text(Run run, String note) {
+  private String text(Run run, String note, String error) {
     return "Run "
         + RunJson.word(run.outcome())
         + ": note "
         + literal(note)
         + " in cluster "
         + literal(settings.get(Settings.NAME))
-        + (run.error().isEmpty() ? "" : ": " + literal(run.error()));
+        + (error.isEmpty() ? "" : ": " + literal(error));
   }
 
   /** A code span disables Markdown. Slack's mentions and links also need its three escapes. */

@@ -3,10 +3,12 @@ package org.apache.zeppelin.clustering.zeppelin.access;
 
 import java.io.IOException;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.access.Right;
@@ -24,26 +26,31 @@ import org.apache.zeppelin.user.AuthenticationInfo;
 public final class NoteRights {
 
   private final boolean logins;
+  private final Predicate<Set<String>> ownsAll;
   private final ClusterAccess access;
   private final Supplier<AuthorizationService> service;
   private final Optional<VisibleVersions> versions;
 
   /**
-   * @param logins false if Zeppelin has no logins; all rights are then granted here, and only
-   *     Zeppelin checks
+   * @param configuration without logins, all rights are granted here, and only Zeppelin checks
    * @param access reads the permissions of many notes in one round trip
    * @param service Zeppelin's own service, which answers from the committed permissions
    * @param versions empty with a shared storage
    */
   public NoteRights(
-      boolean logins,
+      ZeppelinConfiguration configuration,
       ClusterAccess access,
       Supplier<AuthorizationService> service,
       Optional<VisibleVersions> versions) {
     this.versions = versions;
-    this.logins = logins;
+    this.logins = !configuration.getShiroPath().isBlank();
+    this.ownsAll = names -> actorOf(configuration, names).isEmpty();
     this.access = access;
     this.service = service;
+  }
+
+  public boolean hasLogins() {
+    return logins;
   }
 
   /** The user's name and roles. */
@@ -110,6 +117,17 @@ public final class NoteRights {
    */
   public boolean allows(Right right, String noteId, Set<String> names) {
     return grants(right, noteId, names) && grants(Right.READ, noteId, names);
+  }
+
+  /**
+   * True for an owner or writer whom the permissions name, also by a role. An empty list allows
+   * everybody, but names nobody.
+   */
+  public boolean isNamed(String noteId, Set<String> names) {
+    return !logins
+        || !Collections.disjoint(named(Right.WRITE, noteId), names)
+        || !Collections.disjoint(named(Right.OWN, noteId), names)
+        || ownsAll.test(names);
   }
 
   /** Returns the message for a user who lacks the right; empty if the user has it. */

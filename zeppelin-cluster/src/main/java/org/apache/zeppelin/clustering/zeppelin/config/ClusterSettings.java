@@ -238,6 +238,13 @@ public final class ClusterSettings {
     return zeppelin.useSsl() ? zeppelin.getServerSslPort() : zeppelin.getServerPort();
   }
 
+  /** The URL of this server's web interface, with the host of its id. */
+  public String webUrl() {
+    String path = ("/" + zeppelin.getServerContextPath()).replaceAll("/+", "/");
+    String scheme = zeppelin.useSsl() ? "https://" : "http://";
+    return scheme + Membership.host(self()) + ":" + webPort() + path;
+  }
+
   /** The class of Zeppelin's recovery storage. With one, interpreter processes outlive a stop. */
   public Optional<String> recoveryStorage() {
     return Optional.of(reader.text("zeppelin.recovery.storage.class", ""))

@@ -24,6 +24,10 @@ final class ScheduleUser {
     return has(config, USER) ? config.get(USER).toString() : "anonymous";
   }
 
+  static boolean hasSchedule(Map<String, Object> config) {
+    return has(config, CRON);
+  }
+
   /** True if both have the same expression, user and roles. */
   static boolean same(Map<String, Object> one, Map<String, Object> other) {
     return Stream.of(CRON, USER, ROLES)

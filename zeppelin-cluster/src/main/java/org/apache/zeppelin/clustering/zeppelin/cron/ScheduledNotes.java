@@ -293,29 +293,30 @@ public final class ScheduledNotes implements NoteImport.Schedules, AutoCloseable
    *
    * @param config is changed
    * @param present the note that the request names, as it is in memory; empty if it is damaged
+   * @return true if a login sets or changes the schedule
    */
   @SuppressWarnings("ReferenceEquality") // Revisions and personalised copies equal their note.
-  public void configures(
+  public boolean configures(
       Note note, Map<String, Object> config, Optional<Note> present, Requester login) {
     if (!login.noteId().equals(note.getId())) {
       if (login.change() == Change.NEW_NOTE) {
         ScheduleUser.removeSchedule(config);
       }
-      return;
+      return false;
     }
     Map<String, Object> before = present.map(Note::getConfig).orElse(Map.of());
     if (login.change() == Change.RESTORE) {
       ScheduleUser.copySchedule(before, config);
-      return;
+      return false;
     }
     if (!logins) {
-      return;
+      return false;
     }
     // The REST calls for schedules change the note's own map. A personalised copy only shares it.
     boolean sets =
         config == before ? note == present.orElse(null) : !ScheduleUser.same(before, config);
     if (!sets) {
-      return;
+      return false;
     }
     // Plain Zeppelin's REST API removes a schedule, but leaves its user in the note.
     boolean hadSchedule =
@@ -328,6 +329,7 @@ public final class ScheduledNotes implements NoteImport.Schedules, AutoCloseable
       ScheduleUser.assignUnlessNamed(config, login, adminRole);
     }
     unpublished.put(note.getId(), new Object());
+    return ScheduleUser.hasSchedule(config);
   }
 
   /** Changes the note in memory if its schedule runs as the first user. Returns whether it did. */

@@ -21,8 +21,8 @@ final class ScheduleCheck {
     exposed.forEach(findings::note);
     if (!exposed.isEmpty()) {
       findings.note(
-          "The writers of a scheduled note can run code as the user of its schedule. To prevent"
-              + " this, make that user the only owner and writer of the note");
+          "The owners and named writers of a scheduled note can run code as the user of its"
+              + " schedule. To prevent this, make that user the only owner and writer of the note");
     }
   }
 }

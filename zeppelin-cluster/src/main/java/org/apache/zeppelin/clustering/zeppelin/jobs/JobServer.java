@@ -33,6 +33,9 @@ public interface JobServer {
   /** Denies everything without a lease. */
   boolean mayRun(String noteId, AuthenticationInfo user);
 
+  /** True for an owner or a named writer of the note. Can block. */
+  boolean isNamed(String noteId, AuthenticationInfo user);
+
   /** Why {@link #mayRun} has denied the user, as a part of a sentence. Can block. */
   String denial(String user);
 

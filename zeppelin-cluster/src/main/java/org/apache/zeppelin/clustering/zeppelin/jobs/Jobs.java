@@ -33,6 +33,7 @@ import org.apache.zeppelin.clustering.jobs.RunCode;
 import org.apache.zeppelin.clustering.notes.OwnerAction;
 import org.apache.zeppelin.clustering.notes.saves.LoadedNote;
 import org.apache.zeppelin.clustering.notes.saves.RequestContext;
+import org.apache.zeppelin.clustering.zeppelin.access.CodeAuthors;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.CurrentParagraph;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.DisplayOnly;
 import org.apache.zeppelin.clustering.zeppelin.release.PersonalOutput;
@@ -209,6 +210,7 @@ public final class Jobs {
           Paragraph shown =
               note.isPersonalizedMode() ? shared.getUserParagraph(user.getUser()) : shared;
           Code code = codeOf(shown, text).withValues(values);
+          confirm(shared, code, user);
           return saved(
               new ParagraphJob(this, describe(shown, code, user, session, true), shown, user));
         };
@@ -222,6 +224,7 @@ public final class Jobs {
     ParagraphJob job = context.start().map(start -> ((Request) start).take(blocking)).orElse(null);
     if (job == null) {
       job = called(paragraph, session);
+      refusalOfCall(job).ifPresent(job.life()::forbid);
       save(List.of(job));
     }
     job.start();
@@ -238,17 +241,41 @@ public final class Jobs {
   /**
    * Starts paragraphs of one note for {@code z.run}. Each begins after the end of the one before.
    *
-   * @throws IOException if the jobs are not saved
+   * @throws IOException if the jobs are not saved, or their code is not confirmed
    */
   public void call(List<Paragraph> paragraphs) throws IOException {
     List<ParagraphJob> jobs =
         paragraphs.stream().map(each -> called(each, null)).collect(Collectors.toList());
+    for (ParagraphJob job : jobs) {
+      Optional<String> refusal = refusalOfCall(job);
+      if (refusal.isPresent()) {
+        throw new IOException(refusal.get());
+      }
+    }
     jobs.forEach(job -> job.record().follow(jobs.get(0).record()));
     Optional<String> failure = save(jobs);
     jobs.forEach(ParagraphJob::start);
     if (failure.isPresent()) {
       throw new IOException("The paragraphs may not run: " + failure.get());
     }
+  }
+
+  /** A user who starts a paragraph confirms its code. The caller must save the note. */
+  public void confirm(Paragraph shared, Code code, AuthenticationInfo user) {
+    String noteId = shared.getNote().getId();
+    CodeAuthors.confirm(shared, code, user.getUser(), () -> server.isNamed(noteId, user));
+  }
+
+  /** See {@link CodeAuthors#refusal}. */
+  public Optional<String> unconfirmed(
+      Paragraph paragraph, Code code, String user, boolean wholeNote) {
+    String noteId = paragraph.getNote().getId();
+    Predicate<String> named = author -> server.isNamed(noteId, new AuthenticationInfo(author));
+    return CodeAuthors.refusal(paragraph, code, user, wholeNote, named);
+  }
+
+  private Optional<String> refusalOfCall(ParagraphJob job) {
+    return unconfirmed(job.shown(), job.record().code(), job.record().user(), false);
   }
 
   /** As in Zeppelin, the paragraph runs as its last user. */

@@ -5,6 +5,7 @@ import com.google.common.base.Throwables;
 import java.io.IOException;
 import java.util.Date;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -23,6 +24,7 @@ import org.apache.zeppelin.clustering.jobs.JobRunner;
 import org.apache.zeppelin.clustering.jobs.Outcome;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.zeppelin.access.CodeAuthors;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.CurrentParagraph;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ParagraphSends;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinGroups;
@@ -352,11 +354,20 @@ public final class ParagraphJob extends JobRunner {
     InterpreterResult answer =
         Objects.requireNonNullElse(
             started.interpret(), new InterpreterResult(InterpreterResult.Code.SUCCESS));
+    Map<String, Object> noteValues = started.changedNoteValues();
+    boolean confirmed = noteValues.isEmpty() || user == null || server.isNamed(noteId(), user);
+    if (!confirmed) {
+      CodeAuthors.setValues(shown.getNote(), noteValues.keySet(), user.getUser());
+    }
     // An error, so that no caller takes a paragraph without its result for a success.
     answer = server.reserveRoom(shown, answer).map(ParagraphJob::error).orElse(answer);
     if (life().outcome().isEmpty()) {
       started.showEffects(answer);
-      list().setNoteValues(started.changedNoteValues());
+      if (confirmed) {
+        list().setNoteValues(noteValues);
+      } else {
+        list().setOwnNoteValues(life(), noteValues);
+      }
     }
     if (life().isContinued() && !life().wasSent()) {
       answer.add(InterpreterResult.Type.TEXT, LOST + " with its server. " + DOUBT);

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.jobs.Code;
+import org.apache.zeppelin.clustering.zeppelin.access.CodeAuthors;
 import org.apache.zeppelin.clustering.zeppelin.release.SharedParagraphs;
 import org.apache.zeppelin.display.Input;
 import org.apache.zeppelin.interpreter.ExecutionContext;
@@ -43,7 +44,7 @@ public final class StartedParagraph extends Paragraph {
     this.group = group;
     this.configAtStart = code.config(getConfig());
     setConfig(new HashMap<>(configAtStart));
-    this.view = new NoteView(shown.getNote(), code);
+    this.view = new NoteView(shown.getNote(), code, user == null ? null : user.getUser());
     setNote(view);
     setText(code.text());
     setAuthenticationInfo(user);
@@ -68,9 +69,9 @@ public final class StartedParagraph extends Paragraph {
     private final transient Map<String, Object> atStart;
     private transient Map<String, Object> values;
 
-    NoteView(Note note, Code code) {
+    NoteView(Note note, Code code, String user) {
       this.note = note;
-      this.atStart = code.noteValues(note.getNoteParams());
+      this.atStart = code.noteValues(CodeAuthors.valuesFor(note, user));
       this.values = new LinkedHashMap<>(atStart);
     }
 

@@ -35,6 +35,7 @@ import org.apache.zeppelin.clustering.runs.LocalRun;
 import org.apache.zeppelin.clustering.runs.RunDriver;
 import org.apache.zeppelin.clustering.runs.RunLimits;
 import org.apache.zeppelin.clustering.runs.Step;
+import org.apache.zeppelin.clustering.zeppelin.access.CodeAuthors;
 import org.apache.zeppelin.clustering.zeppelin.jobs.Jobs;
 import org.apache.zeppelin.clustering.zeppelin.jobs.ParagraphJob;
 import org.apache.zeppelin.clustering.zeppelin.release.SharedParagraphs;
@@ -137,6 +138,22 @@ public final class ZeppelinRun implements LocalRun {
         .ifPresent(paragraph -> code.add(paragraphId, content.codeFor(shown(paragraph))));
     add(paragraphId);
     page.put(paragraphId, content);
+  }
+
+  /** Call this after {@link #add}, for a run that the users of its paragraphs have not started. */
+  void requireConfirmed() throws IOException {
+    for (String paragraphId : paragraphIds) {
+      Paragraph paragraph = note.getParagraph(paragraphId);
+      if (paragraph == null) {
+        // The run fails when it gets there.
+        continue;
+      }
+      Optional<String> refusal =
+          runs.jobs().unconfirmed(paragraph, codeOf(paragraph), nameOfUser(paragraph), true);
+      if (refusal.isPresent()) {
+        throw new IOException(refusal.get());
+      }
+    }
   }
 
   void use(RunSetup.Parameters values) {
@@ -326,6 +343,7 @@ public final class ZeppelinRun implements LocalRun {
 
   /** Saves the browser's request with its texts. Call this before the run is committed. */
   void savePage() throws IOException {
+    confirmPage();
     page.forEach(
         (id, content) -> {
           Paragraph paragraph = note.getParagraph(id);
@@ -338,6 +356,21 @@ public final class ZeppelinRun implements LocalRun {
     runs.save(note, user);
   }
 
+  /** Confirms the paragraphs that the page shows, and with all of them also their order. */
+  private void confirmPage() {
+    boolean showsAll = true;
+    for (Paragraph paragraph : ZeppelinRuns.paragraphs(note)) {
+      if (page.containsKey(paragraph.getId())) {
+        runs.jobs().confirm(paragraph, codeOf(paragraph), user);
+      } else {
+        showsAll = false;
+      }
+    }
+    if (showsAll) {
+      CodeAuthors.confirmOrder(note, user.getUser(), () -> runs.isNamed(note.getId(), user));
+    }
+  }
+
   private void applyForNow(String id, PageParagraph content, Paragraph paragraph) {
     if (!content.isIn(paragraph)) {
       unreached.computeIfAbsent(id, any -> new ArrayList<>()).add(content.applyForNow(paragraph));
@@ -347,8 +380,17 @@ public final class ZeppelinRun implements LocalRun {
   /** Zeppelin changes only the paragraphs that a run reaches. */
   void takeBackPage() {
     runs.jobs().listOf(note).removeRun(run.id());
-    unreached.values().forEach(changes -> changes.forEach(Runnable::run));
-    unreached.clear();
+    if (!unreached.isEmpty()) {
+      // Somebody can have confirmed the texts of the page since the start.
+      Runnable end =
+          CodeAuthors.edits(note, user.getUser(), runs.isNamed(note.getId(), user), false);
+      try {
+        unreached.values().forEach(changes -> changes.forEach(Runnable::run));
+      } finally {
+        end.run();
+      }
+      unreached.clear();
+    }
     // The stored note can also have code, parameters or processes of the run.
     runs.changed(note);
   }

@@ -366,6 +366,7 @@ public final class ZeppelinRuns implements LocalRuns {
         setup.users.put(paragraph.getId(), userOf(paragraph));
       }
     }
+    execution.requireConfirmed();
     setup.runners.addAll(setup.users.values());
     setup.runners.removeIf(other -> !mayRun(noteId, withPresentRoles(other)));
     try {
@@ -448,6 +449,9 @@ public final class ZeppelinRuns implements LocalRuns {
     RunSetup.Parameters parameters = new RunSetup.Parameters(given == null ? Map.of() : given);
     for (Paragraph paragraph : paragraphs(note)) {
       execution.add(paragraph.getId());
+    }
+    if (run.trigger() == Run.Trigger.SCHEDULE) {
+      execution.requireConfirmed();
     }
     if (!parameters.given.isEmpty()) {
       execution.use(parameters);
@@ -624,6 +628,13 @@ public final class ZeppelinRuns implements LocalRuns {
         || (user != null
             && (user.getRoles() == null || user.getRoles().isEmpty())
             && mayRun(noteId, NoteRights.names(withPresentRoles(user.getUser()))));
+  }
+
+  /** See {@link NoteRights#isNamed}. Looks up the roles of a user who has none. */
+  public boolean isNamed(String noteId, AuthenticationInfo user) {
+    return rights.isNamed(noteId, NoteRights.names(user))
+        || ((user.getRoles() == null || user.getRoles().isEmpty())
+            && rights.isNamed(noteId, NoteRights.names(withPresentRoles(user.getUser()))));
   }
 
   /** True if Zeppelin lets the user change no shared paragraph of this personalised note. */

@@ -42,6 +42,7 @@ import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.records.Flag;
 import org.apache.zeppelin.clustering.metadata.records.Run;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
 import org.apache.zeppelin.clustering.metadata.wire.Session;
 import org.apache.zeppelin.clustering.reconcile.ManualReconciler;
 import org.apache.zeppelin.clustering.servers.Servers;
@@ -127,6 +128,7 @@ public class WebhookTest {
             .with(Settings.RUNS_WEBHOOK_ATTEMPTS_MAX, ATTEMPTS)
             .with(Settings.RUNS_WEBHOOK_QUEUE_MAX, QUEUE);
     metadata.addNote("A", "/" + TEXT);
+    permit(List.of());
     work = new ManualReconciler();
     webhook = server(InMemoryMetadata.SESSION, work);
     runs.addListener(
@@ -136,6 +138,11 @@ public class WebhookTest {
         });
   }
 
+  private void permit(List<String> users) {
+    metadata.apply(
+        Schema.PERMISSIONS.put("A", new PermissionEntry(List.of("ann"), users, users, users)));
+  }
+
   private Outbox server(String session, ManualReconciler threads) {
     Servers servers = mock(Servers.class);
     when(servers.reconciler()).thenReturn(threads.reconciler);
@@ -143,7 +150,8 @@ public class WebhookTest {
     URI url =
         URI.create(
             "http://ann:s3cret@127.0.0.1:" + receiver.getAddress().getPort() + "/s3cret?t=s3cret");
-    Outbox outbox = new Outbox(metadata, servers, settings, new Webhook(settings, url));
+    Outbox outbox =
+        new Outbox(metadata, servers, settings, new Webhook(settings, url, "http://host1:8080"));
     outbox.start();
     return outbox;
   }
@@ -201,8 +209,26 @@ public class WebhookTest {
     runs.end(runs.next("A").outcome(Run.Outcome.FAILED).error("` <!channel>\n*a* &lt;"));
     assertEquals(
         "Run failed: note `/&lt;/script&gt; \"a\\b\"  [31m \u00e4\u4e2d` in cluster `east`:"
-            + " `' &lt;!channel&gt; *a* &amp;lt;`",
+            + " `' &lt;!channel&gt; *a* &amp;lt;` http://host1:8080/#/notebook/A",
         received().get("text").getAsString());
+  }
+
+  @Test
+  public void aPrivateNoteGetsALinkInPlaceOfItsTexts() throws Exception {
+    open(LONG_MILLIS);
+    permit(List.of("ann"));
+    settings = settings.with(Settings.RUNS_WEBHOOK_LINK_URL, "https://example.com/z/");
+    webhook = server(InMemoryMetadata.SESSION, work);
+    runs.end(
+        runs.next("A")
+            .outcome(Run.Outcome.FAILED)
+            .error("salary")
+            .warning("salary")
+            .parameterWarning("salary"));
+    JsonObject run = received();
+    assertFalse(run.toString(), run.toString().contains("salary"));
+    assertEquals("/" + TEXT, run.get("path").getAsString());
+    assertEquals("https://example.com/z/#/notebook/A", run.get("link").getAsString());
   }
 
   @Test

@@ -50,7 +50,7 @@ public class ScheduleCheckTest {
     assertEquals(
         "The scheduled note /two lines (N) runs as ann, but bob, staff can change its text.",
         firstNote(List.of("ann", "staff"), List.of("bob")));
-    assertTrue(firstNote(ANN, List.of()).contains("all of its readers"));
+    assertEquals("their changes need a confirmation", "", firstNote(ANN, List.of()));
     assertTrue(firstNote(List.of(), ANN).contains("all of its readers"));
     assertEquals("", firstNote(ANN, ANN));
   }
