@@ -75,6 +75,16 @@ final class BackupHealth {
         + ".";
   }
 
+  /** Only a notice, because an administrator's own job can call the command {@code backup}. */
+  static Statement none() {
+    return Statement.of(
+        Level.INFO,
+        "No server writes regular backups.",
+        "Without a backup, nothing undoes a mistake that reaches all servers.",
+        "Set zeppelin.cluster.backup.dir on a server, and restart it. Or let a job of your own call"
+            + " 'zeppelin-cluster backup'.");
+  }
+
   static Statement plainCopy(String server, String problem) {
     return Statement.of(
         Level.WARNING,

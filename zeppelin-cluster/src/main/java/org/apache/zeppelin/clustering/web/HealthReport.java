@@ -211,6 +211,10 @@ public final class HealthReport {
       all.removeIf(statement -> statement.level() == Level.OK && health.contains(statement));
     }
     all.sort(Comparator.comparing(Statement::level));
+    if (storage.filter(own -> own.backups().isEmpty()).isPresent()) {
+      // After the sort, so that it is never the verdict.
+      all.add(BackupHealth.none());
+    }
     if (!fenced.getAsBoolean()) {
       // Last, so that it is never the verdict.
       all.add(SharedHealth.unfenced());

@@ -45,6 +45,7 @@ import org.apache.zeppelin.clustering.servers.wire.ServerDetails;
 import org.apache.zeppelin.clustering.servers.wire.ServerLoad;
 import org.apache.zeppelin.clustering.servers.wire.StartObstacle;
 import org.apache.zeppelin.clustering.servers.wire.WaitingStart;
+import org.apache.zeppelin.clustering.storage.OwnStorage;
 import org.junit.Before;
 import org.junit.Test;
 
@@ -70,7 +71,7 @@ public class StatusApiTest {
           id -> Optional.of("/team/" + id),
           new HealthReport(
               servers,
-              Optional.empty(),
+              Optional.of(mock(OwnStorage.class)),
               () -> true,
               runs::late,
               timeline,
@@ -177,8 +178,8 @@ public class StatusApiTest {
         .thenReturn(new ClusterStatus(views, log.state(), loads, true, Optional.empty()));
 
     JsonArray health = status("root", true).getAsJsonArray("health");
-    assertEquals(health.toString(), 2, health.size());
-    JsonObject busy = health.get(1).getAsJsonObject();
+    assertEquals(health.toString(), 3, health.size());
+    JsonObject busy = health.get(2).getAsJsonObject();
     assertEquals("info", busy.get("level").getAsString());
     assertTrue(busy.get("title").getAsString().contains("10.0.0.1 have been busy"));
     assertTrue(busy.get("effect").getAsString().contains("do not find the local files"));
@@ -314,6 +315,16 @@ public class StatusApiTest {
     assertEquals("info", first(status("ann", true), "health").get("level").getAsString());
     runs.delay(runs.next("hanging"), Run.Outcome.OVERDUE, RunLimits.SKIPS);
     assertEquals("warning", first(status("ann", true), "health").get("level").getAsString());
+  }
+
+  @Test
+  public void administratorsLearnThatNoBackupIsScheduled() {
+    JsonArray health = status("ann", true).getAsJsonArray("health");
+    JsonObject last = health.get(health.size() - 1).getAsJsonObject();
+    assertEquals("No server writes regular backups.", last.get("title").getAsString());
+    assertEquals("changes no exit status", "info", last.get("level").getAsString());
+    assertFalse(health.get(0).toString().contains("backups"));
+    assertFalse(status("bob", false).get("health").toString().contains("backups"));
   }
 
   private static Request request(String query, Asker asker, boolean admin) {
