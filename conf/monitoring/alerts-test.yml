@@ -232,6 +232,8 @@ tests:
     input_series:
       - series: zeppelin_cluster_operation_failing{job="zeppelin", instance="a", operation="save"}
         values: 0x4 1x4 0x10
+      - series: zeppelin_cluster_operation_failing{job="zeppelin", instance="b", operation="webhook"}
+        values: 0x4 1x4 0x10
       - series: zeppelin_cluster_certificate_remaining_seconds{job="zeppelin", instance="a"}
         values: 1814520-60x20
     alert_rule_test:
@@ -253,6 +255,15 @@ tests:
               description: The page Cluster has the error.
       - eval_time: 10m
         alertname: ZeppelinOperationFails
+      - eval_time: 5m
+        alertname: ZeppelinWebhookFails
+        exp_alerts:
+          - exp_labels: {severity: warning, job: zeppelin, instance: b, operation: webhook}
+            exp_annotations:
+              summary: Zeppelin server b cannot deliver messages to the webhook
+              description: The page "Cluster" has the reason.
+      - eval_time: 10m
+        alertname: ZeppelinWebhookFails
 
   - name: notes are lost, pushes fail and the copy stands still from 5 min to 25 min
     interval: 1m

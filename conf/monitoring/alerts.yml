@@ -35,12 +35,20 @@ groups:
           description: Start the missing servers, or remove them from the cluster.
 
       - alert: ZeppelinOperationFails
-        expr: zeppelin_cluster_operation_failing{operation!~"takeover|placement"} == 1
+        expr: zeppelin_cluster_operation_failing{operation!~"takeover|placement|webhook"} == 1
         labels:
           severity: critical
         annotations:
           summary: The operation {{ $labels.operation }} keeps failing on Zeppelin server {{ $labels.instance }}
           description: The page Cluster has the error.
+
+      - alert: ZeppelinWebhookFails
+        expr: zeppelin_cluster_operation_failing{operation="webhook"} == 1
+        labels:
+          severity: warning
+        annotations:
+          summary: Zeppelin server {{ $labels.instance }} cannot deliver messages to the webhook
+          description: The page "Cluster" has the reason.
 
       - alert: ZeppelinCertificateExpires
         expr: zeppelin_cluster_certificate_remaining_seconds < 21 * 24 * 3600

@@ -111,6 +111,12 @@ public final class Operations {
         "to",
         "Work goes on, but a drain may never end, and runs can hang after a crash of a server.",
         PortRange.OPEN + ". If an address is wrong, set ZEPPELIN_LOCAL_IP on its server."),
+    WEBHOOK(
+        "Posting to the webhook",
+        "run",
+        "Nobody gets a message about failed or late runs.",
+        "Check the receiver, and the URL in zeppelin.cluster.runs.webhook.url.file. This warning"
+            + " ends with the server's next delivery or restart, or after a day."),
     BACKGROUND(
         "Background work",
         "task",
@@ -139,6 +145,9 @@ public final class Operations {
 
   private final LongSupplier nanoTicker;
   private final Map<Kind, Map<String, Spell>> spells = new EnumMap<>(Kind.class);
+
+  /** See {@link #failedUntilMended}. */
+  private final Map<Kind, Spell> unmended = new EnumMap<>(Kind.class);
 
   /** The attempts in {@link #count}, the oldest first. */
   private final Queue<Attempt> unfinished = new ConcurrentLinkedQueue<>();
@@ -238,6 +247,19 @@ public final class Operations {
     spells.get(Kind.BACKGROUND).remove(subject);
   }
 
+  /**
+   * Reports a single failure of an operation that is too rare to fail twice. The report lasts until
+   * {@link #mended}, or for a day.
+   */
+  public synchronized void failedUntilMended(Kind kind, String subject, String cause) {
+    long now = nanoTicker.getAsLong();
+    unmended.computeIfAbsent(kind, any -> new Spell(now)).failed(subject, shortened(cause), now);
+  }
+
+  public synchronized void mended(Kind kind) {
+    unmended.remove(kind);
+  }
+
   private static String shortened(String cause) {
     return Ascii.truncate(Words.printable(cause), MAX_CAUSE_LENGTH, "...");
   }
@@ -300,6 +322,8 @@ public final class Operations {
               .forEach(report -> bySubject.putIfAbsent(report.getSubject(), report));
           bySubject.values().stream().limit(MAX_REPORTS).forEach(all::add);
         });
+    unmended.values().removeIf(spell -> spell.sinceLastFailure(now) > TimeUnit.DAYS.toNanos(1));
+    unmended.forEach((kind, spell) -> all.add(spell.describe(kind.word(), now)));
     return all;
   }
 

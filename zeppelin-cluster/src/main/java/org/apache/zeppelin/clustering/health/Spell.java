@@ -71,7 +71,11 @@ final class Spell {
     if (!lasts || isOver(now) || now - last > shown) {
       return Optional.empty();
     }
+    return Optional.of(describe(operation, now));
+  }
+
+  FailingOperation describe(String operation, long now) {
     long millis = TimeUnit.NANOSECONDS.toMillis(now - begin);
-    return Optional.of(new FailingOperation(operation, subject, count, millis, cause));
+    return new FailingOperation(operation, subject, count, millis, cause);
   }
 }

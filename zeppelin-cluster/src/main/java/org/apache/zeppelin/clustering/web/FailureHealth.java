@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.health.Operations.Kind;
@@ -66,7 +67,7 @@ final class FailureHealth {
             .sorted()
             .collect(Collectors.toList());
     return Statement.of(
-        kind == Kind.TAKEOVER || kind == Kind.PLACEMENT || kind == Kind.BACKGROUND
+        Set.of(Kind.TAKEOVER, Kind.PLACEMENT, Kind.WEBHOOK, Kind.BACKGROUND).contains(kind)
             ? Level.WARNING
             : Level.ERROR,
         kind.activity

@@ -24,7 +24,7 @@ public final class ManualReconciler {
   private final TreeMap<Long, List<Runnable>> alarms = new TreeMap<>();
   private long millis;
   boolean hasThreads = true;
-  private final Operations health = new Operations(this::nanos);
+  public final Operations health = new Operations(this::nanos);
   public final Reconciler reconciler;
 
   /** For tasks that do not follow the log. */

@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.content.VersionReaders;
+import org.apache.zeppelin.clustering.health.Operations.Kind;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
@@ -46,11 +47,15 @@ public final class Outbox implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(Outbox.class);
   private static final long CHECK_MILLIS = 1_000;
 
+  /** Health names a receiver that has asked for pauses of this length without a delivery. */
+  private static final long PATIENCE_MILLIS = TimeUnit.MINUTES.toMillis(5);
+
   private final Metadata metadata;
   private final Servers servers;
   private final Config settings;
   private final Webhook webhook;
   private final Task task;
+  private final Task resumption;
   private final AtomicLong failures = new AtomicLong();
 
   /** The ids of the runs whose end is being committed without its message. */
@@ -65,6 +70,12 @@ public final class Outbox implements AutoCloseable {
   /** The messages that need no further attempt, until this server's copy lacks their rows. */
   private final Set<String> settled = ConcurrentHashMap.newKeySet();
 
+  /** True while the rate limit of the receiver holds back all messages. */
+  private volatile boolean paused;
+
+  /** The sum of these pauses since the last delivery. */
+  private final AtomicLong pausedMillis = new AtomicLong();
+
   public Outbox(Metadata metadata, Servers servers, Config settings, Webhook webhook) {
     this.metadata = metadata;
     this.servers = servers;
@@ -76,6 +87,13 @@ public final class Outbox implements AutoCloseable {
             .task("webhook", this::send)
             .keys(this::storedIds)
             .backOff(settings.get(Settings.RUNS_WEBHOOK_RETRY_MS), TimeUnit.DAYS.toMillis(1));
+    this.resumption = servers.reconciler().action("webhook-pause", this::resume);
+  }
+
+  private void resume() {
+    paused = false;
+    inMemory.keySet().forEach(task::wake);
+    task.wake();
   }
 
   /** Reports the runs that this server ends, or finds late. Call this before the first run. */
@@ -164,10 +182,14 @@ public final class Outbox implements AutoCloseable {
   }
 
   private boolean send(String id) throws InterruptedException {
+    if (paused) {
+      return true;
+    }
     String body = inMemory.get(id);
     if (body != null) {
       if (!attempt(id, body)) {
-        return false;
+        // The end of a pause wakes the message without a back-off.
+        return paused;
       }
       inMemory.remove(id);
       return true;
@@ -180,7 +202,7 @@ public final class Outbox implements AutoCloseable {
         return true;
       }
       if (!attempt(id, row.get().value().getBody())) {
-        return false;
+        return paused;
       }
       settled.add(id);
     }
@@ -212,7 +234,13 @@ public final class Outbox implements AutoCloseable {
   /** Returns false if the message needs a further attempt. */
   private boolean attempt(String id, String body) throws InterruptedException {
     Optional<Webhook.Failure> failure = webhook.post(body);
-    if (failure.isPresent()) {
+    if (failure.isEmpty()) {
+      pausedMillis.set(0);
+      servers.operations().mended(Kind.WEBHOOK);
+    } else if (failure.get().pauseMillis() > 0) {
+      pause(id, failure.get());
+      return false;
+    } else {
       int attempt = attempts.merge(id, 1, Integer::sum);
       if (failure.get().passing() && attempt < settings.get(Settings.RUNS_WEBHOOK_ATTEMPTS_MAX)) {
         return false;
@@ -223,15 +251,26 @@ public final class Outbox implements AutoCloseable {
     return true;
   }
 
+  /** A refusal by a rate limit counts as no attempt. */
+  private void pause(String id, Webhook.Failure limit) {
+    paused = true;
+    resumption.wakeAfter(limit.pauseMillis());
+    if (pausedMillis.addAndGet(limit.pauseMillis()) > PATIENCE_MILLIS) {
+      servers.operations().failedUntilMended(Kind.WEBHOOK, id, limit.reason());
+    }
+  }
+
   private void lost(String id, String reason) {
     LOGGER.warn("Webhook not delivered run={} reason={}", id, reason);
     failures.incrementAndGet();
+    servers.operations().failedUntilMended(Kind.WEBHOOK, id, reason);
   }
 
   /** Sends what is due for up to 5 s. The next server sends the stored messages that are left. */
   @Override
   public void close() {
     task.finish();
+    resumption.close();
     if (!inMemory.isEmpty()) {
       LOGGER.warn("Webhook not delivered runs={} reason=this server stops", inMemory.size());
     }

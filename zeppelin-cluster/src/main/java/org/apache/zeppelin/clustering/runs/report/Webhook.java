@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.runs.report;
 
+import com.google.common.primitives.Longs;
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import java.io.IOException;
@@ -35,6 +36,7 @@ import org.apache.zeppelin.clustering.metadata.records.Run;
 public final class Webhook {
 
   private static final int LAST_PORT = 65_535;
+  private static final long LONGEST_PAUSE_SECONDS = 3_600;
   private static final Gson GSON = new Gson();
 
   private final Config settings;
@@ -51,14 +53,21 @@ public final class Webhook {
   static final class Failure {
     private final String reason;
     private final boolean passing;
+    private final long pauseMillis;
 
-    private Failure(String reason, boolean passing) {
+    private Failure(String reason, boolean passing, long pauseMillis) {
+      this.pauseMillis = pauseMillis;
       this.reason = reason;
       this.passing = passing;
     }
 
     String reason() {
       return reason;
+    }
+
+    /** How long the receiver accepts no message; 0 unless its rate limit is the reason. */
+    long pauseMillis() {
+      return pauseMillis;
     }
 
     /** True if a later attempt can succeed. */
@@ -162,17 +171,29 @@ public final class Webhook {
   /** Makes one attempt to deliver a message. Returns empty after a success. Blocks. */
   Optional<Failure> post(String body) throws InterruptedException {
     try {
-      int status = send(body);
-      boolean passing = status >= 500 || status == 408 || status == 429;
+      HttpResponse<?> answer = send(body);
+      int status = answer.statusCode();
+      boolean passing = status >= 500 || status == 408;
+      long pause = status == 429 ? pauseMillis(answer) : 0;
       return status / 100 == 2
           ? Optional.empty()
-          : Optional.of(new Failure("the receiver answers with status " + status, passing));
+          : Optional.of(new Failure("the receiver answers with status " + status, passing, pause));
     } catch (IOException | RuntimeException e) {
-      return Optional.of(new Failure(reason(e), true));
+      return Optional.of(new Failure(reason(e), true, 0));
     }
   }
 
-  private int send(String body) throws IOException, InterruptedException {
+  /** A date in the header is ignored, because it is one of another machine's clock. */
+  private long pauseMillis(HttpResponse<?> answer) {
+    return answer
+        .headers()
+        .firstValue("Retry-After")
+        .map(text -> Longs.tryParse(text.strip()))
+        .map(seconds -> 1_000 * Longs.constrainToRange(seconds, 1, LONGEST_PAUSE_SECONDS))
+        .orElse(settings.get(Settings.RUNS_WEBHOOK_RETRY_MS).longValue());
+  }
+
+  private HttpResponse<?> send(String body) throws IOException, InterruptedException {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(url)
             .timeout(Duration.ofMillis(settings.get(Settings.RUNS_WEBHOOK_TIMEOUT_MS)))
@@ -186,7 +207,7 @@ public final class Webhook {
     HttpResponse<InputStream> response =
         http.send(request.build(), HttpResponse.BodyHandlers.ofInputStream());
     response.body().close();
-    return response.statusCode();
+    return response;
   }
 
   /** The line that a chat shows. */

@@ -28,6 +28,9 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntSupplier;
 import org.apache.log4j.Appender;
 import org.apache.log4j.Level;
 import org.apache.log4j.Logger;
@@ -70,6 +73,10 @@ public class WebhookTest {
   private HttpServer receiver;
   private InMemoryMetadata metadata = new InMemoryMetadata(Format.UNDERSTOOD);
   private Config settings;
+  private int queue = QUEUE;
+
+  /** Decides about a request for which no answer is queued. */
+  private volatile IntSupplier usualAnswer = () -> 204;
 
   /** The server that ends the runs, and its threads. */
   private Outbox webhook;
@@ -96,7 +103,7 @@ public class WebhookTest {
   }
 
   private void receive(HttpExchange exchange) throws IOException {
-    int status = Optional.ofNullable(answers.poll()).orElse(204);
+    int status = Optional.ofNullable(answers.poll()).orElseGet(usualAnswer::getAsInt);
     heads.add(
         String.join(
             " ",
@@ -110,6 +117,7 @@ public class WebhookTest {
       exchange.getResponseBody().flush();
     } else if (status != SILENT) {
       if (status != BROKEN) {
+        exchange.getResponseHeaders().add("Retry-After", "30");
         exchange.getResponseHeaders().add("Location", "/elsewhere");
         exchange.sendResponseHeaders(status, -1);
       }
@@ -126,7 +134,7 @@ public class WebhookTest {
             .with(Settings.RUNS_WEBHOOK_TRIGGERS, Set.of("schedule"))
             .with(Settings.RUNS_WEBHOOK_TIMEOUT_MS, Math.toIntExact(timeoutMillis))
             .with(Settings.RUNS_WEBHOOK_ATTEMPTS_MAX, ATTEMPTS)
-            .with(Settings.RUNS_WEBHOOK_QUEUE_MAX, QUEUE);
+            .with(Settings.RUNS_WEBHOOK_QUEUE_MAX, queue);
     metadata.addNote("A", "/" + TEXT);
     permit(List.of());
     work = new ManualReconciler();
@@ -146,6 +154,7 @@ public class WebhookTest {
   private Outbox server(String session, ManualReconciler threads) {
     Servers servers = mock(Servers.class);
     when(servers.reconciler()).thenReturn(threads.reconciler);
+    when(servers.operations()).thenReturn(threads.health);
     when(servers.session()).then(call -> metadata.local().session(session).map(Session::getId));
     URI url =
         URI.create(
@@ -233,7 +242,7 @@ public class WebhookTest {
 
   @Test
   public void passingErrorsAreRepeatedUntilOneAttemptSucceeds() throws Exception {
-    open(LONG_MILLIS, BROKEN, 429);
+    open(LONG_MILLIS, BROKEN, 408);
     runs.end("A", Run.Outcome.FAILED);
     JsonObject first = received();
     assertEquals(first, received());
@@ -241,6 +250,60 @@ public class WebhookTest {
     assertNothingIsLeft();
     assertEquals(0, webhook.failures());
     assertEquals(List.of(), List.copyOf(log));
+  }
+
+  @Test
+  public void allMessagesReachAReceiverWithARateLimit() {
+    queue = 200;
+    open(LONG_MILLIS);
+    AtomicLong next = new AtomicLong();
+    AtomicInteger accepted = new AtomicInteger();
+    usualAnswer =
+        () -> {
+          if (work.millis() < next.get()) {
+            return 429;
+          }
+          if (accepted.incrementAndGet() % 4 == 0) {
+            next.set(work.millis() + 30_000);
+          }
+          return 204;
+        };
+    for (int run = 1; run < queue; run++) {
+      runs.end("A", Run.Outcome.FAILED);
+    }
+    webhook.late(runs.next("A").outcome(Run.Outcome.OVERDUE).build());
+    work.pass(50 * 30_000);
+
+    assertEquals(queue, accepted.get());
+    assertEquals("one refusal for each pause", queue + 49, bodies.size());
+    assertEquals(0, webhook.failures());
+    assertEquals(List.of(), work.health.failing());
+  }
+
+  @Test
+  public void healthNamesAReceiverThatRefusesUntilItAcceptsAMessage() {
+    open(LONG_MILLIS, 404);
+    runs.end("A", Run.Outcome.FAILED);
+    work.pass(TimeUnit.HOURS.toMillis(1));
+    String failing = work.health.failing().toString();
+    assertTrue(failing, failing.contains("webhook") && failing.contains("status 404"));
+    assertFalse(failing, failing.contains("s3cret"));
+
+    runs.end("A", Run.Outcome.FAILED);
+    work.run();
+    assertEquals(List.of(), work.health.failing());
+  }
+
+  @Test
+  public void healthNamesAReceiverThatOnlyAsksForPauses() {
+    open(LONG_MILLIS);
+    usualAnswer = () -> 429;
+    runs.end("A", Run.Outcome.FAILED);
+    work.pass(LONG_MILLIS);
+    assertEquals(List.of(), work.health.failing());
+    work.pass(10 * LONG_MILLIS);
+    assertTrue(work.health.failing().toString().contains("status 429"));
+    assertEquals(0, webhook.failures());
   }
 
   @Test
