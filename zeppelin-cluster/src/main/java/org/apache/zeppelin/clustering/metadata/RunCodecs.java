@@ -61,6 +61,7 @@ final class RunCodecs {
         "parameterWarning", run.parameterWarning().isEmpty() ? null : run.parameterWarning());
     json.add("parameters", run.parameters().isEmpty() ? null : textObject(run.parameters()));
     json.addProperty("origin", run.origin().map(Run.Trigger::name).orElse(null));
+    json.add("readers", run.readers().isEmpty() ? null : array(run.readers()));
     return withoutNulls(json);
   }
 
@@ -117,6 +118,7 @@ final class RunCodecs {
         .parameterWarning(text(json, "parameterWarning"))
         .parameters(map(json, "parameters", JsonElement::getAsString))
         .origin(Optional.ofNullable(textOrNull(json, "origin")).map(Run.Trigger::valueOf))
+        .readers(list(json, "readers"))
         .build();
   }
 

@@ -22,6 +22,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.zeppelin.clustering.content.VersionReaders;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
@@ -173,6 +174,12 @@ public final class RunCoordinator implements Runs, MetadataListener, AutoCloseab
     return Run.builder(id, noteId)
         .trigger(trigger)
         .user(user)
+        .readers(
+            metadata
+                .local()
+                .value(Schema.PERMISSIONS, noteId)
+                .map(VersionReaders::of)
+                .orElse(List.of()))
         .dueMillis(now)
         .startMillis(now)
         .server(servers.id());

@@ -4,15 +4,19 @@ package org.apache.zeppelin.clustering.storage;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.base.Strings;
+import com.google.common.collect.Sets;
 import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.JsonToken;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.apache.zeppelin.clustering.content.Patch;
 import org.apache.zeppelin.clustering.content.VersionCause;
 
@@ -30,8 +34,13 @@ final class Destruction {
    * Returns why the former text needs a version; empty if it needs none.
    *
    * @param resultsCount asked only if the save may destroy results
+   * @param areKept whether versions have the results with these {@link ResultMarks}
    */
-  static Optional<VersionCause> of(byte[] former, byte[] next, BooleanSupplier resultsCount) {
+  static Optional<VersionCause> of(
+      byte[] former,
+      byte[] next,
+      BooleanSupplier resultsCount,
+      Predicate<Set<List<String>>> areKept) {
     // Spares an ordinary edit the parser.
     if (Patch.keepsAllBut(MUCH, former, next)) {
       return Optional.empty();
@@ -46,7 +55,7 @@ final class Destruction {
         return Optional.of(VersionCause.REPLACE_TEXT);
       }
       return resultsCount.getAsBoolean()
-              && !ResultMarks.of(next).containsAll(ResultMarks.of(former))
+              && !areKept.test(Sets.difference(ResultMarks.of(former), ResultMarks.of(next)))
           ? Optional.of(VersionCause.REPLACE_RESULTS)
           : Optional.empty();
     } catch (IOException | IllegalStateException notANote) {

@@ -6,6 +6,7 @@ import com.google.common.collect.Lists;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -188,8 +189,8 @@ public final class NoteVersions {
       return Optional.empty();
     }
     String user = announced.isEmpty() ? "" : Iterables.getLast(announced).user();
-    return Destruction.of(former, text, () -> losesResultsUnseen(noteId))
-        .filter(cause -> cause != VersionCause.REPLACE_RESULTS || !hasAllResults(noteId))
+    return Destruction.of(
+            former, text, () -> losesResultsUnseen(noteId), lost -> areKept(noteId, () -> lost))
         .map(cause -> cause.describe(user));
   }
 
@@ -363,7 +364,10 @@ public final class NoteVersions {
 
   /** Keeps the saved note if the run would replace results that no recent version has. */
   public void keepBefore(Run run, long claim) throws IOException {
-    if (!keepsResultsOf(run) || !retention.keepsChanges() || hasAllResults(run.noteId())) {
+    String noteId = run.noteId();
+    if (!keepsResultsOf(run)
+        || !retention.keepsChanges()
+        || areKept(noteId, () -> marks(texts.length(noteId), () -> texts.read(noteId)))) {
       return;
     }
     // As a version of a run, it would soon be thinned out.
@@ -385,12 +389,12 @@ public final class NoteVersions {
   }
 
   /**
-   * True if each result of the saved note is certainly in the newest revision, or in the newest
-   * version of some kind. The version of a run has only the results of that run.
+   * True if each of these results is certainly in the newest revision, or in the newest version of
+   * some kind. The version of a run has only the results of that run.
    */
-  private boolean hasAllResults(String noteId) {
+  private boolean areKept(String noteId, HeapRoom.Load<Set<List<String>>> wanted) {
     try {
-      Set<List<String>> results = marks(texts.length(noteId), () -> texts.read(noteId));
+      Set<List<String>> results = new HashSet<>(wanted.run());
       ContentEntry pointer = texts.pointer(noteId, false).pointer();
       if (results.isEmpty() || pointer == null) {
         return true;
@@ -596,26 +600,38 @@ public final class NoteVersions {
             }
             dropLost(reader, staying);
           }
+          purgeRuns(noteId, id);
           with.add(Schema.PURGE.put(new PurgeEntry()));
-          with.addAll(withoutOutput(noteId, id));
           return new TextChain(committer, noteId, claim, with)
               .copy(reader, staying, Pointers.read(reader, last.pointer()));
         });
   }
 
-  /** The records of runs have their parameters, and a line that a failed paragraph has printed. */
-  private List<Command> withoutOutput(String noteId, Optional<String> runId) {
-    List<Command> commands = new ArrayList<>();
-    for (Row<Run> row : metadata.latest().rows(Schema.ENDED_RUNS, noteId + "/")) {
+  /**
+   * The records of runs have their parameters, and a line that a failed paragraph has printed.
+   * Their log indexes are their order, so all later records are written again, one by one.
+   */
+  private void purgeRuns(String noteId, Optional<String> runId) {
+    List<Row<Run>> rows = metadata.latest().rows(Schema.ENDED_RUNS, noteId + "/");
+    rows.sort(Comparator.comparingLong(Row::version));
+    boolean moved = false;
+    for (Row<Run> row : rows) {
       Run run = row.value();
-      boolean failed = run.outcome() == Run.Outcome.FAILED;
-      if (runId.orElse(run.id()).equals(run.id()) && (failed || !run.parameters().isEmpty())) {
-        String error = failed ? "The error was deleted with the history" : run.error();
-        Run purged = run.toBuilder().error(error).parameters(Map.of()).build();
-        commands.add(Schema.ENDED_RUNS.set(row.id(), row.version(), purged));
+      Run purged =
+          runId.orElse(run.id()).equals(run.id())
+              ? run.withoutTexts("The error was deleted with the history")
+              : run;
+      moved |= !purged.error().equals(run.error()) || !purged.parameters().equals(run.parameters());
+      if (moved) {
+        metadata.update(
+            Schema.ENDED_RUNS,
+            Optional.of(row),
+            present ->
+                present
+                    .map(now -> List.of(Schema.ENDED_RUNS.set(now.id(), now.version(), purged)))
+                    .orElse(List.of()));
       }
     }
-    return commands;
   }
 
   /**

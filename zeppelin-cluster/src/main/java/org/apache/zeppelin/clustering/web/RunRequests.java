@@ -7,6 +7,7 @@ import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -36,6 +37,7 @@ import org.apache.zeppelin.clustering.runs.report.RunJson;
 public final class RunRequests {
 
   private static final String TRASH = "/~Trash/";
+  private static final String EARLIER = "The error is from a time when you could not read the note";
   private static final int OUTCOMES = 10;
 
   private static final Map<String, Predicate<Note>> KINDS =
@@ -60,21 +62,25 @@ public final class RunRequests {
 
   private final Supplier<Runs> runs;
   private final Permitted permitted;
+  private final Predicate<Set<String>> ownsAll;
   private final Function<String, Optional<String>> paths;
   private final Function<String, Optional<String>> ids;
 
   /**
    * @param runs waits until this server has joined the cluster
+   * @param ownsAll whether a user with this name and these roles owns every note
    * @param paths returns the path of a note; must not block
    * @param ids finds the id of a note by its path
    */
   public RunRequests(
       Supplier<Runs> runs,
       Permitted permitted,
+      Predicate<Set<String>> ownsAll,
       Function<String, Optional<String>> paths,
       Function<String, Optional<String>> ids) {
     this.runs = runs;
     this.permitted = permitted;
+    this.ownsAll = ownsAll;
     this.paths = paths;
     this.ids = ids;
   }
@@ -310,7 +316,11 @@ public final class RunRequests {
     }
 
     private JsonObject json(Run run) {
-      return RunJson.forReader(run, admin);
+      boolean couldRead =
+          run.readers().isEmpty()
+              || !Collections.disjoint(run.readers(), names)
+              || ownsAll.test(names);
+      return RunJson.forReader(couldRead ? run : run.withoutTexts(EARLIER), admin);
     }
 
     private <T> JsonArray array(List<T> items, Function<T, JsonElement> json) {

@@ -246,6 +246,7 @@ final class Gateways implements AutoCloseable {
                 new RunRequests(
                     () -> joined.await().runs(),
                     rights::allowed,
+                    ownsAll,
                     this::path,
                     path -> joined.await().tree().local().noteAt(path)),
                 new TokenRequests(() -> logins().tokens(), audit::tokenCreated),

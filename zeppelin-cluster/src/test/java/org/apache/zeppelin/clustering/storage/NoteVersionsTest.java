@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -34,6 +35,7 @@ import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.content.Pointers;
 import org.apache.zeppelin.clustering.metadata.Format;
+import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.records.Run;
 import org.apache.zeppelin.clustering.metadata.records.RunState;
@@ -403,6 +405,52 @@ public class NoteVersionsTest {
     note.save(json("", "", "3", "short"));
     note.save(json("", "", "4", "short too"));
     assertTrue(Iterables.getOnlyElement(note.shown()).contains(byHand));
+  }
+
+  @Test
+  public void anUnwatchedRunOfManyParagraphsKeepsOneVersion() throws IOException {
+    List<String> paragraphs = new ArrayList<>();
+    for (int id = 0; id < 30; id++) {
+      paragraphs.add(withResult(id, "Monday"));
+    }
+    String monday = "{\"paragraphs\":" + paragraphs + "}";
+    note.save(monday);
+    note.versions.followPages(any -> true);
+    for (int id = 0; id < paragraphs.size(); id++) {
+      paragraphs.set(id, withResult(id, "Tuesday"));
+      note.save("{\"paragraphs\":" + paragraphs + "}");
+    }
+    assertEquals(1, note.history().size());
+    assertTrue(note.history().containsValue(monday));
+  }
+
+  private String withResult(int id, String day) {
+    return String.format(
+        "{'id':'p%d','dateFinished':'%s','results':{'data':'%s'}}".replace('\'', '"'),
+        id,
+        day,
+        VersionedNote.letters(random, 1_000));
+  }
+
+  @Test
+  public void aPurgeKeepsTheOrderOfTheRuns() throws IOException {
+    for (String id : List.of("b", "failed", "c", "a")) {
+      Run.Builder run = Run.builder(id, ID).outcome(Run.Outcome.SUCCEEDED);
+      if (id.equals("failed")) {
+        run.outcome(Run.Outcome.FAILED).error("hunter2");
+      }
+      note.metadata.apply(Schema.ENDED_RUNS.put(ID + "/" + id, run.build()));
+    }
+    note.versions.purge(ID, note.claim(), Optional.empty());
+
+    // The log index of a record is its place in the list.
+    Map<Long, String> runs = new TreeMap<>();
+    for (Row<Run> row : note.metadata.local().rows(Schema.ENDED_RUNS)) {
+      runs.put(row.version(), row.value().id());
+      assertFalse(row.value().error().contains("hunter2"));
+      assertTrue(row.version() <= note.metadata.local().version(Schema.PURGE));
+    }
+    assertEquals(List.of("b", "failed", "c", "a"), List.copyOf(runs.values()));
   }
 
   @Test

@@ -49,6 +49,7 @@ public class RunRequestsTest {
           new RunRequests(
               () -> runs,
               this::permitted,
+              names -> names.contains("boss"),
               id -> Optional.ofNullable(paths.get(id)),
               path -> paths.keySet().stream().filter(id -> paths.get(id).equals(path)).findFirst()),
           null,
@@ -125,6 +126,23 @@ public class RunRequestsTest {
     assertEquals("r4", night.getAsJsonObject("failure").get("id").getAsString());
     assertEquals("1970-01-01T02:00:00Z", night.get("next").getAsString());
     assertEquals(4, night.getAsJsonArray("history").size());
+  }
+
+  @Test
+  public void aLaterReaderGetsNeitherTheErrorNorTheParameters() {
+    runs.end(
+        runs.next(note("R1"))
+            .outcome(FAILED)
+            .error("wrong password hunter2")
+            .parameters(Map.of("customer", "Miller"))
+            .readers(List.of("ann", "bob")));
+    for (String request : List.of("GET runs", "GET runs/R1", "GET runs/R1/r1")) {
+      for (String user : List.of("bob", "boss", "carol")) {
+        String answer = expect(200, user, request);
+        assertEquals(answer, !user.equals("carol"), answer.contains("hunter2"));
+        assertEquals(answer, !user.equals("carol"), answer.contains("Miller"));
+      }
+    }
   }
 
   @Test

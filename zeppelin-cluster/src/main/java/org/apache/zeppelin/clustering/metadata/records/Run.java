@@ -77,6 +77,7 @@ public final class Run implements Cloneable {
   private String warning = "";
   private String parameterWarning = "";
   private Map<String, String> parameters = Map.of();
+  private List<String> readers = List.of();
   private String version = "";
 
   private Run(String id, String noteId) {
@@ -196,6 +197,22 @@ public final class Run implements Cloneable {
   }
 
   /**
+   * The users and roles that could read the note when the run was requested; empty if everybody
+   * could. Later readers get the run {@link #withoutTexts}.
+   */
+  public List<String> readers() {
+    return readers;
+  }
+
+  /** A copy without its parameters, and with this text in place of the error of a failure. */
+  public Run withoutTexts(String reason) {
+    return toBuilder()
+        .parameters(Map.of())
+        .error(outcome == Outcome.FAILED ? reason : error)
+        .build();
+  }
+
+  /**
    * Names the parameters that no form has, and the forms; empty if there are no such parameters.
    */
   public String parameterWarning() {
@@ -312,6 +329,11 @@ public final class Run implements Cloneable {
 
     public Builder parameters(Map<String, String> value) {
       run.parameters = Collections.unmodifiableMap(new TreeMap<>(value));
+      return this;
+    }
+
+    public Builder readers(List<String> value) {
+      run.readers = List.copyOf(value);
       return this;
     }
 
