@@ -225,11 +225,18 @@
       the server.</description>
   </property>
   <property>
+    <name>zeppelin.cluster.interpreter.confine</name>
+    <value>true</value>
+    <description>With logins: whether interpreter processes are kept from the notes, secrets and
+      programs of their server. If false, each user can read and change them. An interpreter
+      property of the same name overrides this; %conf cannot.</description>
+  </property>
+  <property>
     <name>zeppelin.cluster.interpreter.conf.environment</name>
     <value>true</value>
     <description>Whether %conf paragraphs may set environment variables, such as SPARK_HOME, and
-      zeppelin.interpreter.launcher. With these, a user can run programs as the server's user. If
-      false, this server refuses to start such a process.</description>
+      zeppelin.interpreter.launcher. With these, a user can run any program in place of the
+      interpreter. If false, this server refuses to start such a process.</description>
   </property>
   <property>
     <name>zeppelin.cluster.interpreter.tls</name>

@@ -397,7 +397,7 @@ write_site() {
     settings[zeppelin.server.allowed.origins]='*'
     # Outside of loopback, a server does not start without authentication.
     $plain || [[ ${set_options[*]-} =~ zeppelin\.cluster\.(insecure|tls\.) ]] ||
-      settings[zeppelin.cluster.secret.file]=$dir/shared/secret
+      settings[zeppelin.cluster.secret.file]=$machine_keys/secret
   fi
   if $kerberos; then
     settings[zeppelin.server.kerberos.principal]=zeppelin@ZEPPELIN.TEST
@@ -509,6 +509,11 @@ start_server() {
       unset "$variable"
     done
     unset CI CLASSPATH
+    # Confined processes keep their files in the home of the server.
+    if [[ -f $here/conf/shiro.ini ]]; then
+      mkdir -p -- "$here/home"
+      export HOME=$here/home
+    fi
     if [[ -n $storage ]]; then
       for variable in $(compgen -e AWS_ || true); do
         unset "$variable"
@@ -576,6 +581,11 @@ explain() {
 
 # ---- Commands.
 
+can_confine() {
+  bwrap --unshare-user --dev-bind / / true 2>/dev/null ||
+    setpriv --no-new-privs perl -e 'exit(syscall(444, 0, 0, 1) < 3)' 2>/dev/null
+}
+
 up() {
   local n key
   [[ $dir != *[[:space:]]* ]] ||
@@ -624,6 +634,10 @@ up() {
     [[ $key =~ ^[1-9][0-9]?: ]] || fail "--module $key: it should be N:JAR"
     [[ -f ${key#*:} ]] || fail "--module $key: there is no such file"
   done
+  if [[ -n $shiro ]] && ! $plain && ! can_confine; then
+    say "skipped confinement: this machine has neither bubblewrap with user namespaces, nor Landlock"
+    set_options=(zeppelin.cluster.interpreter.confine=false ${set_options[@]+"${set_options[@]}"})
+  fi
   mkdir -p -- "$dir"
   dir=$(cd -- "$dir" && pwd)
   prepare_dir

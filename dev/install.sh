@@ -99,7 +99,8 @@ ask_module() {
 # try_settings JAVA: lets the module read the resulting settings, from a temporary conf folder.
 try_settings() {
   local file said status=0 keys data=''
-  trial=$(mktemp -d)
+  # Paragraphs can change the files of the server's user in /tmp.
+  trial=$(mktemp -d "${HOME:-/nonexistent}/.zeppelin-cluster.XXXXXX" 2>/dev/null || mktemp -d)
   trap 'rm -rf -- "$trial"' EXIT
   { [[ ! -f $ours ]] || cat -- "$ours"; } >"$trial/${ours##*/}"
   hidden_settings >"$trial/${options##*/}"
@@ -125,6 +126,8 @@ try_settings() {
   said=$(ZEPPELIN_CONF_DIR=$trial "$1" -jar "$jar" settings "$home" \
     --check ${keys[@]+"${keys[@]}"} 2>&1 </dev/null) || status=$?
   [[ -z $said ]] || say "${said//"$trial"/"$conf"}"
+  [[ $said != *'This machine cannot confine'* ]] ||
+    fail "no paragraph could run on this machine, so nothing was changed: see above"
   # An upgrade must work also if the settings are in the environment of a service.
   ((status == 0)) || [[ -f $ours && ${#keys[@]} == 0 && ${#unset_keys[@]} == 0 ]] ||
     fail "the settings are refused, and nothing was changed: correct them with --set or --unset" \
@@ -370,24 +373,39 @@ write_ours() {
 zeppelin_cluster_agent=" -javaagent:\${ZEPPELIN_HOME:-}/lib/zeppelin-cluster-$version.jar"
 # Java reads this file itself, so that its content does not appear on the command line.
 zeppelin_cluster_options=\$(cd -- "\${BASH_SOURCE[0]%/*}" && pwd)/zeppelin-cluster.options
-if [[ -f \$zeppelin_cluster_options ]]; then
-  zeppelin_cluster_agent+=" @\$zeppelin_cluster_options"
+zeppelin_cluster_closed=' -XX:+DisableAttachMechanism -XX:+PerfDisableSharedMem'
+# A confined process has other directories, whatever the lines before this file have set.
+if [[ -n \${ZEPPELIN_CLUSTER_PROCESS_LOGS:-} ]]; then
+  ZEPPELIN_LOG_DIR=\$ZEPPELIN_CLUSTER_PROCESS_LOGS ZEPPELIN_PID_DIR=\$ZEPPELIN_CLUSTER_PROCESS_LOGS
+  ZEPPELIN_INTP_JAVA_OPTS=\${ZEPPELIN_INTP_JAVA_OPTS:-}\${ZEPPELIN_CLUSTER_PROCESS_OPTS:-}
 fi
+# Zeppelin searches its whole home for the web applications, also where paragraphs can write.
+case \${ZEPPELIN_WAR:-} in *\$'\n'* | */confined/* | */paragraphs/*)
+  ZEPPELIN_WAR=\$(find "\$ZEPPELIN_HOME/" -maxdepth 1 -name 'zeppelin-web-[0-9]*.war') ;;
+esac
+case \${ZEPPELIN_ANGULAR_WAR:-} in *\$'\n'* | */confined/* | */paragraphs/*)
+  ZEPPELIN_ANGULAR_WAR=\$(find "\$ZEPPELIN_HOME/" -maxdepth 1 -name 'zeppelin-web-angular*.war') ;;
+esac
 # An interpreter process inherits the environment of its server.
 if [[ -n \${JAVA_OPTS:-} ]]; then
   JAVA_OPTS=\${JAVA_OPTS//"\$zeppelin_cluster_agent"/}
+  JAVA_OPTS=\${JAVA_OPTS//" @\$zeppelin_cluster_options"/}
+  JAVA_OPTS=\${JAVA_OPTS//"\$zeppelin_cluster_closed"/}
 fi
 zeppelin_cluster_script=\${BASH_SOURCE[\${#BASH_SOURCE[@]} - 1]##*/}
 if [[ " \${BASH_SOURCE[*]##*/} " == *' common.sh '* ]] &&
   [[ \$zeppelin_cluster_script != *interpreter.sh && \$zeppelin_cluster_script != *-service.sh ]] &&
   [[ \$zeppelin_cluster_script != upgrade-note.sh ]]; then
   JAVA_OPTS=\${JAVA_OPTS:-}\$zeppelin_cluster_agent
+  [[ ! -f \$zeppelin_cluster_options ]] || JAVA_OPTS+=" @\$zeppelin_cluster_options"
+  # With logins, a paragraph must neither attach to this JVM, nor read its options in /tmp.
+  [[ ! -e \${zeppelin_cluster_options%/*}/shiro.ini ]] || JAVA_OPTS+=\$zeppelin_cluster_closed
   # Settings
 OURS
   settings
   cat <<'OURS'
 fi
-unset zeppelin_cluster_agent zeppelin_cluster_options zeppelin_cluster_script
+unset zeppelin_cluster_agent zeppelin_cluster_closed zeppelin_cluster_options zeppelin_cluster_script
 OURS
 }
 

@@ -22,6 +22,7 @@ the absolute path of a folder for its state. For Zeppelin servers, use 'dev/clus
     --layer SOURCE TARGET   the same for a folder, but changes are private and end at power-off
     --hosts FILE            /etc/hosts is a link to this file of the machine
     --group GID             additional group of the user
+    --user-namespaces yes   the machine permits user namespaces; a container does not
   run DIR COMMAND...        run a command as the user, with the environment of the caller
   run-as-root DIR COMMAND...
   pid DIR PID               print the pid that a process of the machine has on this host
@@ -122,7 +123,7 @@ layer() {
 }
 
 init() {
-  local name=$1 address=$2 user=$3 groups=${3#*:} top=$dir/root path stat
+  local name=$1 address=$2 user=$3 groups=${3#*:} top=$dir/root path stat nested=no
   local etc=$top/.layers/etc/upper
   shift 3
   hostname "$name"
@@ -148,6 +149,7 @@ init() {
       --layer) layer "$2" "$3" && chown "$user" "$top$3" && shift ;;
       --hosts) ln -sf -- "$2" "$top/etc/hosts" ;;
       --group) groups+=,$2 ;;
+      --user-namespaces) nested=$2 ;;
       *) false ;;
     esac || fail "cannot apply the option $1 ${2:-}: see 'dev/machine.sh help'"
     shift 2
@@ -156,6 +158,12 @@ init() {
   # This /proc is still that of the host. A pid can be reused, so the start time is stored, too.
   read -r -a stat </proc/self/stat
   printf '%s %s\n' "${stat[0]}" "${stat[21]}" >"$dir/init"
+  # Linux refuses a user namespace unless the root directory is that of the mount namespace.
+  if [[ $nested == yes ]]; then
+    cd -- "$top"
+    mount --no-mtab --move . /
+    top=.
+  fi
   # With SIGCHLD ignored, orphans leave no zombies. The end of the output releases "boot".
   exec chroot "$top" sh -c 'exec env --ignore-signal=CHLD sleep infinity >/dev/null 2>&1'
 }

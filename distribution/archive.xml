@@ -39,6 +39,7 @@
         <include>install.sh</include>
         <include>uninstall.sh</include>
         <include>make-certs.sh</include>
+        <include>second-user.sh</include>
         <include>zeppelin-cluster</include>
       </includes>
       <fileMode>0755</fileMode>

@@ -14,6 +14,8 @@ machine() {
   "$root/dev/machine.sh" "$1" "$dir/machines/$2" "${@:3}"
 }
 
+machine_keys=/etc/zeppelin-keys
+
 # Prints UID:GID. A user namespace, as that of chaos without root, has only one user.
 machine_user() {
   if grep -qsE ' 1$' /proc/self/uid_map; then
@@ -53,8 +55,8 @@ on_machine() {
 
 prepare_machines() {
   rm -rf -- "$dir/archive"
-  mkdir -p -- "$dir"/{archive,shared}
-  [[ -f $dir/shared/secret ]] || (umask 077 && head -c 32 /dev/urandom | base64 >"$dir/shared/secret")
+  mkdir -p -- "$dir"/{archive,shared,keys}
+  [[ -f $dir/keys/secret ]] || (umask 077 && head -c 32 /dev/urandom | base64 >"$dir/keys/secret")
   if ! $plain && ! is_built_in; then
     local archive
     find_module
@@ -74,7 +76,10 @@ boot_machine() {
     --bind "$root/dev/home/src/main/zeppelin/war" "$machine_home/war"
     --bind "$here" "$machine_disk" --bind "$here/tmp" /tmp
     --bind "$dir/notebook" "$dir/notebook" --bind "$dir/shared" "$dir/shared"
+    --bind "$dir/keys" "$machine_keys"
   )
+  # So that tests see both mechanisms of confinement.
+  ((n % 2 == 0)) || mounts+=(--user-namespaces yes)
   for path in "$dir"/interpreter/*; do
     mounts+=(--layer "$path" "$machine_home/interpreter/${path##*/}")
   done
@@ -131,7 +136,7 @@ start_on_machine() {
   # After a boot, another process can have this pid, and the daemon script would start nothing.
   rm -f -- "$here/run/$name.pid"
   # Tests write files as root. Running processes can delete files meanwhile.
-  chown -Rf --from=0 "$(machine_user)" "$here" "$dir"/{notebook,shared} || true
+  chown -Rf --from=0 "$(machine_user)" "$here" "$dir"/{notebook,shared,keys} || true
   start="$machine_home/bin/zeppelin-daemon.sh start"
   [[ -f $zeppelin/bin/zeppelin-daemon.sh ]] ||
     start="$machine_home/bin/zeppelin.sh & echo \$! >run/$name.pid"

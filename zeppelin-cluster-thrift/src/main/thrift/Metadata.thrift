@@ -90,7 +90,9 @@ struct ProcessEntry {
   /** The server on whose machine `pid` was started. Needs format 6. */
   18: optional string launcher,
   /** What a %conf paragraph and the launcher have set for the process. */
-  20: optional PropertyDiff properties
+  20: optional PropertyDiff properties,
+  /** True if its launch has hidden the server's files from it. Needs format 14. */
+  21: optional bool confined
 }
 
 /**

@@ -172,13 +172,13 @@ final class TestServers {
     if (!command.contains("--machines")) {
       command.add("--hosts");
       command.add(all().stream().map(network::address).collect(Collectors.joining(",")));
+      command.addAll(List.of("--set", Settings.SECRET_FILE.key() + "=" + secret()));
     }
     command.addAll(List.of("--shiro", shiro.toString()));
     for (String setting :
         List.of(
             "zeppelin.notebook.cron.enable=true",
             "zeppelin.jobmanager.enable=true",
-            Settings.SECRET_FILE.key() + "=" + secret(),
             // By default, newer Zeppelin releases accept browsers from localhost only.
             "zeppelin.server.allowed.origins=*",
             // Frequent snapshots, so that faults occur during some of them. With many notes,
@@ -268,9 +268,11 @@ final class TestServers {
 
   /**
    * Creates the shared secret. With it, the servers encrypt their connections, as in production.
+   * Machines get one from dev/cluster.sh.
    */
   private Path secret() throws IOException {
-    return TestFiles.writePrivate(shared().resolve("secret"), UUID.randomUUID().toString());
+    Path keys = Files.createDirectories(dir.resolve("keys"));
+    return TestFiles.writePrivate(keys.resolve("secret"), UUID.randomUUID().toString());
   }
 
   /**

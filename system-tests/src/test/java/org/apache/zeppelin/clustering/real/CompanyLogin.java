@@ -414,7 +414,8 @@ public abstract class CompanyLogin {
   }
 
   private void assertAScheduleRunsByRole() throws Exception {
-    Path ran = dir.resolveSibling("ran");
+    // Beside the key of a realm, a paragraph can create no file.
+    Path ran = dir.resolve("ran");
     Map<String, String> code = Map.of("title", "", "text", "%sample append " + ran + " ran");
     Map<String, Object> content =
         Map.of("name", "nightly", "notePath", "/nightly", "paragraphs", List.of(code));

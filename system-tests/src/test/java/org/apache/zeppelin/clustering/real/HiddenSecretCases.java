@@ -23,7 +23,7 @@ import org.junit.ClassRule;
 import org.junit.Test;
 
 /**
- * Runs the commands of "Keep the secret from paragraphs" in docs/security.md on machine 1, which
+ * Runs second-user.sh of the archive, which starts processes as another user, on machine 1, which
  * gets all processes. Its accounts and sudoers are private. Spark needs {@code SPARK_HOME} and a
  * release with {@code %spark}.
  */
@@ -34,6 +34,7 @@ public class HiddenSecretCases {
 
   private static final String LABELS = "zeppelin.cluster.placement.labels";
   private static final String DISK = "/var/lib/zeppelin";
+  private static final String SECRET = "/etc/zeppelin-keys/secret";
   private static final String WARNING = "Logins are on, but paragraphs on this machine can read ";
 
   /** A machine has its root directory in memory, with the changed files of its layers. */
@@ -42,12 +43,11 @@ public class HiddenSecretCases {
           + "test -d /.layers/etc/upper\n"
           + "test -d /.layers/opt/zeppelin/upper\n";
 
-  /** What each interpreter has read before the setup. */
+  /** What each interpreter has read before the setup, without confinement. */
   private static final Map<String, String> BEFORE = new HashMap<>();
 
   private static Path dir;
   private static Path shared;
-  private static Path secret;
   private static RealCluster ann;
   private static String doctorBefore;
 
@@ -56,7 +56,6 @@ public class HiddenSecretCases {
     assumeTrue("sudo is not installed", Files.isExecutable(Path.of("/usr/bin/sudo")));
     dir = SHARED.dir();
     shared = dir.resolve("shared");
-    secret = shared.resolve("secret");
     Files.setPosixFilePermissions(
         Files.createDirectories(shared.resolve("out")),
         PosixFilePermissions.fromString("rwxrwxrwx"));
@@ -68,15 +67,22 @@ public class HiddenSecretCases {
       ann.changeProperty(1, "spark", "SPARK_HOME", spark);
     }
 
-    doctorBefore = doctor();
+    doctorBefore = doctor("ZEPPELIN_CLUSTER_INTERPRETER_CONFINE=false");
     for (String interpreter : interpreters) {
       ann.changeProperty(1, interpreter, LABELS, "one");
-      BEFORE.put(interpreter, read(1, interpreter, secret.toString()));
+      ann.changeProperty(1, interpreter, "zeppelin.cluster.interpreter.confine", "false");
+      BEFORE.put(interpreter, read(1, interpreter, SECRET));
     }
 
     // PAM refuses a user who is not in /etc/shadow.
     asRoot("pwconv");
-    asRoot(documentedCommands());
+    String setup =
+        String.format(
+            "/opt/zeppelin-cluster/bin/second-user.sh --conf %s/conf /opt/zeppelin %s %1$s/%s",
+            DISK, SECRET, "{logs,raft,recovery}");
+    asRoot(setup);
+    // As after an upgrade.
+    asRoot(setup);
     ann.script("stop", "1");
     ann.script("start", "1");
     ann = SHARED.as("ann", "spring");
@@ -106,13 +112,13 @@ public class HiddenSecretCases {
   @Test
   public void doctorWarnsWhileTheSecretIsReadableAndStillSucceeds() throws Exception {
     assertHas(doctorBefore, WARNING);
-    String after = doctor();
+    String after = doctor("");
     assertFalse(after, after.contains("Logins are on, but"));
-    asRoot("chgrp paragraphs " + secret + "; chmod g+r " + secret);
+    asRoot("chgrp paragraphs " + SECRET + "; chmod g+r " + SECRET);
     try {
-      assertHas(doctor(), "admit the user paragraphs");
+      assertHas(doctor(""), "admit the user paragraphs");
     } finally {
-      asRoot("chmod g-r " + secret);
+      asRoot("chmod g-r " + SECRET);
     }
   }
 
@@ -161,9 +167,9 @@ public class HiddenSecretCases {
 
   private static void readsOnlyWithoutTheSetup(String interpreter) throws Exception {
     assumeTrue("this Zeppelin cannot run %" + interpreter, BEFORE.containsKey(interpreter));
-    assertHas(BEFORE.get(interpreter), Files.readString(secret).strip());
+    assertHas(BEFORE.get(interpreter), Files.readString(dir.resolve("keys/secret")).strip());
     for (int server = 1; server <= 2; server++) {
-      assertDenied(read(server, interpreter, secret.toString()));
+      assertDenied(read(server, interpreter, SECRET));
     }
   }
 
@@ -181,7 +187,7 @@ public class HiddenSecretCases {
     return Files.readString(out);
   }
 
-  private static List<String> interpreters() {
+  static List<String> interpreters() {
     Path folder = Path.of(System.getProperty("cluster.zeppelin", ""), "interpreter");
     List<String> names = new ArrayList<>(List.of("sample"));
     if (Files.isDirectory(folder.resolve("python"))) {
@@ -191,18 +197,6 @@ public class HiddenSecretCases {
       names.add("spark");
     }
     return names;
-  }
-
-  /** The first block of the section has the paths, which differ here. The second is unchanged. */
-  private static String documentedCommands() throws IOException {
-    Path page = Path.of(RealCluster.machineScript()).resolveSibling("../docs/security.md");
-    String text = Files.readString(page);
-    String section = text.substring(text.indexOf("## Keep the secret from paragraphs"));
-    return String.join(
-        "\n",
-        "home=/opt/zeppelin conf=" + DISK + "/conf",
-        "private=(" + secret + " " + DISK + "/{logs,raft,recovery})",
-        section.split("```(sh)?\n", -1)[3]);
   }
 
   /** Runs nothing unless the accounts, homes and Zeppelin's files are those of the machine. */
@@ -220,11 +214,12 @@ public class HiddenSecretCases {
   }
 
   /** Fails unless the exit status is 0. */
-  private static String doctor() throws Exception {
+  private static String doctor(String variables) throws Exception {
     return ann.script(
         "run",
         "1",
-        "ZEPPELIN_CONF_DIR=$PWD/conf /opt/zeppelin-cluster/bin/zeppelin-cluster doctor"
+        variables
+            + " ZEPPELIN_CONF_DIR=$PWD/conf /opt/zeppelin-cluster/bin/zeppelin-cluster doctor"
             + " /opt/zeppelin");
   }
 

@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.real;
 
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 
 import com.google.gson.JsonObject;
@@ -69,6 +70,22 @@ public class ImpersonationCases {
       String environment = Files.readString(Path.of("/proc", pid, "environ"));
       assertTrue("pid " + pid, environment.contains("RUNS_AS=ann\0"));
     }
+  }
+
+  @Test
+  public void aConfParagraphChoosesNoProgramOfTheLaunch() throws Exception {
+    Path script = Files.writeString(folder.newFile().toPath(), SCRIPT);
+    assertTrue(script.toFile().setExecutable(true));
+    Path ran = folder.getRoot().toPath().resolve("ran");
+    Path chosen = Files.writeString(folder.newFile().toPath(), "touch " + ran);
+    impersonate(SHARED.ann(), 1, script);
+    RealCluster bob = SHARED.bob();
+    String note = bob.note(1, "chooses");
+    // After 0.12.1, Zeppelin itself refuses this paragraph.
+    if (bob.runIn(1, note, "%sample.conf\nBASH_ENV " + chosen).code.equals("SUCCESS")) {
+      Texts.assertHas(bob.runIn(1, note, "%sample pid").text, "may not set BASH_ENV");
+    }
+    assertFalse(Files.exists(ran));
   }
 
   private static void impersonate(RealCluster user, int server, Path script) throws Exception {

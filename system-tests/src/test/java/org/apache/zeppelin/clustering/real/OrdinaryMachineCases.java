@@ -72,7 +72,7 @@ public class OrdinaryMachineCases {
     assertHas(on(1, checked + "addr=machine1:6000,machine2:6000"), LINE);
     on(1, install + "addr=machine1:6000,machine2:6000");
     assertHas(on(1, "ZEPPELIN_HOME=$PWD/other timeout 60 other/bin/zeppelin.sh"), LINE);
-    String said = on(1, checked + "secret.file=" + dir.resolve("shared/secret"));
+    String said = on(1, checked + "secret.file=/etc/zeppelin-keys/secret");
     assertTrue(said, said.contains("is installed") && !said.contains("/etc/hosts"));
   }
 

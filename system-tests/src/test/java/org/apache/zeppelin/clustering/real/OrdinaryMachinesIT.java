@@ -14,7 +14,12 @@ import org.junit.runners.Suite.SuiteClasses;
 
 /** Machines with Debian's /etc/hosts and Docker's bridge, and servers with a heap of 512 MB. */
 @RunWith(SuiteOfCases.class)
-@SuiteClasses({HomeCases.class, OrdinaryMachineCases.class, HiddenSecretCases.class})
+@SuiteClasses({
+  HomeCases.class,
+  OrdinaryMachineCases.class,
+  ConfinementCases.class,
+  HiddenSecretCases.class
+})
 public class OrdinaryMachinesIT {
 
   @ClassRule
@@ -23,6 +28,9 @@ public class OrdinaryMachinesIT {
           // The cases choose the owners of their notes.
           Launcher.with(Unusual.FIXED_OWNERS),
           "1:zeppelin.cluster.labels=one",
+          "2:zeppelin.cluster.labels=two",
+          // Zeppelin's default.
+          "zeppelin.search.index.path=/tmp/zeppelin-index",
           // A process is warmed, whatever else runs on this host.
           "zeppelin.cluster.warm.memory.fraction=1",
           // A paused server keeps its session.

@@ -52,7 +52,7 @@ final class StartedClusters {
     Map<Path, byte[]> logs = new HashMap<>();
     for (int server = 1; Files.isDirectory(dir.resolve("n" + server + "/logs")); server++) {
       List<Path> files;
-      try (Stream<Path> all = Files.list(dir.resolve("n" + server + "/logs"))) {
+      try (Stream<Path> all = Files.walk(dir.resolve("n" + server + "/logs"))) {
         files = all.filter(Files::isRegularFile).collect(Collectors.toList());
       }
       for (Path file : files) {

@@ -35,7 +35,17 @@ public interface ClusterProcesses {
    *
    * @return null when Zeppelin must ask {@code spark-submit}
    */
-  String scalaVersion(String sparkHome);
+  String scalaVersion(String sparkHome, Map<String, String> environment) throws IOException;
+
+  /**
+   * Returns the command that runs the script of a launch confined, or null if it is exempt.
+   *
+   * @param environment is changed to that of the returned command
+   * @throws IOException if this machine cannot confine a process
+   */
+  List<String> confine(
+      ExecRemoteInterpreterProcess process, List<String> command, Map<String, String> environment)
+      throws IOException;
 
   /** Called before Zeppelin runs the script that launches the process. */
   void launching(ExecRemoteInterpreterProcess process);

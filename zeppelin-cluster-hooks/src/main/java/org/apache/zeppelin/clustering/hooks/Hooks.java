@@ -414,7 +414,7 @@ public final class Hooks {
         Hook.forPurpose("know Spark's Scala version without a JVM")
             .whereThere()
             .in("interpreter.launcher.SparkInterpreterLauncher")
-            .methodFrom("detectSparkScalaVersion", STRING)
+            .methodFrom("detectSparkScalaVersion", STRING, "java.util.Map")
             .returning(STRING)
             .advice("LaunchHooks$Scala"));
     hooks.add(
@@ -423,6 +423,15 @@ public final class Hooks {
             .in("interpreter.remote.ExecRemoteInterpreterProcess")
             .method("start", STRING)
             .advice("LaunchHooks$Script"));
+    hooks.add(
+        Hook.forPurpose("confine a process")
+            .in("interpreter.remote.ExecRemoteInterpreterProcess$InterpreterProcessLauncher")
+            .method(
+                Hook.CONSTRUCTOR,
+                "org.apache.zeppelin.interpreter.remote.ExecRemoteInterpreterProcess",
+                "org.apache.commons.exec.CommandLine",
+                "java.util.Map")
+            .advice("LaunchHooks$Command"));
     hooks.add(
         Hook.forPurpose("give processes that start together different ports")
             .whereThere()

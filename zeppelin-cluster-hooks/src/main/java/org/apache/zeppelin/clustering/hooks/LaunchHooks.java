@@ -3,10 +3,13 @@ package org.apache.zeppelin.clustering.hooks;
 
 import java.io.File;
 import java.io.IOException;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import net.bytebuddy.asm.Advice;
+import org.apache.commons.exec.CommandLine;
 import org.apache.zeppelin.interpreter.remote.ExecRemoteInterpreterProcess;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreterManagedProcess;
 import org.apache.zeppelin.interpreter.thrift.LibraryMetadata;
@@ -18,9 +21,11 @@ final class LaunchHooks {
 
   static final class Scala {
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
-    static String enter(@Advice.Argument(0) String sparkHome) {
+    static String enter(
+        @Advice.Argument(0) String sparkHome, @Advice.Argument(1) Map<String, String> environment)
+        throws IOException {
       Cluster cluster = ClusterHooks.cluster();
-      return cluster == null ? null : cluster.processes().scalaVersion(sparkHome);
+      return cluster == null ? null : cluster.processes().scalaVersion(sparkHome, environment);
     }
 
     @Advice.OnMethodExit
@@ -37,6 +42,27 @@ final class LaunchHooks {
       Cluster cluster = ClusterHooks.cluster();
       if (cluster != null) {
         cluster.processes().launching(process);
+      }
+    }
+  }
+
+  static final class Command {
+    @Advice.OnMethodEnter
+    static void enter(
+        @Advice.Argument(0) ExecRemoteInterpreterProcess process,
+        @Advice.Argument(value = 1, readOnly = false) CommandLine command,
+        @Advice.Argument(value = 2, readOnly = false) Map<String, String> environment)
+        throws IOException {
+      Cluster cluster = ClusterHooks.cluster();
+      if (cluster != null) {
+        // A copy, because Zeppelin later reads variables from the map of the process.
+        environment = new HashMap<>(environment);
+        List<String> words =
+            cluster.processes().confine(process, Arrays.asList(command.toStrings()), environment);
+        if (words != null) {
+          command = new CommandLine(words.get(0));
+          command.addArguments(words.subList(1, words.size()).toArray(new String[0]), false);
+        }
       }
     }
   }

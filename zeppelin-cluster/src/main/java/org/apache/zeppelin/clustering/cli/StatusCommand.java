@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.cli;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.cli.client.ExitStatus;
 import org.apache.zeppelin.clustering.cli.client.Json;
 import org.apache.zeppelin.clustering.words.Words;
@@ -73,6 +74,15 @@ final class StatusCommand extends ReadCommand {
       text.append(table);
     }
 
+    String open =
+        status.get("processes").items().stream()
+            .filter(each -> !each.get("confined").isAbsent() && !each.get("confined").isTrue())
+            .map(each -> Words.printable(each.get("interpreterGroupId").text()))
+            .collect(Collectors.joining(", "));
+    if (!open.isEmpty()) {
+      line(text, "");
+      line(text, "Processes that are not confined: " + open);
+    }
     for (Json start : status.get("waiting").items()) {
       line(text, "");
       text.append(waiting(start, now));

@@ -31,6 +31,7 @@ final class ZeppelinJvm {
           "  case $option in",
           // They would open the JMX port of the server a second time.
           "    -Dcom.sun.management.*) ;;",
+          "    -XX:?DisableAttachMechanism | -XX:?PerfDisableSharedMem | \\",
           "    -D* | @*/zeppelin-cluster.options) properties+=(\"$option\") ;;",
           "  esac",
           "done",
@@ -68,7 +69,12 @@ final class ZeppelinJvm {
    */
   int run(List<String> main, String input, PrintWriter out)
       throws IOException, InterruptedException {
-    Path directory = Files.createTempDirectory("zeppelin-cluster");
+    // Paragraphs can change the files of the server's user in /tmp.
+    Path account = Path.of(System.getProperty("user.home"));
+    Path directory =
+        Files.isWritable(account)
+            ? Files.createTempDirectory(account, ".zeppelin-cluster")
+            : Files.createTempDirectory("zeppelin-cluster");
     Path script = directory.resolve(SCRIPT_NAME);
     try {
       Files.writeString(script, SCRIPT);

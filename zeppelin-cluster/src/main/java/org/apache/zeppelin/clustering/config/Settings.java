@@ -273,13 +273,22 @@ public final class Settings {
                   + " machines can reach its ports. Everybody who can reach these ports can then"
                   + " run code on the server.");
 
+  public static final Setting<Boolean> INTERPRETER_CONFINE =
+      SECURITY
+          .overridable("zeppelin.cluster.interpreter.confine", Types.FLAG, "true")
+          .text(
+              "With logins: whether interpreter processes are kept from the notes, secrets and"
+                  + " programs of their server. If false, each user can read and change them. An"
+                  + " interpreter property of the same name overrides this; %conf cannot.");
+
   public static final Setting<Boolean> INTERPRETER_CONF_ENVIRONMENT =
       SECURITY
           .same("zeppelin.cluster.interpreter.conf.environment", Types.FLAG, "true")
           .text(
               "Whether %conf paragraphs may set environment variables, such as SPARK_HOME,"
-                  + " and zeppelin.interpreter.launcher. With these, a user can run programs as"
-                  + " the server's user. If false, this server refuses to start such a process.");
+                  + " and zeppelin.interpreter.launcher. With these, a user can run any program in"
+                  + " place of the interpreter. If false, this server refuses to start such a"
+                  + " process.");
 
   public static final Setting<String> INTERPRETER_TLS =
       SECURITY

@@ -96,7 +96,7 @@ public final class Operations {
         "Answering requests",
         "for",
         "Pages and programs wait, or get errors.",
-        "If requests hang, take a thread dump with jstack, and restart the server."),
+        "If requests hang, take a thread dump with kill -QUIT, and restart the server."),
 
     // The probes, which stand in for users while nobody works.
     PROBE("Calling other servers", "to", "Edits and runs that need both servers fail.", PORT),

@@ -23,6 +23,11 @@ public interface LocalProcess {
   /** True if an administrator started the process and the setting only names its address. */
   boolean existing();
 
+  /** True if this server has launched the process so that it cannot reach the server's files. */
+  default boolean isConfined() {
+    return false;
+  }
+
   /** Checks whether the process lives. Without a pid, this can block for a second. */
   Probe.Outcome probe();
 

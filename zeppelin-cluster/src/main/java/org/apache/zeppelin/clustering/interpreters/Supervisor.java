@@ -30,6 +30,7 @@ import org.apache.zeppelin.clustering.interpreters.life.ProcessLife;
 import org.apache.zeppelin.clustering.interpreters.life.ProcessLife.Phase;
 import org.apache.zeppelin.clustering.interpreters.life.Situation;
 import org.apache.zeppelin.clustering.interpreters.life.StopCause;
+import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
@@ -265,7 +266,11 @@ public final class Supervisor {
   RunningProcess launched(Row<ProcessEntry> claim, LocalProcess process)
       throws StaleException, IOException {
     ProcessRef ref = ProcessCommands.ref(claim);
-    Consumer<ProcessEntry> address = ProcessCommands.address(process, System.currentTimeMillis());
+    boolean confined =
+        process.isConfined() && metadata.local().format().number() >= Format.SAFE_DEFAULTS;
+    Consumer<ProcessEntry> address =
+        ProcessCommands.address(process, System.currentTimeMillis())
+            .andThen(confined ? entry -> entry.setConfined(true) : entry -> {});
     try {
       Phase phase =
           await(

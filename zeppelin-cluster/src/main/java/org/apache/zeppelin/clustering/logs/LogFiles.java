@@ -68,7 +68,8 @@ public final class LogFiles {
   private LogPart read(Path file, String prefix, long offset) throws RefusedException {
     try {
       Path real = file.toRealPath();
-      if (!own().getParent().toRealPath().equals(real.getParent())
+      // A confined process has a directory of its own in there.
+      if (!real.startsWith(own().getParent().toRealPath())
           || !real.getFileName().toString().startsWith(prefix)
           || !Files.isRegularFile(real, LinkOption.NOFOLLOW_LINKS)) {
         throw new RefusedException(file + " is not a log file in Zeppelin's log directory");

@@ -135,6 +135,9 @@ final class StatusLists {
       ADDRESSES.forEach(json::remove);
     }
     json.addProperty("user", process.getUserName());
+    if (viewer.isLoggedIn()) {
+      json.addProperty("confined", process.isConfined());
+    }
     json.addProperty("runs", runs(process.getInterpreterGroupId()));
     ProcessDetails details = reports.details(entry);
     // The note that started the process is known before its manager reports.

@@ -27,6 +27,11 @@ final class Viewer {
     return admin;
   }
 
+  /** False on a server without logins. */
+  boolean isLoggedIn() {
+    return !name.equals("anonymous");
+  }
+
   /** Returns whether the user may see what was started for this user. */
   boolean sees(String user) {
     return admin || name.equals(user);

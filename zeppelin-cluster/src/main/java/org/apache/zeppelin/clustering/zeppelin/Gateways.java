@@ -55,8 +55,8 @@ import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
 import org.apache.zeppelin.clustering.zeppelin.cron.QuartzJobs;
 import org.apache.zeppelin.clustering.zeppelin.events.EventConnections;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.AnnouncedAddress;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.ConfinedLaunches;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.CurrentParagraph;
-import org.apache.zeppelin.clustering.zeppelin.interpreters.WithheldFiles;
 import org.apache.zeppelin.clustering.zeppelin.jobs.Jobs;
 import org.apache.zeppelin.clustering.zeppelin.login.LoginGateway;
 import org.apache.zeppelin.clustering.zeppelin.notes.NoteLimit;
@@ -156,7 +156,7 @@ final class Gateways implements AutoCloseable {
             new AnnouncedAddress(settings.ownHost(), settings.servers()),
             settings.zeppelin(),
             settings.config().get(Settings.DIR),
-            new WithheldFiles(settings.config()),
+            new ConfinedLaunches(settings.zeppelin(), settings.config()),
             connections,
             joined);
 

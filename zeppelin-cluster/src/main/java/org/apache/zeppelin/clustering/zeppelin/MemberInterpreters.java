@@ -36,6 +36,7 @@ import org.apache.zeppelin.clustering.zeppelin.events.EventGuard;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.AngularVariables;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.AttachedProcesses;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ConfParagraphs;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.ConfinedLaunches;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.FormerProcesses;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.InterpreterCloser;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.InterpreterProcessProvider;
@@ -144,7 +145,8 @@ final class MemberInterpreters implements AutoCloseable {
                             configured
                                 .zeppelin()
                                 .getString(ConfVars.ZEPPELIN_SERVER_KERBEROS_KEYTAB))),
-            configured.config().get(Settings.INTERPRETER_CONF_ENVIRONMENT));
+            configured.config().get(Settings.INTERPRETER_CONF_ENVIRONMENT),
+            new ConfinedLaunches(configured.zeppelin(), configured.config()));
     this.cluster =
         parts.add(
             new InterpreterCluster(

@@ -11,16 +11,17 @@ import java.util.Optional;
 import java.util.Properties;
 import org.apache.thrift.TException;
 import org.apache.thrift.server.TServer;
+import org.apache.zeppelin.clustering.confinement.ConfinedCommand;
 import org.apache.zeppelin.clustering.hooks.ClusterProcesses;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.applications.LaunchMark;
 import org.apache.zeppelin.clustering.zeppelin.events.EventConnections;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.AnnouncedAddress;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.ConfinedLaunches;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.LaunchShortcuts;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.PodJar;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ProcessIdentity;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ProcessPorts;
-import org.apache.zeppelin.clustering.zeppelin.interpreters.WithheldFiles;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.YarnClient;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.YarnLaunch;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
@@ -38,7 +39,7 @@ final class ProcessGateway implements ClusterProcesses {
   private final AnnouncedAddress address;
   private final ZeppelinConfiguration configuration;
   private final Path directory;
-  private final WithheldFiles withheld;
+  private final ConfinedLaunches confinement;
   private final EventConnections connections;
   private final JoinedMember joined;
   private final ProcessPorts ports = new ProcessPorts();
@@ -52,14 +53,14 @@ final class ProcessGateway implements ClusterProcesses {
       AnnouncedAddress address,
       ZeppelinConfiguration configuration,
       Path directory,
-      WithheldFiles withheld,
+      ConfinedLaunches confinement,
       EventConnections connections,
       JoinedMember joined) {
     this.self = self;
     this.address = address;
     this.configuration = configuration;
     this.directory = directory;
-    this.withheld = withheld;
+    this.confinement = confinement;
     this.connections = connections;
     this.joined = joined;
   }
@@ -76,8 +77,24 @@ final class ProcessGateway implements ClusterProcesses {
   }
 
   @Override
-  public String scalaVersion(String sparkHome) {
-    return LaunchShortcuts.scalaVersion(sparkHome).orElse(null);
+  public String scalaVersion(String sparkHome, Map<String, String> environment) throws IOException {
+    Optional<String> known = LaunchShortcuts.scalaVersion(sparkHome);
+    return known.isEmpty() && confinement.confines(environment)
+        ? confinement.scalaVersion(sparkHome, environment)
+        : known.orElse(null);
+  }
+
+  @Override
+  public List<String> confine(
+      ExecRemoteInterpreterProcess process, List<String> command, Map<String, String> environment)
+      throws IOException {
+    if (!confinement.confines(environment)) {
+      return null;
+    }
+    ConfinedCommand confined = confinement.script(process, command);
+    environment.clear();
+    environment.putAll(confined.environment());
+    return confined.words();
   }
 
   @Override
@@ -88,7 +105,7 @@ final class ProcessGateway implements ClusterProcesses {
 
   @Override
   public boolean withholds(File file) {
-    return withheld.contains(file.toPath());
+    return confinement.withheld().contains(file.toPath());
   }
 
   @Override

@@ -4,7 +4,9 @@ package org.apache.zeppelin.clustering.zeppelin;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Optional;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.heap.HeapRoom;
 import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.hooks.BodyParts;
@@ -53,8 +55,9 @@ final class StoredExports implements RestGateway.Exports {
 
   private Optional<BodyParts> stored(String noteId) throws IOException {
     joined.await().saver().flush(noteId);
+    Path directory = services.settings().config().get(Settings.DIR);
     if (services.storage().isPresent()) {
-      return Optional.of(new ExportBody(services.storage().get().stream(noteId), UTF_8));
+      return Optional.of(new ExportBody(services.storage().get().stream(noteId), UTF_8, directory));
     }
     Streamed file =
         shared.stream(noteId)
@@ -62,7 +65,7 @@ final class StoredExports implements RestGateway.Exports {
                 () ->
                     new IOException(
                         "The note cannot be loaded. Ask an administrator for its file in the storage"));
-    return Optional.of(new ExportBody(file, shared.encoding()));
+    return Optional.of(new ExportBody(file, shared.encoding(), directory));
   }
 
   private long length(String noteId) throws IOException {

@@ -11,6 +11,7 @@ import org.apache.zeppelin.clustering.zeppelin.check.StartCheck;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
 import org.apache.zeppelin.clustering.zeppelin.config.IdleWebThreads;
 import org.apache.zeppelin.clustering.zeppelin.config.MenuEntry;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.ConfinedLaunches;
 import org.apache.zeppelin.clustering.zeppelin.release.Releases;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.clustering.zeppelin.services.SharedClusterException;
@@ -48,6 +49,7 @@ public final class ZeppelinStarter implements ClusterStarter {
     if (module == null) {
       MenuEntry.add(configuration, settings.config().get(Settings.PAGE_FAILOVER));
     }
+    new ConfinedLaunches(configuration, settings.config()).moveSearchIndex();
     module = ClusterModule.create(settings, zeppelin);
     return Optional.of(module);
   }

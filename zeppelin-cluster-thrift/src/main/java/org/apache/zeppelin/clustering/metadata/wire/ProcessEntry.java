@@ -32,6 +32,7 @@ public class ProcessEntry implements org.apache.thrift.TBase<ProcessEntry, Proce
   private static final org.apache.thrift.protocol.TField SILENT_FIELD_DESC = new org.apache.thrift.protocol.TField("silent", org.apache.thrift.protocol.TType.BOOL, (short)17);
   private static final org.apache.thrift.protocol.TField LAUNCHER_FIELD_DESC = new org.apache.thrift.protocol.TField("launcher", org.apache.thrift.protocol.TType.STRING, (short)18);
   private static final org.apache.thrift.protocol.TField PROPERTIES_FIELD_DESC = new org.apache.thrift.protocol.TField("properties", org.apache.thrift.protocol.TType.STRUCT, (short)20);
+  private static final org.apache.thrift.protocol.TField CONFINED_FIELD_DESC = new org.apache.thrift.protocol.TField("confined", org.apache.thrift.protocol.TType.BOOL, (short)21);
 
   private static final org.apache.thrift.scheme.SchemeFactory STANDARD_SCHEME_FACTORY = new ProcessEntryStandardSchemeFactory();
   private static final org.apache.thrift.scheme.SchemeFactory TUPLE_SCHEME_FACTORY = new ProcessEntryTupleSchemeFactory();
@@ -55,6 +56,7 @@ public class ProcessEntry implements org.apache.thrift.TBase<ProcessEntry, Proce
   private boolean silent; // optional
   private @org.apache.thrift.annotation.Nullable java.lang.String launcher; // optional
   private @org.apache.thrift.annotation.Nullable PropertyDiff properties; // optional
+  private boolean confined; // optional
 
   /** The set of fields this struct contains, along with convenience methods for finding and manipulating them. */
   public enum _Fields implements org.apache.thrift.TFieldIdEnum {
@@ -120,7 +122,11 @@ public class ProcessEntry implements org.apache.thrift.TBase<ProcessEntry, Proce
     /**
      * What a %conf paragraph and the launcher have set for the process.
      */
-    PROPERTIES((short)20, "properties");
+    PROPERTIES((short)20, "properties"),
+    /**
+     * True if its launch has hidden the server's files from it. Needs format 14.
+     */
+    CONFINED((short)21, "confined");
 
     private static final java.util.Map<java.lang.String, _Fields> byName = new java.util.HashMap<java.lang.String, _Fields>();
 
@@ -174,6 +180,8 @@ public class ProcessEntry implements org.apache.thrift.TBase<ProcessEntry, Proce
           return LAUNCHER;
         case 20: // PROPERTIES
           return PROPERTIES;
+        case 21: // CONFINED
+          return CONFINED;
         default:
           return null;
       }
@@ -222,8 +230,9 @@ public class ProcessEntry implements org.apache.thrift.TBase<ProcessEntry, Proce
   private static final int __STARTTIMEMILLIS_ISSET_ID = 2;
   private static final int __EXISTING_ISSET_ID = 3;
   private static final int __SILENT_ISSET_ID = 4;
+  private static final int __CONFINED_ISSET_ID = 5;
   private byte __isset_bitfield = 0;
-  private static final _Fields[] optionals = {_Fields.HOST,_Fields.PORT,_Fields.PID,_Fields.START_TIME_MILLIS,_Fields.EXISTING,_Fields.WEB_URL,_Fields.SESSIONS,_Fields.LOST,_Fields.SILENT,_Fields.LAUNCHER,_Fields.PROPERTIES};
+  private static final _Fields[] optionals = {_Fields.HOST,_Fields.PORT,_Fields.PID,_Fields.START_TIME_MILLIS,_Fields.EXISTING,_Fields.WEB_URL,_Fields.SESSIONS,_Fields.LOST,_Fields.SILENT,_Fields.LAUNCHER,_Fields.PROPERTIES,_Fields.CONFINED};
   public static final java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> metaDataMap;
   static {
     java.util.Map<_Fields, org.apache.thrift.meta_data.FieldMetaData> tmpMap = new java.util.EnumMap<_Fields, org.apache.thrift.meta_data.FieldMetaData>(_Fields.class);
@@ -268,6 +277,8 @@ public class ProcessEntry implements org.apache.thrift.TBase<ProcessEntry, Proce
         new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.STRING)));
     tmpMap.put(_Fields.PROPERTIES, new org.apache.thrift.meta_data.FieldMetaData("properties", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
         new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, PropertyDiff.class)));
+    tmpMap.put(_Fields.CONFINED, new org.apache.thrift.meta_data.FieldMetaData("confined", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.FieldValueMetaData(org.apache.thrift.protocol.TType.BOOL)));
     metaDataMap = java.util.Collections.unmodifiableMap(tmpMap);
     org.apache.thrift.meta_data.FieldMetaData.addStructMetaDataMap(ProcessEntry.class, metaDataMap);
   }
@@ -366,6 +377,7 @@ public class ProcessEntry implements org.apache.thrift.TBase<ProcessEntry, Proce
     if (other.isSetProperties()) {
       this.properties = new PropertyDiff(other.properties);
     }
+    this.confined = other.confined;
   }
 
   @Override
@@ -399,6 +411,8 @@ public class ProcessEntry implements org.apache.thrift.TBase<ProcessEntry, Proce
     this.silent = false;
     this.launcher = null;
     this.properties = null;
+    setConfinedIsSet(false);
+    this.confined = false;
   }
 
   @org.apache.thrift.annotation.Nullable
@@ -965,6 +979,35 @@ public class ProcessEntry implements org.apache.thrift.TBase<ProcessEntry, Proce
     }
   }
 
+  /**
+   * True if its launch has hidden the server's files from it. Needs format 14.
+   */
+  public boolean isConfined() {
+    return this.confined;
+  }
+
+  /**
+   * True if its launch has hidden the server's files from it. Needs format 14.
+   */
+  public ProcessEntry setConfined(boolean confined) {
+    this.confined = confined;
+    setConfinedIsSet(true);
+    return this;
+  }
+
+  public void unsetConfined() {
+    __isset_bitfield = org.apache.thrift.EncodingUtils.clearBit(__isset_bitfield, __CONFINED_ISSET_ID);
+  }
+
+  /** Returns true if field confined is set (has been assigned a value) and false otherwise */
+  public boolean isSetConfined() {
+    return org.apache.thrift.EncodingUtils.testBit(__isset_bitfield, __CONFINED_ISSET_ID);
+  }
+
+  public void setConfinedIsSet(boolean value) {
+    __isset_bitfield = org.apache.thrift.EncodingUtils.setBit(__isset_bitfield, __CONFINED_ISSET_ID, value);
+  }
+
   @Override
   public void setFieldValue(_Fields field, @org.apache.thrift.annotation.Nullable java.lang.Object value) {
     switch (field) {
@@ -1120,6 +1163,14 @@ public class ProcessEntry implements org.apache.thrift.TBase<ProcessEntry, Proce
       }
       break;
 
+    case CONFINED:
+      if (value == null) {
+        unsetConfined();
+      } else {
+        setConfined((java.lang.Boolean)value);
+      }
+      break;
+
     }
   }
 
@@ -1184,6 +1235,9 @@ public class ProcessEntry implements org.apache.thrift.TBase<ProcessEntry, Proce
     case PROPERTIES:
       return getProperties();
 
+    case CONFINED:
+      return isConfined();
+
     }
     throw new java.lang.IllegalStateException();
   }
@@ -1234,6 +1288,8 @@ public class ProcessEntry implements org.apache.thrift.TBase<ProcessEntry, Proce
       return isSetLauncher();
     case PROPERTIES:
       return isSetProperties();
+    case CONFINED:
+      return isSetConfined();
     }
     throw new java.lang.IllegalStateException();
   }
@@ -1422,6 +1478,15 @@ public class ProcessEntry implements org.apache.thrift.TBase<ProcessEntry, Proce
         return false;
     }
 
+    boolean this_present_confined = true && this.isSetConfined();
+    boolean that_present_confined = true && that.isSetConfined();
+    if (this_present_confined || that_present_confined) {
+      if (!(this_present_confined && that_present_confined))
+        return false;
+      if (this.confined != that.confined)
+        return false;
+    }
+
     return true;
   }
 
@@ -1504,6 +1569,10 @@ public class ProcessEntry implements org.apache.thrift.TBase<ProcessEntry, Proce
     hashCode = hashCode * 8191 + ((isSetProperties()) ? 131071 : 524287);
     if (isSetProperties())
       hashCode = hashCode * 8191 + properties.hashCode();
+
+    hashCode = hashCode * 8191 + ((isSetConfined()) ? 131071 : 524287);
+    if (isSetConfined())
+      hashCode = hashCode * 8191 + ((confined) ? 131071 : 524287);
 
     return hashCode;
   }
@@ -1706,6 +1775,16 @@ public class ProcessEntry implements org.apache.thrift.TBase<ProcessEntry, Proce
         return lastComparison;
       }
     }
+    lastComparison = java.lang.Boolean.compare(isSetConfined(), other.isSetConfined());
+    if (lastComparison != 0) {
+      return lastComparison;
+    }
+    if (isSetConfined()) {
+      lastComparison = org.apache.thrift.TBaseHelper.compareTo(this.confined, other.confined);
+      if (lastComparison != 0) {
+        return lastComparison;
+      }
+    }
     return 0;
   }
 
@@ -1881,6 +1960,12 @@ public class ProcessEntry implements org.apache.thrift.TBase<ProcessEntry, Proce
       } else {
         sb.append(this.properties);
       }
+      first = false;
+    }
+    if (isSetConfined()) {
+      if (!first) sb.append(", ");
+      sb.append("confined:");
+      sb.append(this.confined);
       first = false;
     }
     sb.append(")");
@@ -2132,6 +2217,14 @@ public class ProcessEntry implements org.apache.thrift.TBase<ProcessEntry, Proce
               org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
             }
             break;
+          case 21: // CONFINED
+            if (schemeField.type == org.apache.thrift.protocol.TType.BOOL) {
+              struct.confined = iprot.readBool();
+              struct.setConfinedIsSet(true);
+            } else { 
+              org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
+            }
+            break;
           default:
             org.apache.thrift.protocol.TProtocolUtil.skip(iprot, schemeField.type);
         }
@@ -2270,6 +2363,11 @@ public class ProcessEntry implements org.apache.thrift.TBase<ProcessEntry, Proce
           oprot.writeFieldEnd();
         }
       }
+      if (struct.isSetConfined()) {
+        oprot.writeFieldBegin(CONFINED_FIELD_DESC);
+        oprot.writeBool(struct.confined);
+        oprot.writeFieldEnd();
+      }
       oprot.writeFieldStop();
       oprot.writeStructEnd();
     }
@@ -2330,7 +2428,10 @@ public class ProcessEntry implements org.apache.thrift.TBase<ProcessEntry, Proce
       if (struct.isSetProperties()) {
         optionals.set(10);
       }
-      oprot.writeBitSet(optionals, 11);
+      if (struct.isSetConfined()) {
+        optionals.set(11);
+      }
+      oprot.writeBitSet(optionals, 12);
       if (struct.isSetHost()) {
         oprot.writeString(struct.host);
       }
@@ -2377,6 +2478,9 @@ public class ProcessEntry implements org.apache.thrift.TBase<ProcessEntry, Proce
       if (struct.isSetProperties()) {
         struct.properties.write(oprot);
       }
+      if (struct.isSetConfined()) {
+        oprot.writeBool(struct.confined);
+      }
     }
 
     @Override
@@ -2398,7 +2502,7 @@ public class ProcessEntry implements org.apache.thrift.TBase<ProcessEntry, Proce
       struct.setManagerIsSet(true);
       struct.managerSession = iprot.readString();
       struct.setManagerSessionIsSet(true);
-      java.util.BitSet incoming = iprot.readBitSet(11);
+      java.util.BitSet incoming = iprot.readBitSet(12);
       if (incoming.get(0)) {
         struct.host = iprot.readString();
         struct.setHostIsSet(true);
@@ -2463,6 +2567,10 @@ public class ProcessEntry implements org.apache.thrift.TBase<ProcessEntry, Proce
         struct.properties = new PropertyDiff();
         struct.properties.read(iprot);
         struct.setPropertiesIsSet(true);
+      }
+      if (incoming.get(11)) {
+        struct.confined = iprot.readBool();
+        struct.setConfinedIsSet(true);
       }
     }
   }

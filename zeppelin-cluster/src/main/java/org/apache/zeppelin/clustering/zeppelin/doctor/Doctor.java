@@ -135,6 +135,7 @@ public final class Doctor {
       installation(settings);
       ScheduleCheck.check(settings.config().get(Settings.DIR), findings);
       secret(settings);
+      ConfinementCheck.check(settings, findings);
       new LoginFiles(Path.of(configuration.getShiroPath())).check(findings);
       new ApplicationCheck(configuration, findings).run();
       Pods.shortcomings(configuration, settings.config().get(Settings.PODS_OWNER))
@@ -192,7 +193,9 @@ public final class Doctor {
   /** Adds only a note, because a team whose members trust each other needs no remedy. */
   private void secret(ClusterSettings settings) {
     Optional<Path> file = settings.security().keyFile();
-    if (file.isPresent() && !settings.zeppelin().getShiroPath().isBlank()) {
+    if (file.isPresent()
+        && !settings.zeppelin().getShiroPath().isBlank()
+        && !ConfinementCheck.applies(settings)) {
       String runner = System.getenv().getOrDefault(SecretCheck.RUNNER, "");
       new SecretCheck(SecretCheck::execute)
           .warning(file.get(), runner, settings.config().get(Settings.INTERPRETER_CONF_ENVIRONMENT))

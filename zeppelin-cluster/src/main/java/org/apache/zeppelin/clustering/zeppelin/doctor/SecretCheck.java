@@ -26,7 +26,7 @@ final class SecretCheck {
   private static final Pattern SUDO = Pattern.compile("(/\\S*/sudo -n -E -H -u (\\S+)) \\S+");
   private static final String REMEDY =
       ". With this file, a user can act as a server, and so as any other user. Unless you trust all"
-          + " users, follow \"Keep the secret from paragraphs\" in docs/security.md";
+          + " users, follow \"Confined paragraphs\" in docs/security.md";
 
   private final ToIntFunction<List<String>> commands;
 
@@ -48,7 +48,7 @@ final class SecretCheck {
   private Optional<String> exposure(Path secret, String runner, boolean confEnvironment) {
     String read = "paragraphs on this machine can read " + secret;
     if (runner.isBlank() || runner.matches("(\\S*/)?bin/interpreter\\.sh")) {
-      return Optional.of(read + ": interpreters start as the server's user");
+      return Optional.of(read + ": zeppelin.cluster.interpreter.confine is false");
     }
     if (confEnvironment) {
       return Optional.of(

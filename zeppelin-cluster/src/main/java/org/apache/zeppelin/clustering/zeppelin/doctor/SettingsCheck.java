@@ -84,6 +84,7 @@ final class SettingsCheck {
     if (keys.stream().anyMatch(key -> key.matches(".*\\.(addr|port|bind)"))) {
       ports(settings, findings);
     }
+    ConfinementCheck.check(settings, findings);
     settings.bindWarning().ifPresent(findings::note);
     settings.problems().forEach(findings::noteSentences);
     settings.warnings().forEach(findings::note);

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.interpreters.PropertyDiffs;
 
 /**
@@ -21,6 +22,13 @@ final class ConfEnvironment {
   private static final Pattern RESERVED =
       Pattern.compile(VARIABLE.pattern() + "|zeppelin\\.interpreter\\.launcher");
 
+  private static final Pattern SWITCH =
+      Pattern.compile(Pattern.quote(Settings.INTERPRETER_CONFINE.key()));
+
+  private static final Pattern UPLOADED =
+      Pattern.compile(
+          "zeppelin\\.yarn\\.dist\\.(files|archives)|(HADOOP|HIVE)_CONF_DIR|FLINK_HOME");
+
   private ConfEnvironment() {}
 
   /**
@@ -31,10 +39,39 @@ final class ConfEnvironment {
   static void requireUnchanged(
       Map<String, String> ofSetting, Map<String, String> requested, String user)
       throws IOException {
-    refuse(
-        changed(ofSetting, requested, RESERVED)
-            .filter(name -> !isFilledIn(ofSetting.get(name), requested.get(name), user)),
-        "zeppelin.cluster.interpreter.conf.environment is false");
+    requireUnchanged(
+        ofSetting, requested, user, "zeppelin.cluster.interpreter.conf.environment is false");
+  }
+
+  static void requireUnchanged(
+      Map<String, String> ofSetting, Map<String, String> requested, String user, String reason)
+      throws IOException {
+    refuse(chosen(ofSetting, requested, user, RESERVED), reason);
+  }
+
+  /**
+   * Fails if the requested properties change the switch of the confinement, or name files that the
+   * server itself would read.
+   *
+   * @param uploads whether Zeppelin's launcher for YARN starts the process
+   */
+  static void requireConfinable(
+      Map<String, String> ofSetting, Map<String, String> requested, String user, boolean uploads)
+      throws IOException {
+    refuse(chosen(ofSetting, requested, user, SWITCH), "it protects the server");
+    if (uploads) {
+      refuse(
+          chosen(ofSetting, requested, user, UPLOADED)
+              .filter(name -> !name.endsWith(".archives") || requested.get(name).contains("file:")),
+          "the server would read these files of its own machine");
+    }
+  }
+
+  /** The names whose value a user has chosen. */
+  private static Stream<String> chosen(
+      Map<String, String> ofSetting, Map<String, String> requested, String user, Pattern names) {
+    return changed(ofSetting, requested, names)
+        .filter(name -> !isFilledIn(ofSetting.get(name), requested.get(name), user));
   }
 
   /**

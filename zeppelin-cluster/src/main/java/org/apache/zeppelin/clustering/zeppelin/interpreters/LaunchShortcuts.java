@@ -104,9 +104,13 @@ public final class LaunchShortcuts {
     }
   }
 
+  static Path startupPath(Path directory) {
+    return directory.resolve(STARTUP_FILE);
+  }
+
   /** Writes the file unless it is up to date, and returns its absolute path. */
   private static String startupFile(Path directory) throws IOException {
-    File file = directory.resolve(STARTUP_FILE).toFile();
+    File file = startupPath(directory).toFile();
     if (!file.exists() || !text(file).equals(STARTUP)) {
       new DurableFiles().replace(file.toPath(), STARTUP.getBytes(StandardCharsets.UTF_8));
     }

@@ -35,7 +35,7 @@ final class ProcessJars {
         .filter(Files::exists);
   }
 
-  private static Path module() {
+  static Path module() {
     return Path.of(
         URI.create(
             ProcessJars.class.getProtectionDomain().getCodeSource().getLocation().toString()));

@@ -30,6 +30,12 @@ final class SiteSettings {
       List.of(SPARK_OPTIONS, "SPARK_CONF_DIR", "SPARK_HOME", FLINK_CONF_DIR);
   private static final long SCRIPT_SECONDS = 30;
 
+  /** Prepares a command of a launch. */
+  @FunctionalInterface
+  interface Programs {
+    ProcessBuilder prepare(List<String> command, Map<String, String> variables) throws IOException;
+  }
+
   private final Map<String, String> variables;
 
   private SiteSettings(Map<String, String> variables) {
@@ -57,10 +63,10 @@ final class SiteSettings {
 
   /**
    * Runs {@code zeppelin-env.sh} as the start script does. It can replace a variable of the
-   * setting, and set one that the server does not have. Only for the variables of a launch that is
-   * allowed, because they can choose programs.
+   * setting, and set one that the server does not have. The variables can choose programs, so the
+   * script must be confined like the launch.
    */
-  SiteSettings asInTheStartScript() throws IOException {
+  SiteSettings asInTheStartScript(Programs programs) throws IOException {
     Path script = Path.of(variable("ZEPPELIN_CONF_DIR"), "zeppelin-env.sh");
     if (variable("ZEPPELIN_CONF_DIR").isEmpty() || !Files.isRegularFile(script)) {
       return this;
@@ -69,8 +75,8 @@ final class SiteSettings {
         VARIABLES.stream()
             .map(name -> "\"${" + name + "-}\"")
             .collect(Collectors.joining(" ", ". \"$0\" </dev/null >&2; printf '%s\\0' ", ""));
-    ProcessBuilder builder = new ProcessBuilder("bash", "-c", command, script.toString());
-    builder.environment().putAll(variables);
+    ProcessBuilder builder =
+        programs.prepare(List.of("bash", "-c", command, script.toString()), variables);
     Process shell = builder.redirectError(ProcessBuilder.Redirect.DISCARD).start();
     try {
       if (!shell.waitFor(SCRIPT_SECONDS, TimeUnit.SECONDS)) {
@@ -89,6 +95,13 @@ final class SiteSettings {
     } finally {
       shell.destroyForcibly();
     }
+  }
+
+  /** Prepares a command that is not confined. */
+  static ProcessBuilder plain(List<String> command, Map<String, String> variables) {
+    ProcessBuilder builder = new ProcessBuilder(command);
+    builder.environment().putAll(variables);
+    return builder;
   }
 
   /** The value that {@code spark-submit} would use, or an empty text. */

@@ -124,10 +124,13 @@ public enum YarnLaunch {
    *
    * @param environment that of this server
    */
-  SiteSettings site(Map<String, String> properties, Map<String, String> environment)
+  SiteSettings site(
+      Map<String, String> properties,
+      Map<String, String> environment,
+      SiteSettings.Programs programs)
       throws IOException {
     SiteSettings given = SiteSettings.of(properties, environment);
-    return this == ZEPPELIN ? given : given.asInTheStartScript();
+    return this == ZEPPELIN ? given : given.asInTheStartScript(programs);
   }
 
   /** False if the process is on this machine. */

@@ -49,6 +49,7 @@ final class ZeppelinProcess implements LocalProcess {
   private final PropertyDiff properties;
   private final Optional<SiteSettings> site;
   private final Consumer<RemoteInterpreterProcess> disconnect;
+  private volatile boolean confined;
 
   /**
    * @param marked true for an application that is killed if it outlives its entry
@@ -73,6 +74,17 @@ final class ZeppelinProcess implements LocalProcess {
     this.handle = handle;
     this.existing = existing;
     this.marked = marked;
+  }
+
+  /** Records the decision of the launch, and returns this. */
+  ZeppelinProcess confined(boolean value) {
+    confined = value;
+    return this;
+  }
+
+  @Override
+  public boolean isConfined() {
+    return confined;
   }
 
   @Override

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -15,6 +16,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.thrift.TException;
+import org.apache.zeppelin.clustering.hooks.ServerSecrets;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.GroupRequest;
 import org.apache.zeppelin.clustering.interpreters.LaunchedProcess;
@@ -65,6 +67,7 @@ public final class ZeppelinProcesses implements LocalInterpreters {
   private final LocalLibraries libraries = new LocalLibraries();
   private final Optional<ResourceManager> yarn;
   private final boolean confEnvironment;
+  private final ConfinedLaunches confinement;
 
   /**
    * @param serverId this server's id, which is put in the environment of each launched process
@@ -79,7 +82,8 @@ public final class ZeppelinProcesses implements LocalInterpreters {
       Launches launches,
       ProcessLinks links,
       Optional<ResourceManager> yarn,
-      boolean confEnvironment) {
+      boolean confEnvironment,
+      ConfinedLaunches confinement) {
     this.serverId = serverId;
     this.settings = settings;
     this.groups = groups;
@@ -89,6 +93,7 @@ public final class ZeppelinProcesses implements LocalInterpreters {
     this.links = links;
     this.yarn = yarn;
     this.confEnvironment = confEnvironment;
+    this.confinement = confinement;
   }
 
   @Override
@@ -119,6 +124,9 @@ public final class ZeppelinProcesses implements LocalInterpreters {
         && Releases.present().restrictsConfWithImpersonation()) {
       ConfEnvironment.requireNoVariables(ofSetting, request.properties(), request.userName());
     }
+    Optional<Boolean> confined = confinement.decide(setting, ofSetting, request);
+    Map<String, String> overrides = new HashMap<>();
+    confined.ifPresent(value -> overrides.put(ConfinedLaunches.VARIABLE, value.toString()));
     Properties properties = new Properties();
     properties.putAll(request.properties());
     // The path of the interpreter's libraries is this server's, not that of the requesting server.
@@ -133,9 +141,13 @@ public final class ZeppelinProcesses implements LocalInterpreters {
       Optional<SiteSettings> site = Optional.empty();
       if (onYarn.isPresent()) {
         yarn.ifPresent(manager -> manager.expect(request.userName()));
-        site = Optional.of(onYarn.get().site(request.properties(), System.getenv()));
+        Map<String, String> decided = new HashMap<>(request.properties());
+        decided.putAll(overrides);
+        Map<String, String> inherited = new HashMap<>(System.getenv());
+        ServerSecrets.removeFromEnvironment(inherited, System.getenv());
+        site = Optional.of(onYarn.get().site(decided, inherited, confinement::program));
       }
-      Map<String, String> overrides =
+      overrides.putAll(
           onYarn.isEmpty()
               ? (isPod(setting) ? PodMarks.overrides(request) : Map.<String, String>of())
               : onYarn
@@ -145,7 +157,7 @@ public final class ZeppelinProcesses implements LocalInterpreters {
                       site.orElseThrow(),
                       ProcessJars.small(),
                       request.tags(),
-                      request.processName());
+                      request.processName()));
       properties.putAll(overrides);
       Optional.ofNullable(overrides.get(YarnLaunch.PROCESS_NAME)).ifPresent(launch::expect);
       RemoteInterpreterProcess process =
@@ -172,14 +184,15 @@ public final class ZeppelinProcesses implements LocalInterpreters {
                 request.settingName(), group.getId(), process.getHost(), process.getPort(), false);
       }
       return new ZeppelinProcess(
-          group.getId(),
-          process,
-          handle,
-          existing,
-          !request.tags().isEmpty(),
-          PropertyDiffs.between(ofSetting, InterpreterProcessProvider.strings(properties)),
-          site,
-          links::disconnect);
+              group.getId(),
+              process,
+              handle,
+              existing,
+              !request.tags().isEmpty(),
+              PropertyDiffs.between(ofSetting, InterpreterProcessProvider.strings(properties)),
+              site,
+              links::disconnect)
+          .confined(confined.orElse(false));
     } catch (IOException | RuntimeException e) {
       // Zeppelin keeps the process object of a failed start, and the next start must not reuse it.
       discard(group, older);

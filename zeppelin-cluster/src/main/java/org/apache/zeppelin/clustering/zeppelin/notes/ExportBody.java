@@ -42,10 +42,11 @@ public final class ExportBody implements BodyParts {
   private final long bytes;
 
   /**
+   * @param directory for a temporary file; not /tmp, which paragraphs can read
    * @throws IOException also if the personal copies of users cannot be left out
    */
-  public ExportBody(Streamed stored, Charset encoding) throws IOException {
-    Path name = Files.createTempFile("zeppelin-export-", null);
+  public ExportBody(Streamed stored, Charset encoding, Path directory) throws IOException {
+    Path name = Files.createTempFile(directory, "zeppelin-export-", null);
     try {
       // The mode follows these fields in the text.
       if (write(name, AsciiJson.of(stored, encoding), PRIVATE)) {

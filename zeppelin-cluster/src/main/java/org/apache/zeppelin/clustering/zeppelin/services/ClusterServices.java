@@ -122,6 +122,11 @@ public final class ClusterServices {
     this.report = new InstallReport(originals());
     this.edits = new OutsideEdits(originals(), report, settings.self());
 
+    File disk = config.get(Settings.DIR).toFile();
+    if (disk.isDirectory()) {
+      // In /tmp, a process of the previous start could replace the libraries that Netty unpacks.
+      System.setProperty("org.apache.ratis.thirdparty.io.netty.native.workdir", disk.getPath());
+    }
     this.tls = ClusterTls.open(settings.security());
     tls.ifPresent(own -> parts.onClose(own::close));
     this.metadataServer = parts.add(new MetadataServer(config, tls), MetadataServer::close);
@@ -144,7 +149,6 @@ public final class ClusterServices {
     servers.followDisk(metadataServer::disk);
     metadata.reportTo(servers.operations());
     tls.ifPresent(own -> servers.details().add(details -> addCertificate(own, details)));
-    File disk = config.get(Settings.DIR).toFile();
     servers
         .details()
         .add(

@@ -30,7 +30,7 @@ public class SecretCheckTest {
               throw new AssertionError(command);
             });
     for (String runner : List.of("", "bin/interpreter.sh", "/opt/zeppelin/bin/interpreter.sh")) {
-      expect("start as the server's user", check.warning(SECRET, runner, false));
+      expect("confine is false", check.warning(SECRET, runner, false));
     }
     expect("through %conf", check.warning(SECRET, RUNNER, true));
     expect("not the documented command", check.warning(SECRET, "/opt/runner.sh", false));

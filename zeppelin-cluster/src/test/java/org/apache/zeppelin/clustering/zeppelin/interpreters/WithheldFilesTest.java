@@ -37,7 +37,7 @@ public class WithheldFilesTest {
   }
 
   private boolean withholds(Path file) {
-    return new WithheldFiles(settings).contains(file);
+    return new WithheldFiles(settings, List.of()).contains(file);
   }
 
   @Test

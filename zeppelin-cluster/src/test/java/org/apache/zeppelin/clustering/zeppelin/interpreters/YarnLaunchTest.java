@@ -42,7 +42,11 @@ public class YarnLaunchTest {
       YarnLaunch launch, Map<String, String> properties, Map<String, String> environment)
       throws IOException {
     return launch.overrides(
-        properties, launch.site(properties, environment), Optional.of(Path.of(JAR)), OURS, "name");
+        properties,
+        launch.site(properties, environment, SiteSettings::plain),
+        Optional.of(Path.of(JAR)),
+        OURS,
+        "name");
   }
 
   private static Map<String, String> tagged(String className, Map<String, String> properties) {

@@ -19,7 +19,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.heap.Streamed;
+import org.junit.ClassRule;
 import org.junit.Test;
+import org.junit.rules.TemporaryFolder;
 
 /** The export of a note without a parser. */
 public class ExportBodyTest {
@@ -28,8 +30,12 @@ public class ExportBodyTest {
   private static final List<String> PIECES =
       List.of("a", ",", "\n", "\"", "\\", "<", "é", "€", "😀", "}", "  \"clusterPersonal\":");
 
+  @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
+
   private static String exported(String stored) throws IOException {
-    byte[] answer = new ExportBody(Streamed.of(stored.getBytes(UTF_8)), UTF_8).whole();
+    byte[] answer =
+        new ExportBody(Streamed.of(stored.getBytes(UTF_8)), UTF_8, FOLDER.getRoot().toPath())
+            .whole();
     return PRETTY.fromJson(new String(answer, UTF_8), JsonObject.class).get("body").getAsString();
   }
 
