@@ -210,6 +210,42 @@ public class RunRecordsCases {
   }
 
   @Test
+  public void aPurgeWaitsForARunAndRevivesNoFailure() throws Exception {
+    assumeVersions();
+    Path gate = folder.getRoot().toPath().resolve("gate");
+    String note = bob.note(1, "records/mended", "%sample throw hunter2");
+    run(note, Map.of());
+    String paragraph = "/notebook/" + note + "/paragraph/" + bob.paragraphIds(1, note).get(0);
+    bob.put(1, paragraph, Map.of("text", "%sample wait " + gate));
+    String run = start(note, Map.of());
+    String purge = "/cluster/history/" + note + "/all";
+    assertHas(bob.call(2, "DELETE", purge, null).body(), "the note is running");
+    Files.createFile(gate);
+    end(run);
+
+    bob.delete(2, purge);
+    JsonObject runs = bob.get(2, RUNS + note).getAsJsonObject();
+    assertEquals("[\"succeeded\",\"failed\"]", runs.get("outcomes").toString());
+    assertLacks(runs, "hunter2");
+  }
+
+  @Test
+  public void aLaterReaderGetsNoTextOfAnEarlierRun() throws Exception {
+    String note = bob.note(1, "records/shared", "%sample throw hunter2 on ${day}");
+    run(note, Map.of("day", "the day"));
+    bob.permit(1, note, List.of("bob"), List.of("bob"), List.of("ann"));
+
+    RealCluster ann = SHARED.as("ann", "s3cret-a");
+    String runs = ann.get(2, RUNS + note).toString();
+    assertHas(runs, "could not read the note");
+    assertLacks(runs, "hunter2");
+    assertLacks(runs, "the day");
+    assertHas(bob.get(2, RUNS + note).toString(), "hunter2 on the day");
+    run(note, Map.of("day", "the next day"));
+    assertHas(ann.get(2, RUNS + note).toString(), "hunter2 on the next day");
+  }
+
+  @Test
   public void aCallOfSomethingUnknownFails() throws Exception {
     String note = bob.note(1, "records/called", "%sample echo called");
     for (String call : List.of("/Load p", "2UNKNOWN1 p", note + " unknown")) {

@@ -34,6 +34,16 @@ public final class VersionReaders {
     return List.copyOf(all);
   }
 
+  /** The names in two results of {@link #of}; empty if they have none in common. */
+  public static Optional<List<String>> common(List<String> first, List<String> second) {
+    if (first.isEmpty() || second.isEmpty()) {
+      return Optional.of(first.isEmpty() ? second : first);
+    }
+    List<String> names = new ArrayList<>(first);
+    names.retainAll(second);
+    return names.isEmpty() ? Optional.empty() : Optional.of(names);
+  }
+
   /**
    * Returns whether a reader of the note sees a revision or version.
    *

@@ -325,7 +325,9 @@ public final class NoteVersions {
             .setId(run.id())
             .setUser(run.user())
             .setKind(run.outcome() == Run.Outcome.FAILED ? VersionKind.FAILED_RUN : VersionKind.RUN)
-            .setMessage("After a " + outcome + describe(run));
+            .setMessage("After a " + outcome + describe(run))
+            // The version has the code of the run's start.
+            .setReaders(run.readers());
     String noteId = run.noteId();
     synchronized (writes.of(noteId)) {
       Optional<byte[]> text = ownText(run, ofRun);
@@ -468,9 +470,12 @@ public final class NoteVersions {
         && versions.stream().noneMatch(each -> each.getId().equals(name.get().getId()))) {
       StoredRevision added =
           name.get().isSetNote()
-              ? name.get()
+              ? name.get().deepCopy()
               : Pointers.withText(name.get(), present).setPatch(pointer.bufferForPatch());
-      versions.add(added.setReaders(readers(noteId).orElse(null)).setTimeMillis(now));
+      List<String> earlier = added.isSetReaders() ? added.getReaders() : List.of();
+      Optional<List<String>> readers =
+          readers(noteId).flatMap(names -> VersionReaders.common(names, earlier));
+      versions.add(added.setReaders(readers.orElse(null)).setTimeMillis(now));
     }
     // At the time 0, no version is old.
     List<StoredRevision> kept = retention.kept(versions, present, ages ? now : 0);

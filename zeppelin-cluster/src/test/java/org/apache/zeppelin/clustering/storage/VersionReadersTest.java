@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.content.VersionReaders;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.records.Run;
 import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
 import org.junit.After;
@@ -66,6 +67,31 @@ public class VersionReadersTest {
 
   private static List<String> some(Random random) {
     return random.nextInt(8) == 0 ? List.of() : List.of(USERS.get(random.nextInt(USERS.size())));
+  }
+
+  @Test
+  public void theVersionOfARunIsForThoseWhoCouldReadAtItsStartAndItsEnd() throws IOException {
+    create(Format.UNDERSTOOD);
+    List<String> all = List.of();
+    List<String> both = List.of("ann", "bob");
+    for (List<List<String>> readers :
+        List.of(
+            List.of(ANN, both),
+            List.of(both, ANN),
+            List.of(ANN, all),
+            List.of(all, ANN),
+            List.of(List.of("eve"), both),
+            List.of(all, all))) {
+      List<String> end = readers.get(1);
+      note.metadata.apply(Schema.PERMISSIONS.put(ID, new PermissionEntry(end, end, end, end)));
+      Run run =
+          Run.builder(Run.newId(), ID)
+              .readers(readers.get(0))
+              .outcome(Run.Outcome.SUCCEEDED)
+              .build();
+      note.versions.keepAfter(run, note.claim(), text -> text);
+    }
+    assertEquals(List.of(ANN, ANN, ANN, ANN, List.of(), USERS), seers());
   }
 
   @Test

@@ -149,6 +149,7 @@ public final class RunState {
         Run.builder(id, run.noteId())
             .user(run.user())
             .trigger(run.trigger())
+            .origin(run.origin())
             .readers(run.readers())
             .dueMillis(run.dueMillis())
             .startMillis(run.endMillis())
