@@ -259,6 +259,24 @@ public class CronCases {
   }
 
   @Test
+  public void anExpressionOnWhichQuartzHangsIsInvalid() throws Exception {
+    String endless = "0 0 3 0W * ?";
+    String id = ann.note(1, "endless");
+    ann.post(1, "/notebook/cron/" + id, Map.of("cron", FAR_AWAY));
+    Map<String, String> body = Map.of("cron", endless);
+    assertEquals(400, ann.call(2, "POST", "/notebook/cron/" + id, body).statusCode());
+    assertTrue(ann.raw(2, "/cluster/runs/" + id).contains(FAR_AWAY));
+
+    Map<String, String> config =
+        Map.of("cron", endless, "cronExecutingUser", "ann", "cronExecutingRoles", "[]");
+    try (Browser browser = Browser.open(ann, 2, id)) {
+      browser.say("NOTE_UPDATE", Map.of("id", id, "name", "endless", "config", config));
+      ann.awaitBody(1, "/notebook/" + id, "W needs a day");
+    }
+    ann.await("no schedule", () -> ann.raw(3, "/cluster/runs/" + id), it -> !it.contains(FAR_AWAY));
+  }
+
+  @Test
   public void aPageCannotNameAnotherUser() throws Exception {
     RealCluster bob = cluster.as(SERVERS, "bob", "autumn");
     Scheduled note = new Scheduled(1);

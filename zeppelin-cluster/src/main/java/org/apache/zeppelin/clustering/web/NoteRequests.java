@@ -117,6 +117,13 @@ public final class NoteRequests {
     return names ? Optional.of(parts[3]) : Optional.empty();
   }
 
+  /** Returns the expression of a call that sets a schedule. */
+  public static Optional<String> cron(String method, String path, byte[] body) {
+    String[] parts = parts(path);
+    boolean sets = method.equals("POST") && parts[0].equals(NOTEBOOK) && parts[1].equals("cron");
+    return sets ? inBody(body, "cron") : Optional.empty();
+  }
+
   /** Returns whether the call exports a note. */
   public static boolean exports(String method, String path) {
     String[] parts = parts(path);

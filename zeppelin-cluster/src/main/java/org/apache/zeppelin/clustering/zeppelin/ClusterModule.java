@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.zeppelin;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -320,8 +321,13 @@ public final class ClusterModule implements Cluster {
   @Override
   public boolean readsSchedule(String noteId) {
     // A user changes a schedule on the owner of the note.
-    return services.storage().isPresent()
-        && joined.present().filter(member -> member.openNotes().owners().keeps(noteId)).isEmpty();
+    Optional<ClusterMember> owner =
+        joined.present().filter(member -> member.openNotes().owners().keeps(noteId));
+    try {
+      return owner.isEmpty() ? services.storage().isPresent() : owner.get().cron().refuses(noteId);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   @Override

@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.zeppelin.config.CronExpressions;
 import org.apache.zeppelin.notebook.scheduler.CronJob;
-import org.quartz.CronExpression;
 import org.quartz.CronScheduleBuilder;
 import org.quartz.CronTrigger;
 import org.quartz.JobBuilder;
@@ -97,13 +97,13 @@ public final class QuartzJobs {
       Trigger trigger =
           TriggerBuilder.newTrigger()
               .withIdentity(trigger(noteId))
-              .withSchedule(CronScheduleBuilder.cronSchedule(cron))
+              .withSchedule(CronScheduleBuilder.cronSchedule(CronExpressions.parse(cron)))
               .build();
       // The job needs no data, because hooks replace all code that reads them.
       JobDetail job = JobBuilder.newJob(CronJob.class).withIdentity(noteId, GROUP).build();
       present.scheduleJob(job, Set.of(trigger), true);
       LOGGER.info("Note scheduled note={} cron=\"{}\"", noteId, cron);
-    } catch (SchedulerException | RuntimeException e) {
+    } catch (ParseException | SchedulerException | RuntimeException e) {
       LOGGER.warn("Note not scheduled note={} cron=\"{}\"", noteId, cron, e);
       unschedule(noteId);
     }
@@ -144,7 +144,7 @@ public final class QuartzJobs {
   /** Quartz accepts no trigger for an expression that is invalid or has no further time. */
   static boolean willFire(String cron) {
     try {
-      return new CronExpression(cron).getNextValidTimeAfter(Date.from(Instant.now())) != null;
+      return CronExpressions.parse(cron).getNextValidTimeAfter(Date.from(Instant.now())) != null;
     } catch (ParseException | RuntimeException e) {
       return false;
     }

@@ -33,6 +33,7 @@ import org.apache.zeppelin.clustering.servers.ScheduleClock;
 import org.apache.zeppelin.clustering.servers.ScheduleZone;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
+import org.apache.zeppelin.clustering.zeppelin.config.CronExpressions;
 import org.apache.zeppelin.clustering.zeppelin.notes.NoteImport;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.clustering.zeppelin.runs.ZeppelinRuns;
@@ -222,6 +223,33 @@ public final class ScheduledNotes implements NoteImport.Schedules, AutoCloseable
     } catch (IOException e) {
       throw new InterpreterException(e.getMessage(), e);
     }
+  }
+
+  /**
+   * Called on the owner before Zeppelin sets the schedule of a note. Treats an expression on which
+   * Quartz would hang as Zeppelin treats an invalid one.
+   *
+   * @return true if Zeppelin must not see the schedule
+   */
+  public boolean refuses(String noteId) throws IOException {
+    boolean endless =
+        notes.getNotesInfo().containsKey(noteId)
+            && zeppelin.withNote(
+                notes,
+                noteId,
+                false,
+                note -> {
+                  Optional<String> reason =
+                      Optional.ofNullable(ZeppelinCron.cron(note))
+                          .flatMap(CronExpressions::whyEndless);
+                  // The page shows it below the expression.
+                  reason.ifPresent(text -> note.getInfo().put("cron", text));
+                  return reason.isPresent();
+                });
+    if (endless) {
+      refreshed(noteId);
+    }
+    return endless;
   }
 
   /**

@@ -6,10 +6,12 @@ import java.time.Instant;
 import java.util.Date;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TimeZone;
 import java.util.function.ObjLongConsumer;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.zeppelin.config.CronExpressions;
 import org.quartz.CronExpression;
 
 /**
@@ -30,7 +32,7 @@ final class Timetable {
   private final Watched watched;
   private long lastMillis;
 
-  /** Receives each schedule that is new to the timetable, before its first firing. */
+  /** Receives a schedule before its first firing, and again if a jump has passed over some. */
   @FunctionalInterface
   interface Watched {
     /**
@@ -67,22 +69,46 @@ final class Timetable {
   }
 
   private static final class Row {
-    private final CronExpression cron;
+    private final String expression;
+    private final String zoneId;
+    private final Optional<CronExpression> cron;
     private long next;
 
     Row(String expression, TimeZone zone, long afterMillis) {
-      try {
-        cron = new CronExpression(expression);
-      } catch (ParseException e) {
-        throw new IllegalStateException("The scheduler has an invalid schedule: " + expression, e);
-      }
-      cron.setTimeZone(zone);
+      this.expression = expression;
+      this.zoneId = zone.getID();
+      this.cron = parse(expression);
+      cron.ifPresent(valid -> valid.setTimeZone(zone));
       next = after(afterMillis);
     }
 
+    private static Optional<CronExpression> parse(String expression) {
+      try {
+        return Optional.of(CronExpressions.parse(expression));
+      } catch (ParseException e) {
+        // An earlier release has accepted it. It is never due, and stops no other schedule.
+        return Optional.empty();
+      }
+    }
+
     long after(long millis) {
-      Date time = cron.getNextValidTimeAfter(Date.from(Instant.ofEpochMilli(millis)));
-      return time == null ? Long.MAX_VALUE : time.toInstant().toEpochMilli();
+      return cron.map(valid -> valid.getNextValidTimeAfter(Date.from(Instant.ofEpochMilli(millis))))
+          .map(time -> time.toInstant().toEpochMilli())
+          .orElse(Long.MAX_VALUE);
+    }
+
+    /**
+     * Returns the time before the first unreported firing that the other row has too, as after a
+     * late tick; the given time if there is none up to it.
+     */
+    long beforeShared(Row other, long untilMillis) {
+      long first = Math.max(next, after(untilMillis - JUMP_MILLIS));
+      for (long time = first; time <= untilMillis; time = after(time)) {
+        if (other.after(time - 1) == time) {
+          return time - 1;
+        }
+      }
+      return untilMillis;
     }
 
     /** Passes over all due firings but the last, without visiting each one of a long period. */
@@ -99,7 +125,8 @@ final class Timetable {
 
   /**
    * Reports the firings since the last call; after a jump forward only the last of each note, as
-   * Quartz does. A new schedule begins with the present second.
+   * Quartz does. A new schedule begins with the present second, and a new time zone with the last
+   * call.
    *
    * @param schedules the cron expression of each note
    */
@@ -108,24 +135,42 @@ final class Timetable {
     if (nowMillis < lastMillis - JUMP_MILLIS) {
       rows.clear();
     }
+    long formerMillis = lastMillis;
     lastMillis = nowMillis;
     rows.keySet().retainAll(schedules.keySet());
     schedules.forEach(
         (noteId, expression) -> {
           Row row = rows.get(noteId);
-          if (row == null
-              || !row.cron.getCronExpression().equalsIgnoreCase(expression)
-              || !row.cron.getTimeZone().getID().equals(zone.getID())) {
-            row = new Row(expression, zone, nowMillis - STEP_MILLIS);
-            rows.put(noteId, row);
-            watched.begins(noteId, expression, nowMillis - STEP_MILLIS);
+          if (row == null || !row.expression.equalsIgnoreCase(expression)) {
+            long from = nowMillis - STEP_MILLIS;
+            if (row != null) {
+              from = row.beforeShared(new Row(expression, zone, from), from);
+            }
+            row = begin(noteId, expression, zone, from);
+          } else if (!row.zoneId.equals(zone.getID())) {
+            row = begin(noteId, expression, zone, formerMillis);
           }
-          if (row.next < nowMillis - JUMP_MILLIS) {
-            row.skipToLast(nowMillis);
-          }
-          for (; row.next <= nowMillis; row.next = row.after(row.next)) {
-            due.accept(noteId, row.next);
-          }
+          report(noteId, row, nowMillis, due);
         });
+  }
+
+  private Row begin(String noteId, String expression, TimeZone zone, long afterMillis) {
+    Row row = new Row(expression, zone, afterMillis);
+    rows.put(noteId, row);
+    watched.begins(noteId, expression, afterMillis);
+    return row;
+  }
+
+  private void report(String noteId, Row row, long untilMillis, ObjLongConsumer<String> due) {
+    long first = row.next;
+    if (first < untilMillis - JUMP_MILLIS) {
+      row.skipToLast(untilMillis);
+    }
+    if (row.next != first) {
+      watched.begins(noteId, row.expression, row.next - 1);
+    }
+    for (; row.next <= untilMillis; row.next = row.after(row.next)) {
+      due.accept(noteId, row.next);
+    }
   }
 }

@@ -41,6 +41,7 @@ import org.apache.zeppelin.clustering.runs.RunCoordinator;
 import org.apache.zeppelin.clustering.runs.Schedule;
 import org.apache.zeppelin.clustering.servers.ScheduleZone;
 import org.apache.zeppelin.clustering.storage.OwnStorage;
+import org.apache.zeppelin.clustering.zeppelin.config.CronExpressions;
 import org.apache.zeppelin.clustering.zeppelin.notes.BackgroundReads;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.clustering.zeppelin.runs.ZeppelinRuns;
@@ -145,7 +146,7 @@ final class ZeppelinCron implements LocalCron, StoredSchedules.Notes {
       return false;
     }
     try {
-      CronExpression schedule = new CronExpression(cron);
+      CronExpression schedule = CronExpressions.parse(cron);
       schedule.setTimeZone(zone.present());
       return schedule.isSatisfiedBy(new Date(scheduledMillis));
     } catch (ParseException e) {
@@ -461,7 +462,7 @@ final class ZeppelinCron implements LocalCron, StoredSchedules.Notes {
   /** Returns 0 if the schedule has no further firing. */
   private static long next(String cron, TimeZone timeZone, Instant after) {
     try {
-      CronExpression schedule = new CronExpression(cron);
+      CronExpression schedule = CronExpressions.parse(cron);
       schedule.setTimeZone(timeZone);
       Date next = schedule.getNextValidTimeAfter(Date.from(after));
       return next == null ? 0 : next.getTime();

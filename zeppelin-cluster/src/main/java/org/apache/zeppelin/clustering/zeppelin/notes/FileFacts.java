@@ -32,6 +32,7 @@ import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.PathEntry;
 import org.apache.zeppelin.clustering.storage.remote.Stamp;
+import org.apache.zeppelin.clustering.zeppelin.config.CronExpressions;
 import org.apache.zeppelin.clustering.zeppelin.release.PersonalCopies;
 import org.apache.zeppelin.clustering.zeppelin.release.UnloadableNoteException;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
@@ -40,7 +41,6 @@ import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.notebook.repo.NotebookRepoWithVersionControl.Revision;
 import org.apache.zeppelin.user.AuthenticationInfo;
-import org.quartz.CronExpression;
 
 /** Reads what the plan for one file needs from the metadata and the storage. Opens no note. */
 @TouchesZeppelin("compare files with notes")
@@ -311,7 +311,7 @@ final class FileFacts implements ImportFacts {
   @Override
   public Optional<String> whyNeverDue(String cron, String path) {
     try {
-      if (new CronExpression(cron).getNextValidTimeAfter(Date.from(Instant.now())) == null) {
+      if (CronExpressions.parse(cron).getNextValidTimeAfter(Date.from(Instant.now())) == null) {
         return Optional.of("it has no time in the future");
       }
     } catch (ParseException | RuntimeException e) {

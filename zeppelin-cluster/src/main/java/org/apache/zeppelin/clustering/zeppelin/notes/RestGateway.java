@@ -35,6 +35,7 @@ import org.apache.zeppelin.clustering.web.NoteRename;
 import org.apache.zeppelin.clustering.web.NoteRequests;
 import org.apache.zeppelin.clustering.web.RestAnswers;
 import org.apache.zeppelin.clustering.zeppelin.access.NoteRights;
+import org.apache.zeppelin.clustering.zeppelin.config.CronExpressions;
 import org.apache.zeppelin.clustering.zeppelin.release.Releases;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -261,6 +262,12 @@ public final class RestGateway implements ClusterRest {
     Optional<Answer> denied = denial(call, noteId.get(), asker);
     if (denied.isPresent() || request.lacks(noteId.get())) {
       return denied.orElse(null);
+    }
+    Optional<String> endless =
+        NoteRequests.cron(call.method(), call.path(), call.body())
+            .flatMap(CronExpressions::whyEndless);
+    if (endless.isPresent()) {
+      return answer(400, "BAD_REQUEST", "The schedule was not set: " + endless.get());
     }
     try {
       Requester requester =

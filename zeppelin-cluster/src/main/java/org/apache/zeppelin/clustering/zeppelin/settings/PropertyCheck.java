@@ -9,6 +9,7 @@ import org.apache.zeppelin.clustering.config.InterpreterProperties;
 import org.apache.zeppelin.clustering.config.InvalidSettingException;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.zeppelin.config.CronExpressions;
 import org.quartz.CronExpression;
 
 /** Finds the module's properties of an interpreter that would have no effect, or another one. */
@@ -35,7 +36,7 @@ final class PropertyCheck {
   private static Optional<String> cronFault(String key, String text) {
     if (!key.equals(Settings.WARM_AT.key())
         || text.isBlank()
-        || CronExpression.isValidExpression(text)) {
+        || (CronExpression.isValidExpression(text) && CronExpressions.whyEndless(text).isEmpty())) {
       return Optional.empty();
     }
     return Optional.of(

@@ -41,6 +41,7 @@ import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.warm.LastUsed;
 import org.apache.zeppelin.clustering.warm.Wish;
 import org.apache.zeppelin.clustering.warm.Wishes;
+import org.apache.zeppelin.clustering.zeppelin.config.CronExpressions;
 import org.apache.zeppelin.clustering.zeppelin.runs.ZeppelinRuns;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
 import org.apache.zeppelin.interpreter.InterpreterSetting;
@@ -281,7 +282,7 @@ public final class Warming implements MetadataListener, AutoCloseable {
       return false;
     }
     try {
-      CronExpression cron = new CronExpression(times);
+      CronExpression cron = CronExpressions.parse(times);
       cron.setTimeZone(services.servers().scheduleZone().present());
       Date next = cron.getNextValidTimeAfter(Date.from(Instant.ofEpochMilli(since)));
       return next != null && next.toInstant().toEpochMilli() <= scannedMillis;

@@ -100,6 +100,29 @@ public class TimetableTest {
   }
 
   @Test
+  public void aLateTickLosesNoFiringOfAScheduleThatIsComputedAnew() {
+    assertDue("", "01:00:05");
+    zone = "Europe/Paris";
+    assertDue("01:00:10", "01:00:15");
+    schedules = Map.of("note", "0/30 * * * * ?");
+    assertDue("01:00:30", "01:00:35");
+  }
+
+  @Test
+  public void theFiringsThatAJumpPassesOverAreAnnounced() {
+    assertDue("", "01:00:05");
+    assertDue("03:00:00", "03:00:05");
+    assertEquals(List.of("2026-03-04T01:00:04Z", "2026-03-04T02:59:59.999Z"), watched);
+  }
+
+  @Test(timeout = 20_000)
+  public void anExpressionOnWhichQuartzHangsStopsNoOther() {
+    schedules = Map.of("note", "0/10 * * * * ?", "endless", "0 0 3 0W * ?");
+    assertDue("01:00:10", "01:00:10");
+    assertEquals("none", last("0 0 3 L-29W * ?", "2026-02-01T00:00:00Z", "2027-03-01T00:00:00Z"));
+  }
+
+  @Test
   public void nothingIsDueForTheTimeWithoutASchedule() {
     Map<String, String> former = schedules;
     assertDue("", "01:00:05");

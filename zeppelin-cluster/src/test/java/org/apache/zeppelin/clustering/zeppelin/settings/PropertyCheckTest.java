@@ -33,7 +33,7 @@ public class PropertyCheckTest {
   @Test
   public void warmTimesBeginWithTheSeconds() {
     assertEquals(List.of(), faults(Settings.WARM_AT.key(), "0 45 7 ? * MON-FRI"));
-    for (String wrong : List.of("45 7 * * 1-5", "07:45")) {
+    for (String wrong : List.of("45 7 * * 1-5", "07:45", "0 45 7 L-29W * ?")) {
       assertEquals(wrong, 1, faults(Settings.WARM_AT.key(), wrong).size());
     }
   }
