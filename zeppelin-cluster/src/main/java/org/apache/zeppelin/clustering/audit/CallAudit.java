@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.audit;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
@@ -22,7 +23,7 @@ public final class CallAudit {
 
   private final AuditLog log;
   private final String method;
-  private final String client;
+  private final Map<String, String> client;
   private String request;
   private String path;
   private AuditRule rule;
@@ -38,9 +39,10 @@ public final class CallAudit {
 
   /**
    * @param path the undecoded path after {@code /api/}, with or without the query
-   * @param client the address of the client; null if unknown
+   * @param client see {@link ClientAddresses#fields}; empty if unknown
    */
-  public CallAudit(AuditLog log, String method, String path, String client, String user) {
+  public CallAudit(
+      AuditLog log, String method, String path, Map<String, String> client, String user) {
     this.log = log;
     this.method = method;
     this.client = client;
@@ -58,7 +60,7 @@ public final class CallAudit {
             ? Stream.of(parts).filter(log::isNote).findFirst()
             : NoteRequests.noteId(path, new byte[0], notePath -> Optional.empty());
     line = rule.addRequest(log.begin(rule.action(), user), request);
-    line.with("client", client).with("note", noteId.orElse(null));
+    withClient(line).with("note", noteId.orElse(null));
     if (rule.runs()) {
       line.with("session", NoteRequests.sessionId(path).orElse(null));
     } else if (rule.action().equals("session.create")) {
@@ -111,7 +113,12 @@ public final class CallAudit {
   }
 
   private AuditLine ofShiro(String action, String user) {
-    return log.begin(action, user).with("request", request).with("client", client);
+    return withClient(log.begin(action, user).with("request", request));
+  }
+
+  private AuditLine withClient(AuditLine begun) {
+    client.forEach(begun::with);
+    return begun;
   }
 
   private void writeLogin(Outcome outcome) {

@@ -6,6 +6,7 @@ import static org.junit.Assert.assertEquals;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import org.junit.Test;
 
 /** The lines of HTTP requests, for each way through Shiro and the REST API. */
@@ -14,7 +15,7 @@ public class CallAuditTest {
   private final RecordedAudit audit = new RecordedAudit();
 
   private CallAudit begin(String method, String path) {
-    return new CallAudit(audit.log(), method, path, null, "anonymous");
+    return new CallAudit(audit.log(), method, path, Map.of(), "anonymous");
   }
 
   private CallAudit passed(String method, String path, String body) throws IOException {

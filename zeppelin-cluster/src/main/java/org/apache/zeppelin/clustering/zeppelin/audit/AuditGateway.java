@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.zeppelin.audit;
 
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.time.Clock;
 import java.util.Map;
 import java.util.Optional;
@@ -12,6 +13,7 @@ import org.apache.shiro.env.Environment;
 import org.apache.zeppelin.clustering.audit.AuditLine;
 import org.apache.zeppelin.clustering.audit.AuditLog;
 import org.apache.zeppelin.clustering.audit.CallAudit;
+import org.apache.zeppelin.clustering.audit.ClientAddresses;
 import org.apache.zeppelin.clustering.audit.MessageAudit;
 import org.apache.zeppelin.clustering.hooks.ClusterAudit;
 import org.apache.zeppelin.clustering.hooks.ClusterRest;
@@ -47,6 +49,7 @@ public final class AuditGateway implements ClusterAudit, HttpChannel.Listener {
   private final ZeppelinRelease zeppelin;
   private final AuditLog log;
   private final MessageAudit messages;
+  private final ClientAddresses addresses;
   private final UnaryOperator<String> naming;
   private volatile NoteManager notes;
 
@@ -63,6 +66,7 @@ public final class AuditGateway implements ClusterAudit, HttpChannel.Listener {
         new AuditLog(
             LoggerFactory.getLogger(AuditLog.LOGGER_NAME), Clock.systemUTC(), server, paths);
     this.messages = new MessageAudit(log);
+    this.addresses = new ClientAddresses(configuration.getAllowedOrigins());
     this.naming =
         configuration.isUsernameForceLowerCase() ? String::toLowerCase : UnaryOperator.identity();
   }
@@ -98,6 +102,15 @@ public final class AuditGateway implements ClusterAudit, HttpChannel.Listener {
         .map(connection -> connection.getHttpChannel().getRequest());
   }
 
+  /** Zeppelin lets any client set the remote address of the request, but not of the connection. */
+  private Map<String, String> client(Request request) {
+    InetSocketAddress peer = request.getHttpChannel().getEndPoint().getRemoteAddress();
+    return peer == null
+        ? Map.of()
+        : addresses.fields(
+            peer.getAddress(), request.getHttpFields().getValuesList("X-Forwarded-For"));
+  }
+
   /** Returns the audit of the calling thread's request, and begins it if necessary. */
   private Optional<CallAudit> call(Supplier<String> user) {
     return request()
@@ -109,8 +122,7 @@ public final class AuditGateway implements ClusterAudit, HttpChannel.Listener {
                 String path = uri.startsWith(api) ? uri.substring(api.length()) : uri;
                 request.setAttribute(
                     CALL,
-                    new CallAudit(
-                        log, request.getMethod(), path, request.getRemoteAddr(), user.get()));
+                    new CallAudit(log, request.getMethod(), path, client(request), user.get()));
               }
               return (CallAudit) request.getAttribute(CALL);
             });
@@ -142,7 +154,7 @@ public final class AuditGateway implements ClusterAudit, HttpChannel.Listener {
   @Override
   public void admitted(ClusterRest.Call call) {
     if (log.isOn()) {
-      String client = request().map(Request::getRemoteAddr).orElse(null);
+      Map<String, String> client = request().map(this::client).orElse(Map.of());
       new CallAudit(log, call.method(), call.path(), client, call.user()).admitted(this::canRun);
     }
   }

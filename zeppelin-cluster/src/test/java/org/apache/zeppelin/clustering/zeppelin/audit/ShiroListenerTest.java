@@ -7,6 +7,7 @@ import static org.junit.Assert.assertThrows;
 import java.security.Principal;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import org.apache.shiro.authc.AuthenticationException;
 import org.apache.shiro.authc.AuthenticationInfo;
@@ -49,7 +50,7 @@ public class ShiroListenerTest {
   @Test
   public void linesHaveTheNameThatZeppelinUsesAndNoToken() {
     RecordedAudit audit = new RecordedAudit();
-    CallAudit call = new CallAudit(audit.log(), "GET", "callback", null, "anonymous");
+    CallAudit call = new CallAudit(audit.log(), "GET", "callback", Map.of(), "anonymous");
     DefaultSecurityManager security = new DefaultSecurityManager(new TokenRealm());
     try {
       new ShiroListener(user -> Optional.of(call), name -> name.toLowerCase(Locale.ROOT))
