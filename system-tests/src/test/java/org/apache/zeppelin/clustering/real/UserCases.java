@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.real;
 
+import static org.apache.zeppelin.clustering.real.UsersIT.as;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
@@ -17,9 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
-import org.junit.Rule;
 import org.junit.Test;
-import org.junit.rules.TemporaryFolder;
 
 /** Users get other names, by the command and by edits of Zeppelin's files. */
 public class UserCases {
@@ -27,7 +26,6 @@ public class UserCases {
   private static final String CRON = "0 0 0 1 1 ? 2099";
 
   @ClassRule public static final SharedServers SHARED = UsersIT.SHARED;
-  @Rule public final TemporaryFolder folder = new TemporaryFolder();
 
   private static RealCluster ann;
 
@@ -36,21 +34,13 @@ public class UserCases {
     ann = as("ann");
   }
 
-  private static RealCluster as(String user) throws Exception {
-    return SHARED.cluster().as(UsersIT.SERVERS, user, UsersIT.PASSWORD);
-  }
-
-  private String rename(String user, int status, String... arguments) throws Exception {
-    // Only its owner can read a temporary file.
-    Path login = Files.createTempFile(folder.getRoot().toPath(), "", "");
-    Files.writeString(login, user + ":" + UsersIT.PASSWORD);
-    List<String> all = new ArrayList<>(List.of("rename-user", "--login", login.toString()));
-    all.addAll(List.of("--url", ann.url(2)));
+  private static String rename(String user, int status, String... arguments) throws Exception {
+    List<String> all = new ArrayList<>(List.of("rename-user"));
     all.addAll(List.of(arguments));
-    return CommandLine.at(SHARED.dir(), 2, status, all.toArray(new String[0]));
+    return UsersIT.command(user, status, all.toArray(new String[0]));
   }
 
-  private static void assertHas(String text, String... parts) {
+  static void assertHas(String text, String... parts) {
     for (String part : parts) {
       assertTrue(part + " is not in " + text, text.contains(part));
     }
@@ -122,6 +112,21 @@ public class UserCases {
     assertHas(rename("ann", 0, "dan", "eve"), "0 notes");
     assertHas(rename("ann", 0, odd, "CORP\\Dan Neil"), "1 note");
     assertHas(rename("ann", 0, "dan", "fay", "--hand-over"), "stay with dan");
+  }
+
+  @Test
+  public void aHandOverListsTheScheduleOfANoteInTheTrash() throws Exception {
+    RealCluster ned = as("ned");
+    String note = ned.note(1, "trashed");
+    ned.post(1, "/notebook/cron/" + note, Map.of("cron", CRON));
+    try (Browser browser = Browser.open(ned, 1, note)) {
+      browser.say("MOVE_NOTE_TO_TRASH", Map.of("id", note));
+      ned.awaitText("the list", () -> ned.notePaths(2), "~Trash");
+    }
+
+    assertHas(rename("ann", 0, "ned", "max"), "Schedules: 1 schedule", note);
+
+    assertHas(as("max").raw(1, "/notebook/" + note), "\"cronExecutingUser\":\"max\"");
   }
 
   @Test

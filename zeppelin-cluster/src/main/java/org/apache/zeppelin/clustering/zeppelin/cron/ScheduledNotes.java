@@ -164,7 +164,7 @@ public final class ScheduledNotes implements NoteImport.Schedules, AutoCloseable
     return local.schedules();
   }
 
-  /** The user of each schedule, by note id. Blocks. */
+  /** The user of each schedule, also in the trash, by note id. Blocks. */
   public Map<String, String> users() {
     return local.users();
   }

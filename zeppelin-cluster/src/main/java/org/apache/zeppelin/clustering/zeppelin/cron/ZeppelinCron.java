@@ -320,12 +320,27 @@ final class ZeppelinCron implements LocalCron, StoredSchedules.Notes {
     }
   }
 
-  /** The user of each schedule, by note id. Reads the notes whose schedule has changed. */
+  /**
+   * The user of each schedule, by note id. Reads the notes whose schedule has changed, and those in
+   * the trash: the scheduler can lack them, but they run again after a restore.
+   */
   Map<String, String> users() {
-    return exposed.users(paths());
+    Map<String, String> users = new HashMap<>(exposed.users(paths()));
+    new HashMap<>(notes.getNotesInfo())
+        .forEach(
+            (noteId, path) -> {
+              try {
+                if (path.startsWith(TRASH) && read(noteId) != null) {
+                  users.put(noteId, ScheduleUser.of(load(noteId, path).getConfig()));
+                }
+              } catch (IOException | RuntimeException e) {
+                LOGGER.warn("Schedule of a note in the trash cannot be read note={}", noteId, e);
+              }
+            });
+    return users;
   }
 
-  /** Like {@link #users}, as of a few seconds ago. Does not block. */
+  /** Like {@link #users}, as of a few seconds ago, and without the trash. Does not block. */
   Map<String, String> knownUsers() {
     return exposed.knownUsers();
   }
