@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.audit;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
@@ -65,6 +66,9 @@ public final class CallAudit {
       line.with("session", NoteRequests.sessionId(path).orElse(null));
     } else if (rule.action().equals("session.create")) {
       line.with("target", NoteRequests.parameter(path, "interpreter").orElse(null));
+    } else if (parts[0].equals("cluster") && List.of(parts).contains("-")) {
+      // The dash stands for this name.
+      line.with("target", NoteRequests.parameter(path, "name").orElse(null));
     }
   }
 

@@ -22,6 +22,15 @@ final class Arguments {
         : Path.of(text);
   }
 
+  /** Java replaces the bytes that the locale cannot decode, which would name somebody else. */
+  static String text(String text) {
+    if (text.indexOf('\uFFFD') >= 0) { // The replacement character.
+      throw new TypeConversionException(
+          "the locale cannot read '" + text + "'. Set one for UTF-8, such as LC_ALL=C.UTF-8");
+    }
+    return text;
+  }
+
   private static long time(String text, TimeUnit unit, String forms) {
     try {
       return Quantity.TIME.parse(text.strip(), unit.toMillis(1));

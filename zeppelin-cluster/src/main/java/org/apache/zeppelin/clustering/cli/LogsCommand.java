@@ -32,14 +32,14 @@ final class LogsCommand extends ClusterCommand {
     String log =
         isId || !serversNamed(client, subject).isEmpty()
             ? "servers/" + ClusterClient.encode(isId ? subject : serverId(client, subject)) + "/log"
-            : "processes/" + ClusterClient.encode(subject) + "/log";
+            : ClusterClient.named("processes", subject, "/log");
     Json part = client.get(log).body();
     print(part);
     while (follow || part.get("next").number() < part.get("end").number()) {
       if (part.get("next").number() >= part.get("end").number() && !poll()) {
         return ExitStatus.OK;
       }
-      part = client.get(log + "?from=" + start(part)).body();
+      part = client.get(log + (log.contains("?") ? "&" : "?") + "from=" + start(part)).body();
       print(part);
     }
     return ExitStatus.OK;

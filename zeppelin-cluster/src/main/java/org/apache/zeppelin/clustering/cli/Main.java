@@ -63,6 +63,7 @@ public final class Main {
     command.setParameterExceptionHandler((e, arguments) -> explain(e));
     command.setCaseInsensitiveEnumValuesAllowed(true);
     command.registerConverter(Path.class, Arguments::path);
+    command.registerConverter(String.class, Arguments::text);
     command.setExecutionExceptionHandler(
         (e, line, parsed) -> {
           String message = e.getMessage() == null ? e.toString() : e.getMessage();

@@ -20,7 +20,7 @@ abstract class ProcessCommand extends ClusterCommand {
   /** The name of the command is that of the action in the REST API. */
   @Override
   final int run(ClusterClient client) throws CommandException, InterruptedException {
-    String path = "processes/" + ClusterClient.encode(process) + "/" + spec.name();
+    String path = ClusterClient.named("processes", process, "/" + spec.name());
     say(client.post(path, request(client)).message() + ".");
     return ExitStatus.OK;
   }

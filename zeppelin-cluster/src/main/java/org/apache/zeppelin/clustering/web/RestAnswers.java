@@ -66,7 +66,7 @@ public final class RestAnswers {
         "GET",
         "node/{server}/{group}",
         ADMINS,
-        r -> Outcome.done("", api.node(r.part(0), r.part(1))));
+        r -> Outcome.done("", api.node(r.part(0), r.name(1))));
 
     add("GET", "servers", ADMINS, r -> Outcome.done(warning, api.servers()));
     add("POST", "servers", ADMINS, r -> actions.add(api.member(r.body().server("address"))));
@@ -85,19 +85,19 @@ public final class RestAnswers {
         "GET",
         "processes/{group...}/log",
         ADMINS,
-        r -> logs.ofProcess(r.part(0), r.parameter("from")));
-    add("POST", "processes/{group...}/stop", ADMINS, r -> processes.stop(r.part(0), r.who()));
-    add("POST", "processes/{group...}/restart", ADMINS, r -> processes.restart(r.part(0), r.who()));
+        r -> logs.ofProcess(r.name(0), r.parameter("from")));
+    add("POST", "processes/{group...}/stop", ADMINS, r -> processes.stop(r.name(0), r.who()));
+    add("POST", "processes/{group...}/restart", ADMINS, r -> processes.restart(r.name(0), r.who()));
     add(
         "POST",
         "processes/{group...}/move",
         ADMINS,
-        r -> processes.move(r.part(0), api.member(r.body().server("server"))));
+        r -> processes.move(r.name(0), api.member(r.body().server("server"))));
     add(
         "POST",
         "processes/{group...}/keep",
         USERS,
-        r -> processes.keep(r.part(0), new Viewer(r.asker.name(), r.admin, Set.of())));
+        r -> processes.keep(r.name(0), new Viewer(r.asker.name(), r.admin, Set.of())));
 
     add("GET", "homes", ADMINS, r -> homes.list());
     add("POST", "homes", ADMINS, r -> homes.set(r.body(), r.who()));
@@ -119,9 +119,9 @@ public final class RestAnswers {
     add("GET", "tokens", USERS, r -> tokens.list(r));
     add("POST", "tokens", USERS, r -> tokens.create(r.body(), r.asker));
     add("DELETE", "tokens/{id...}", USERS, r -> tokens.revoke(r));
-    add("DELETE", "logins/{user...}", ADMINS, r -> actions.lockOut(r.part(0), r.asker.name()));
+    add("DELETE", "logins/{user...}", ADMINS, r -> actions.lockOut(r.name(0), r.asker.name()));
     add("GET", "lockouts", ADMINS, r -> actions.lockOuts());
-    add("DELETE", "lockouts/{user...}", ADMINS, r -> actions.liftLockOut(r.part(0)));
+    add("DELETE", "lockouts/{user...}", ADMINS, r -> actions.liftLockOut(r.name(0)));
     add("POST", "users/rename", ADMINS, r -> actions.renameUser(r.body(), r.asker.name()));
     add("DELETE", "schedules/{note}", ADMINS, r -> actions.endSchedule(r.part(0)));
     add("DELETE", "credentials/unreadable", ADMINS, r -> actions.discardCredentials());

@@ -51,7 +51,7 @@ public final class ClusterClient {
   }
 
   /**
-   * Encodes a part of a path, such as the id of a process. Slashes stay, because web servers refuse
+   * Encodes a part of a path, such as the id of a server. Slashes stay, because web servers refuse
    * encoded slashes.
    */
   public static String encode(String part) {
@@ -59,6 +59,18 @@ public final class ClusterClient {
         .replace("+", "%20")
         .replace("%2F", "/")
         .replace("%3A", ":");
+  }
+
+  /**
+   * Returns a path with the name of a user or a process. Only a plain name stays in the path,
+   * because Shiro refuses many others there.
+   *
+   * @param after the rest of the path; empty, or beginning with a slash
+   */
+  public static String named(String before, String name, String after) {
+    return name.matches("\\w([\\w.@ -]|/\\w)*")
+        ? before + "/" + encode(name) + after
+        : before + "/-" + after + "?name=" + URLEncoder.encode(name, StandardCharsets.UTF_8);
   }
 
   /**

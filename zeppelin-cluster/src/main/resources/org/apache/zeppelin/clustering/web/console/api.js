@@ -32,5 +32,9 @@ export async function call(method, path, content) {
   return {body: answer.body, message: answer.message, time: Date.parse(response.headers.get('Date')) || Date.now()};
 }
 
-/** Returns the path of a server or process with this id. Slashes stay, because web servers refuse encoded ones. */
+/** Returns a path with the name of a user or process. Only a plain name stays in the path: Shiro refuses many others there. */
+export const named = (before, name, after = '') => /^\w[\w.@-]*$/.test(name)
+  ? `${before}/${encodeURIComponent(name)}${after}` : `${before}/-${after}?name=${encodeURIComponent(name)}`;
+
+/** Returns the path of a server or note with this id. Slashes stay, because web servers refuse encoded ones. */
 export const path = (...parts) => parts.map(encodeURIComponent).join('/').replaceAll('%2F', '/');

@@ -17,7 +17,7 @@ export function followLog(path, element) {
   async function read() {
     let more = false;
     try {
-      const {body} = await call('GET', from === null ? path : `${path}?from=${from}`);
+      const {body} = await call('GET', from === null ? path : `${path}${path.includes('?') ? '&' : '?'}from=${from}`);
       if (ended) {
         return;
       }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Asks the server for the state of the cluster every few seconds, and shows it.
-import {LoggedOut, Refused, call, path} from './api.js';
+import {LoggedOut, Refused, call, named} from './api.js';
 import {bar} from './bar.js';
 import {h, show} from './dom.js';
 import {health, statements} from './health.js';
@@ -107,7 +107,7 @@ function showLog() {
   const id = element && element.dataset.log;
   if (log.element !== element || log.id !== id) {
     log.end && log.end();
-    log = {element, id, end: element && followLog(path('processes', id, 'log'), element)};
+    log = {element, id, end: element && followLog(named('processes', id, '/log'), element)};
   }
 }
 

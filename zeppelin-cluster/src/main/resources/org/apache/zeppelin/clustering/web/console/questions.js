@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // What each action does, and to whom. Nothing is changed without one of these questions.
 import {h} from './dom.js';
-import {Refused, call, path} from './api.js';
+import {Refused, call, named, path} from './api.js';
 import {ROOT, name} from './bar.js';
 import {ask, choice} from './dialogs.js';
 import {followLog} from './log.js';
@@ -88,19 +88,19 @@ export function questions(status, names, refresh) {
       title: `Stop ${title(process)}?`,
       lines: [...losses(process, notes), 'It starts again when somebody runs a paragraph that needs it.'],
       yes: `Stop ${title(process)}`, harm: true
-    }, 'POST', path('processes', process.interpreterGroupId, 'stop')),
+    }, 'POST', named('processes', process.interpreterGroupId, '/stop')),
 
     restart: process => question({
       title: `Restart ${title(process)}?`,
       lines: [...losses(process, notes), 'It starts again at once, on the server with the most room.'],
       yes: `Restart ${title(process)}`, harm: true
-    }, 'POST', path('processes', process.interpreterGroupId, 'restart')),
+    }, 'POST', named('processes', process.interpreterGroupId, '/restart')),
 
     keep: process => question({
       title: `Keep ${title(process)}?`,
       lines: ['Its idle time starts again. The process keeps its variables and its memory.'],
       yes: `Keep ${title(process)}`
-    }, 'POST', path('processes', process.interpreterGroupId, 'keep')),
+    }, 'POST', named('processes', process.interpreterGroupId, '/keep')),
 
     move(process) {
       const others = servers.filter(server => server.state === 'ONLINE' && server.id !== process.server);
@@ -111,7 +111,7 @@ export function questions(status, names, refresh) {
           h('legend', null, 'Server'),
           others.map((server, i) => choice('server', server.id, i === 0, names(server.id)))),
         yes: others.length > 0 && 'Change the server',
-        send: form => call('POST', path('processes', process.interpreterGroupId, 'move'), {server: form.get('server')})
+        send: form => call('POST', named('processes', process.interpreterGroupId, '/move'), {server: form.get('server')})
       }, refresh);
     },
 
