@@ -18,6 +18,9 @@ public interface ClusterLogins {
   /** Called while a web application of Zeppelin starts, before its first request. */
   void shiroStarts(SecurityManager security);
 
+  /** Called before Shiro's filters check a request without an API token. May end its login. */
+  void requestBegins();
+
   /** Returns the store of Shiro sessions, which all servers share. */
   SessionDAO sessions();
 

@@ -141,6 +141,7 @@ final class TokenFilter extends AbstractFilter {
     Matcher header = HEADER.matcher(String.valueOf(http.getHeader("Authorization")));
     String token = header.matches() ? header.group(1) : http.getHeader(TokenUser.HEADER);
     if (token == null || token.isBlank()) {
+      logins.requestBegins();
       chain.doFilter(request, response);
       return;
     }

@@ -88,6 +88,8 @@ public final class AuditRule {
           logged("log.level", "POST admin|PUT log/level/*", "target=name", "level"),
           logged("token.create", "POST cluster/tokens", "name", "days"),
           logged("token.revoke", "DELETE cluster/tokens/{token}"),
+          logged("user.lock", "POST cluster/lockouts", "target=user", "deleteCredentials"),
+          logged("user.unlock", "DELETE cluster/lockouts/({target}|**)"),
           logged(
               "user.rename",
               "POST cluster/users/rename",

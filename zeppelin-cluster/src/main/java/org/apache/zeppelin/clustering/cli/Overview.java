@@ -52,6 +52,7 @@ final class Overview {
         RunsCommand.class,
         NoticeCommand.class,
         TokensCommand.class,
+        LockOutCommand.class,
         RenameUserCommand.class);
     overview.add(
         "Save and restore data",

@@ -158,7 +158,8 @@ public final class JobQueues {
     return !inGroup(group).isEmpty();
   }
 
-  private synchronized List<JobRunner> all() {
+  /** The jobs that have not ended. */
+  public synchronized List<JobRunner> all() {
     return List.copyOf(runners.values());
   }
 

@@ -10,9 +10,11 @@ import org.apache.shiro.authc.AuthenticationInfo;
 import org.apache.shiro.authc.AuthenticationListener;
 import org.apache.shiro.authc.AuthenticationToken;
 import org.apache.shiro.authc.Authenticator;
+import org.apache.shiro.authc.LockedAccountException;
 import org.apache.shiro.mgt.AuthenticatingSecurityManager;
 import org.apache.shiro.mgt.SecurityManager;
 import org.apache.shiro.subject.PrincipalCollection;
+import org.eclipse.jetty.http.HttpStatus;
 
 /**
  * Sees each login before it counts, and before the audit log does. Gives it a new session id.
@@ -22,7 +24,11 @@ public final class LoginListener implements AuthenticationListener {
 
   private final Consumer<PrincipalCollection> accepted;
 
-  private LoginListener(Consumer<PrincipalCollection> accepted) {
+  private final AbstractAuthenticator authenticator;
+
+  private LoginListener(
+      AbstractAuthenticator authenticator, Consumer<PrincipalCollection> accepted) {
+    this.authenticator = authenticator;
     this.accepted = accepted;
   }
 
@@ -39,7 +45,7 @@ public final class LoginListener implements AuthenticationListener {
     if (checks instanceof AbstractAuthenticator) {
       AbstractAuthenticator usual = (AbstractAuthenticator) checks;
       List<AuthenticationListener> all = new ArrayList<>(usual.getAuthenticationListeners());
-      all.add(0, new LoginListener(accepted));
+      all.add(0, new LoginListener(usual, accepted));
       usual.setAuthenticationListeners(all);
     }
   }
@@ -47,7 +53,17 @@ public final class LoginListener implements AuthenticationListener {
   @Override
   public void onSuccess(AuthenticationToken token, AuthenticationInfo info) {
     if (info.getPrincipals() != null && !info.getPrincipals().isEmpty()) {
-      accepted.accept(info.getPrincipals());
+      try {
+        accepted.accept(info.getPrincipals());
+      } catch (LoginUnavailableException e) {
+        if (e.getCode() == HttpStatus.FORBIDDEN_403) {
+          // Shiro reports only the refusals of realms.
+          authenticator
+              .getAuthenticationListeners()
+              .forEach(each -> each.onFailure(token, new LockedAccountException()));
+        }
+        throw e;
+      }
       SessionRenewal.renewFor(info.getPrincipals());
     }
   }

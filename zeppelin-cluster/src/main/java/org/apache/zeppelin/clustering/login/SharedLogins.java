@@ -79,6 +79,11 @@ public final class SharedLogins {
         new ApiTokens(tokenEntries, entries, users, settings, wallClockMillis, () -> shiroAsks);
   }
 
+  /** False if shiro.ini lets Shiro keep the sessions itself. */
+  public boolean hasSessions() {
+    return shiroAsks;
+  }
+
   public ApiTokens tokens() {
     return tokens;
   }

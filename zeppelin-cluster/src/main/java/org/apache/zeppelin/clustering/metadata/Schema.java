@@ -406,7 +406,15 @@ public final class Schema {
           .backup(CARRIED)
           .onRename(RenameRule.kept())
           .writtenBy("login")
-          .about("a user who may not log in");
+          .about("a user whose logins were ended; with Kerberos or Knox, the user may not log in");
+
+  public static final Table<Flag> LOCK_OUTS =
+      table("lock/lock-out/<user>", flag(""))
+          .since(Format.SAFE_DEFAULTS)
+          .backup(CARRIED)
+          .onRename(RenameRule.kept())
+          .writtenBy("web")
+          .about("a user, in lower case, who may not log in and as whom nothing runs");
 
   public static final Table<Rename> RENAMES =
       table("lock/rename/<user>", UserCodecs.RENAME)

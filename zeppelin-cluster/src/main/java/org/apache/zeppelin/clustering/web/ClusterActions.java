@@ -245,16 +245,23 @@ public final class ClusterActions {
     return Outcome.done("", Map.of("progress", backupProgress.get()));
   }
 
-  Outcome lockOuts() {
-    return departed.lockOuts();
+  Outcome lockOuts(Optional<String> only) {
+    if (only.filter(kind -> !kind.equals("refused")).isPresent()) {
+      throw new IllegalArgumentException("only must be refused");
+    }
+    return departed.lockOuts(only.isPresent());
   }
 
   Outcome liftLockOut(String user) {
     return departed.lift(user);
   }
 
-  Outcome lockOut(String user, String administrator) throws IOException {
-    return departed.lockOut(user, administrator);
+  Outcome lockOut(JsonBody body, String administrator) throws IOException {
+    return departed.lockOut(body, administrator);
+  }
+
+  Outcome endLogins(String user, String administrator) {
+    return departed.endLogins(user, administrator);
   }
 
   Outcome renameUser(JsonBody body, String administrator) throws IOException {

@@ -15,6 +15,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.apache.zeppelin.clustering.access.SharedCredentials;
 import org.apache.zeppelin.clustering.hooks.ClusterRest;
+import org.apache.zeppelin.clustering.login.LockOuts;
 import org.apache.zeppelin.clustering.login.LockedOutUsers;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
@@ -31,6 +32,9 @@ public final class DepartedUsers {
 
   private static final int MOST_LISTED = 20;
   private static final String LIFT = "DELETE /api/cluster/lockouts/";
+  static final String NOT_YOURSELF =
+      "You cannot lock yourself out, because you could not lift the lock-out. Ask another"
+          + " administrator";
   static final String END = "DELETE /api/cluster/schedules/NOTE ends a schedule.";
 
   /** The logins and the schedules of the cluster. */
@@ -58,6 +62,9 @@ public final class DepartedUsers {
 
     SharedCredentials credentials();
 
+    /** Stops the process of an interpreter group. Its paragraphs show the reason. Blocks. */
+    void stopProcess(String group, String reason) throws IOException;
+
     /** Lets Zeppelin handle a call on the owner of its note. Blocks. */
     ClusterRest.Answer ask(ClusterRest.Call call);
   }
@@ -70,14 +77,18 @@ public final class DepartedUsers {
     this.cluster = cluster;
   }
 
+  /** Blocks. */
+  Outcome lockOut(JsonBody body, String administrator) throws IOException {
+    return new LockOut(metadata, cluster, UserRename.name("user", body.text("user", "")))
+        .impose(ClusterActions.flag(body, "deleteCredentials"), administrator);
+  }
+
   /** Succeeds also without a login: the removal of the account can have ended them all. Blocks. */
-  Outcome lockOut(String typed, String administrator) {
+  Outcome endLogins(String typed, String administrator) {
     String user = cluster.loginName(typed);
     boolean lasts = cluster.keepsLockOuts();
     if (lasts && user.equals(administrator)) {
-      return Outcome.conflict(
-          "You cannot lock yourself out, because you could not lift the lock-out. Ask another"
-              + " administrator");
+      return Outcome.conflict(NOT_YOURSELF);
     }
     if (lasts) {
       // First, because a cookie would replace each ended login at once.
@@ -109,15 +120,25 @@ public final class DepartedUsers {
     return Outcome.done(message, Map.of("logins", ended, "schedules", notes));
   }
 
-  /** Blocks. */
-  Outcome lockOuts() {
-    return Outcome.done("", LockedOutUsers.all(metadata.latest()));
+  /**
+   * Blocks.
+   *
+   * @param onlyRefused leaves out the users whose logins were ended, but who can log in again
+   */
+  Outcome lockOuts(boolean onlyRefused) {
+    MetadataView view = metadata.latest();
+    Set<String> users = new TreeSet<>(LockOuts.all(view));
+    if (!onlyRefused || cluster.keepsLockOuts()) {
+      users.addAll(LockedOutUsers.all(view));
+    }
+    return Outcome.done("", users);
   }
 
   /** Blocks. */
   Outcome lift(String typed) {
     String user = cluster.loginName(typed);
-    boolean lifted = LockedOutUsers.lift(metadata, user);
+    boolean lifted = new LockOut(metadata, cluster, typed).lift();
+    lifted |= LockedOutUsers.lift(metadata, user);
     // A lock-out can be older than zeppelin.username.force.lowercase.
     lifted |= !typed.equals(user) && LockedOutUsers.lift(metadata, typed);
     return lifted
@@ -155,22 +176,49 @@ public final class DepartedUsers {
   }
 
   /** Only the steps name users and notes. Does not block. */
+  Optional<Statement> pausedSchedules(MetadataView view) {
+    Map<String, String> paused =
+        Maps.filterValues(cluster.knownScheduleUsers(), user -> LockOuts.has(view, user));
+    if (paused.isEmpty()) {
+      return Optional.empty();
+    }
+    List<String> steps = steps(paused);
+    steps.add(
+        "'zeppelin-cluster rename-user USER COLLEAGUE --hand-over' gives all to a colleague.");
+    return Optional.of(
+        Statement.of(
+            Level.WARNING,
+            Words.count(paused.size(), "schedule")
+                + (paused.size() == 1 ? " is" : " are")
+                + " paused by a lock-out.",
+            "These notes get no new results.",
+            steps.toArray(new String[0])));
+  }
+
+  private static List<String> steps(Map<String, String> schedules) {
+    List<String> steps = new ArrayList<>();
+    new TreeMap<>(schedules)
+        .entrySet().stream()
+            .limit(MOST_LISTED)
+            .forEach(it -> steps.add("Note " + it.getKey() + " runs as " + it.getValue() + "."));
+    steps.add(END + " An owner of the note can also set it again, as another user.");
+    return steps;
+  }
+
+  /** The schedules that go on after {@link #endLogins}. Does not block. */
   Optional<Statement> health(MetadataView view) {
     Map<String, String> left =
-        new TreeMap<>(
-            Maps.filterValues(
-                cluster.knownScheduleUsers(),
-                user ->
-                    LockedOutUsers.has(view, user)
+        Maps.filterValues(
+            cluster.knownScheduleUsers(),
+            user ->
+                !LockOuts.has(view, user)
+                    && (LockedOutUsers.has(view, user)
                         || LockedOutUsers.has(view, cluster.loginName(user))));
     if (left.isEmpty()) {
       return Optional.empty();
     }
-    List<String> steps = new ArrayList<>();
-    left.entrySet().stream()
-        .limit(MOST_LISTED)
-        .forEach(each -> steps.add("Note " + each.getKey() + " runs as " + each.getValue() + "."));
-    steps.add(END + " An owner of the note can also set it again, as another user.");
+    List<String> steps = steps(left);
+    steps.add("'zeppelin-cluster lock-out USER' pauses all schedules of a user.");
     String end = cluster.keepsLockOuts() ? LIFT + "USER" : "the next login";
     steps.add("If the user keeps the account, " + end + " ends this warning.");
     return Optional.of(

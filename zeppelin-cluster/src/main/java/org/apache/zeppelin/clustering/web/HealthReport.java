@@ -139,6 +139,7 @@ public final class HealthReport {
       Health.slowStarts(status.metadata().rows(Schema.PROCESSES), leaderMillis(status))
           .ifPresent(further::add);
     }
+    departed.pausedSchedules(status.metadata()).ifPresent(further::add);
     departed.health(status.metadata()).ifPresent(further::add);
     credentials.health(members.getOrDefault(servers.id(), "This server")).ifPresent(further::add);
     Map<String, ServerDetails> reports = new TreeMap<>();

@@ -119,8 +119,9 @@ public final class RestAnswers {
     add("GET", "tokens", USERS, r -> tokens.list(r));
     add("POST", "tokens", USERS, r -> tokens.create(r.body(), r.asker));
     add("DELETE", "tokens/{id...}", USERS, r -> tokens.revoke(r));
-    add("DELETE", "logins/{user...}", ADMINS, r -> actions.lockOut(r.name(0), r.asker.name()));
-    add("GET", "lockouts", ADMINS, r -> actions.lockOuts());
+    add("DELETE", "logins/{user...}", ADMINS, r -> actions.endLogins(r.name(0), r.asker.name()));
+    add("GET", "lockouts", ADMINS, r -> actions.lockOuts(r.parameter("only")));
+    add("POST", "lockouts", ADMINS, r -> actions.lockOut(r.body(), r.asker.name()));
     add("DELETE", "lockouts/{user...}", ADMINS, r -> actions.liftLockOut(r.name(0)));
     add("POST", "users/rename", ADMINS, r -> actions.renameUser(r.body(), r.asker.name()));
     add("DELETE", "schedules/{note}", ADMINS, r -> actions.endSchedule(r.part(0)));

@@ -71,7 +71,7 @@ final class UserRename {
     }
   }
 
-  private static String name(String field, String text) {
+  static String name(String field, String text) {
     String name = text.strip();
     if (name.isEmpty()
         || !name.equals(Words.printable(name))

@@ -104,6 +104,7 @@ final class ClusterMember {
     parts.onClose(interpreters.closer()::closeAll);
     cleanup = parts.add(new NoteCleanup(), NoteCleanup::close);
     parts.add(noteRuns.coordinator(), RunCoordinator::start, RunCoordinator::close);
+    parts.add(make.lockedOutWork(noteRuns), LockedOutWork::start, LockedOutWork::close);
     runCounts = new RunCounts(noteRuns.coordinator());
     webhook.ifPresent(outbox -> outbox.follow(noteRuns.coordinator()));
     cron = parts.add(make.cron(openNotes, noteRuns), ScheduledNotes::start, ScheduledNotes::close);

@@ -329,6 +329,11 @@ final class Gateways implements AutoCloseable {
           }
 
           @Override
+          public void stopProcess(String group, String reason) throws IOException {
+            joined.await().interpreters().cluster().control().stop(group, reason);
+          }
+
+          @Override
           public int endLogins(String user) {
             return logins.end(user);
           }

@@ -148,6 +148,14 @@ final class MemberFactory {
         new MemberRuns(gateways, this::member));
   }
 
+  LockedOutWork lockedOutWork(ZeppelinRuns noteRuns) {
+    return new LockedOutWork(
+        services.metadata(),
+        services.servers().reconciler(),
+        noteRuns.coordinator(),
+        gateways.queues);
+  }
+
   Recovery recovery(MemberInterpreters interpreters, ZeppelinRuns noteRuns) {
     return new Recovery(
         gateways.runs.jobs(),

@@ -11,6 +11,7 @@ import org.apache.zeppelin.clustering.idle.RunGate;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.jobs.JobLife.Cancel;
 import org.apache.zeppelin.clustering.jobs.JobRecord;
+import org.apache.zeppelin.clustering.login.LockOuts;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.Schema;
@@ -63,6 +64,11 @@ final class MemberJobs implements JobServer {
   @Override
   public boolean isNamed(String noteId, AuthenticationInfo user) {
     return member.get().noteRuns().isNamed(noteId, user);
+  }
+
+  @Override
+  public boolean isLockedOut(String user) {
+    return LockOuts.has(member.get().metadata().local(), user);
   }
 
   @Override

@@ -48,14 +48,14 @@ public class DepartedUsersTest {
     DepartedUsers users = withLowerCaseAndCookies();
     when(cluster.endLogins("bob")).thenReturn(2);
 
-    String message = users.lockOut("Bob", "ann").message;
+    String message = users.endLogins("Bob", "ann").message;
     assertEquals(List.of("bob"), lockedOut());
     assertTrue(message, message.startsWith("User bob had 2 logins."));
   }
 
   @Test
   public void noSpellingLetsAdministratorsLockThemselvesOut() {
-    withLowerCaseAndCookies().lockOut("Ann", "ann");
+    withLowerCaseAndCookies().endLogins("Ann", "ann");
     assertEquals(List.of(), lockedOut());
   }
 
@@ -65,7 +65,7 @@ public class DepartedUsersTest {
     when(cluster.scheduleUsers()).thenReturn(Map.of("old", "Bob", "new", "bob"));
     when(cluster.knownScheduleUsers()).thenReturn(Map.of("old", "Bob"));
 
-    String message = users.lockOut("Bob", "ann").message;
+    String message = users.endLogins("Bob", "ann").message;
     assertTrue(
         message,
         message.endsWith("2 scheduled notes still run as this user. " + DepartedUsers.END));
@@ -89,7 +89,7 @@ public class DepartedUsersTest {
     DepartedUsers users = new DepartedUsers(metadata, cluster);
 
     assertTrue(
-        users.lockOut("bob", "ann").message.endsWith("until DELETE /api/cluster/lockouts/bob."));
+        users.endLogins("bob", "ann").message.endsWith("until DELETE /api/cluster/lockouts/bob."));
   }
 
   @Test
@@ -97,10 +97,10 @@ public class DepartedUsersTest {
     when(cluster.loginUsers()).thenReturn(Set.of("Eve", "bob"));
     when(cluster.scheduleUsers()).thenReturn(Map.of("note", "EVE"));
     DepartedUsers users = new DepartedUsers(mock(Metadata.class), cluster);
-    assertEquals("User bob had 0 logins.", users.lockOut("bob", "ann").message);
+    assertEquals("User bob had 0 logins.", users.endLogins("bob", "ann").message);
     assertEquals(
         "User eve had 0 logins. Logins or schedules remain for EVE and Eve."
             + " If that is the same person, repeat this request with each spelling.",
-        users.lockOut("eve", "ann").message);
+        users.endLogins("eve", "ann").message);
   }
 }

@@ -32,6 +32,7 @@ import org.apache.zeppelin.clustering.cron.LocalCron;
 import org.apache.zeppelin.clustering.cron.StoredSchedules;
 import org.apache.zeppelin.clustering.heap.HeapRoom;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.login.LockOuts;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.records.Run;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
@@ -250,6 +251,15 @@ final class ZeppelinCron implements LocalCron, StoredSchedules.Notes {
             Run.Outcome.CANCELLED,
             "While the run waited, the schedule was removed, or the note was moved to the trash or"
                 + " to a folder without schedules");
+        return;
+      }
+      String user = zeppelin.withNote(notes, noteId, false, it -> ScheduleUser.of(it.getConfig()));
+      if (LockOuts.has(services.metadata().local(), user)) {
+        RunCoordinator coordinator = runs.coordinator();
+        coordinator.notStarted(
+            coordinator.newRun(noteId, Run.Trigger.SCHEDULE, user).dueMillis(scheduledMillis),
+            Run.Outcome.SKIPPED,
+            "The schedule is paused: " + LockOuts.reason(user));
         return;
       }
       if (busy(noteId)) {

@@ -36,6 +36,9 @@ public interface JobServer {
   /** True for an owner or a named writer of the note. Can block. */
   boolean isNamed(String noteId, AuthenticationInfo user);
 
+  /** Does not block. The user can be null. */
+  boolean isLockedOut(String user);
+
   /** Why {@link #mayRun} has denied the user, as a part of a sentence. Can block. */
   String denial(String user);
 

@@ -22,6 +22,7 @@ import org.apache.zeppelin.clustering.jobs.JobLife.Cancel;
 import org.apache.zeppelin.clustering.jobs.JobRecord;
 import org.apache.zeppelin.clustering.jobs.JobRunner;
 import org.apache.zeppelin.clustering.jobs.Outcome;
+import org.apache.zeppelin.clustering.login.LockOuts;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.zeppelin.access.CodeAuthors;
@@ -429,6 +430,9 @@ public final class ParagraphJob extends JobRunner {
     } while (!allowed && !server.owns(noteId()));
     if (!allowed) {
       life().forbid("The paragraph was not run: " + server.denial(record().user()) + ".");
+    }
+    if (server.isLockedOut(record().user())) {
+      life().forbid("The paragraph was not run: " + LockOuts.reason(record().user()) + ".");
     }
     if (server.hasEndedSession(record().group())) {
       life()

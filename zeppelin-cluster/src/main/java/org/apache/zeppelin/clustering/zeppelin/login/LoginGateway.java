@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
+import org.apache.shiro.SecurityUtils;
 import org.apache.shiro.mgt.SecurityManager;
 import org.apache.shiro.session.InvalidSessionException;
 import org.apache.shiro.session.Session;
@@ -29,6 +30,8 @@ import org.apache.zeppelin.clustering.login.ApiTokens;
 import org.apache.zeppelin.clustering.login.CallbackRequest;
 import org.apache.zeppelin.clustering.login.CookieRealms;
 import org.apache.zeppelin.clustering.login.DirectoryException;
+import org.apache.zeppelin.clustering.login.LockOutGate;
+import org.apache.zeppelin.clustering.login.LockOuts;
 import org.apache.zeppelin.clustering.login.LockedOutUsers;
 import org.apache.zeppelin.clustering.login.LoginListener;
 import org.apache.zeppelin.clustering.login.RealmAccounts;
@@ -70,6 +73,7 @@ public final class LoginGateway implements ClusterLogins, AutoCloseable {
   private final SharedLogins logins;
   private final RealmAccounts accounts;
   private final CookieRealms cookies;
+  private final LockOutGate lockOuts;
   private final UserRoles currentRoles;
   private final String placeholder = UUID.randomUUID().toString();
   private final ThreadLocal<String> given = new ThreadLocal<>();
@@ -109,6 +113,7 @@ public final class LoginGateway implements ClusterLogins, AutoCloseable {
     LongSupplier elapsed = new ElapsedTime();
     this.accounts = new RealmAccounts(maxAgeNanos, elapsed);
     this.cookies = new CookieRealms(services.metadata(), naming);
+    this.lockOuts = new LockOutGate(services.metadata());
     this.logins =
         new SharedLogins(
             services.metadata(),
@@ -116,7 +121,10 @@ public final class LoginGateway implements ClusterLogins, AutoCloseable {
             services.config(),
             naming,
             principal ->
-                cookies.isLockedOut(principal) ? Account.ABSENT : accounts.apply(principal),
+                cookies.isLockedOut(principal)
+                        || LockOuts.has(services.metadata().local(), principal.getName())
+                    ? Account.ABSENT
+                    : accounts.apply(principal),
             elapsed,
             System::currentTimeMillis,
             StatusRequest::isPresent,
@@ -133,6 +141,7 @@ public final class LoginGateway implements ClusterLogins, AutoCloseable {
   /** Starts to follow logins on other servers. Call it when this server has joined the cluster. */
   public void start() {
     metadata.watch(sockets).start();
+    metadata.watch(lockOuts).start();
     DaemonThreads.repeat(sweeping, this::sweep, 0, SWEEP_SECONDS, TimeUnit.SECONDS);
   }
 
@@ -162,6 +171,7 @@ public final class LoginGateway implements ClusterLogins, AutoCloseable {
     LoginListener.addTo(
         security,
         principals -> {
+          lockOuts.admit(principals);
           if (cookies.arePresent()) {
             // Kerberos logs in with each request, which must not read the roles each time.
             cookies.admit(principals);
@@ -169,6 +179,13 @@ public final class LoginGateway implements ClusterLogins, AutoCloseable {
             currentRoles.loggedIn(principals);
           }
         });
+  }
+
+  @Override
+  public void requestBegins() {
+    if (!logins.hasSessions()) {
+      lockOuts.endIfOlder(SecurityUtils.getSubject());
+    }
   }
 
   @Override

@@ -23,6 +23,7 @@ import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
 import org.apache.zeppelin.clustering.interpreters.WarmProcesses;
+import org.apache.zeppelin.clustering.login.LockOuts;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataListener;
@@ -363,6 +364,9 @@ public final class Warming implements MetadataListener, AutoCloseable {
    * @param millis how long the start may wait for room
    */
   private void wish(Forecast.Use use, long millis, long keepMillis) {
+    if (LockOuts.has(metadata.local(), use.user.getUser())) {
+      return;
+    }
     try {
       Optional<Wish> wish = forecast.wish(use, keepMillis);
       if (wish.isPresent()) {

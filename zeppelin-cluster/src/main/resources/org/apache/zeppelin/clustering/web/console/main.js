@@ -63,6 +63,7 @@ function top(view, all) {
     h('div', {class: 'title'},
       h('h1', null, 'Cluster'),
       view.works && status.user !== 'anonymous' && h('button', {class: 'btn', onclick: ask.tokens}, 'API tokens'),
+      mayAct && status.user !== 'anonymous' && h('button', {class: 'btn', onclick: ask.lockOuts}, 'Lock out a user'),
       mayAct && h('button', {class: 'btn', onclick: ask.message}, 'Message to all users'),
       mayAct && h('button', {class: 'btn', onclick: ask.add}, 'Add a server')),
     health(all),

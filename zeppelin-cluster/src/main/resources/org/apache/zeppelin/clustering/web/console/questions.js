@@ -77,6 +77,46 @@ function tokens() {
     .then(content => present.replaceChildren(content));
 }
 
+/** Lists the users who are locked out, and offers to add one or to lift a lock-out. */
+function lockOuts(refresh) {
+  const present = h('div', {class: 'tokens', 'aria-live': 'polite'}, h('p', null, 'Loading the lock-outs.'));
+  let report;
+  const dialog = ask({
+    title: 'Lock out a user',
+    lines: [
+      'The logins and API tokens of the user end, and new logins are refused.',
+      'The schedules pause, running paragraphs are cancelled, and the user’s own processes stop.'],
+    content: [
+      h('label', null, 'Name of the user', h('input', {class: 'field', name: 'user', required: true, autofocus: true, autocomplete: 'off'})),
+      h('label', {class: 'pick'}, h('input', {type: 'checkbox', name: 'deleteCredentials'}),
+        h('b', null, 'Delete the stored credentials'), h('span', null, 'Lifting the lock-out does not bring them back.')),
+      present],
+    yes: 'Lock out', no: 'Close', harm: true,
+    send: async form => report =
+      (await call('POST', 'lockouts', {user: form.get('user'), deleteCredentials: form.has('deleteCredentials')})).message
+  }, () => {
+    const [first, ...lines] = report.split('\n');
+    ask({title: first, lines});
+    refresh();
+  });
+
+  function lift(user) {
+    dialog.close();
+    ask({
+      title: `Let ${user} in again?`,
+      lines: ['The user can log in, and the schedules run again.'],
+      yes: 'Lift the lock-out',
+      send: () => call('DELETE', named('lockouts', user))
+    }, () => lockOuts(refresh));
+  }
+
+  const item = user => h('li', null, h('b', null, user), ' is locked out. ', action('Lift', () => lift(user)));
+  call('GET', 'lockouts?only=refused')
+    .then(({body}) => body.length > 0 ? h('ul', null, body.map(item)) : h('p', null, 'Nobody is locked out.'))
+    .catch(error => h('p', {class: 'problem'}, error instanceof Refused ? error.message : 'The lock-outs cannot be listed. Reload the page.'))
+    .then(content => present.replaceChildren(content));
+}
+
 export function questions(status, names, refresh) {
   const {servers = [], notes} = status;
   const voters = servers.filter(server => server.role === 'voter');
@@ -174,6 +214,8 @@ export function questions(status, names, refresh) {
     },
 
     tokens,
+
+    lockOuts: () => lockOuts(refresh),
 
     message: () => ask({
       title: 'Message to all users',
