@@ -44,6 +44,10 @@ public class FirstClusterIT extends InstallScripts {
       "{'id':'2A94M5J2Z','name':'Sales','defaultInterpreterGroup':'md','paragraphs':"
           + "[{'id':'p','jobName':'p','status':'READY','config':{},'text':'%md hello'}]}";
 
+  private static final String SITE =
+      "<configuration><property><name>zeppelin.notebook.public</name><value>false</value>"
+          + "</property></configuration>";
+
   /** For the Zeppelin from the Maven repository, which has no scripts. */
   private static final String DAEMON =
       "cd /opt/zeppelin; ZEPPELIN_HOME=$PWD ZEPPELIN_WAR=$PWD/war bin/zeppelin.sh"
@@ -71,6 +75,8 @@ public class FirstClusterIT extends InstallScripts {
     String write =
         "cd /opt/zeppelin/notebook; mkdir Reports; echo '%s' >Reports/Sales_2A94M5J2Z.zpln";
     succeed(shell("host1", "$", String.format(write, NOTE.replace('\'', '"'))));
+    // Unless the page copies this setting, the servers differ, and not all is well.
+    succeed(shell("host1", "$", "echo '" + SITE + "' >/opt/zeppelin/conf/zeppelin-site.xml"));
     StartedClusters.CLUSTERS.incrementAndGet();
     StartedClusters.SERVERS.addAndGet(SERVERS.size());
   }

@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.hooks;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.zeppelin.notebook.AuthorizationService;
 import org.apache.zeppelin.notebook.NoteAuth;
@@ -19,6 +20,12 @@ import org.apache.zeppelin.user.UserCredentials;
  */
 @TouchesZeppelin("name what woven code passes on")
 public interface ClusterAccess {
+
+  /** Returns the reason if this server has no logins while others have. It then serves nobody. */
+  Optional<String> missingLogins();
+
+  /** False if the servers differ in zeppelin.notebook.default.owner.username. */
+  boolean agreesOnOwner();
 
   /** Called when Zeppelin has read its file of permissions. */
   void permissionsLoaded(AuthorizationService service, Map<String, NoteAuth> permissions);

@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.hooks;
 
 import java.util.Map;
 import net.bytebuddy.asm.Advice;
+import org.apache.zeppelin.conf.ZeppelinConfiguration.ConfVars;
 
 /**
  * Advice for {@code ZeppelinConfiguration} and for the environment of interpreter processes.
@@ -52,6 +53,20 @@ final class ConfigurationHooks {
     static void exit(@Advice.Return(readOnly = false) boolean enabled) {
       if (ClusterHooks.cluster() != null) {
         enabled = ClusterHooks.cluster().runs().keepsRunning();
+      }
+    }
+  }
+
+  static final class OwnerRole {
+    @Advice.OnMethodExit(suppress = NoClassDefFoundError.class)
+    static void exit(
+        @Advice.Argument(0) ConfVars setting, @Advice.Return(readOnly = false) String value) {
+      if (setting == ConfVars.ZEPPELIN_OWNER_ROLE
+          && value != null
+          && !value.isEmpty()
+          && ClusterHooks.access() != null
+          && !ClusterHooks.access().agreesOnOwner()) {
+        value = "";
       }
     }
   }

@@ -841,6 +841,11 @@ public final class Hooks {
             .in(service)
             .method(Hook.CONSTRUCTOR)
             .advice("PermissionHooks$Loaded"));
+    hooks.add(
+        Hook.forPurpose("let nobody own all notes while the servers name different owners")
+            .in("conf.ZeppelinConfiguration")
+            .method("getString", "org.apache.zeppelin.conf.ZeppelinConfiguration$ConfVars")
+            .advice("ConfigurationHooks$OwnerRole"));
     for (String kind : List.of("Owners", "Readers", "Writers", "Runners")) {
       hooks.add(
           Hook.forPurpose("decide by what is committed (" + kind + ")")

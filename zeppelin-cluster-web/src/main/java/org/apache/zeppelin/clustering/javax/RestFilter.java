@@ -202,6 +202,11 @@ public final class RestFilter extends AbstractContainerLifecycleListener
       request.abortWith(Response.status(Response.Status.BAD_REQUEST).build());
       return;
     }
+    Optional<String> closed = cluster.access().missingLogins();
+    if (closed.isPresent()) {
+      request.abortWith(toResponse(new BadMessageException(503, closed.get())));
+      return;
+    }
     boolean replaced =
         cluster.rest().answersFor(request.getMethod(), request.getUriInfo().getPath(false));
     if ((replaced || relative.startsWith(PREFIX)) && refusesContentType(cluster.rest(), request)) {

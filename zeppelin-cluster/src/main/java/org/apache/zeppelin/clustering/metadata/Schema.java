@@ -13,6 +13,7 @@ import static org.apache.zeppelin.clustering.metadata.ValueCodec.text;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.metadata.records.Application;
 import org.apache.zeppelin.clustering.metadata.records.BackupState;
@@ -140,6 +141,13 @@ public final class Schema {
           .backup(DROPPED)
           .writtenBy("install")
           .about("why logins are valid only on one server");
+
+  public static final Table<Map<String, String>> RIGHT_SETTINGS =
+      table("lock/rights/<server>", ServerCodecs.SETTINGS)
+          .since(Format.SAFE_DEFAULTS)
+          .backup(DROPPED)
+          .writtenBy("access")
+          .about("the settings of a member that grant rights");
 
   public static final Table<ReportLines> NOTE_LIMITS =
       table("lock/note-limit/<server>", StorageCodecs.LINES)

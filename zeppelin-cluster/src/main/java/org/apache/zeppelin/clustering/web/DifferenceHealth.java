@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.access.StricterSettings;
 import org.apache.zeppelin.clustering.health.OwnFacts;
 import org.apache.zeppelin.clustering.servers.wire.ServerDetails;
 import org.apache.zeppelin.clustering.web.Statement.Level;
@@ -34,8 +35,10 @@ final class DifferenceHealth {
    *
    * @param reports of the servers that are online, by name
    * @param draining true if some server is drained
+   * @param reported the settings that {@link #ofRights} names
    */
-  static Optional<Statement> of(Map<String, ServerDetails> reports, boolean draining) {
+  static Optional<Statement> of(
+      Map<String, ServerDetails> reports, boolean draining, Set<String> reported) {
     Map<String, ServerDetails> comparable = Maps.filterValues(reports, ServerDetails::isSetFacts);
     // The servers by fact and value.
     Map<String, Map<String, List<String>>> facts = new TreeMap<>();
@@ -57,6 +60,7 @@ final class DifferenceHealth {
                     values.computeIfAbsent("the default", any -> new ArrayList<>()).add(server);
                   }
                 }));
+    facts.keySet().removeAll(reported);
     facts.values().removeIf(values -> values.size() < 2);
     if (facts.isEmpty()) {
       return Optional.empty();
@@ -84,6 +88,29 @@ final class DifferenceHealth {
                 + ".",
             "What users get depends on their server."
                 + (rolling ? " This is normal during a rolling change." : ""),
+            steps.toArray(new String[0])));
+  }
+
+  /**
+   * A warning also during a rolling change, because users lose rights meanwhile.
+   *
+   * @param differences see {@link StricterSettings#differences}
+   */
+  static Optional<Statement> ofRights(Map<String, String> differences) {
+    if (differences.isEmpty()) {
+      return Optional.empty();
+    }
+    List<String> steps = new ArrayList<>();
+    differences.values().forEach(sentence -> steps.add(sentence + "."));
+    steps.add(StricterSettings.REMEDY + ". A server that is down counts until you remove it.");
+    return Optional.of(
+        Statement.of(
+            Level.WARNING,
+            "The servers differ in " + Words.names(List.copyOf(differences.keySet()), "and") + ".",
+            "The stricter setting applies, so users can miss rights."
+                + (differences.containsKey(StricterSettings.LOGINS)
+                    ? " A server without logins serves nobody."
+                    : ""),
             steps.toArray(new String[0])));
   }
 

@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.access.StricterSettings;
 import org.apache.zeppelin.clustering.login.TokenRefusals;
 import org.apache.zeppelin.clustering.metadata.MetadataStatus;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
@@ -154,7 +155,11 @@ public final class HealthReport {
     // A new leader has no reports yet.
     failing.put(servers.id(), ownFailures());
     boolean changing = status.servers().stream().anyMatch(server -> server.drain().isPresent());
-    DifferenceHealth.of(reports, changing).ifPresent(further::add);
+    Map<String, String> rights =
+        StricterSettings.differences(
+            status.metadata(), id -> members.getOrDefault(id, "a former member"));
+    DifferenceHealth.ofRights(rights).ifPresent(further::add);
+    DifferenceHealth.of(reports, changing, rights.keySet()).ifPresent(further::add);
     OutsideHealth.applications(reports.values()).ifPresent(further::add);
 
     further.addAll(FailureHealth.certificates(reports));

@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.web;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.hooks.ClusterRest.Asker;
 
 /**
@@ -13,13 +14,13 @@ import org.apache.zeppelin.clustering.hooks.ClusterRest.Asker;
  */
 public final class Rights {
 
-  private final String adminRole;
+  private final Supplier<Set<String>> adminRoles;
 
   /**
-   * @param adminRole name of the role in Zeppelin's shiro.ini
+   * @param adminRoles an administrator needs all; several only while the servers differ
    */
-  public Rights(String adminRole) {
-    this.adminRole = adminRole;
+  public Rights(Supplier<Set<String>> adminRoles) {
+    this.adminRoles = adminRoles;
   }
 
   /** Returns the reason to refuse a call; empty if the call is allowed. */
@@ -38,13 +39,13 @@ public final class Rights {
             "User "
                 + asker.name()
                 + " may not administer the cluster. This requires the role "
-                + adminRole
+                + String.join(" and the role ", adminRoles.get())
                 + " (zeppelin.cluster.admin.role)"));
   }
 
   /** Returns whether the user may view and change everything. */
   boolean administers(Asker asker) {
-    return !asker.hasToLogIn() || (asker.loggedIn() && asker.roles().contains(adminRole));
+    return !asker.hasToLogIn() || (asker.loggedIn() && asker.roles().containsAll(adminRoles.get()));
   }
 
   /** Returns the user's name and roles. */

@@ -4,11 +4,13 @@ package org.apache.zeppelin.clustering.zeppelin;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.apache.zeppelin.clustering.access.StricterSettings;
 import org.apache.zeppelin.clustering.hooks.ClusterAccess;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.zeppelin.access.CredentialGateway;
@@ -33,6 +35,7 @@ final class AccessGateway implements ClusterAccess {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(AccessGateway.class);
 
+  private final StricterSettings stricter;
   private final ZeppelinPermissions permissions;
   private final ZeppelinCredentials credentials = new ZeppelinCredentials();
   private final Supplier<ClusterMember> joined;
@@ -44,11 +47,23 @@ final class AccessGateway implements ClusterAccess {
    */
   AccessGateway(
       ZeppelinRelease zeppelin,
+      StricterSettings stricter,
       Supplier<ClusterMember> joined,
       BooleanSupplier noCredentialsNeeded) {
     this.noCredentialsNeeded = noCredentialsNeeded;
     this.permissions = new ZeppelinPermissions(zeppelin);
     this.joined = joined;
+    this.stricter = stricter;
+  }
+
+  @Override
+  public Optional<String> missingLogins() {
+    return stricter.missingLogins();
+  }
+
+  @Override
+  public boolean agreesOnOwner() {
+    return stricter.agreesOnOwner();
   }
 
   /** Zeppelin's own copy of the permissions. */

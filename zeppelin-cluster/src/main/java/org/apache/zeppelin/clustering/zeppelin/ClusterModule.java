@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.hooks.Caller;
 import org.apache.zeppelin.clustering.hooks.Cluster;
@@ -153,6 +154,7 @@ public final class ClusterModule implements Cluster {
         reconciler
             .action("install-report", () -> services.report().publish(services.metadata()))
             .every(1_000));
+    begin(reconciler.action("right-settings", this::publishRights).every(1_000));
     begin(reconciler.action("outside-edits", services.edits()::check).every(1_000));
     begin(
         reconciler
@@ -167,6 +169,12 @@ public final class ClusterModule implements Cluster {
 
   private void begin(Task task) {
     parts.add(task, Task::close).wake();
+  }
+
+  private void publishRights() throws IOException {
+    if (services.servers().session().isPresent()) {
+      services.stricter().publish(services.config().get(Settings.DIR));
+    }
   }
 
   /** Unlike the settings of the server, those of interpreters change while it runs. */
@@ -190,6 +198,11 @@ public final class ClusterModule implements Cluster {
   @Override
   public String message(NotebookServer server, NotebookSocket socket, String text) {
     ClusterMember member = joined.await();
+    Optional<String> closed = services.stricter().missingLogins();
+    if (closed.isPresent() && socket != null) {
+      member.messages().refuseAll(socket, closed.get());
+      return null;
+    }
     String own = member.messages().received(server, socket, text).orElse(null);
     gateways.logins.heard(server, socket);
     if (own == null) {

@@ -173,7 +173,9 @@ final class Gateways implements AutoCloseable {
             settings.config().get(Settings.NOTE_MAX_BYTES),
             HeapRoom.OWN.maxAcceptedBytes());
     this.notes = new NoteGateway(zeppelin, kept, joined);
-    this.access = new AccessGateway(zeppelin, joined::await, runs::needsNoCredentialsNow);
+    this.access =
+        new AccessGateway(
+            zeppelin, services.stricter(), joined::await, runs::needsNoCredentialsNow);
     this.rights =
         new NoteRights(settings.zeppelin(), access, access.permissions()::service, versions);
     this.audit = new AuditGateway(serverId, settings.zeppelin(), zeppelin, this::path);
@@ -254,7 +256,7 @@ final class Gateways implements AutoCloseable {
                 new OutsideRequests(services.metadata()),
                 new HistoryRequests(
                     services.metadata(), () -> joined.await().history(), rights::allowed, ownsAll),
-                new Rights(settings.config().get(Settings.ADMIN_ROLE)),
+                new Rights(services.stricter()::adminRoles),
                 settings.securityWarning().orElse("")),
             clientSessions,
             () -> joined.await().openNotes(),

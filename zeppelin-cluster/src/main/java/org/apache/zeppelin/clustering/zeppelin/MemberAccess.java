@@ -102,7 +102,8 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
     this.permissions =
         new Permissions(services.metadata(), services.servers(), owners, subscriptions::check);
     this.permissionImport = new PermissionImport(services.metadata(), services.servers());
-    this.permissionGateway = new PermissionGateway(permissions, notes, configuration, sharing);
+    this.permissionGateway =
+        new PermissionGateway(permissions, notes, configuration, services.stricter(), sharing);
     boolean fileBesideCopy =
         services.settings().allowsRemoteCopy() && !ConfigurationCopy.isLocal(configuration);
     this.permissionFollower =

@@ -6,6 +6,7 @@ import static org.junit.Assert.assertEquals;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.apache.zeppelin.clustering.health.OwnFacts;
 import org.apache.zeppelin.clustering.servers.wire.ServerDetails;
@@ -33,7 +34,7 @@ public class DifferenceHealthTest {
     report("host1", "md,sh", "a");
     report("host2", "md,sh", "a");
     reports.put("host3", new ServerDetails());
-    assertEquals(Optional.empty(), DifferenceHealth.of(reports, false));
+    assertEquals(Optional.empty(), DifferenceHealth.of(reports, false, Set.of()));
   }
 
   @Test
@@ -42,7 +43,7 @@ public class DifferenceHealthTest {
     reports.put("host2", new ServerDetails().setFacts(Map.of("zeppelin.cluster.warm", "false")));
     assertEquals(
         "Compare zeppelin.cluster.warm: false on host2; the default on host1.",
-        DifferenceHealth.of(reports, false).orElseThrow().steps.get(0));
+        DifferenceHealth.of(reports, false, Set.of()).orElseThrow().steps.get(0));
   }
 
   @Test
@@ -50,7 +51,7 @@ public class DifferenceHealthTest {
     report("host1", "md,sh", "a");
     report("host2", "md", "b");
     report("host3", "md,sh", "a");
-    Statement lasting = DifferenceHealth.of(reports, false).orElseThrow();
+    Statement lasting = DifferenceHealth.of(reports, false, Set.of()).orElseThrow();
     assertEquals("warning", lasting.level);
     assertEquals(
         "host2 differs from the other servers in key and the interpreters.", lasting.title);
@@ -59,8 +60,8 @@ public class DifferenceHealthTest {
             "Compare key: one value on host1, host3; another value on host2.",
             "Compare the interpreters: all on host1, host3; no sh on host2."),
         lasting.steps.subList(0, 2));
-    assertEquals("info", DifferenceHealth.of(reports, true).orElseThrow().level);
+    assertEquals("info", DifferenceHealth.of(reports, true, Set.of()).orElseThrow().level);
     reports.get("host2").setFactsAgeMillis(60_000);
-    assertEquals("info", DifferenceHealth.of(reports, false).orElseThrow().level);
+    assertEquals("info", DifferenceHealth.of(reports, false, Set.of()).orElseThrow().level);
   }
 }

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.apache.zeppelin.clustering.hooks.ClusterRest.Answer;
 import org.apache.zeppelin.clustering.hooks.ClusterRest.Asker;
 import org.apache.zeppelin.clustering.metadata.Format;
@@ -57,7 +58,7 @@ public class HistoryRequestsTest {
     HistoryRequests history =
         new HistoryRequests(
             metadata, () -> notes, (right, ids, names) -> ids, names -> names.contains("chief"));
-    Rights rights = new Rights("admin");
+    Rights rights = new Rights(() -> Set.of("admin"));
     RestAnswers answers =
         new RestAnswers(
             null, null, null, null, null, null, null, null, null, null, history, rights, "");

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.hooks.ClusterRest.Answer;
 import org.apache.zeppelin.clustering.hooks.ClusterRest.Asker;
@@ -42,7 +43,7 @@ public class RestAnswersTest {
             null,
             null,
             null,
-            new Rights("admin"),
+            new Rights(() -> Set.of("admin")),
             "");
     Answer answer = answers.answer("POST", "processes/md/stop", "", new byte[0], mock(Asker.class));
     assertEquals(503, answer.status());
@@ -135,7 +136,7 @@ public class RestAnswersTest {
         mock(HomeRequests.class, answer),
         mock(OutsideRequests.class, answer),
         mock(HistoryRequests.class, answer),
-        new Rights("admin"),
+        new Rights(() -> Set.of("admin")),
         "");
   }
 

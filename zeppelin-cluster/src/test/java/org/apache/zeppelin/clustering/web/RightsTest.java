@@ -13,7 +13,7 @@ public class RightsTest {
 
   private static final int ALLOWED = 0;
 
-  private final Rights rights = new Rights("chief");
+  private final Rights rights = new Rights(() -> Set.of("chief"));
 
   static Asker asker(boolean hasToLogIn, boolean loggedIn, String... roles) {
     Asker asker = mock(Asker.class);

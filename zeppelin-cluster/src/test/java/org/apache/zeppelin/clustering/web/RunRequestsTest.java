@@ -56,7 +56,7 @@ public class RunRequestsTest {
           null,
           null,
           null,
-          new Rights("admin"),
+          new Rights(() -> Set.of("admin")),
           "");
 
   private Collection<String> permitted(Right right, Collection<String> ids, Set<String> names)

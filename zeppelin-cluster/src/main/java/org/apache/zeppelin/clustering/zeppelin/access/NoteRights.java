@@ -159,7 +159,7 @@ public final class NoteRights {
 
   private boolean grants(Right right, String noteId, Set<String> names) {
     if (!logins) {
-      return true;
+      return access.missingLogins().isEmpty();
     }
     switch (right) {
       case READ:

@@ -13,6 +13,7 @@ import java.util.function.UnaryOperator;
 import org.apache.zeppelin.clustering.access.Permission;
 import org.apache.zeppelin.clustering.access.Permission.Kind;
 import org.apache.zeppelin.clustering.access.Permissions;
+import org.apache.zeppelin.clustering.access.StricterSettings;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.notes.saves.RequestContext;
@@ -30,6 +31,7 @@ public final class PermissionGateway {
   private final Permissions permissions;
   private final NoteManager notes;
   private final ZeppelinConfiguration configuration;
+  private final StricterSettings stricter;
   private final Member member;
 
   /**
@@ -57,8 +59,10 @@ public final class PermissionGateway {
       Permissions permissions,
       NoteManager notes,
       ZeppelinConfiguration configuration,
+      StricterSettings stricter,
       Member member) {
     this.member = member;
+    this.stricter = stricter;
     this.permissions = permissions;
     this.notes = notes;
     this.configuration = configuration;
@@ -110,7 +114,7 @@ public final class PermissionGateway {
     if (!AuthenticationInfo.isAnonymous(user)) {
       Set<String> owner = names(Set.of(user.getUser()));
       permission = permission.with(Kind.OWNERS, owner);
-      if (!configuration.isNotebookPublic()) {
+      if (!stricter.makesNotesPublic()) {
         permission =
             permission
                 .with(Kind.READERS, owner)

@@ -129,6 +129,11 @@ public final class MessageRouter {
     return own;
   }
 
+  /** Called instead of {@link #received} while this server serves nobody. */
+  public void refuseAll(NotebookSocket socket, String reason) {
+    ZeppelinBrowser.send(socket, BrowserMessage.error(reason));
+  }
+
   private Optional<String> admitted(NotebookServer receiver, NotebookSocket socket, String text) {
     PageTurn turn = contexts.begin().turn();
     try {

@@ -4,8 +4,10 @@ package org.apache.zeppelin.clustering.zeppelin.config;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.apache.zeppelin.clustering.access.StricterSettings;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Setting;
 import org.apache.zeppelin.clustering.config.Settings;
@@ -23,6 +25,7 @@ public final class ComparedSettings {
           "zeppelin.interpreter.output.limit",
           "zeppelin.notebook.cron.enable",
           "zeppelin.notebook.cron.folders",
+          "zeppelin.notebook.default.owner.username",
           "zeppelin.notebook.public",
           "zeppelin.notebook.storage",
           "zeppelin.username.force.lowercase",
@@ -56,6 +59,21 @@ public final class ComparedSettings {
     values.putAll(module.sameOnAllServers());
     NAMES.forEach(name -> values.put(name, reader.text(name, "")));
     return values;
+  }
+
+  /** This server's values for {@link StricterSettings}. */
+  public static Map<String, String> ofRights(ZeppelinConfiguration zeppelin, Config module) {
+    return Map.of(
+        StricterSettings.PUBLIC,
+        String.valueOf(zeppelin.isNotebookPublic()),
+        StricterSettings.OWNER_ROLE,
+        Objects.toString(zeppelin.getString(ConfVars.ZEPPELIN_OWNER_ROLE), ""),
+        StricterSettings.CRON_FOLDERS,
+        Objects.toString(zeppelin.getZeppelinNotebookCronFolders(), ""),
+        StricterSettings.LOGINS,
+        zeppelin.getShiroPath().isBlank() ? "missing" : StricterSettings.PRESENT,
+        Settings.ADMIN_ROLE.key(),
+        module.get(Settings.ADMIN_ROLE));
   }
 
   /** Where a remote storage has the notes: checksums by setting, as a URL can have a password. */

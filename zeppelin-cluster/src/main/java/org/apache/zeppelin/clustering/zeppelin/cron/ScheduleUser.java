@@ -47,9 +47,10 @@ final class ScheduleUser {
   }
 
   /** As {@link #assign}, but keeps another user that an administrator has named. */
-  static void assignUnlessNamed(Map<String, Object> config, Requester login, String adminRole) {
+  static void assignUnlessNamed(
+      Map<String, Object> config, Requester login, Set<String> adminRoles) {
     boolean namesOther = has(config, CRON) && has(config, USER) && !of(config).equals(login.user());
-    if (!namesOther || !login.roles().contains(adminRole)) {
+    if (!namesOther || !login.roles().containsAll(adminRoles)) {
       assign(config, login);
     }
   }

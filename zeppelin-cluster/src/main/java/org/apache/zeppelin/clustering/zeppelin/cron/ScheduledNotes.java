@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.apache.zeppelin.clustering.access.StricterSettings;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.cron.CronCoordinator;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
@@ -69,7 +70,7 @@ public final class ScheduledNotes implements NoteImport.Schedules, AutoCloseable
   private final ScheduleZone zone;
   private final boolean enabled;
   private final boolean logins;
-  private final String adminRole;
+  private final StricterSettings stricter;
 
   /** Keeps the publications in the order of the changes. */
   private final Object publishing = new Object();
@@ -104,7 +105,7 @@ public final class ScheduledNotes implements NoteImport.Schedules, AutoCloseable
     this.jobs = jobs;
     this.enabled = services.settings().zeppelin().isZeppelinNotebookCronEnable();
     this.logins = !services.settings().zeppelin().getShiroPath().isBlank();
-    this.adminRole = services.config().get(Settings.ADMIN_ROLE);
+    this.stricter = services.stricter();
     this.zone = services.servers().scheduleZone();
     this.local = new ZeppelinCron(zeppelin, services, notes, storage, open, jobs, runs);
     this.exposure = servers.reconciler().action("schedule-permissions", this::followPermissions);
@@ -354,7 +355,7 @@ public final class ScheduledNotes implements NoteImport.Schedules, AutoCloseable
     if (!hadSchedule && ScheduleUser.of(before).equals(ScheduleUser.of(config))) {
       ScheduleUser.assign(config, login);
     } else {
-      ScheduleUser.assignUnlessNamed(config, login, adminRole);
+      ScheduleUser.assignUnlessNamed(config, login, stricter.adminRoles());
     }
     unpublished.put(note.getId(), new Object());
     return ScheduleUser.hasSchedule(config);

@@ -65,7 +65,7 @@ final class ZeppelinCron implements LocalCron, StoredSchedules.Notes {
       "The clocks were set back, so the note may have run for this scheduled time before";
   private static final String TRASH = "/~Trash";
   private static final String NOT_ALLOWED =
-      "the settings of this server do not let the note run on a schedule"
+      "the settings of the servers do not let the note run on a schedule"
           + " (zeppelin.notebook.cron.enable, zeppelin.notebook.cron.folders)";
 
   private final ZeppelinRelease zeppelin;
@@ -137,7 +137,7 @@ final class ZeppelinCron implements LocalCron, StoredSchedules.Notes {
           if (!has(cron(note), scheduledMillis)) {
             return Optional.of("the schedule was changed");
           }
-          return note.isCronSupported(configuration) ? Optional.empty() : Optional.of(NOT_ALLOWED);
+          return isAllowed(note) ? Optional.empty() : Optional.of(NOT_ALLOWED);
         });
   }
 
@@ -198,11 +198,7 @@ final class ZeppelinCron implements LocalCron, StoredSchedules.Notes {
         || Rehearsal.isOn(services.metadata().local())) {
       return false;
     }
-    String folders = configuration.getZeppelinNotebookCronFolders();
-    String path = notes.getNotesInfo().getOrDefault(noteId, "");
-    return folders == null
-        || folders.isBlank()
-        || Stream.of(folders.split(",")).anyMatch(path::startsWith);
+    return services.stricter().schedules(notes.getNotesInfo().getOrDefault(noteId, ""));
   }
 
   /** The cron expression of the note; null when it has no schedule. */
@@ -286,7 +282,11 @@ final class ZeppelinCron implements LocalCron, StoredSchedules.Notes {
   }
 
   private boolean isScheduled(Note note) {
-    return cron(note) != null && note.isCronSupported(configuration);
+    return cron(note) != null && isAllowed(note);
+  }
+
+  private boolean isAllowed(Note note) {
+    return note.isCronSupported(configuration) && services.stricter().schedules(note.getPath());
   }
 
   @Override

@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.apache.zeppelin.clustering.access.StricterSettings;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.install.InstallReport;
@@ -134,6 +135,10 @@ public final class Doctor {
       directories(settings, compared);
       installation(settings);
       ScheduleCheck.check(settings.config().get(Settings.DIR), findings);
+      StricterSettings.lastDifferences(settings.config().get(Settings.DIR))
+          .forEach(
+              line ->
+                  findings.problem("When this server ran last, " + line, StricterSettings.REMEDY));
       secret(settings);
       ConfinementCheck.check(settings, findings);
       new LoginFiles(Path.of(configuration.getShiroPath())).check(findings);

@@ -15,6 +15,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.apache.zeppelin.clustering.access.StricterSettings;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Fixed;
 import org.apache.zeppelin.clustering.config.Settings;
@@ -66,6 +67,7 @@ import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.threads.Parts;
 import org.apache.zeppelin.clustering.web.Timeline;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
+import org.apache.zeppelin.clustering.zeppelin.config.ComparedSettings;
 import org.apache.zeppelin.clustering.zeppelin.config.StorageChoice;
 import org.apache.zeppelin.clustering.zeppelin.release.Releases;
 import org.slf4j.Logger;
@@ -90,6 +92,7 @@ public final class ClusterServices {
   private final MetadataServer metadataServer;
   private final RaftMetadata metadata;
   private final Timeline timeline;
+  private final StricterSettings stricter;
   private final LeaderSessions leader;
   private final Servers servers;
   private final ImportReadiness importReadiness = new ImportReadiness();
@@ -131,6 +134,8 @@ public final class ClusterServices {
     tls.ifPresent(own -> parts.onClose(own::close));
     this.metadataServer = parts.add(new MetadataServer(config, tls), MetadataServer::close);
     this.metadata = metadataServer.metadata();
+    this.stricter =
+        new StricterSettings(metadata, ComparedSettings.ofRights(settings.zeppelin(), config));
     this.timeline = new Timeline(() -> metadata.status().servers());
     this.servers =
         new Servers(
@@ -221,7 +226,13 @@ public final class ClusterServices {
 
   /** Returns why load balancers should send no users to this server; empty if they should. */
   public Optional<String> unready() {
-    return servers.unready(storage.map(OwnStorage::isUsable).orElseGet(this::isListed));
+    return servers
+        .unready(storage.map(OwnStorage::isUsable).orElseGet(this::isListed))
+        .or(stricter::missingLogins);
+  }
+
+  public StricterSettings stricter() {
+    return stricter;
   }
 
   /** Like {@link #unready}, for new users. Pages that are open stay during the import. */

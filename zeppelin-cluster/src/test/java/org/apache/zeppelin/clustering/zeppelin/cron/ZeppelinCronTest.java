@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TimeZone;
+import org.apache.zeppelin.clustering.access.StricterSettings;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.metadata.AppliedLog;
 import org.apache.zeppelin.clustering.metadata.records.Run;
@@ -63,6 +64,10 @@ public class ZeppelinCronTest {
     local = new ZeppelinCron(zeppelin, services, notes, null, null, null, runs);
   }
 
+  private StricterSettings withFolders(String folders) {
+    return new StricterSettings(log.metadata(), Map.of(StricterSettings.CRON_FOLDERS, folders));
+  }
+
   @After
   public void down() {
     Metrics.globalRegistry.find("cronjob").timers().forEach(Metrics.globalRegistry::remove);
@@ -79,6 +84,7 @@ public class ZeppelinCronTest {
     ClusterServices services = mock(ClusterServices.class, RETURNS_DEEP_STUBS);
     when(services.metadata()).thenReturn(log.metadata());
     when(services.storage()).thenReturn(Optional.empty());
+    doReturn(withFolders("")).when(services).stricter();
     ZeppelinConfiguration settings = services.settings().zeppelin();
     when(settings.isZeppelinNotebookCronEnable()).thenReturn(true);
     when(notes.getNotesInfo()).thenReturn(Map.of("a", "/Jobs/a", "b", "/b", "c", "/~Trash/c"));
@@ -93,7 +99,7 @@ public class ZeppelinCronTest {
     assertEquals(Optional.empty(), local.activeSchedules());
     local.beginsToFire();
     assertEquals(Optional.of(Map.of("a", "1", "b", "2")), local.activeSchedules());
-    when(settings.getZeppelinNotebookCronFolders()).thenReturn("/Other,/Jobs");
+    doReturn(withFolders("/Other,/Jobs")).when(services).stricter();
     assertEquals(Optional.of(Map.of("a", "1")), local.activeSchedules());
     assertEquals(
         List.of(true, false), List.of(local.hasStoredSchedule("a"), local.hasStoredSchedule("b")));
@@ -106,6 +112,7 @@ public class ZeppelinCronTest {
     ClusterServices services = mock(ClusterServices.class, RETURNS_DEEP_STUBS);
     when(services.metadata()).thenReturn(log.metadata());
     when(services.storage()).thenReturn(Optional.empty());
+    doReturn(withFolders("")).when(services).stricter();
     when(services.settings().zeppelin().isZeppelinNotebookCronEnable()).thenReturn(true);
     NotebookRepo storage = mock(NotebookRepo.class);
     when(storage.get(any(), any(), any()))
