@@ -460,6 +460,16 @@ public abstract class CompanyLogin {
     for (String url : urls()) {
       expect(200, back.get(url + "/api/notebook/" + note));
     }
+    if (trustsCookies()) {
+      expect(200, ann.json("POST", api + "lockouts", Map.of("user", "Bob")));
+      expect(409, ann.json("DELETE", api + "lockouts/bob", Map.of()));
+      for (String url : urls()) {
+        soon(
+            "the refusal", () -> back.copy().get(url + "/api/login").statusCode(), it -> it == 403);
+      }
+      expect(200, ann.json("DELETE", api + "lockouts/bob?cookiesExpired=true", Map.of()));
+      expect(200, logIn(new Visitor(), "bob"));
+    }
   }
 
   private static void assertNamed(String user, Set<String> roles, JsonObject ticket) {

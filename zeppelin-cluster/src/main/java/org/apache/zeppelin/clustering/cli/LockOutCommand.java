@@ -28,6 +28,11 @@ final class LockOutCommand extends ClusterCommand {
   @Option(names = "--lift", description = "let the user log in again, and resume the schedules")
   private boolean lift;
 
+  @Option(
+      names = "--cookies-expired",
+      description = "with --lift: confirm that earlier cookies of Kerberos or Knox have expired")
+  private boolean cookiesExpired;
+
   @Override
   int run(ClusterClient client) throws CommandException, InterruptedException {
     if (lift && deleteCredentials) {
@@ -39,7 +44,8 @@ final class LockOutCommand extends ClusterCommand {
     if (user == null) {
       client.get("lockouts?only=refused").body().items().forEach(name -> say(name.text()));
     } else if (lift) {
-      say(client.delete(ClusterClient.named("lockouts", user, "")).message());
+      String query = "?name=" + ClusterClient.encode(user) + "&cookiesExpired=" + cookiesExpired;
+      say(client.delete("lockouts/-" + query).message());
     } else {
       Json request =
           Json.object("user", user).with("deleteCredentials", Boolean.toString(deleteCredentials));

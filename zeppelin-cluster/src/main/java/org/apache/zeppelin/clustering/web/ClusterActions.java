@@ -252,8 +252,8 @@ public final class ClusterActions {
     return departed.lockOuts(only.isPresent());
   }
 
-  Outcome liftLockOut(String user) {
-    return departed.lift(user);
+  Outcome liftLockOut(String user, boolean cookiesExpired) {
+    return departed.lift(user, cookiesExpired);
   }
 
   Outcome lockOut(JsonBody body, String administrator) throws IOException {

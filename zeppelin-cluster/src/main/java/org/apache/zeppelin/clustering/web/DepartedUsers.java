@@ -134,8 +134,17 @@ public final class DepartedUsers {
     return Outcome.done("", users);
   }
 
-  /** Blocks. */
-  Outcome lift(String typed) {
+  /**
+   * Blocks.
+   *
+   * @param cookiesExpired the administrator confirms what no cookie of Kerberos or Knox can show
+   */
+  Outcome lift(String typed, boolean cookiesExpired) {
+    if (cluster.keepsLockOuts() && !cookiesExpired && LockOuts.has(metadata.latest(), typed)) {
+      return Outcome.conflict(
+          "The lock-out was not lifted: a cookie of Kerberos or Knox from before it would be valid"
+              + " again. Wait until these cookies have expired, and confirm that (--cookies-expired)");
+    }
     String user = cluster.loginName(typed);
     boolean lifted = new LockOut(metadata, cluster, typed).lift();
     lifted |= LockedOutUsers.lift(metadata, user);

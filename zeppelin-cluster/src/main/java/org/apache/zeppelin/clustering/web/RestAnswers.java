@@ -122,7 +122,13 @@ public final class RestAnswers {
     add("DELETE", "logins/{user...}", ADMINS, r -> actions.endLogins(r.name(0), r.asker.name()));
     add("GET", "lockouts", ADMINS, r -> actions.lockOuts(r.parameter("only")));
     add("POST", "lockouts", ADMINS, r -> actions.lockOut(r.body(), r.asker.name()));
-    add("DELETE", "lockouts/{user...}", ADMINS, r -> actions.liftLockOut(r.name(0)));
+    add(
+        "DELETE",
+        "lockouts/{user...}",
+        ADMINS,
+        r ->
+            actions.liftLockOut(
+                r.name(0), r.parameter("cookiesExpired").equals(Optional.of("true"))));
     add("POST", "users/rename", ADMINS, r -> actions.renameUser(r.body(), r.asker.name()));
     add("DELETE", "schedules/{note}", ADMINS, r -> actions.endSchedule(r.part(0)));
     add("DELETE", "credentials/unreadable", ADMINS, r -> actions.discardCredentials());

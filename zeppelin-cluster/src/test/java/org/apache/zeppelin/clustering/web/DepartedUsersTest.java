@@ -77,7 +77,7 @@ public class DepartedUsersTest {
     DepartedUsers users = withLowerCaseAndCookies();
     List.of("Bob", "bob", "eve").forEach(user -> LockedOutUsers.add(log.metadata(), user));
 
-    users.lift("Bob");
+    users.lift("Bob", false);
     assertEquals(List.of("eve"), lockedOut());
   }
 

@@ -105,8 +105,10 @@ function lockOuts(refresh) {
     ask({
       title: `Let ${user} in again?`,
       lines: ['The user can log in, and the schedules run again.'],
+      content: h('label', {class: 'pick'}, h('input', {type: 'checkbox', name: 'expired'}),
+        h('b', null, 'The earlier cookies have expired'), h('span', null, 'Only logins with Kerberos or Knox need this confirmation.')),
       yes: 'Lift the lock-out',
-      send: () => call('DELETE', named('lockouts', user))
+      send: form => call('DELETE', `lockouts/-?${new URLSearchParams({name: user, cookiesExpired: form.has('expired')})}`)
     }, () => lockOuts(refresh));
   }
 
