@@ -436,6 +436,15 @@ struct HistoryCutEntry {
   1: required string deleted
 }
 
+/** A user who is locked out. The key has the name. */
+struct LockOutEntry {}
+
+/** The settings of a member that grant rights. */
+struct RightSettingsEntry {
+  /** By the key of the setting. */
+  1: required map<string, string> settings
+}
+
 /** A message that the webhook has neither delivered nor given up. */
 struct WebhookEntry {
   /** The JSON of the request. */
@@ -477,6 +486,8 @@ union EntryValue {
   44: ChosenServersEntry chosenServers,
   45: ScheduleEntry schedule,
   46: WebhookEntry webhook,
+  50: LockOutEntry lockOut,
+  51: RightSettingsEntry rightSettings,
   60: PurgeEntry purge,
   61: HistoryCutEntry historyCut
 }

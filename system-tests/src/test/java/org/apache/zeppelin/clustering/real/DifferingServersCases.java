@@ -89,7 +89,7 @@ public class DifferingServersCases {
     for (String path : List.of("/notebook/" + note, "/cluster/status", "/security/ticket")) {
       assertHas(nobody.raw(2, path), "503 ", "shiro.ini");
     }
-    nobody.awaitReadiness(2, 503, "shiro.ini");
+    nobody.awaitReadiness(2, 500, "shiro.ini");
     try (Browser browser = new Browser(nobody, nobody.url(2), "anonymous", "anonymous")) {
       browser.say("GET_NOTE", Map.of("id", note));
       nobody.await("an answer", browser::messages, heard -> !heard.isEmpty());

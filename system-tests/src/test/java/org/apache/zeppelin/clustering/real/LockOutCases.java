@@ -8,6 +8,7 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertNotEquals;
 import static org.junit.Assert.assertThrows;
+import static org.junit.Assert.assertTrue;
 
 import com.google.gson.JsonObject;
 import java.io.IOException;
@@ -61,7 +62,8 @@ public class LockOutCases {
       RealCluster user = as(name);
       String query = "/-?name=" + URLEncoder.encode(name, StandardCharsets.UTF_8);
       JsonObject ended = ann.delete(1, "/cluster/logins" + query).getAsJsonObject();
-      assertEquals(name, UsersIT.SERVERS, ended.get("logins").getAsInt());
+      // Other cases leave logins too.
+      assertTrue(name, UsersIT.SERVERS <= ended.get("logins").getAsInt());
       awaitLoggedOut(user);
     }
     assertEquals(400, ann.call(1, "DELETE", "/cluster/logins/j%C3%BCrgen", null).statusCode());
@@ -86,7 +88,9 @@ public class LockOutCases {
         AuditCases.file(SHARED.dir(), 2).toString(),
         "\"action\":\"user.lock\"",
         "\"action\":\"user.unlock\"",
-        "\"target\":\"a;b\"",
+        "\"target\":\"a;b\"");
+    assertHas(
+        AuditCases.file(SHARED.dir(), 1).toString(),
         "\"user\":\"a;b\",\"action\":\"login\",\"outcome\":\"refused\"");
   }
 

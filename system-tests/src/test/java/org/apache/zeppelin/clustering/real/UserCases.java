@@ -124,7 +124,7 @@ public class UserCases {
       ned.awaitText("the list", () -> ned.notePaths(2), "~Trash");
     }
 
-    assertHas(rename("ann", 0, "ned", "max"), "Schedules: 1 schedule", note);
+    assertHas(rename("ann", 0, "ned", "max", "--hand-over"), "Schedules: 1 schedule", note);
 
     assertHas(as("max").raw(1, "/notebook/" + note), "\"cronExecutingUser\":\"max\"");
   }

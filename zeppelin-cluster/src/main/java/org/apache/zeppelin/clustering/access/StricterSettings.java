@@ -25,6 +25,7 @@ import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.metadata.wire.RightSettingsEntry;
 import org.apache.zeppelin.clustering.words.Words;
 
 /**
@@ -58,9 +59,9 @@ public final class StricterSettings {
 
   private Set<String> values(String key) {
     Set<String> values = new TreeSet<>(Set.of(own.get(key)));
-    for (Row<Map<String, String>> row : metadata.local().rows(Schema.RIGHT_SETTINGS)) {
-      if (!row.id().equals(metadata.serverId()) && row.value().containsKey(key)) {
-        values.add(row.value().get(key));
+    for (Row<RightSettingsEntry> row : metadata.local().rows(Schema.RIGHT_SETTINGS)) {
+      if (!row.id().equals(metadata.serverId()) && row.value().getSettings().containsKey(key)) {
+        values.add(row.value().getSettings().get(key));
       }
     }
     return values;
@@ -106,8 +107,9 @@ public final class StricterSettings {
    */
   public static Map<String, String> differences(MetadataView view, UnaryOperator<String> names) {
     Map<String, Map<String, List<String>>> servers = new TreeMap<>();
-    for (Row<Map<String, String>> row : view.rows(Schema.RIGHT_SETTINGS)) {
+    for (Row<RightSettingsEntry> row : view.rows(Schema.RIGHT_SETTINGS)) {
       row.value()
+          .getSettings()
           .forEach(
               (key, value) ->
                   servers
@@ -141,8 +143,9 @@ public final class StricterSettings {
       return;
     }
     List<Command> commands = new ArrayList<>();
-    if (view.value(Schema.RIGHT_SETTINGS, metadata.serverId()).filter(own::equals).isEmpty()) {
-      commands.add(Schema.RIGHT_SETTINGS.put(metadata.serverId(), own));
+    RightSettingsEntry entry = new RightSettingsEntry(new TreeMap<>(own));
+    if (view.value(Schema.RIGHT_SETTINGS, metadata.serverId()).filter(entry::equals).isEmpty()) {
+      commands.add(Schema.RIGHT_SETTINGS.put(metadata.serverId(), entry));
     }
     MetadataStatus status = metadata.status();
     for (String server : view.versions(Schema.RIGHT_SETTINGS).keySet()) {

@@ -53,7 +53,8 @@ public final class LockOutGate implements MetadataListener {
     }
     String user = SessionForm.user(subject.getPrincipals());
     long applied = appliedMillis.getOrDefault(LockOuts.id(user), 0L);
-    if (session.getStartTimestamp().getTime() <= applied || LockOuts.has(metadata.local(), user)) {
+    if (session.getStartTimestamp().toInstant().toEpochMilli() <= applied
+        || LockOuts.has(metadata.local(), user)) {
       subject.logout();
     }
   }

@@ -13,7 +13,6 @@ import static org.apache.zeppelin.clustering.metadata.ValueCodec.text;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.metadata.records.Application;
 import org.apache.zeppelin.clustering.metadata.records.BackupState;
@@ -43,6 +42,7 @@ import org.apache.zeppelin.clustering.metadata.wire.HistoryCutEntry;
 import org.apache.zeppelin.clustering.metadata.wire.HomeEntry;
 import org.apache.zeppelin.clustering.metadata.wire.IdleNoticeEntry;
 import org.apache.zeppelin.clustering.metadata.wire.LastUsedEntry;
+import org.apache.zeppelin.clustering.metadata.wire.LockOutEntry;
 import org.apache.zeppelin.clustering.metadata.wire.LoginEntry;
 import org.apache.zeppelin.clustering.metadata.wire.NoteEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ParagraphUsersEntry;
@@ -53,6 +53,7 @@ import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessUsersEntry;
 import org.apache.zeppelin.clustering.metadata.wire.PurgeEntry;
 import org.apache.zeppelin.clustering.metadata.wire.RemovedEntry;
+import org.apache.zeppelin.clustering.metadata.wire.RightSettingsEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ScheduleEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
 import org.apache.zeppelin.clustering.metadata.wire.SettingEntry;
@@ -142,8 +143,8 @@ public final class Schema {
           .writtenBy("install")
           .about("why logins are valid only on one server");
 
-  public static final Table<Map<String, String>> RIGHT_SETTINGS =
-      table("lock/rights/<server>", ServerCodecs.SETTINGS)
+  public static final Table<RightSettingsEntry> RIGHT_SETTINGS =
+      table("rights/<server>", struct(RightSettingsEntry.class))
           .since(Format.SAFE_DEFAULTS)
           .backup(DROPPED)
           .writtenBy("access")
@@ -416,8 +417,8 @@ public final class Schema {
           .writtenBy("login")
           .about("a user whose logins were ended; with Kerberos or Knox, the user may not log in");
 
-  public static final Table<Flag> LOCK_OUTS =
-      table("lock/lock-out/<user>", flag(""))
+  public static final Table<LockOutEntry> LOCK_OUTS =
+      table("lock-out/<user>", struct(LockOutEntry.class))
           .since(Format.SAFE_DEFAULTS)
           .backup(CARRIED)
           .onRename(RenameRule.kept())

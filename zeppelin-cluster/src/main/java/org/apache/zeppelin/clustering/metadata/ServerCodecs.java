@@ -1,11 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.metadata;
 
-import com.google.gson.Gson;
-import com.google.gson.reflect.TypeToken;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.records.ClusterRecovery;
 
@@ -25,13 +21,6 @@ final class ServerCodecs {
           (none, text) -> text.lines().collect(Collectors.toUnmodifiableList()),
           any -> "",
           sentences -> String.join("\n", sentences));
-
-  /** Values by their keys, as JSON. */
-  static final ValueCodec<Map<String, String>> SETTINGS =
-      ValueCodec.text()
-          .as(
-              json -> new Gson().fromJson(json, new TypeToken<Map<String, String>>() {}.getType()),
-              values -> new Gson().toJson(new TreeMap<>(values)));
 
   private ServerCodecs() {}
 }

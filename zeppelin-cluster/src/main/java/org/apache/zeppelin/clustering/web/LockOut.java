@@ -17,8 +17,8 @@ import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.Schema;
-import org.apache.zeppelin.clustering.metadata.records.Flag;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.metadata.wire.LockOutEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
@@ -64,7 +64,7 @@ final class LockOut {
           "A lock-out needs release 0.6.0 on all servers. Complete the upgrade. Until then, remove"
               + " the account, and call DELETE /api/cluster/logins/USER");
     }
-    commit(Schema.LOCK_OUTS.put(id, Flag.SET));
+    commit(Schema.LOCK_OUTS.put(id, new LockOutEntry()));
     Set<String> names = spellings(metadata.latest().versions(Schema.CREDENTIALS).keySet());
     Set<String> loggedIn = spellings(cluster.loginUsers());
     int logins = loggedIn.stream().mapToInt(cluster::endLogins).sum();

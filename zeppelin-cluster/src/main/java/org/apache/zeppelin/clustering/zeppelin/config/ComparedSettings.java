@@ -62,7 +62,8 @@ public final class ComparedSettings {
   }
 
   /** This server's values for {@link StricterSettings}. */
-  public static Map<String, String> ofRights(ZeppelinConfiguration zeppelin, Config module) {
+  public static Map<String, String> ofRights(ClusterSettings settings) {
+    ZeppelinConfiguration zeppelin = settings.zeppelin();
     return Map.of(
         StricterSettings.PUBLIC,
         String.valueOf(zeppelin.isNotebookPublic()),
@@ -73,7 +74,7 @@ public final class ComparedSettings {
         StricterSettings.LOGINS,
         zeppelin.getShiroPath().isBlank() ? "missing" : StricterSettings.PRESENT,
         Settings.ADMIN_ROLE.key(),
-        module.get(Settings.ADMIN_ROLE));
+        settings.config().get(Settings.ADMIN_ROLE));
   }
 
   /** Where a remote storage has the notes: checksums by setting, as a URL can have a password. */

@@ -134,8 +134,7 @@ public final class ClusterServices {
     tls.ifPresent(own -> parts.onClose(own::close));
     this.metadataServer = parts.add(new MetadataServer(config, tls), MetadataServer::close);
     this.metadata = metadataServer.metadata();
-    this.stricter =
-        new StricterSettings(metadata, ComparedSettings.ofRights(settings.zeppelin(), config));
+    this.stricter = new StricterSettings(metadata, ComparedSettings.ofRights(settings));
     this.timeline = new Timeline(() -> metadata.status().servers());
     this.servers =
         new Servers(
