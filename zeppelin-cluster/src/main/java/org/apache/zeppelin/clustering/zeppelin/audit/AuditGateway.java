@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.zeppelin.audit;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Clock;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -108,7 +109,7 @@ public final class AuditGateway implements ClusterAudit, HttpChannel.Listener {
     return peer == null
         ? Map.of()
         : addresses.fields(
-            peer.getAddress(), request.getHttpFields().getValuesList("X-Forwarded-For"));
+            peer.getAddress(), Collections.list(request.getHeaders("X-Forwarded-For")));
   }
 
   /** Returns the audit of the calling thread's request, and begins it if necessary. */
