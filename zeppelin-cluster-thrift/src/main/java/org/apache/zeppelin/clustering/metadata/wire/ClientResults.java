@@ -603,16 +603,16 @@ public class ClientResults implements org.apache.thrift.TBase<ClientResults, Cli
           case 3: // RESULTS
             if (schemeField.type == org.apache.thrift.protocol.TType.MAP) {
               {
-                org.apache.thrift.protocol.TMap _map298 = iprot.readMapBegin();
-                struct.results = new java.util.HashMap<java.lang.Long,Result>(2*_map298.size);
-                long _key299;
-                @org.apache.thrift.annotation.Nullable Result _val300;
-                for (int _i301 = 0; _i301 < _map298.size; ++_i301)
+                org.apache.thrift.protocol.TMap _map308 = iprot.readMapBegin();
+                struct.results = new java.util.HashMap<java.lang.Long,Result>(2*_map308.size);
+                long _key309;
+                @org.apache.thrift.annotation.Nullable Result _val310;
+                for (int _i311 = 0; _i311 < _map308.size; ++_i311)
                 {
-                  _key299 = iprot.readI64();
-                  _val300 = new Result();
-                  _val300.read(iprot);
-                  struct.results.put(_key299, _val300);
+                  _key309 = iprot.readI64();
+                  _val310 = new Result();
+                  _val310.read(iprot);
+                  struct.results.put(_key309, _val310);
                 }
                 iprot.readMapEnd();
               }
@@ -663,10 +663,10 @@ public class ClientResults implements org.apache.thrift.TBase<ClientResults, Cli
         oprot.writeFieldBegin(RESULTS_FIELD_DESC);
         {
           oprot.writeMapBegin(new org.apache.thrift.protocol.TMap(org.apache.thrift.protocol.TType.I64, org.apache.thrift.protocol.TType.STRUCT, struct.results.size()));
-          for (java.util.Map.Entry<java.lang.Long, Result> _iter302 : struct.results.entrySet())
+          for (java.util.Map.Entry<java.lang.Long, Result> _iter312 : struct.results.entrySet())
           {
-            oprot.writeI64(_iter302.getKey());
-            _iter302.getValue().write(oprot);
+            oprot.writeI64(_iter312.getKey());
+            _iter312.getValue().write(oprot);
           }
           oprot.writeMapEnd();
         }
@@ -697,10 +697,10 @@ public class ClientResults implements org.apache.thrift.TBase<ClientResults, Cli
       oprot.writeI64(struct.answeredBelow);
       {
         oprot.writeI32(struct.results.size());
-        for (java.util.Map.Entry<java.lang.Long, Result> _iter303 : struct.results.entrySet())
+        for (java.util.Map.Entry<java.lang.Long, Result> _iter313 : struct.results.entrySet())
         {
-          oprot.writeI64(_iter303.getKey());
-          _iter303.getValue().write(oprot);
+          oprot.writeI64(_iter313.getKey());
+          _iter313.getValue().write(oprot);
         }
       }
       oprot.writeI64(struct.lastIndex);
@@ -714,16 +714,16 @@ public class ClientResults implements org.apache.thrift.TBase<ClientResults, Cli
       struct.answeredBelow = iprot.readI64();
       struct.setAnsweredBelowIsSet(true);
       {
-        org.apache.thrift.protocol.TMap _map304 = iprot.readMapBegin(org.apache.thrift.protocol.TType.I64, org.apache.thrift.protocol.TType.STRUCT); 
-        struct.results = new java.util.HashMap<java.lang.Long,Result>(2*_map304.size);
-        long _key305;
-        @org.apache.thrift.annotation.Nullable Result _val306;
-        for (int _i307 = 0; _i307 < _map304.size; ++_i307)
+        org.apache.thrift.protocol.TMap _map314 = iprot.readMapBegin(org.apache.thrift.protocol.TType.I64, org.apache.thrift.protocol.TType.STRUCT); 
+        struct.results = new java.util.HashMap<java.lang.Long,Result>(2*_map314.size);
+        long _key315;
+        @org.apache.thrift.annotation.Nullable Result _val316;
+        for (int _i317 = 0; _i317 < _map314.size; ++_i317)
         {
-          _key305 = iprot.readI64();
-          _val306 = new Result();
-          _val306.read(iprot);
-          struct.results.put(_key305, _val306);
+          _key315 = iprot.readI64();
+          _val316 = new Result();
+          _val316.read(iprot);
+          struct.results.put(_key315, _val316);
         }
       }
       struct.setResultsIsSet(true);

@@ -43,6 +43,8 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
   private static final org.apache.thrift.protocol.TField CHOSEN_SERVERS_FIELD_DESC = new org.apache.thrift.protocol.TField("chosenServers", org.apache.thrift.protocol.TType.STRUCT, (short)44);
   private static final org.apache.thrift.protocol.TField SCHEDULE_FIELD_DESC = new org.apache.thrift.protocol.TField("schedule", org.apache.thrift.protocol.TType.STRUCT, (short)45);
   private static final org.apache.thrift.protocol.TField WEBHOOK_FIELD_DESC = new org.apache.thrift.protocol.TField("webhook", org.apache.thrift.protocol.TType.STRUCT, (short)46);
+  private static final org.apache.thrift.protocol.TField LOCK_OUT_FIELD_DESC = new org.apache.thrift.protocol.TField("lockOut", org.apache.thrift.protocol.TType.STRUCT, (short)50);
+  private static final org.apache.thrift.protocol.TField RIGHT_SETTINGS_FIELD_DESC = new org.apache.thrift.protocol.TField("rightSettings", org.apache.thrift.protocol.TType.STRUCT, (short)51);
   private static final org.apache.thrift.protocol.TField PURGE_FIELD_DESC = new org.apache.thrift.protocol.TField("purge", org.apache.thrift.protocol.TType.STRUCT, (short)60);
   private static final org.apache.thrift.protocol.TField HISTORY_CUT_FIELD_DESC = new org.apache.thrift.protocol.TField("historyCut", org.apache.thrift.protocol.TType.STRUCT, (short)61);
 
@@ -79,6 +81,8 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
     CHOSEN_SERVERS((short)44, "chosenServers"),
     SCHEDULE((short)45, "schedule"),
     WEBHOOK((short)46, "webhook"),
+    LOCK_OUT((short)50, "lockOut"),
+    RIGHT_SETTINGS((short)51, "rightSettings"),
     PURGE((short)60, "purge"),
     HISTORY_CUT((short)61, "historyCut");
 
@@ -158,6 +162,10 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
           return SCHEDULE;
         case 46: // WEBHOOK
           return WEBHOOK;
+        case 50: // LOCK_OUT
+          return LOCK_OUT;
+        case 51: // RIGHT_SETTINGS
+          return RIGHT_SETTINGS;
         case 60: // PURGE
           return PURGE;
         case 61: // HISTORY_CUT
@@ -269,6 +277,10 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
         new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, ScheduleEntry.class)));
     tmpMap.put(_Fields.WEBHOOK, new org.apache.thrift.meta_data.FieldMetaData("webhook", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
         new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, WebhookEntry.class)));
+    tmpMap.put(_Fields.LOCK_OUT, new org.apache.thrift.meta_data.FieldMetaData("lockOut", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, LockOutEntry.class)));
+    tmpMap.put(_Fields.RIGHT_SETTINGS, new org.apache.thrift.meta_data.FieldMetaData("rightSettings", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
+        new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, RightSettingsEntry.class)));
     tmpMap.put(_Fields.PURGE, new org.apache.thrift.meta_data.FieldMetaData("purge", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
         new org.apache.thrift.meta_data.StructMetaData(org.apache.thrift.protocol.TType.STRUCT, PurgeEntry.class)));
     tmpMap.put(_Fields.HISTORY_CUT, new org.apache.thrift.meta_data.FieldMetaData("historyCut", org.apache.thrift.TFieldRequirementType.OPTIONAL, 
@@ -479,6 +491,18 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
     return x;
   }
 
+  public static EntryValue lockOut(LockOutEntry value) {
+    EntryValue x = new EntryValue();
+    x.setLockOut(value);
+    return x;
+  }
+
+  public static EntryValue rightSettings(RightSettingsEntry value) {
+    EntryValue x = new EntryValue();
+    x.setRightSettings(value);
+    return x;
+  }
+
   public static EntryValue purge(PurgeEntry value) {
     EntryValue x = new EntryValue();
     x.setPurge(value);
@@ -650,6 +674,16 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
           break;
         }
         throw new java.lang.ClassCastException("Was expecting value of type WebhookEntry for field 'webhook', but got " + value.getClass().getSimpleName());
+      case LOCK_OUT:
+        if (value instanceof LockOutEntry) {
+          break;
+        }
+        throw new java.lang.ClassCastException("Was expecting value of type LockOutEntry for field 'lockOut', but got " + value.getClass().getSimpleName());
+      case RIGHT_SETTINGS:
+        if (value instanceof RightSettingsEntry) {
+          break;
+        }
+        throw new java.lang.ClassCastException("Was expecting value of type RightSettingsEntry for field 'rightSettings', but got " + value.getClass().getSimpleName());
       case PURGE:
         if (value instanceof PurgeEntry) {
           break;
@@ -980,6 +1014,26 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
             org.apache.thrift.protocol.TProtocolUtil.skip(iprot, field.type);
             return null;
           }
+        case LOCK_OUT:
+          if (field.type == LOCK_OUT_FIELD_DESC.type) {
+            LockOutEntry lockOut;
+            lockOut = new LockOutEntry();
+            lockOut.read(iprot);
+            return lockOut;
+          } else {
+            org.apache.thrift.protocol.TProtocolUtil.skip(iprot, field.type);
+            return null;
+          }
+        case RIGHT_SETTINGS:
+          if (field.type == RIGHT_SETTINGS_FIELD_DESC.type) {
+            RightSettingsEntry rightSettings;
+            rightSettings = new RightSettingsEntry();
+            rightSettings.read(iprot);
+            return rightSettings;
+          } else {
+            org.apache.thrift.protocol.TProtocolUtil.skip(iprot, field.type);
+            return null;
+          }
         case PURGE:
           if (field.type == PURGE_FIELD_DESC.type) {
             PurgeEntry purge;
@@ -1135,6 +1189,14 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
       case WEBHOOK:
         WebhookEntry webhook = (WebhookEntry)value_;
         webhook.write(oprot);
+        return;
+      case LOCK_OUT:
+        LockOutEntry lockOut = (LockOutEntry)value_;
+        lockOut.write(oprot);
+        return;
+      case RIGHT_SETTINGS:
+        RightSettingsEntry rightSettings = (RightSettingsEntry)value_;
+        rightSettings.write(oprot);
         return;
       case PURGE:
         PurgeEntry purge = (PurgeEntry)value_;
@@ -1309,6 +1371,16 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
           webhook = new WebhookEntry();
           webhook.read(iprot);
           return webhook;
+        case LOCK_OUT:
+          LockOutEntry lockOut;
+          lockOut = new LockOutEntry();
+          lockOut.read(iprot);
+          return lockOut;
+        case RIGHT_SETTINGS:
+          RightSettingsEntry rightSettings;
+          rightSettings = new RightSettingsEntry();
+          rightSettings.read(iprot);
+          return rightSettings;
         case PURGE:
           PurgeEntry purge;
           purge = new PurgeEntry();
@@ -1454,6 +1526,14 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
         WebhookEntry webhook = (WebhookEntry)value_;
         webhook.write(oprot);
         return;
+      case LOCK_OUT:
+        LockOutEntry lockOut = (LockOutEntry)value_;
+        lockOut.write(oprot);
+        return;
+      case RIGHT_SETTINGS:
+        RightSettingsEntry rightSettings = (RightSettingsEntry)value_;
+        rightSettings.write(oprot);
+        return;
       case PURGE:
         PurgeEntry purge = (PurgeEntry)value_;
         purge.write(oprot);
@@ -1532,6 +1612,10 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
         return SCHEDULE_FIELD_DESC;
       case WEBHOOK:
         return WEBHOOK_FIELD_DESC;
+      case LOCK_OUT:
+        return LOCK_OUT_FIELD_DESC;
+      case RIGHT_SETTINGS:
+        return RIGHT_SETTINGS_FIELD_DESC;
       case PURGE:
         return PURGE_FIELD_DESC;
       case HISTORY_CUT:
@@ -1961,6 +2045,32 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
     value_ = java.util.Objects.requireNonNull(value,"_Fields.WEBHOOK");
   }
 
+  public LockOutEntry getLockOut() {
+    if (getSetField() == _Fields.LOCK_OUT) {
+      return (LockOutEntry)getFieldValue();
+    } else {
+      throw new java.lang.RuntimeException("Cannot get field 'lockOut' because union is currently set to " + getFieldDesc(getSetField()).name);
+    }
+  }
+
+  public void setLockOut(LockOutEntry value) {
+    setField_ = _Fields.LOCK_OUT;
+    value_ = java.util.Objects.requireNonNull(value,"_Fields.LOCK_OUT");
+  }
+
+  public RightSettingsEntry getRightSettings() {
+    if (getSetField() == _Fields.RIGHT_SETTINGS) {
+      return (RightSettingsEntry)getFieldValue();
+    } else {
+      throw new java.lang.RuntimeException("Cannot get field 'rightSettings' because union is currently set to " + getFieldDesc(getSetField()).name);
+    }
+  }
+
+  public void setRightSettings(RightSettingsEntry value) {
+    setField_ = _Fields.RIGHT_SETTINGS;
+    value_ = java.util.Objects.requireNonNull(value,"_Fields.RIGHT_SETTINGS");
+  }
+
   public PurgeEntry getPurge() {
     if (getSetField() == _Fields.PURGE) {
       return (PurgeEntry)getFieldValue();
@@ -2139,6 +2249,16 @@ public class EntryValue extends org.apache.thrift.TUnion<EntryValue, EntryValue.
 
   public boolean isSetWebhook() {
     return setField_ == _Fields.WEBHOOK;
+  }
+
+
+  public boolean isSetLockOut() {
+    return setField_ == _Fields.LOCK_OUT;
+  }
+
+
+  public boolean isSetRightSettings() {
+    return setField_ == _Fields.RIGHT_SETTINGS;
   }
 
 

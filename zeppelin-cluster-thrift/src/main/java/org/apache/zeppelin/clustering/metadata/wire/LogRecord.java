@@ -540,14 +540,14 @@ public class LogRecord implements org.apache.thrift.TBase<LogRecord, LogRecord._
           case 3: // OTHERS
             if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
               {
-                org.apache.thrift.protocol.TList _list266 = iprot.readListBegin();
-                struct.others = new java.util.ArrayList<Request>(_list266.size);
-                @org.apache.thrift.annotation.Nullable Request _elem267;
-                for (int _i268 = 0; _i268 < _list266.size; ++_i268)
+                org.apache.thrift.protocol.TList _list276 = iprot.readListBegin();
+                struct.others = new java.util.ArrayList<Request>(_list276.size);
+                @org.apache.thrift.annotation.Nullable Request _elem277;
+                for (int _i278 = 0; _i278 < _list276.size; ++_i278)
                 {
-                  _elem267 = new Request();
-                  _elem267.read(iprot);
-                  struct.others.add(_elem267);
+                  _elem277 = new Request();
+                  _elem277.read(iprot);
+                  struct.others.add(_elem277);
                 }
                 iprot.readListEnd();
               }
@@ -588,9 +588,9 @@ public class LogRecord implements org.apache.thrift.TBase<LogRecord, LogRecord._
           oprot.writeFieldBegin(OTHERS_FIELD_DESC);
           {
             oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.others.size()));
-            for (Request _iter269 : struct.others)
+            for (Request _iter279 : struct.others)
             {
-              _iter269.write(oprot);
+              _iter279.write(oprot);
             }
             oprot.writeListEnd();
           }
@@ -625,9 +625,9 @@ public class LogRecord implements org.apache.thrift.TBase<LogRecord, LogRecord._
       if (struct.isSetOthers()) {
         {
           oprot.writeI32(struct.others.size());
-          for (Request _iter270 : struct.others)
+          for (Request _iter280 : struct.others)
           {
-            _iter270.write(oprot);
+            _iter280.write(oprot);
           }
         }
       }
@@ -644,14 +644,14 @@ public class LogRecord implements org.apache.thrift.TBase<LogRecord, LogRecord._
       java.util.BitSet incoming = iprot.readBitSet(1);
       if (incoming.get(0)) {
         {
-          org.apache.thrift.protocol.TList _list271 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-          struct.others = new java.util.ArrayList<Request>(_list271.size);
-          @org.apache.thrift.annotation.Nullable Request _elem272;
-          for (int _i273 = 0; _i273 < _list271.size; ++_i273)
+          org.apache.thrift.protocol.TList _list281 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+          struct.others = new java.util.ArrayList<Request>(_list281.size);
+          @org.apache.thrift.annotation.Nullable Request _elem282;
+          for (int _i283 = 0; _i283 < _list281.size; ++_i283)
           {
-            _elem272 = new Request();
-            _elem272.read(iprot);
-            struct.others.add(_elem272);
+            _elem282 = new Request();
+            _elem282.read(iprot);
+            struct.others.add(_elem282);
           }
         }
         struct.setOthersIsSet(true);

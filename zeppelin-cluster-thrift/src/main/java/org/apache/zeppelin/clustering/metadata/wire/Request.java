@@ -439,14 +439,14 @@ public class Request implements org.apache.thrift.TBase<Request, Request._Fields
           case 2: // COMMANDS
             if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
               {
-                org.apache.thrift.protocol.TList _list250 = iprot.readListBegin();
-                struct.commands = new java.util.ArrayList<Command>(_list250.size);
-                @org.apache.thrift.annotation.Nullable Command _elem251;
-                for (int _i252 = 0; _i252 < _list250.size; ++_i252)
+                org.apache.thrift.protocol.TList _list260 = iprot.readListBegin();
+                struct.commands = new java.util.ArrayList<Command>(_list260.size);
+                @org.apache.thrift.annotation.Nullable Command _elem261;
+                for (int _i262 = 0; _i262 < _list260.size; ++_i262)
                 {
-                  _elem251 = new Command();
-                  _elem251.read(iprot);
-                  struct.commands.add(_elem251);
+                  _elem261 = new Command();
+                  _elem261.read(iprot);
+                  struct.commands.add(_elem261);
                 }
                 iprot.readListEnd();
               }
@@ -480,9 +480,9 @@ public class Request implements org.apache.thrift.TBase<Request, Request._Fields
         oprot.writeFieldBegin(COMMANDS_FIELD_DESC);
         {
           oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.commands.size()));
-          for (Command _iter253 : struct.commands)
+          for (Command _iter263 : struct.commands)
           {
-            _iter253.write(oprot);
+            _iter263.write(oprot);
           }
           oprot.writeListEnd();
         }
@@ -509,9 +509,9 @@ public class Request implements org.apache.thrift.TBase<Request, Request._Fields
       struct.id.write(oprot);
       {
         oprot.writeI32(struct.commands.size());
-        for (Command _iter254 : struct.commands)
+        for (Command _iter264 : struct.commands)
         {
-          _iter254.write(oprot);
+          _iter264.write(oprot);
         }
       }
     }
@@ -523,14 +523,14 @@ public class Request implements org.apache.thrift.TBase<Request, Request._Fields
       struct.id.read(iprot);
       struct.setIdIsSet(true);
       {
-        org.apache.thrift.protocol.TList _list255 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-        struct.commands = new java.util.ArrayList<Command>(_list255.size);
-        @org.apache.thrift.annotation.Nullable Command _elem256;
-        for (int _i257 = 0; _i257 < _list255.size; ++_i257)
+        org.apache.thrift.protocol.TList _list265 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+        struct.commands = new java.util.ArrayList<Command>(_list265.size);
+        @org.apache.thrift.annotation.Nullable Command _elem266;
+        for (int _i267 = 0; _i267 < _list265.size; ++_i267)
         {
-          _elem256 = new Command();
-          _elem256.read(iprot);
-          struct.commands.add(_elem256);
+          _elem266 = new Command();
+          _elem266.read(iprot);
+          struct.commands.add(_elem266);
         }
       }
       struct.setCommandsIsSet(true);

@@ -437,14 +437,14 @@ public class Requests implements org.apache.thrift.TBase<Requests, Requests._Fie
           case 1: // REQUESTS
             if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
               {
-                org.apache.thrift.protocol.TList _list258 = iprot.readListBegin();
-                struct.requests = new java.util.ArrayList<Request>(_list258.size);
-                @org.apache.thrift.annotation.Nullable Request _elem259;
-                for (int _i260 = 0; _i260 < _list258.size; ++_i260)
+                org.apache.thrift.protocol.TList _list268 = iprot.readListBegin();
+                struct.requests = new java.util.ArrayList<Request>(_list268.size);
+                @org.apache.thrift.annotation.Nullable Request _elem269;
+                for (int _i270 = 0; _i270 < _list268.size; ++_i270)
                 {
-                  _elem259 = new Request();
-                  _elem259.read(iprot);
-                  struct.requests.add(_elem259);
+                  _elem269 = new Request();
+                  _elem269.read(iprot);
+                  struct.requests.add(_elem269);
                 }
                 iprot.readListEnd();
               }
@@ -481,9 +481,9 @@ public class Requests implements org.apache.thrift.TBase<Requests, Requests._Fie
         oprot.writeFieldBegin(REQUESTS_FIELD_DESC);
         {
           oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.requests.size()));
-          for (Request _iter261 : struct.requests)
+          for (Request _iter271 : struct.requests)
           {
-            _iter261.write(oprot);
+            _iter271.write(oprot);
           }
           oprot.writeListEnd();
         }
@@ -514,9 +514,9 @@ public class Requests implements org.apache.thrift.TBase<Requests, Requests._Fie
       org.apache.thrift.protocol.TTupleProtocol oprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
       {
         oprot.writeI32(struct.requests.size());
-        for (Request _iter262 : struct.requests)
+        for (Request _iter272 : struct.requests)
         {
-          _iter262.write(oprot);
+          _iter272.write(oprot);
         }
       }
       java.util.BitSet optionals = new java.util.BitSet();
@@ -533,14 +533,14 @@ public class Requests implements org.apache.thrift.TBase<Requests, Requests._Fie
     public void read(org.apache.thrift.protocol.TProtocol prot, Requests struct) throws org.apache.thrift.TException {
       org.apache.thrift.protocol.TTupleProtocol iprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
       {
-        org.apache.thrift.protocol.TList _list263 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-        struct.requests = new java.util.ArrayList<Request>(_list263.size);
-        @org.apache.thrift.annotation.Nullable Request _elem264;
-        for (int _i265 = 0; _i265 < _list263.size; ++_i265)
+        org.apache.thrift.protocol.TList _list273 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+        struct.requests = new java.util.ArrayList<Request>(_list273.size);
+        @org.apache.thrift.annotation.Nullable Request _elem274;
+        for (int _i275 = 0; _i275 < _list273.size; ++_i275)
         {
-          _elem264 = new Request();
-          _elem264.read(iprot);
-          struct.requests.add(_elem264);
+          _elem274 = new Request();
+          _elem274.read(iprot);
+          struct.requests.add(_elem274);
         }
       }
       struct.setRequestsIsSet(true);

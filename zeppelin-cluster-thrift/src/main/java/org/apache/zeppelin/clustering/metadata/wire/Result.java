@@ -924,13 +924,13 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
           case 7: // OWNERS
             if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
               {
-                org.apache.thrift.protocol.TList _list274 = iprot.readListBegin();
-                struct.owners = new java.util.ArrayList<java.lang.String>(_list274.size);
-                @org.apache.thrift.annotation.Nullable java.lang.String _elem275;
-                for (int _i276 = 0; _i276 < _list274.size; ++_i276)
+                org.apache.thrift.protocol.TList _list284 = iprot.readListBegin();
+                struct.owners = new java.util.ArrayList<java.lang.String>(_list284.size);
+                @org.apache.thrift.annotation.Nullable java.lang.String _elem285;
+                for (int _i286 = 0; _i286 < _list284.size; ++_i286)
                 {
-                  _elem275 = iprot.readString();
-                  struct.owners.add(_elem275);
+                  _elem285 = iprot.readString();
+                  struct.owners.add(_elem285);
                 }
                 iprot.readListEnd();
               }
@@ -997,9 +997,9 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
           oprot.writeFieldBegin(OWNERS_FIELD_DESC);
           {
             oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRING, struct.owners.size()));
-            for (java.lang.String _iter277 : struct.owners)
+            for (java.lang.String _iter287 : struct.owners)
             {
-              oprot.writeString(_iter277);
+              oprot.writeString(_iter287);
             }
             oprot.writeListEnd();
           }
@@ -1058,9 +1058,9 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
       if (struct.isSetOwners()) {
         {
           oprot.writeI32(struct.owners.size());
-          for (java.lang.String _iter278 : struct.owners)
+          for (java.lang.String _iter288 : struct.owners)
           {
-            oprot.writeString(_iter278);
+            oprot.writeString(_iter288);
           }
         }
       }
@@ -1093,13 +1093,13 @@ public class Result implements org.apache.thrift.TBase<Result, Result._Fields>, 
       }
       if (incoming.get(4)) {
         {
-          org.apache.thrift.protocol.TList _list279 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRING);
-          struct.owners = new java.util.ArrayList<java.lang.String>(_list279.size);
-          @org.apache.thrift.annotation.Nullable java.lang.String _elem280;
-          for (int _i281 = 0; _i281 < _list279.size; ++_i281)
+          org.apache.thrift.protocol.TList _list289 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRING);
+          struct.owners = new java.util.ArrayList<java.lang.String>(_list289.size);
+          @org.apache.thrift.annotation.Nullable java.lang.String _elem290;
+          for (int _i291 = 0; _i291 < _list289.size; ++_i291)
           {
-            _elem280 = iprot.readString();
-            struct.owners.add(_elem280);
+            _elem290 = iprot.readString();
+            struct.owners.add(_elem290);
           }
         }
         struct.setOwnersIsSet(true);

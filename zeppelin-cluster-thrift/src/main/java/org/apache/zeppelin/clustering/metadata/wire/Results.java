@@ -342,14 +342,14 @@ public class Results implements org.apache.thrift.TBase<Results, Results._Fields
           case 1: // RESULTS
             if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
               {
-                org.apache.thrift.protocol.TList _list282 = iprot.readListBegin();
-                struct.results = new java.util.ArrayList<Result>(_list282.size);
-                @org.apache.thrift.annotation.Nullable Result _elem283;
-                for (int _i284 = 0; _i284 < _list282.size; ++_i284)
+                org.apache.thrift.protocol.TList _list292 = iprot.readListBegin();
+                struct.results = new java.util.ArrayList<Result>(_list292.size);
+                @org.apache.thrift.annotation.Nullable Result _elem293;
+                for (int _i294 = 0; _i294 < _list292.size; ++_i294)
                 {
-                  _elem283 = new Result();
-                  _elem283.read(iprot);
-                  struct.results.add(_elem283);
+                  _elem293 = new Result();
+                  _elem293.read(iprot);
+                  struct.results.add(_elem293);
                 }
                 iprot.readListEnd();
               }
@@ -378,9 +378,9 @@ public class Results implements org.apache.thrift.TBase<Results, Results._Fields
         oprot.writeFieldBegin(RESULTS_FIELD_DESC);
         {
           oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.results.size()));
-          for (Result _iter285 : struct.results)
+          for (Result _iter295 : struct.results)
           {
-            _iter285.write(oprot);
+            _iter295.write(oprot);
           }
           oprot.writeListEnd();
         }
@@ -406,9 +406,9 @@ public class Results implements org.apache.thrift.TBase<Results, Results._Fields
       org.apache.thrift.protocol.TTupleProtocol oprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
       {
         oprot.writeI32(struct.results.size());
-        for (Result _iter286 : struct.results)
+        for (Result _iter296 : struct.results)
         {
-          _iter286.write(oprot);
+          _iter296.write(oprot);
         }
       }
     }
@@ -417,14 +417,14 @@ public class Results implements org.apache.thrift.TBase<Results, Results._Fields
     public void read(org.apache.thrift.protocol.TProtocol prot, Results struct) throws org.apache.thrift.TException {
       org.apache.thrift.protocol.TTupleProtocol iprot = (org.apache.thrift.protocol.TTupleProtocol) prot;
       {
-        org.apache.thrift.protocol.TList _list287 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-        struct.results = new java.util.ArrayList<Result>(_list287.size);
-        @org.apache.thrift.annotation.Nullable Result _elem288;
-        for (int _i289 = 0; _i289 < _list287.size; ++_i289)
+        org.apache.thrift.protocol.TList _list297 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+        struct.results = new java.util.ArrayList<Result>(_list297.size);
+        @org.apache.thrift.annotation.Nullable Result _elem298;
+        for (int _i299 = 0; _i299 < _list297.size; ++_i299)
         {
-          _elem288 = new Result();
-          _elem288.read(iprot);
-          struct.results.add(_elem288);
+          _elem298 = new Result();
+          _elem298.read(iprot);
+          struct.results.add(_elem298);
         }
       }
       struct.setResultsIsSet(true);

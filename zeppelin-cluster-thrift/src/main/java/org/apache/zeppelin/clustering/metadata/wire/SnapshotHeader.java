@@ -965,14 +965,14 @@ public class SnapshotHeader implements org.apache.thrift.TBase<SnapshotHeader, S
           case 8: // LIVES
             if (schemeField.type == org.apache.thrift.protocol.TType.LIST) {
               {
-                org.apache.thrift.protocol.TList _list290 = iprot.readListBegin();
-                struct.lives = new java.util.ArrayList<Life>(_list290.size);
-                @org.apache.thrift.annotation.Nullable Life _elem291;
-                for (int _i292 = 0; _i292 < _list290.size; ++_i292)
+                org.apache.thrift.protocol.TList _list300 = iprot.readListBegin();
+                struct.lives = new java.util.ArrayList<Life>(_list300.size);
+                @org.apache.thrift.annotation.Nullable Life _elem301;
+                for (int _i302 = 0; _i302 < _list300.size; ++_i302)
                 {
-                  _elem291 = new Life();
-                  _elem291.read(iprot);
-                  struct.lives.add(_elem291);
+                  _elem301 = new Life();
+                  _elem301.read(iprot);
+                  struct.lives.add(_elem301);
                 }
                 iprot.readListEnd();
               }
@@ -1045,9 +1045,9 @@ public class SnapshotHeader implements org.apache.thrift.TBase<SnapshotHeader, S
           oprot.writeFieldBegin(LIVES_FIELD_DESC);
           {
             oprot.writeListBegin(new org.apache.thrift.protocol.TList(org.apache.thrift.protocol.TType.STRUCT, struct.lives.size()));
-            for (Life _iter293 : struct.lives)
+            for (Life _iter303 : struct.lives)
             {
-              _iter293.write(oprot);
+              _iter303.write(oprot);
             }
             oprot.writeListEnd();
           }
@@ -1092,9 +1092,9 @@ public class SnapshotHeader implements org.apache.thrift.TBase<SnapshotHeader, S
       if (struct.isSetLives()) {
         {
           oprot.writeI32(struct.lives.size());
-          for (Life _iter294 : struct.lives)
+          for (Life _iter304 : struct.lives)
           {
-            _iter294.write(oprot);
+            _iter304.write(oprot);
           }
         }
       }
@@ -1122,14 +1122,14 @@ public class SnapshotHeader implements org.apache.thrift.TBase<SnapshotHeader, S
       }
       if (incoming.get(1)) {
         {
-          org.apache.thrift.protocol.TList _list295 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
-          struct.lives = new java.util.ArrayList<Life>(_list295.size);
-          @org.apache.thrift.annotation.Nullable Life _elem296;
-          for (int _i297 = 0; _i297 < _list295.size; ++_i297)
+          org.apache.thrift.protocol.TList _list305 = iprot.readListBegin(org.apache.thrift.protocol.TType.STRUCT);
+          struct.lives = new java.util.ArrayList<Life>(_list305.size);
+          @org.apache.thrift.annotation.Nullable Life _elem306;
+          for (int _i307 = 0; _i307 < _list305.size; ++_i307)
           {
-            _elem296 = new Life();
-            _elem296.read(iprot);
-            struct.lives.add(_elem296);
+            _elem306 = new Life();
+            _elem306.read(iprot);
+            struct.lives.add(_elem306);
           }
         }
         struct.setLivesIsSet(true);

@@ -933,13 +933,13 @@ public class TreeCommand implements org.apache.thrift.TBase<TreeCommand, TreeCom
           case 6: // ACTOR
             if (schemeField.type == org.apache.thrift.protocol.TType.SET) {
               {
-                org.apache.thrift.protocol.TSet _set242 = iprot.readSetBegin();
-                struct.actor = new java.util.HashSet<java.lang.String>(2*_set242.size);
-                @org.apache.thrift.annotation.Nullable java.lang.String _elem243;
-                for (int _i244 = 0; _i244 < _set242.size; ++_i244)
+                org.apache.thrift.protocol.TSet _set252 = iprot.readSetBegin();
+                struct.actor = new java.util.HashSet<java.lang.String>(2*_set252.size);
+                @org.apache.thrift.annotation.Nullable java.lang.String _elem253;
+                for (int _i254 = 0; _i254 < _set252.size; ++_i254)
                 {
-                  _elem243 = iprot.readString();
-                  struct.actor.add(_elem243);
+                  _elem253 = iprot.readString();
+                  struct.actor.add(_elem253);
                 }
                 iprot.readSetEnd();
               }
@@ -1006,9 +1006,9 @@ public class TreeCommand implements org.apache.thrift.TBase<TreeCommand, TreeCom
           oprot.writeFieldBegin(ACTOR_FIELD_DESC);
           {
             oprot.writeSetBegin(new org.apache.thrift.protocol.TSet(org.apache.thrift.protocol.TType.STRING, struct.actor.size()));
-            for (java.lang.String _iter245 : struct.actor)
+            for (java.lang.String _iter255 : struct.actor)
             {
-              oprot.writeString(_iter245);
+              oprot.writeString(_iter255);
             }
             oprot.writeSetEnd();
           }
@@ -1069,9 +1069,9 @@ public class TreeCommand implements org.apache.thrift.TBase<TreeCommand, TreeCom
       if (struct.isSetActor()) {
         {
           oprot.writeI32(struct.actor.size());
-          for (java.lang.String _iter246 : struct.actor)
+          for (java.lang.String _iter256 : struct.actor)
           {
-            oprot.writeString(_iter246);
+            oprot.writeString(_iter256);
           }
         }
       }
@@ -1102,13 +1102,13 @@ public class TreeCommand implements org.apache.thrift.TBase<TreeCommand, TreeCom
       }
       if (incoming.get(3)) {
         {
-          org.apache.thrift.protocol.TSet _set247 = iprot.readSetBegin(org.apache.thrift.protocol.TType.STRING);
-          struct.actor = new java.util.HashSet<java.lang.String>(2*_set247.size);
-          @org.apache.thrift.annotation.Nullable java.lang.String _elem248;
-          for (int _i249 = 0; _i249 < _set247.size; ++_i249)
+          org.apache.thrift.protocol.TSet _set257 = iprot.readSetBegin(org.apache.thrift.protocol.TType.STRING);
+          struct.actor = new java.util.HashSet<java.lang.String>(2*_set257.size);
+          @org.apache.thrift.annotation.Nullable java.lang.String _elem258;
+          for (int _i259 = 0; _i259 < _set257.size; ++_i259)
           {
-            _elem248 = iprot.readString();
-            struct.actor.add(_elem248);
+            _elem258 = iprot.readString();
+            struct.actor.add(_elem258);
           }
         }
         struct.setActorIsSet(true);
