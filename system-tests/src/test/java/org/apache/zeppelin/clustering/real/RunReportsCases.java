@@ -311,8 +311,7 @@ public class RunReportsCases {
         Map.of("owners", List.of("bob"), "writers", all, "runners", all, "readers", all));
     assertHas(text(runToItsEnd(note), "error"), "Exception: <!channel> & co");
     String line = text(awaitPost(note, "failed"), "text");
-    assertTrue(
-        line, line.matches("Run failed: note `/chat` [^<]*&lt;!channel&gt; &amp; co` http\\S+"));
+    assertTrue(line, line.matches("Run failed: note `/chat` [^<]*&lt;!channel&gt; &amp; co`"));
   }
 
   @Test

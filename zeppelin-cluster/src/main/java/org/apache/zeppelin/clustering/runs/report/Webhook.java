@@ -164,7 +164,8 @@ public final class Webhook {
     json.addProperty("id", id(run));
     json.addProperty("cluster", settings.get(Settings.NAME));
     path.ifPresent(known -> json.addProperty("path", known));
-    json.addProperty("text", text(run, path.orElse(run.noteId()), error) + " " + link);
+    json.addProperty(
+        "text", text(run, path.orElse(run.noteId()), error) + (isPublic ? "" : " " + link));
     return GSON.toJson(json);
   }
 

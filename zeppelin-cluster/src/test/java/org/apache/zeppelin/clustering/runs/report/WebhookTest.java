@@ -206,6 +206,7 @@ public class WebhookTest {
     assertEquals("r3", run.get("id").getAsString());
     assertEquals("failed", run.get("outcome").getAsString());
     assertEquals("east", run.get("cluster").getAsString());
+    assertEquals("http://host1:8080/#/notebook/A", run.get("link").getAsString());
     assertEquals("p2", run.get("failedParagraph").getAsString());
     assertEquals(TEXT, run.get("error").getAsString());
     assertEquals("/" + TEXT, run.get("path").getAsString());
@@ -218,7 +219,7 @@ public class WebhookTest {
     runs.end(runs.next("A").outcome(Run.Outcome.FAILED).error("` <!channel>\n*a* &lt;"));
     assertEquals(
         "Run failed: note `/&lt;/script&gt; \"a\\b\"  [31m \u00e4\u4e2d` in cluster `east`:"
-            + " `' &lt;!channel&gt; *a* &amp;lt;` http://host1:8080/#/notebook/A",
+            + " `' &lt;!channel&gt; *a* &amp;lt;`",
         received().get("text").getAsString());
   }
 
@@ -238,6 +239,7 @@ public class WebhookTest {
     assertFalse(run.toString(), run.toString().contains("salary"));
     assertEquals("/" + TEXT, run.get("path").getAsString());
     assertEquals("https://example.com/z/#/notebook/A", run.get("link").getAsString());
+    assertTrue(run.get("text").getAsString().endsWith("` https://example.com/z/#/notebook/A"));
   }
 
   @Test
