@@ -44,6 +44,10 @@ public final class Unconfirmed {
     return marks.values().stream().allMatch(Map::isEmpty);
   }
 
+  public boolean has(String paragraphId, String part) {
+    return marks.getOrDefault(paragraphId, Map.of()).containsKey(part);
+  }
+
   /** Empty if all code is confirmed. */
   public Optional<String> text() {
     marks.values().removeIf(Map::isEmpty);

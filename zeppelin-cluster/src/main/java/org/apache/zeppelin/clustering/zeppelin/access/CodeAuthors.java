@@ -83,6 +83,14 @@ public final class CodeAuthors {
                 note,
                 marks -> {
                   present.changesSince(before, (paragraph, part) -> charge(marks, paragraph, part));
+                  if (before.paragraphIds().stream()
+                      .anyMatch(
+                          id ->
+                              !present.paragraphIds().contains(id)
+                                  && marks.has(id, CodeParts.TEXT))) {
+                    // Its code may have been erased first, and that mark goes with the paragraph.
+                    charge(marks, NOTE, CodeParts.ORDER);
+                  }
                   marks.retainParagraphs(present.paragraphIds());
                 });
             return present;
@@ -147,7 +155,14 @@ public final class CodeAuthors {
 
   /** Marks the values that the job of an unnamed user has given to forms of the note. */
   public static void setValues(Note note, Set<String> forms, String user) {
-    update(note, marks -> forms.forEach(form -> marks.change(NOTE, CodeParts.VALUE + form, user)));
+    setValues(note, NOTE, forms, user);
+  }
+
+  /** Marks the values that the job of an unnamed user gives to forms of its paragraph. */
+  public static void setValues(Note note, String paragraphId, Set<String> forms, String user) {
+    update(
+        note,
+        marks -> forms.forEach(form -> marks.change(paragraphId, CodeParts.VALUE + form, user)));
   }
 
   /** Confirms all code of the note. The caller must save it. */

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -356,9 +357,12 @@ public final class ParagraphJob extends JobRunner {
         Objects.requireNonNullElse(
             started.interpret(), new InterpreterResult(InterpreterResult.Code.SUCCESS));
     Map<String, Object> noteValues = started.changedNoteValues();
-    boolean confirmed = noteValues.isEmpty() || user == null || server.isNamed(noteId(), user);
+    Set<String> forms = started.changedForms();
+    boolean confirmed =
+        (noteValues.isEmpty() && forms.isEmpty()) || user == null || server.isNamed(noteId(), user);
     if (!confirmed) {
       CodeAuthors.setValues(shown.getNote(), noteValues.keySet(), user.getUser());
+      CodeAuthors.setValues(shown.getNote(), shown.getId(), forms, user.getUser());
     }
     // An error, so that no caller takes a paragraph without its result for a success.
     answer = server.reserveRoom(shown, answer).map(ParagraphJob::error).orElse(answer);

@@ -181,6 +181,15 @@ public final class StartedParagraph extends Paragraph {
     }
   }
 
+  /** The forms of the shared paragraph to which {@link #showEffects} would give other values. */
+  Set<String> changedForms() {
+    if (shown.getNote().isPersonalizedMode()) {
+      return Set.of();
+    }
+    Map<String, Object> present = shown.settings.getParams();
+    return Code.changes(present, Code.join(code.values(), settings.getParams(), present)).keySet();
+  }
+
   /** The values that the code has given to forms of the note. */
   Map<String, Object> changedNoteValues() {
     return Code.changes(view.atStart, view.values);

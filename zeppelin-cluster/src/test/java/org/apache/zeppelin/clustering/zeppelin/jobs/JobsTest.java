@@ -239,6 +239,34 @@ public class JobsTest {
     verifyNoMoreInteractions(send);
   }
 
+  private Optional<String> refusalOfPForAnn() {
+    Paragraph paragraph = note.getParagraph("p");
+    return jobs.unconfirmed(paragraph, Jobs.codeOf(paragraph), "ann", true);
+  }
+
+  @Test
+  public void aValueThatTheJobOfAnUnnamedUserLeavesNeedsAConfirmation() throws Exception {
+    Paragraph paragraph = note.getParagraph("p");
+    // A run of the whole note lends its parameters to the paragraph, and takes them back.
+    paragraph.settings.setParams(Map.of("file", "of-bob"));
+    start("bob", "p", "rm ${file=old}", null);
+    paragraph.settings.setParams(Map.of());
+    runAll();
+
+    assertEquals(Map.of("file", "of-bob"), paragraph.settings.getParams());
+    assertTrue(refusalOfPForAnn().orElse("").contains("bob has changed a form of p"));
+  }
+
+  @Test
+  public void aValueThatTheJobOfAnUnnamedUserOnlyUsesNeedsNoConfirmation() throws Exception {
+    note.getParagraph("p").settings.setParams(Map.of("file", "of-ann"));
+    start("bob", "p", "rm ${file=old}", null);
+    runAll();
+
+    assertEquals(List.of("bob rm of-ann"), executed);
+    assertEquals(Optional.empty(), refusalOfPForAnn());
+  }
+
   @Test
   public void whatCodePrintsDoesNotCountAgainstTheHealth() throws Exception {
     Operations.Attempt send = mock(Operations.Attempt.class);
