@@ -51,12 +51,7 @@ final class TmpfsFiles {
     writtenAtSearch = written;
     Map<String, Long> sizes = new HashMap<>();
     names.values().forEach(name -> measure(name, sizes, LinkOption.NOFOLLOW_LINKS));
-    Set<Long> mounts =
-        lines(ProcessHandle.current().pid(), "mountinfo").stream()
-            .filter(line -> line.contains(" - tmpfs "))
-            .map(line -> Long.valueOf(line.substring(0, line.indexOf(' '))))
-            .collect(Collectors.toSet());
-    pids.forEach(pid -> search(pid, mounts, sizes));
+    pids.forEach(pid -> search(pid, sizes));
     names.keySet().retainAll(sizes.keySet());
     if (!names.isEmpty()) {
       pids.stream()
@@ -74,7 +69,13 @@ final class TmpfsFiles {
   }
 
   /** Measures the open files, which may be deleted, and records those that are being written. */
-  private void search(long pid, Set<Long> mounts, Map<String, Long> sizes) {
+  private void search(long pid, Map<String, Long> sizes) {
+    // The mounts of a confined process have other ids than those of the server.
+    Set<Long> mounts =
+        lines(pid, "mountinfo").stream()
+            .filter(line -> line.contains(" - tmpfs "))
+            .map(line -> Long.valueOf(line.substring(0, line.indexOf(' '))))
+            .collect(Collectors.toSet());
     Path folder = Path.of("/proc", Long.toString(pid), "fd");
     for (String open : Objects.requireNonNullElse(folder.toFile().list(), new String[0])) {
       List<String> info = lines(pid, "fdinfo/" + open);

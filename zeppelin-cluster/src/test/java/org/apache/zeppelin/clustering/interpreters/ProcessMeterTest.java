@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.confinement.FileRules;
+import org.apache.zeppelin.clustering.confinement.Mechanism;
 import org.junit.Assume;
 import org.junit.Test;
 
@@ -71,6 +73,10 @@ public class ProcessMeterTest {
    * Runs Python. It prints a line after each step, and then waits for one. Returns MB after each.
    */
   private static List<Long> megabytes(String... steps) throws Exception {
+    return megabytes(List.of(), steps);
+  }
+
+  private static List<Long> megabytes(List<String> runner, String... steps) throws Exception {
     Path python = Path.of("/usr/bin/python3");
     Path shm = Path.of("/dev/shm");
     Assume.assumeTrue("needs Python and tmpfs", Files.exists(python) && Files.isWritable(shm));
@@ -81,7 +87,9 @@ public class ProcessMeterTest {
             + String.join(pause, steps)
             + pause;
     Path file = Files.createTempFile(shm, "meter", "");
-    Process process = new ProcessBuilder(python.toString(), "-Sc", script, file.toString()).start();
+    List<String> command = new ArrayList<>(runner);
+    command.addAll(List.of(python.toString(), "-Sc", script, file.toString()));
+    Process process = new ProcessBuilder(command).start();
     ProcessMeter meter = new ProcessMeter();
     List<Long> used = new ArrayList<>();
     try (OutputStream input = process.getOutputStream()) {
@@ -122,6 +130,17 @@ public class ProcessMeterTest {
   public void aFileInTmpfsCountsUntilItIsFreed() throws Exception {
     assertAbout(megabytes(WRITE, "f.close()", "os.remove(name)"), 50, 50, 0);
     assertAbout(megabytes(WRITE + "; os.remove(name)", "f.seek(0)", "f.close()"), 50, 50, 0);
+  }
+
+  @Test
+  public void aFileOfAConfinedProcessCounts() throws Exception {
+    List<String> runner = List.of();
+    try {
+      runner = Mechanism.find().command(new FileRules());
+    } catch (IOException e) {
+      Assume.assumeNoException("this machine cannot use any mechanism", e);
+    }
+    assertAbout(megabytes(runner, WRITE, "f.close()", "os.remove(name)"), 50, 50, 0);
   }
 
   @Test
