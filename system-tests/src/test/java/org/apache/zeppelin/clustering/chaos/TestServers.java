@@ -255,7 +255,8 @@ final class TestServers {
         "ZEPPELIN_JAVA_OPTS",
         options.jvm()
             + jvm
-            + " -javaagent:"
+            // For FootprintWatch. On machines, install.sh has disabled it.
+            + " -XX:-DisableAttachMechanism -javaagent:"
             + AgentJar.in(shared())
             + "="
             + AGENT_PORT

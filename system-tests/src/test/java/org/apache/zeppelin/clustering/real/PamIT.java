@@ -51,6 +51,10 @@ public class PamIT extends CompanyLogin {
         java,
         List.of(
             "#!/bin/sh",
+            // A confined process cannot mount.
+            "[ -z \"$ZEPPELIN_CLUSTER_LAUNCHED_BY\" ] || exec '"
+                + System.getProperty("java.home")
+                + "/bin/java' \"$@\"",
             "exec unshare --mount sh -ec 'for name in pam.d passwd shadow group; do",
             "  mount --bind \"$0/$name\" \"/etc/$name\"",
             "done; exec \"$@\"' '"

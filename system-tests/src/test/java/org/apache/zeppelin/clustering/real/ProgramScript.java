@@ -109,8 +109,10 @@ final class ProgramScript {
     Path shiro = dir.resolve("shiro.ini");
     Logins.writeShared(shiro);
     Files.writeString(shiro, Files.readString(shiro).replace("[urls]", "[urls]\n/metrics = anon"));
+    // A paragraph sees no new file beside a secret.
+    Path keys = Files.createTempDirectory(dir, "keys");
     Path url =
-        Files.writeString(Files.createTempFile(dir, "url", ""), "http://127.0.0.1:" + webhookPort);
+        Files.writeString(Files.createTempFile(keys, "url", ""), "http://127.0.0.1:" + webhookPort);
     Path source = Path.of(System.getProperty("cluster.script")).resolveSibling("machine/fsync.c");
     String library = dir.resolve("fsync.so").toString();
     assertTrue(
