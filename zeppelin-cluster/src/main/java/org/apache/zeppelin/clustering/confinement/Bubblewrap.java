@@ -76,10 +76,9 @@ final class Bubblewrap implements Mechanism {
         }
       }
     }
-    for (Path directory : List.copyOf(mounts.keySet())) {
-      if (rules.isMasked(directory)) {
-        FileRules.entries(directory).forEach(entry -> mounts.put(entry, rules.access(entry)));
-      }
+    for (Path directory : rules.maskedDirectories()) {
+      mounts.put(directory, rules.access(directory));
+      FileRules.entries(directory).forEach(entry -> mounts.put(entry, rules.access(entry)));
     }
     return mounts;
   }

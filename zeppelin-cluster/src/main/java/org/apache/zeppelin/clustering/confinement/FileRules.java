@@ -35,10 +35,13 @@ public final class FileRules {
   /** The process can neither read nor change this file or directory, which need not exist. */
   public void hide(Path path) {
     Path real = real(path);
-    if (access(real) != Access.HIDDEN && !Files.isDirectory(real)) {
+    if (!Files.isDirectory(real)) {
       Path directory = existingParent(real);
-      freeze(directory, entry -> false);
-      add(directory, Access.READ_ONLY);
+      if (access(real) != Access.HIDDEN) {
+        freeze(directory, entry -> false);
+        add(directory, Access.READ_ONLY);
+      }
+      // Also in a hidden directory, because a later rule can show a part of that.
       masked.add(directory);
     }
     add(real, Access.HIDDEN);
@@ -115,6 +118,10 @@ public final class FileRules {
 
   boolean isMasked(Path directory) {
     return masked.contains(directory) && access(directory) != Access.HIDDEN;
+  }
+
+  List<Path> maskedDirectories() {
+    return masked.stream().filter(this::isMasked).collect(Collectors.toList());
   }
 
   /** The rules for paths in this directory, at any depth. */

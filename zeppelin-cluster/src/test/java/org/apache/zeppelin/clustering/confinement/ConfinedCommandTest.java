@@ -53,6 +53,11 @@ public class ConfinedCommandTest {
     List.of("cluster", "conf/later", "conf/secret").forEach(name -> rules.hide(home.resolve(name)));
     UserFiles.protectCode(rules, home);
     UserFiles.protectAccount(rules, home);
+    return start(rules, script, variables);
+  }
+
+  private Process start(FileRules rules, String script, Map<String, String> variables)
+      throws IOException {
     UserFiles files = new UserFiles(home.resolve("paragraphs"), home, home);
     List<String> command = List.of("/bin/sh", "-c", script, home.toString());
     return new ConfinedCommand(mechanism, rules, files, command, variables).builder().start();
@@ -74,6 +79,20 @@ public class ConfinedCommandTest {
         StandardCopyOption.ATOMIC_MOVE);
     assertFalse(output(process).matches("(?s).*(later|renewed|secret).*"));
     assertEquals("conf/open\n", output(start("cat \"$0\"/conf/open", Map.of())));
+  }
+
+  @Test
+  public void aSecretStaysHiddenInAReadableFolderOfAHiddenOne() throws Exception {
+    Path outer = Files.createDirectories(home.resolve("outer/conf/keys")).getParent().getParent();
+    FileRules rules = new FileRules();
+    rules.hide(outer);
+    for (String name : List.of("conf/secret", "conf/keys/secret")) {
+      rules.hide(Files.writeString(outer.resolve(name), "secret"));
+    }
+    Files.writeString(outer.resolve("conf/keys/open"), "open");
+    rules.protect(outer.resolve("conf"));
+    String script = "cd \"$0\"/outer/conf; cat secret keys/secret keys/open";
+    assertEquals("open", output(start(rules, script, Map.of())));
   }
 
   @Test

@@ -41,6 +41,7 @@ public final class ConfinedLaunches {
       Set.of("StandardInterpreterLauncher", "SparkInterpreterLauncher", "FlinkInterpreterLauncher");
 
   private static final Pattern SUDO = Pattern.compile("/\\S*/sudo\\s.*");
+  private static final Pattern OF_SHELL = Pattern.compile("[\\s$`;&|<>()'\"\\\\]");
   private static final Pattern SCALA = Pattern.compile("Using Scala version (2\\.\\d+)");
 
   private final ZeppelinConfiguration zeppelin;
@@ -99,6 +100,15 @@ public final class ConfinedLaunches {
       // A confined program cannot change its user. Until it has, the launch runs as the server.
       ConfEnvironment.requireUnchanged(
           ofSetting, request.properties(), request.userName(), "the process runs as another user");
+      // Zeppelin's script gives this id to eval, and users choose the id of a client session.
+      String id = request.interpreterGroupId();
+      if (OF_SHELL.matcher(id.replace(request.userName(), "")).find()) {
+        throw new IOException(
+            "The process "
+                + id
+                + " would run as another user, so its name may contain neither spaces nor"
+                + " characters of a shell. Use a plain name for the interpreter or the session");
+      }
       return Optional.of(false);
     }
     return Optional.of(true);

@@ -2,11 +2,14 @@
 package org.apache.zeppelin.clustering.zeppelin.interpreters;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.config.Config;
@@ -61,13 +64,24 @@ public final class ServerFiles {
     local(zeppelin.getString(ConfVars.ZEPPELIN_NOTEBOOK_DIR)).ifPresent(paths::add);
     local(zeppelin.getString(ConfVars.ZEPPELIN_RECOVERY_DIR)).ifPresent(paths::add);
     local(zeppelin.getZeppelinSearchIndexPath()).filter(Files::exists).ifPresent(paths::add);
-    Optional.of(SHARED_INDEX).filter(Files::isReadable).ifPresent(paths::add);
+    // A paragraph can put a file or a link there.
+    Optional.of(SHARED_INDEX)
+        .filter(index -> Files.isDirectory(index, LinkOption.NOFOLLOW_LINKS))
+        .filter(Files::isReadable)
+        .ifPresent(paths::add);
+    local(settings.get(Settings.MIRROR_URL)).filter(Files::isDirectory).ifPresent(paths::add);
     paths.add(logs());
     local(zeppelin.getKeyStorePath()).filter(Files::isRegularFile).ifPresent(paths::add);
     Stream.of(ConfVars.ZEPPELIN_SSL_PEM_KEY, ConfVars.ZEPPELIN_NOTEBOOK_GCS_CREDENTIALS_FILE)
         .forEach(file -> local(zeppelin.getString(file)).ifPresent(paths::add));
     property("zeppelin.audit.file").ifPresent(paths::add);
-    local(zeppelin.getShiroPath()).map(WithheldFiles::ofLogins).ifPresent(paths::addAll);
+    // Zeppelin's script needs the server's keytab for Spark.
+    Optional<Path> keytab =
+        local(zeppelin.getString(ConfVars.ZEPPELIN_SERVER_KERBEROS_KEYTAB)).map(FileRules::real);
+    local(zeppelin.getShiroPath()).stream()
+        .flatMap(shiro -> WithheldFiles.ofLogins(shiro).stream())
+        .filter(file -> !keytab.equals(Optional.of(FileRules.real(file))))
+        .forEach(paths::add);
     return new WithheldFiles(settings, paths);
   }
 
@@ -112,8 +126,11 @@ public final class ServerFiles {
     List<Path> folders = new ArrayList<>(List.of(conf()));
     local(zeppelin.getString(ConfVars.ZEPPELIN_CONFIG_FS_DIR)).ifPresent(folders::add);
     List<Path> hidden = new ArrayList<>(withheld().all(folders));
-    // A key there can be good for a login to the account itself.
-    accounts().filter(Files::isWritable).forEach(account -> hidden.add(account.resolve(".ssh")));
+    // A key can be good for the account itself, and the login is that of an administrator.
+    accounts()
+        .filter(Files::isWritable)
+        .flatMap(account -> Stream.of(".ssh", ".zeppelin-login").map(account::resolve))
+        .forEach(hidden::add);
     // The account's systemd starts any program on request.
     FileRules.entries(Path.of("/run/user")).stream()
         .flatMap(session -> Stream.of(session.resolve("systemd"), session.resolve("bus")))
@@ -156,8 +173,11 @@ public final class ServerFiles {
   /** Creates the only directory of logs that the process of this group can use. */
   Path logsOf(String interpreterGroupId) throws IOException {
     String name = interpreterGroupId.replaceAll("[^\\w@-]", "_");
-    return Files.createDirectories(
-        logs().resolve("confined").resolve(name.substring(0, Math.min(name.length(), 200))));
+    name = name.substring(0, Math.min(name.length(), 200));
+    if (!name.equals(interpreterGroupId)) {
+      name += "." + UUID.nameUUIDFromBytes(interpreterGroupId.getBytes(StandardCharsets.UTF_8));
+    }
+    return Files.createDirectories(logs().resolve("confined").resolve(name));
   }
 
   private Path logs() {

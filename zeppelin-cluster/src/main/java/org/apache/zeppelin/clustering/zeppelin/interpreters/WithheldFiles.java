@@ -49,10 +49,12 @@ public final class WithheldFiles {
   private static final Pattern SSH_KEY =
       Pattern.compile("(?im)^\\s*IdentityFile[\\s=]+\"?(.+?)\"?\\s*$");
 
-  /** The key that signs the cookies of Kerberos, and the stores with the passwords of realms. */
+  /**
+   * The keys for the tickets and cookies of Kerberos, and the stores with the passwords of realms.
+   */
   private static final Pattern OF_LOGINS =
       Pattern.compile(
-          "(?m)^\\s*\\w+\\.(?:signatureSecretFile|hadoopSecurityCredentialPath|keystorePath)"
+          "(?m)^\\s*\\w+\\.(?:keytab|signatureSecretFile|hadoopSecurityCredentialPath|keystorePath)"
               + "\\s*=\\s*(?:\\w*jceks://file)?(/.*?)\\s*$");
 
   private final Config settings;
@@ -95,11 +97,19 @@ public final class WithheldFiles {
   public boolean contains(Path file) {
     boolean withheld =
         OF_SERVER.test(String.valueOf(file.getFileName()))
-            || secrets().anyMatch(secret -> isSame(file, secret) || isCopy(file, secret));
+            || secrets().anyMatch(secret -> isSame(file, secret) || isCopy(file, secret))
+            || (Files.isSymbolicLink(file) && leadsToSecret(file));
     if (withheld) {
       LOGGER.info("File not uploaded with an interpreter process file={}", file);
     }
     return withheld;
+  }
+
+  /** A process can put a link among its libraries, which a later launch uploads. */
+  private boolean leadsToSecret(Path link) {
+    Path target = FileRules.real(link);
+    return OF_SERVER.test(String.valueOf(target.getFileName()))
+        || secrets().map(FileRules::real).anyMatch(target::startsWith);
   }
 
   private Stream<Path> secrets() {

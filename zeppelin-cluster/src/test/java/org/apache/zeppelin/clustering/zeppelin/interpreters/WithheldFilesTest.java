@@ -79,6 +79,15 @@ public class WithheldFilesTest {
   }
 
   @Test
+  public void linksThatAProcessPutsAmongItsLibrariesStay() throws IOException {
+    Path libraries = home.newFolder("local-repo").toPath();
+    Path raft = Files.createDirectories(conf.resolve("data/raft"));
+    assertTrue(withholds(Files.createSymbolicLink(libraries.resolve("a.jar"), file("shiro.ini"))));
+    assertTrue(withholds(Files.createSymbolicLink(libraries.resolve("b.jar"), raft)));
+    assertFalse(withholds(Files.createSymbolicLink(libraries.resolve("c.jar"), file("c.jar"))));
+  }
+
+  @Test
   public void theKeyOfTheMirrorStays() throws IOException {
     Path key = file("deploy key");
     Path ssh = Files.writeString(conf.resolve("ssh"), "Host *\n  identityfile \"" + key + "\"\n");
