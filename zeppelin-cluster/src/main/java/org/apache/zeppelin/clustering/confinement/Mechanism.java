@@ -9,8 +9,10 @@ import java.util.List;
 /** A feature of Linux with which an ordinary user can enforce {@link FileRules}. Thread-safe. */
 public interface Mechanism {
 
-  /** The mechanisms in the order of preference. */
-  List<Mechanism> ALL = List.of(new Bubblewrap(), new Landlock());
+  /** Returns the mechanisms in the order of preference. */
+  static List<Mechanism> all() {
+    return List.of(new Bubblewrap(), new Landlock());
+  }
 
   String name();
 
@@ -42,7 +44,7 @@ public interface Mechanism {
    */
   static Mechanism find() throws IOException {
     List<String> reasons = new ArrayList<>();
-    for (Mechanism mechanism : ALL) {
+    for (Mechanism mechanism : all()) {
       try {
         mechanism.check();
         return mechanism;

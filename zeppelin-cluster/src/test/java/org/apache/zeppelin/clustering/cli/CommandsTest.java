@@ -60,6 +60,13 @@ public class CommandsTest extends Terminal {
   }
 
   @Test
+  public void statusNamesTheProcessesThatAreNotConfined() {
+    server.on("GET status", status("ok").replace("\"pid\":17", "\"confined\":false"));
+    assertEquals(0, run("status"));
+    assertPrinted("Processes that are not confined: spark-ann");
+  }
+
+  @Test
   public void drainNeedsOneServer() {
     assertEquals(2, run("drain"));
     assertEquals(2, run("drain", "host1", "--local", "zeppelin"));

@@ -31,7 +31,7 @@ public class ConfinedCommandTest {
 
   @Parameterized.Parameters
   public static List<Mechanism> mechanisms() {
-    return Mechanism.ALL;
+    return Mechanism.all();
   }
 
   @Before

@@ -165,7 +165,7 @@ public final class PageLinks implements AutoCloseable {
       return;
     }
     uncheckedChars.set(0);
-    Map<NotebookSocket, SendBacklog> backlogs = new IdentityHashMap<>();
+    IdentityHashMap<NotebookSocket, SendBacklog> backlogs = new IdentityHashMap<>();
     links.forEach((socket, link) -> backlogs.put(socket, link.backlog));
     for (NotebookSocket socket : SendBacklog.beyondSum(backlogs, maxBacklogSum)) {
       DaemonThreads.offer(pongs, () -> abort(socket, "limitOfAllConnections=" + maxBacklogSum));
