@@ -91,8 +91,6 @@
     <test.listeners/>
     <test.servers>**/SharedNotesIT.java</test.servers>
     <test.skip.units>false</test.skip.units>
-    <!-- Where the servers of tests keep the notes: zeppelin.cluster.notes.storage. -->
-    <test.storage>auto</test.storage>
   </properties>
 
   <profiles>

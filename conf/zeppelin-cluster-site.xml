@@ -40,25 +40,22 @@
   <property>
     <name>zeppelin.cluster.dir</name>
     <value>cluster</value>
-    <description>Per server. The directory of the replicated metadata and, unless the servers
-      share a storage, of all notes and their revisions. A relative path starts at Zeppelin's home.
-      Do not delete it. docs/storage.md describes backup and recovery.</description>
+    <description>Per server. The directory of the replicated metadata, and of all notes and their
+      revisions. A relative path starts at Zeppelin's home. Do not delete it. docs/storage.md
+      describes backup and recovery.</description>
   </property>
   <property>
     <name>zeppelin.cluster.notes.storage</name>
     <value>auto</value>
-    <description>Where the notes are. "own": on the disks of the servers, in the directory notes
-      of zeppelin.cluster.dir. "shared": in zeppelin.notebook.storage, which all servers must reach.
-      "auto": a cluster keeps its storage; a new one gets "own" if Zeppelin's only storage is
-      remote, or a directory that no cluster shares yet, otherwise "shared". All servers must use
-      the same storage.</description>
+    <description>"own" lets a cluster of an earlier release move its notes from a shared storage
+      to the disks of the servers. That cannot be undone. Other clusters need no value. "shared" is
+      refused.</description>
   </property>
   <property>
     <name>zeppelin.cluster.backup.dir</name>
     <value></value>
     <description>Per server. The directory to which this server writes scheduled backups, relative
-      to Zeppelin's home. Use another disk. If empty, there are none. Not used with a shared
-      storage.</description>
+      to Zeppelin's home. Use another disk. If empty, there are none.</description>
   </property>
   <property>
     <name>zeppelin.cluster.admin.role</name>
@@ -109,8 +106,7 @@
     <value></value>
     <description>Git remote to which one server pushes all notes and revisions. Its readers see
       private notes, too. The URL must not contain a login: see
-      zeppelin.cluster.mirror.password.file. If empty, there is no mirror. Needs own
-      storage.</description>
+      zeppelin.cluster.mirror.password.file. If empty, there is no mirror.</description>
   </property>
 
   <!-- Servers -->
@@ -447,25 +443,25 @@
   <property>
     <name>zeppelin.cluster.notes.copy.dir</name>
     <value>notebook-copy</value>
-    <description>Per server. Directory in which a server without a shared storage keeps a copy of
-      all notes as ordinary files, relative to zeppelin.cluster.dir. A Zeppelin without this module
-      can use it as its zeppelin.notebook.dir. If empty, there is no copy. Zeppelin ignores an empty
-      value in zeppelin-site.xml, so set that with install.sh.</description>
+    <description>Per server. Directory in which a server keeps a copy of all notes as ordinary
+      files, relative to zeppelin.cluster.dir. A Zeppelin without this module can use it as its
+      zeppelin.notebook.dir. If empty, there is no copy. Zeppelin ignores an empty value in
+      zeppelin-site.xml, so set that with install.sh.</description>
   </property>
   <property>
     <name>zeppelin.cluster.notes.former.check.ms</name>
     <value>1min</value>
     <description>Per server. Time between two searches for new or changed files in
       zeppelin.notebook.dir after its import, or in the copy in a remote storage, for each 1,000
-      files. Not used with a shared storage.</description>
+      files.</description>
   </property>
   <property>
     <name>zeppelin.cluster.notes.remote.copy</name>
     <value>auto</value>
-    <description>Whether own storage keeps a copy of the notes in a remote
-      zeppelin.notebook.storage, such as S3 or HDFS. "auto": yes, unless the cluster has imported
-      its notes without this copy, as before release 0.4.0, or the storage is OSS or
-      Azure.</description>
+    <description>Whether the cluster keeps a copy of the notes in zeppelin.notebook.storage: in
+      S3, in HDFS, or in a directory that all servers mount. "auto": yes, in a remote storage and in
+      a directory that a cluster has shared, unless the cluster has imported its notes without this
+      copy. OSS, Azure, GitHub and several storages need another value, or a mirror.</description>
   </property>
   <property>
     <name>zeppelin.cluster.notes.owner.lease.ms</name>
@@ -477,25 +473,25 @@
     <name>zeppelin.cluster.notes.free.min.bytes</name>
     <value>1GB</value>
     <description>Per server. Free disk space that is reserved for the metadata of the cluster.
-      With less free space, a server stores no notes. Not used with a shared storage.</description>
+      With less free space, a server stores no notes.</description>
   </property>
   <property>
     <name>zeppelin.cluster.history.changes.ms</name>
     <value>30d</value>
     <description>How long the cluster keeps the automatic versions from before changes of a note.
-      0: it keeps none. Needs own storage.</description>
+      0: it keeps none.</description>
   </property>
   <property>
     <name>zeppelin.cluster.history.runs.ms</name>
     <value>30d</value>
     <description>How long the cluster keeps a note as a run by a schedule or by REST has left it.
-      0: it keeps no such versions. Needs own storage.</description>
+      0: it keeps no such versions.</description>
   </property>
   <property>
     <name>zeppelin.cluster.history.removed.ms</name>
     <value>30d</value>
-    <description>How long the owners of a removed note can bring it back. 0: a removal is final.
-      Needs own storage.</description>
+    <description>How long the owners of a removed note can bring it back. 0: a removal is
+      final.</description>
   </property>
   <property>
     <name>zeppelin.cluster.history.note.max.bytes</name>
@@ -699,17 +695,15 @@
     <value>5s</value>
     <description>Time without a heartbeat after which the leader ends the session of a server and
       other servers take over its notes and processes. At least three heartbeat intervals. If a
-      server refuses connections, the leader ends its session at once, but only with own storage, or
-      if the notes are in a folder of the file system (VFSNotebookRepo,
-      GitNotebookRepo).</description>
+      server refuses connections, the leader ends its session at once.</description>
   </property>
   <property>
     <name>zeppelin.cluster.disk.timeout.ms</name>
     <value>5s</value>
     <description>Per server. Time after which a disk counts as hanging if a small write in
-      zeppelin.cluster.dir or in a shared directory of notes has not returned. The server then
-      leaves its notes, its processes and the leadership to the others, if these are a majority with
-      working disks. A remote storage of notes that takes longer is only reported.</description>
+      zeppelin.cluster.dir has not returned. The server then leaves its notes, its processes and the
+      leadership to the others, if these are a majority with working disks. A storage with the copy
+      that takes longer is only reported.</description>
   </property>
   <property>
     <name>zeppelin.cluster.load.window.ms</name>

@@ -40,7 +40,7 @@ usage: dev/bench.sh BENCHMARK [OPTION]...
                  plain Zeppelin on one such machine. Needs root, cgroup v1, two cores, and --zeppelin
                  with %python; takes 3 minutes
   notes          runs and edits through a server that does not own the note, also with 200 browsers
-                 at each server; compared with one plain Zeppelin. With own storage, also 1,000
+                 at each server; compared with one plain Zeppelin. Also 1,000
                  edits of a note of 30 MB: time, data sent to each other server, and memory; and
                  typing in that note
   s3             edits of a note of 100 kB, with 40 ms added to each request to a real S3 server;
@@ -104,7 +104,6 @@ usage: dev/bench.sh BENCHMARK [OPTION]...
                  with start, team and tree: the cluster has this build
   --rows A,B     with start: measure only these rows
   --tls          with metadata: compare a cluster with TLS and one without; team always uses TLS
-  --shared-storage  with notes: the servers of the cluster share one directory of notes
   --zeppelin DIR  unpacked binary release for the servers (default: Zeppelin 0.10.0)
   --json         print all measured values instead of medians
   --dir DIR      folder for the files of the servers (default: target/bench); files of earlier
@@ -131,7 +130,6 @@ rows=''
 notes=''
 tls=false
 md=false
-shared=false
 processes=''
 servers=1,3,5
 windows=third,settled,idle
@@ -245,7 +243,6 @@ while (($#)); do
       ;;
     --md) md=true ;;
     --tls) tls=true ;;
-    --shared-storage) shared=true ;;
     --json) form=json ;;
     *) fail "unknown option '$1': see --help" ;;
   esac
@@ -254,7 +251,6 @@ done
 [[ -z $rows || $what == start ]] || fail "--rows can be used only with start"
 $tls && [[ ! $what =~ ^(metadata|team)$ ]] && fail "--tls can be used only with metadata and team"
 $md && [[ $what != team ]] && fail "--md can be used only with team"
-$shared && [[ $what != notes ]] && fail "--shared-storage can be used only with notes"
 [[ $what != pages || -n $zeppelin ]] || fail "pages needs a release with its web interface: give its folder with --zeppelin"
 if [[ $what == compute ]]; then
   [[ -d $zeppelin/interpreter/python ]] ||
@@ -289,7 +285,6 @@ elif $tls; then
   "$root/dev/make-certs.sh" "$dir/certificates" localhost >&2
   option=("$dir/certificates")
 fi
-! $shared || option=(--shared-storage)
 [[ -z $processes ]] || option=("$processes")
 [[ -z $module || $what != run ]] || option=("$module")
 [[ -z $rows ]] || option=("$rows")

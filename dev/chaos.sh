@@ -36,8 +36,6 @@ servers, and leaves out the faults of machines, fsync and Python.
   --large-notes N   how many of them have 30 MB (default: 0)
   --kinds K,K,...   only faults of these kinds, as named by --plan; a kind that is named several
                     times occurs more often
-  --shared-storage  the servers share one directory of notes; without it, each keeps the notes on
-                    its own disk, and some faults also damage them
   --plan            print the schedule and exit
   --proxies         use proxies even if namespaces are available
   --recovery        report runs that never end as violations too

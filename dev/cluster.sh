@@ -52,8 +52,6 @@ for up:
                    the same name
   --module N:JAR   build of the module for server N, such as an older release; may be repeated
                    (default: the build of this repository)
-  --shared-storage the servers share one directory of notes (zeppelin.cluster.notes.storage=shared);
-                   without it, each keeps the notes on its own disk
   --storage DIR    the servers get the client and the keys for the S3 server or HDFS that
                    dev/storage.sh has started in DIR; not with --machines
   --plain          without the module and its settings
@@ -140,7 +138,7 @@ cgroups=()
 start_seconds=180
 
 # ---- The files of a cluster: DIR/cluster (options of "up"), DIR/module, DIR/interpreter,
-# DIR/notebook (with --shared-storage or --plain) and DIR/nN (all other files of server N).
+# DIR/notebook (with --plain, or for a copy) and DIR/nN (all other files of server N).
 # With --machines also DIR/machines (their state), DIR/archive and DIR/shared; with --hadoop also
 # DIR/hadoop.
 
@@ -424,7 +422,7 @@ write_site() {
     esac
     settings[$key]=${option#*=}
   done
-  if ! $plain && [[ ${settings[zeppelin.cluster.notes.storage]:-} != shared &&
+  if ! $plain && [[ ${settings[zeppelin.cluster.notes.remote.copy]:-} != true &&
     ${settings[zeppelin.notebook.dir]} == "$dir/notebook" ]]; then
     settings[zeppelin.notebook.dir]=$here/notebook
   fi
@@ -755,8 +753,6 @@ prepare_dir() {
     [[ $had == "$wanted" ]] ||
       fail "$dir has a cluster with servers:port:plain $had, not $wanted: delete it with --fresh," \
         "or choose another --dir"
-    $plain || [[ ! -d $dir/notebook/.zeppelin-cluster || ${set_options[*]-} == *storage=shared* ]] ||
-      fail "$dir has a cluster with a shared storage: add --shared-storage, or delete it with --fresh"
   fi
 }
 
@@ -948,7 +944,6 @@ main() {
       up:--interpreter) more_interpreters+=("$2") && shift ;;
       up:--module) modules+=("$2") && shift ;;
       up:--set) set_options+=("$2") && shift ;;
-      up:--shared-storage) set_options+=(zeppelin.cluster.notes.storage=shared) ;;
       up:--storage) storage=$(realpath -m -- "$2") && shift ;;
       up:--plain) plain=true ;;
       up:--hosts) hosts=$2 && shift ;;

@@ -128,6 +128,7 @@ try_settings() {
   [[ -z $said ]] || say "${said//"$trial"/"$conf"}"
   [[ $said != *'This machine cannot confine'* ]] ||
     fail "no paragraph could run on this machine, so nothing was changed: see above"
+  ((status != 3)) || fail "the storage needs your decision, and nothing was changed"
   # An upgrade must work also if the settings are in the environment of a service.
   ((status == 0)) || [[ -f $ours && ${#keys[@]} == 0 && ${#unset_keys[@]} == 0 ]] ||
     fail "the settings are refused, and nothing was changed: correct them with --set or --unset" \

@@ -24,7 +24,6 @@ Exit status: 0 without differences, 1 with differences, 2 if the comparison fail
                    Maven repository)
   --self           compare the plain Zeppelin with itself; the differences are random, so the
                    comparison should ignore them
-  --shared-storage the servers of the cluster share one directory of notes
   --set KEY=VALUE  setting for the servers of the second run; may be repeated
   --patience S     seconds to wait for an expected message or value (default: 10)
 

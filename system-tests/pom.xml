@@ -25,7 +25,6 @@
       "-Dcluster.turns=${project.build.directory}/turns.lock"
       "-Dcluster.logs=${project.build.directory}/failed"
       "-Dzeppelin.home=${project.basedir}/../dev/home/target/zeppelin"
-      -Dcluster.settings=zeppelin.cluster.notes.storage=${test.storage}
       -Dtest.limit.seconds=${test.limit.seconds}
       -Djdk.httpclient.keepalive.timeout=20
     </test.options>

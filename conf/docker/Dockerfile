@@ -25,8 +25,6 @@ RUN /opt/zeppelin-cluster/bin/install.sh /opt/zeppelin \
   && install -d -o 1000 -g 0 -m 770 /opt/zeppelin/cluster
 USER 1000
 
-# Notes outside the volume would be lost with the container.
-ENV ZEPPELIN_CLUSTER_NOTES_STORAGE=own
 # Metadata, notes and logins of the cluster.
 VOLUME /opt/zeppelin/cluster
 EXPOSE 8080 6000 7000

@@ -75,7 +75,6 @@ Zeppelin's own files are inside the directory of the cluster: a removed server l
   "zeppelin.cluster.drain.file" "/tmp/zeppelin-cluster-drain"
   "zeppelin.cluster.drain.wait.ms" (mul .Values.drainSeconds 1000)
   "zeppelin.cluster.dir" "/data/server"
-  "zeppelin.cluster.notes.storage" "own"
   "zeppelin.cluster.backup.dir" (ternary "/backup" "" .Values.backup.enabled)
   "zeppelin.cluster.backup.interval.ms" (mul .Values.backup.intervalSeconds 1000)
   "zeppelin.cluster.backup.kept" .Values.backup.kept

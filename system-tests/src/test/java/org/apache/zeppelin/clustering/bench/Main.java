@@ -35,8 +35,8 @@ public final class Main {
   /**
    * @param arguments the benchmark, a directory for its files, the number of rounds, {@code text}
    *     or {@code json}, and optionally a directory with certificates for {@code metadata}, the
-   *     rows for {@code start}, {@code --shared-storage} for {@code notes}, a percentage for {@code
-   *     schedules}, numbers of notes for {@code tree}, or the options of {@link TeamBench}
+   *     rows for {@code start}, a percentage for {@code schedules}, numbers of notes for {@code
+   *     tree}, or the options of {@link TeamBench}
    */
   public static void main(String[] arguments) throws Exception {
     Path dir = Path.of(arguments[1]);
@@ -68,7 +68,7 @@ public final class Main {
         new ComputeBench(dir, rounds, report).run();
         break;
       case "notes":
-        new NotesBench(dir, rounds, report, option.isEmpty()).run();
+        new NotesBench(dir, rounds, report).run();
         break;
       case "history":
         new HistoryBench(dir, rounds, report).run();

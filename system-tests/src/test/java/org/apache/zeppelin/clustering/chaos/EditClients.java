@@ -26,8 +26,6 @@ final class EditClients extends Workload {
   private static final int RUN_SECONDS = 15;
   private static final long PAUSE_MILLIS = 300;
   private static final long WRITER_PAUSE_MILLIS = 2_000;
-  private static final long LOOK_MILLIS = 30;
-  private static final int LOOKED_AT = 10;
 
   /** Average number of edits before a user continues with another note. */
   private static final int STAY = 40;
@@ -45,17 +43,10 @@ final class EditClients extends Workload {
   }
 
   void start(Work work, long seed) {
-    if (servers.ownStorage()) {
-      findings.say(
-          "stored notes are checked only at the end: servers copy them a minute after a change");
-    } else {
-      NoteFiles files = new NoteFiles(servers.notebook(), findings);
-      // The check at the end includes the older notes.
-      work.repeat(
-          "files-1",
-          LOOK_MILLIS,
-          () -> files.look(notes.subList(Math.max(0, notes.size() - LOOKED_AT), notes.size())));
-    }
+
+    findings.say(
+        "stored notes are checked only at the end: servers copy them a minute after a change");
+
     for (int note = 1; note <= servers.count(); note++) {
       EditedFolder folder = folders.make("edited-" + seed + "-" + note);
       NoteSource source = new NewNotes(folders, folder, note, notes::add);
@@ -215,9 +206,6 @@ final class EditClients extends Workload {
   void check() throws IOException, InterruptedException {
     notes.addAll(existing.edited());
     folders.check(notes);
-    if (!servers.ownStorage()) {
-      new NoteFiles(servers.notebook(), findings).look(notes);
-    }
     for (EditedNote note : notes) {
       for (int server : servers.all()) {
         Map<String, String> texts = texts(server, note.id());

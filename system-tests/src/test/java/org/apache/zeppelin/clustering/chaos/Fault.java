@@ -1,12 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.chaos;
 
-import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /** A fault of a schedule, with its time, duration and targets. Immutable. */
 final class Fault {
@@ -56,7 +54,7 @@ final class Fault {
     KILL_PYTHON(Weight.LIGHT, 1, "kill -9 of Python, while the JVM of its interpreter lives"),
     EAT_MEMORY(Weight.LIGHT, 1, "a Python paragraph allocates more memory than its machine has");
 
-    private static final Set<Kind> OWN_STORAGE = EnumSet.of(FLIP_SEGMENTS, LOSE_SEGMENT);
+    private static final Set<Kind> OF_SEGMENTS = EnumSet.of(FLIP_SEGMENTS, LOSE_SEGMENT);
 
     final Weight weight;
     final int frequency;
@@ -68,15 +66,6 @@ final class Fault {
       this.meaning = meaning;
     }
 
-    /**
-     * @param ownStorage true if the servers keep the notes on their own disks
-     */
-    static List<Kind> possible(boolean ownStorage) {
-      return Arrays.stream(values())
-          .filter(kind -> ownStorage || !OWN_STORAGE.contains(kind))
-          .collect(Collectors.toList());
-    }
-
     /** Returns true if the servers must run on machines of {@code dev/machine.sh}. */
     boolean needsMachines() {
       return EnumSet.of(UNPLUG, POWER_OFF, HANG_FSYNC, SLOW_FSYNC, KILL_PYTHON, EAT_MEMORY)
@@ -85,7 +74,7 @@ final class Fault {
 
     /** Returns true if a server can lose acknowledged data that are on its disk. */
     boolean losesData() {
-      return this == DAMAGE || this == EMPTY_DISK || OWN_STORAGE.contains(this);
+      return this == DAMAGE || this == EMPTY_DISK || OF_SEGMENTS.contains(this);
     }
   }
 

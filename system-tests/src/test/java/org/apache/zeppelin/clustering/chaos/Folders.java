@@ -116,14 +116,12 @@ final class Folders extends Workload {
    * after the faults, when all servers are online.
    */
   void check(List<EditedNote> notes) throws IOException, InterruptedException {
-    if (servers.ownStorage()) {
-      // The copies of the notes are checked after the end of the servers.
-      Map<String, List<String>> listed = new HashMap<>();
-      paths(1).forEach((id, path) -> listed.put(id, List.of("/" + path)));
-      checkPaths(notes, listed);
-    } else {
-      checkFiles(notes, servers.notebook());
-    }
+
+    // The copies of the notes are checked after the end of the servers.
+    Map<String, List<String>> listed = new HashMap<>();
+    paths(1).forEach((id, path) -> listed.put(id, List.of("/" + path)));
+    checkPaths(notes, listed);
+
     checkLists(notes);
   }
 

@@ -73,17 +73,16 @@ final class Health {
    * @param since reports of servers that were started earlier do not count
    */
   boolean awaitNotes(List<Integer> asked, Instant since, int seconds) throws InterruptedException {
-    return !servers.ownStorage()
-        || await(
-            seconds + servers.existingNotes() / NOTES_PER_SECOND,
-            () -> {
-              for (int server : asked) {
-                if (!reports(server, s -> hasNotes(s, since))) {
-                  return false;
-                }
-              }
-              return true;
-            });
+    return await(
+        seconds + servers.existingNotes() / NOTES_PER_SECOND,
+        () -> {
+          for (int server : asked) {
+            if (!reports(server, s -> hasNotes(s, since))) {
+              return false;
+            }
+          }
+          return true;
+        });
   }
 
   /**

@@ -32,7 +32,6 @@ final class Options {
   int largeNotes;
   boolean plan;
   boolean recovery;
-  boolean ownStorage = true;
 
   /** Path of the jar of an older release, which the last server runs; empty for none. */
   String older = "";
@@ -92,9 +91,7 @@ final class Options {
         case "--recovery":
           options.recovery = true;
           break;
-        case "--shared-storage":
-          options.ownStorage = false;
-          break;
+
         default:
           throw new IllegalArgumentException("unknown option '" + option + "'");
       }
@@ -103,12 +100,8 @@ final class Options {
       throw new IllegalArgumentException("--servers must be 3, 5, 7 or 9");
     }
     options.notes = Math.max(options.notes, options.largeNotes);
-    List<Fault.Kind> possible = Fault.Kind.possible(options.ownStorage);
-    if (!possible.containsAll(options.kinds)) {
-      throw new IllegalArgumentException("with --shared-storage, the kinds are " + possible);
-    }
     if (options.kinds.isEmpty()) {
-      options.kinds.addAll(possible);
+      options.kinds.addAll(List.of(Fault.Kind.values()));
     }
     return options;
   }

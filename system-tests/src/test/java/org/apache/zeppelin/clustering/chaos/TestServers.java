@@ -109,19 +109,14 @@ final class TestServers {
     return all().stream().filter(n -> id(n).equals(id)).findFirst().orElse(0);
   }
 
-  /** Returns true if each server keeps the notes on its own disk. */
-  boolean ownStorage() {
-    return options.ownStorage;
-  }
-
   /** Returns the number of notes that existed before the first start. */
   int existingNotes() {
     return options.notes;
   }
 
-  /** Returns the shared notebook directory, or the one that server 1 imports at its first start. */
+  /** Returns the directory that server 1 imports at its first start. */
   Path notebook() {
-    return (ownStorage() ? dir.resolve("n1") : dir).resolve("notebook");
+    return dir.resolve("n1/notebook");
   }
 
   /** Moves a server's copy of all notes away from its disk, which is lost when the tool ends. */
@@ -193,13 +188,11 @@ final class TestServers {
       // Their notes are private from the first moment.
       command.addAll(List.of("--set", "zeppelin.notebook.public=false"));
     }
-    if (ownStorage()) {
-      // The notes are on the same small disks as the metadata.
-      String reserve = "zeppelin.cluster.notes.free.min.bytes=8000000";
-      command.addAll(List.of("--set", reserve));
-    } else {
-      command.add("--shared-storage");
-    }
+
+    // The notes are on the same small disks as the metadata.
+    String reserve = "zeppelin.cluster.notes.free.min.bytes=8000000";
+    command.addAll(List.of("--set", reserve));
+
     for (int n = 1; n <= count() && !older.isEmpty(); n++) {
       command.addAll(List.of("--module", n + ":" + older));
     }

@@ -137,18 +137,15 @@ final class Trial {
       secrets.check();
       intruder.check();
       footprints.atTheEnd();
-      if (options.ownStorage) {
-        stop(ann, edits);
-      }
+      stop(ann, edits);
     } finally {
       report();
     }
   }
 
   /**
-   * Servers with their own storage copy the last changes of notes when they stop. An owner can save
-   * a note once more when it releases it. If it did so after another server has stopped, the copies
-   * would differ.
+   * Servers copy the last changes of notes when they stop. An owner can save a note once more when
+   * it releases it. If it did so after another server has stopped, the copies would differ.
    */
   private void stop(Api ann, EditClients edits) throws IOException, InterruptedException {
     // An owner keeps a note while a browser shows it.

@@ -305,8 +305,7 @@ public class AuditCases {
     ann.get(2, first + "/log");
     int status =
         ann.call(2, "POST", "/cluster/backup", Map.of("directory", backup.toString())).statusCode();
-    boolean own = RealCluster.hasOwnStorageByDefault();
-    assertEquals(own ? 200 : 409, status);
+    assertEquals(200, status);
     assertLines(
         "2 ann interpreter.change ok PUT interpreter/setting/md md",
         "2 ann interpreter.restart ok PUT interpreter/setting/restart/md md",
@@ -321,7 +320,7 @@ public class AuditCases {
         "2 ann cluster.change ok POST cluster/notice",
         "2 ann cluster.change ok DELETE cluster/notice",
         "2 ann log.read ok GET cluster/servers/1/log",
-        "2 ann cluster.change " + (own ? "ok" : "refused") + " POST cluster/backup BACKUP");
+        "2 ann cluster.change ok POST cluster/backup BACKUP");
   }
 
   /** Creates a note on server 1, and opens it through server 2. */

@@ -8,6 +8,7 @@ import static org.junit.Assert.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -128,8 +129,10 @@ public class CopyChoiceIT {
   }
 
   @Test
-  public void serverWithAutoJoinsASharedStorageUntilThatIsChanged() throws Exception {
-    try (RealCluster cluster = up(2, "--set", "1:" + RealCluster.SHARED_STORAGE)) {
+  public void sharedStorageOfTheLastReleaseBecomesTheCopy() throws Exception {
+    List<String> released = new ArrayList<>(Released.lastOn(2));
+    released.addAll(List.of("--set", Released.SHARED_STORAGE));
+    try (RealCluster cluster = up(2, released.toArray(new String[0]))) {
       String id = cluster.note(2, "shared", "%md at once");
       assertTrue(hdfs.read(hdfs.fileOf(id)).contains("%md at once"));
       assertTrue(cluster.get(1, "/notebook/" + id).toString().contains("%md at once"));
@@ -157,7 +160,7 @@ public class CopyChoiceIT {
     try (RealCluster cluster = Launcher.USUAL.plan(dir, 1, Map.of())) {
       assertThrows(IOException.class, () -> cluster.launch(1, hdfs.options("--set", reserve)));
       String log = cluster.log(1);
-      assertTrue(log, log.contains("do not fit") && log.contains("notes.storage=shared"));
+      assertTrue(log, log.contains("do not fit"));
       assertEquals(Set.of(FILE), hdfs.files());
     }
   }

@@ -244,13 +244,11 @@ public class CronCases {
         "the schedule on server 3",
         () -> ann.get(3, "/cluster/runs/" + scheduled.id).getAsJsonObject(),
         runs -> runs.has("cron"));
-    if (RealCluster.hasOwnStorageByDefault()) {
-      assertFalse(cluster.log(3).substring(logged).contains("Skip refresh cron"));
-      assertReadWithoutClaim(edited, paragraph);
-    }
+
+    assertFalse(cluster.log(3).substring(logged).contains("Skip refresh cron"));
+    assertReadWithoutClaim(edited, paragraph);
     ann.delete(1, "/notebook/cron/" + scheduled.id);
 
-    // With a shared storage, Zeppelin on server 3 has ignored this schedule at its start.
     Map<String, String> restore = Map.of("id", trashed.id);
     try (Browser browser = Browser.connect(ann, 1)) {
       browser.say("RESTORE_NOTE", restore);

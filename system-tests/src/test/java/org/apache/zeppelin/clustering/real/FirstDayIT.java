@@ -73,7 +73,6 @@ public class FirstDayIT {
                 "--set",
                 HOME + ":zeppelin.cluster.weight=0.001")) {
       ann = cluster.as(3, "ann", "spring");
-      // With a shared storage, another server can list the notes before their home does.
       ann.awaitBody(OTHER, "/cluster/status", "is held on " + ann.host(HOME));
       assertFormerResults("by hand");
       onASchedule();
@@ -137,9 +136,8 @@ public class FirstDayIT {
   private void copyDisk(Path old) throws Exception {
     dir = folder.newFolder().toPath();
     Path disk = Files.createDirectory(dir.resolve("n" + HOME));
-    Path notes = RealCluster.hasOwnStorageByDefault() ? disk : dir;
     assertTrue(Shell.works("cp", "-a", old + "/n1/conf", old + "/n1/data", disk.toString()));
-    assertTrue(Shell.works("cp", "-a", old + "/notebook", notes.toString()));
+    assertTrue(Shell.works("cp", "-a", old + "/notebook", disk.toString()));
   }
 
   /** Returns the output of the last paragraph. */

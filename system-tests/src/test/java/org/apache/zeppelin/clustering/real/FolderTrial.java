@@ -19,9 +19,8 @@ import java.util.stream.Collectors;
 /**
  * Changes folders of notes through random servers while {@link NoteEditors} edit the notes. After
  * each change, every server must list each note once at the expected path, and return no removed
- * note. A shared storage must have one file for each note; with own storage, a backup at the end
- * must. The number of changes is {@code -Dcluster.folder.rounds}. Their order depends on {@code
- * -Dcluster.folder.seed}.
+ * note. A backup at the end must have one file for each note. The number of changes is {@code
+ * -Dcluster.folder.rounds}. Their order depends on {@code -Dcluster.folder.seed}.
  */
 final class FolderTrial {
 
@@ -52,7 +51,6 @@ final class FolderTrial {
   private final RealCluster owner;
   private final List<RealCluster> strangers;
   private final int servers;
-  private final boolean shared;
   private final NoteEditors editors;
   private final Random random;
   private final List<Browser> browsers = new ArrayList<>();
@@ -69,14 +67,12 @@ final class FolderTrial {
   /**
    * @param owner client of the user who owns all notes
    * @param strangers clients of users without rights on them
-   * @param shared true if the servers share a directory of notes
    */
-  FolderTrial(RealCluster owner, List<RealCluster> strangers, int servers, boolean shared)
+  FolderTrial(RealCluster owner, List<RealCluster> strangers, int servers)
       throws IOException, InterruptedException {
     this.owner = owner;
     this.strangers = strangers;
     this.servers = servers;
-    this.shared = shared;
     this.random = new Random(SEED);
     this.editors = new NoteEditors(owner, servers, SEED);
     for (int server = 1; server <= servers; server++) {
@@ -302,15 +298,12 @@ final class FolderTrial {
     for (String note : checked.keySet()) {
       if (!expected.containsKey(note)) {
         checkRemoved(step, note);
-      } else if (!shared && !expected.get(note).equals(checked.get(note))) {
+      } else if (!expected.get(note).equals(checked.get(note))) {
         checkText(step, note);
       }
     }
     checked.clear();
     checked.putAll(expected);
-    if (shared) {
-      checkFiles(step);
-    }
   }
 
   private void checkRemoved(String step, String note) throws IOException, InterruptedException {
@@ -324,7 +317,6 @@ final class FolderTrial {
 
   private void checkText(String step, String note) throws IOException, InterruptedException {
     int acknowledged = editors.acknowledged().getOrDefault(note, 0);
-    // Not by the seed, so that the changes are the same with each storage.
     int server = 1 + Math.floorMod(step.hashCode(), servers);
     String text = owner.call(server, "GET", "/notebook/" + note, null).body();
     assertTrue(

@@ -11,8 +11,8 @@ import java.util.UUID;
 import org.junit.rules.TemporaryFolder;
 
 /**
- * Shared servers with logins, a shared secret and encrypted credentials. They share a directory
- * without Git. Notes and settings stay after each class.
+ * Shared servers with logins, a shared secret and encrypted credentials. Notes and settings stay
+ * after each class.
  */
 final class GuardedServers extends SharedServers {
 
@@ -39,9 +39,6 @@ final class GuardedServers extends SharedServers {
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
     Files.writeString(file, SECRET);
     return new String[] {
-      "--shared-storage",
-      "--set",
-      "zeppelin.notebook.storage=org.apache.zeppelin.notebook.repo.VFSNotebookRepo",
       "--shiro",
       shiro.toString(),
       "--set",

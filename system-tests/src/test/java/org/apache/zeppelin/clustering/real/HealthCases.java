@@ -9,6 +9,7 @@ import static org.junit.Assert.assertTrue;
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -21,6 +22,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.FutureTask;
@@ -162,9 +164,8 @@ public class HealthCases {
     JsonObject md = ann.setting(3, "md");
     String note = ann.note(2, "sales/plan");
     String edit = "/notebook/" + note + "/paragraph/" + ann.paragraph(2, note, "first");
-    Path folder = dir.resolve("notebook/sales");
-    Files.move(folder, dir.resolve("sales"));
-    Files.createFile(folder);
+    blockSaves(note);
+    String paste = paste();
     bob.await("the setting", () -> bob.setting(1, "misused"), Objects::nonNull);
     String own = bob.note(1, "own");
     bob.runIn(1, own, "%misused.conf\nZEPPELIN_INTP_JAVA_OPTS -XX:Nonsense").success();
@@ -180,8 +181,7 @@ public class HealthCases {
     Path settings = dir.resolve("n3/conf/interpreter.json");
     Files.delete(settings);
     Files.createDirectory(settings);
-    Path check =
-        dir.resolve("notebook/.zeppelin-cluster/.disk-check-" + cluster.id(3).replace(':', '_'));
+    Path check = dir.resolve("n3/raft/notes/.disk-check");
     ann.await("the first check", () -> Files.exists(check), there -> there);
     Path link = Files.createSymbolicLink(dir.resolve("link"), dir.resolve("unmounted/file"));
     Files.move(link, check, StandardCopyOption.ATOMIC_MOVE);
@@ -200,7 +200,7 @@ public class HealthCases {
               assertEquals("ERROR", bob.run(1, own, misuse).code);
               assertEquals(403, cluster.curl(1, "/login", "userName=bob&password=no").statusCode());
               assertNotEquals(200, bob.callText(1, "POST", "/notebook", "{no JSON").statusCode());
-              ann.call(2, "PUT", edit, Map.of("text", "second"));
+              ann.call(2, "PUT", edit, Map.of("text", paste));
               assertEquals("ERROR", ann.run(1, "%broken pid").code);
               assertEquals("ERROR", bob.run(1, own, closed).code);
               assertEquals(500, ann.call(3, "PUT", "/interpreter/setting/md", md).statusCode());
@@ -221,8 +221,7 @@ public class HealthCases {
     Files.delete(check);
     Files.delete(settings);
     ann.put(3, "/interpreter/setting/md", md);
-    Files.delete(folder);
-    Files.move(dir.resolve("sales"), folder);
+    allowSaves(note);
     ann.changeSetting(
         1, "broken", it -> it.getAsJsonObject("properties").remove("ZEPPELIN_INTP_JAVA_OPTS"));
     ann.changeSetting(
@@ -233,33 +232,53 @@ public class HealthCases {
     assertEquals(0, metric(2, "operation_failing.*\"save\""), 0);
   }
 
+  /** A text that does not fit into the log, so that its save needs the disks. */
+  private static String paste() {
+    return new BigInteger(1 << 19, new Random(1)).toString(16);
+  }
+
+  /** Puts a file in place of the folder of the note, on each server. */
+  private static void blockSaves(String note) throws Exception {
+    for (int server = 1; server <= 3; server++) {
+      Path folder = dir.resolve("n" + server + "/raft/notes/" + note);
+      ann.await("the folder of the note", () -> Files.exists(folder), there -> there);
+      Files.move(folder, dir.resolve(note + server));
+      Files.createFile(folder);
+    }
+  }
+
+  private static void allowSaves(String note) throws IOException {
+    for (int server = 1; server <= 3; server++) {
+      Path folder = dir.resolve("n" + server + "/raft/notes/" + note);
+      Files.delete(folder);
+      Files.move(dir.resolve(note + server), folder);
+    }
+  }
+
   @Test
   public void drainFailsAndNamesANoteUntilItsChangesAreSaved() throws Exception {
     String note = ann.note(2, "drained/plan");
     String edit = "/notebook/" + note + "/paragraph/" + ann.paragraph(2, note, "first");
-    Path folder = dir.resolve("notebook/drained");
-    Path aside = Files.move(folder, dir.resolve("drained"));
-    Files.createFile(folder);
+    blockSaves(note);
+    String paste = paste();
     String server = cluster.id(2);
     try {
       try {
-        assertNotEquals(200, ann.call(2, "PUT", edit, Map.of("text", "kept text")).statusCode());
+        assertNotEquals(200, ann.call(2, "PUT", edit, Map.of("text", paste)).statusCode());
         ann.awaitText(
             "the name of the note",
             () -> command("ann:spring", 1, "drain", server, "--wait", "--timeout", "2"),
             "Time limit of 2 s reached",
             "note " + note + " (it cannot be saved");
       } finally {
-        Files.delete(folder);
-        Files.move(aside, folder);
+        allowSaves(note);
       }
       command("ann:spring", 0, "drain", server, "--wait", "--timeout", "60");
     } finally {
       command("ann:spring", 0, "undrain", server);
     }
-    String stored = Files.readString(folder.resolve("plan_" + note + ".zpln"));
-    assertTrue(stored, stored.contains("kept text"));
-    assertEquals("kept text", ann.get(1, edit).getAsJsonObject().get("text").getAsString());
+
+    assertEquals(paste, ann.get(1, edit).getAsJsonObject().get("text").getAsString());
     ann.awaitOnline(3);
     awaitHealth(WELL);
   }

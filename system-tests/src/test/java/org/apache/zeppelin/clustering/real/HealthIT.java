@@ -26,7 +26,6 @@ public class HealthIT {
       new UserServers(
           // Cases count processes, and expect a failure on the owner of a note.
           Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS),
-          RealCluster.SHARED_STORAGE,
           "zeppelin.cluster.tls.reload.ms=1000",
           "zeppelin.cluster.placement.user.max=2",
           "zeppelin.cluster.placement.threshold.together=1",

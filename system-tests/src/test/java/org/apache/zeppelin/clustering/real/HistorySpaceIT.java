@@ -36,7 +36,6 @@ public class HistorySpaceIT {
 
   private RealCluster up() throws Exception {
     assumeTrue("only root can mount", RealCluster.hasMachines());
-    assumeTrue("history needs own storage", RealCluster.hasOwnStorageByDefault());
     List<String> options =
         new ArrayList<>(List.of("--set", "zeppelin.cluster.notes.free.min.bytes=" + RESERVE));
     for (int server = 1; server <= 3; server++) {

@@ -32,8 +32,7 @@ public class ImageIT {
           "ssh -oBatchMode=yes -oProxyCommand='sh -c \"cat /mnt/out & cat >/mnt/in\"' root@git :",
           "touch /opt/zeppelin/cluster/data",
           "test -r /opt/zeppelin/lib/zeppelin-cluster-*.jar",
-          "grep -q ^log4j.logger.zeppelin.audit /opt/zeppelin/conf/log4j.properties",
-          "echo $ZEPPELIN_CLUSTER_NOTES_STORAGE");
+          "grep -q ^log4j.logger.zeppelin.audit /opt/zeppelin/conf/log4j.properties");
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
 
@@ -61,7 +60,7 @@ public class ImageIT {
     } finally {
       sshd.destroyForcibly();
     }
-    assertEquals(List.of("1000", "logged in", "own"), Files.readAllLines(shared.resolve("output")));
+    assertEquals(List.of("1000", "logged in"), Files.readAllLines(shared.resolve("output")));
   }
 
   /** Serves one connection, outside the image. Both sides have the same key. */

@@ -20,7 +20,7 @@ public final class Launcher {
   private static final String ZEPPELIN = System.getProperty("cluster.zeppelin", "");
 
   /** Settings of all servers of this JVM, from {@code -Dcluster.settings=NAME=VALUE,...}. */
-  static final String SETTINGS = System.getProperty("cluster.settings", "");
+  private static final String SETTINGS = System.getProperty("cluster.settings", "");
 
   private final List<Unusual> exceptions;
 

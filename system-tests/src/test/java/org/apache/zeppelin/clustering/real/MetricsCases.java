@@ -236,9 +236,6 @@ public class MetricsCases {
       }
     }
     assertTrue(queries.toString(), queries.size() > 10);
-    if (!RealCluster.hasOwnStorageByDefault()) {
-      queries.removeIf(query -> query.contains("zeppelin_cluster_storage_"));
-    }
     return queries;
   }
 }

@@ -42,14 +42,8 @@ public final class NotesBench extends Bench {
   private static final String SENT = "data to each other server for this edit";
   private static final double BYTES_PER_MEGABYTE = 1 << 20;
 
-  private final boolean ownStorage;
-
-  /**
-   * @param ownStorage true if the servers of the cluster keep the notes on their own disks
-   */
-  public NotesBench(Path dir, int rounds, Report report, boolean ownStorage) {
+  public NotesBench(Path dir, int rounds, Report report) {
     super(dir, rounds, report);
-    this.ownStorage = ownStorage;
   }
 
   /** Starts the servers, measures, and stops the servers. */
@@ -63,9 +57,7 @@ public final class NotesBench extends Bench {
         RealCluster servers = up("cluster", SERVERS, "--shiro", shared.toString())) {
       RealCluster plain = plainServer.as(1, "ann", "spring");
       RealCluster cluster = servers.as(SERVERS, "ann", "spring");
-      if (ownStorage) {
-        largeNote(plain, cluster);
-      }
+      largeNote(plain, cluster);
       oneNote(plain, cluster);
       for (int round = 0; round < rounds; round++) {
         crowd(plain, 1, "200 browsers of one plain server");
@@ -84,12 +76,10 @@ public final class NotesBench extends Bench {
     List<String> all = new ArrayList<>(List.of(options));
     all.add("--fresh");
     Map<String, String> environment = new HashMap<>(RealCluster.USUAL_JVMS);
-    if (ownStorage) {
-      environment.put("ZEPPELIN_MEM", "-Xmx1g");
-      all.addAll(List.of("--set", "zeppelin.websocket.max.text.message.size=100000000"));
-    } else if (servers > 1) {
-      all.add("--shared-storage");
-    }
+
+    environment.put("ZEPPELIN_MEM", "-Xmx1g");
+    all.addAll(List.of("--set", "zeppelin.websocket.max.text.message.size=100000000"));
+
     return Launcher.with(Unusual.FIXED_OWNERS)
         .up(dir.resolve(name), servers, environment, all.toArray(new String[0]));
   }

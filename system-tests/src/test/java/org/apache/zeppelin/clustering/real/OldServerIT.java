@@ -59,7 +59,7 @@ public class OldServerIT {
       "--shiro",
       shiro.toString(),
       "--set",
-      RealCluster.SHARED_STORAGE,
+      "zeppelin.cluster.notes.remote.copy=true",
       "--set",
       "zeppelin.cluster.addr=" + planned.id(1) + "," + planned.id(2),
       "--set",

@@ -8,7 +8,6 @@ import static org.junit.Assert.assertTrue;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.http.HttpResponse;
@@ -82,13 +81,7 @@ public class OwnerCrashCases {
     NoteOperations note = new NoteOperations(cluster, "backed-up", 1);
     note.take(NoteOperations.PATCH);
     String file = "backed-up_" + note.noteId + ".zpln";
-    backedUp =
-        RealCluster.hasOwnStorageByDefault()
-            ? Files.readString(cluster.storedNotes(2).resolve(file))
-            : cluster.awaitText(
-                "the typed text in the shared storage",
-                () -> Files.readString(dir.resolve("notebook").resolve(file)),
-                "typed");
+    backedUp = Files.readString(cluster.storedNotes(2).resolve(file));
     note.close();
   }
 
@@ -164,28 +157,16 @@ public class OwnerCrashCases {
    */
   private static Set<String> saves(String noteId) throws IOException {
     Set<String> found = new HashSet<>();
-    if (RealCluster.hasOwnStorageByDefault()) {
-      Pattern key = Pattern.compile("content/" + noteId);
-      for (Path file : Secrets.filesIn(dir.resolve("n1/raft/raft"))) {
-        if (file.getFileName().toString().startsWith("log_")) {
-          String log = Files.readString(file, StandardCharsets.ISO_8859_1);
-          key.matcher(log).results().forEach(save -> found.add(String.valueOf(save.start())));
-        }
-      }
-    } else {
-      addFiles(dir.resolve("notebook").toFile(), found);
-      found.removeIf(file -> !file.contains(noteId));
-    }
-    return found;
-  }
 
-  private static void addFiles(File file, Set<String> found) {
-    File[] children = Files.isSymbolicLink(file.toPath()) ? null : file.listFiles();
-    if (children == null) {
-      found.add(file + " " + file.lastModified());
-    } else {
-      Stream.of(children).forEach(child -> addFiles(child, found));
+    Pattern key = Pattern.compile("content/" + noteId);
+    for (Path file : Secrets.filesIn(dir.resolve("n1/raft/raft"))) {
+      if (file.getFileName().toString().startsWith("log_")) {
+        String log = Files.readString(file, StandardCharsets.ISO_8859_1);
+        key.matcher(log).results().forEach(save -> found.add(String.valueOf(save.start())));
+      }
     }
+
+    return found;
   }
 
   private static JsonObject content(int server, String noteId)

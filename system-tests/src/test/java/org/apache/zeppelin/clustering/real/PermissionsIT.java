@@ -13,11 +13,9 @@ import org.junit.runners.Suite.SuiteClasses;
 @SuiteClasses({
   BypassCases.class,
   RevocationCases.class,
-  PlainFoldersCases.class,
   BindingModesCases.class,
   ImpersonationCases.class,
   SecretCases.class,
-  SurvivorCases.class,
 })
 public class PermissionsIT {
 

@@ -14,6 +14,6 @@ public class PrivateFoldersCases {
   public void eachNoteIsStoredOnceAndStaysPrivate() throws Exception {
     RealCluster ann = SHARED.cluster().as(2, "ann", "spring");
     RealCluster bob = SHARED.cluster().as(2, "bob", "autumn");
-    new FolderTrial(ann, List.of(bob), 2, false).run();
+    new FolderTrial(ann, List.of(bob), 2).run();
   }
 }

@@ -5,7 +5,6 @@ import static org.apache.zeppelin.clustering.real.AccessRace.PASSWORD;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
-import static org.junit.Assume.assumeTrue;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -49,7 +48,6 @@ public class ReadersIT {
 
   @BeforeClass
   public static void up() throws Exception {
-    assumeTrue("needs own storage", RealCluster.hasOwnStorageByDefault());
     stage =
         AccessStage.open(
             FOLDER.newFolder().toPath(),

@@ -41,9 +41,6 @@ public final class RealCluster extends ZeppelinClient implements AutoCloseable {
   static final Map<String, String> USUAL_JVMS =
       Map.of("ZEPPELIN_JAVA_OPTS", "", "ZEPPELIN_INTP_JAVA_OPTS", "");
 
-  /** The setting for servers that share the directory {@code notebook} of the cluster. */
-  public static final String SHARED_STORAGE = "zeppelin.cluster.notes.storage=shared";
-
   /** More than the time for which an import keeps a server from being ready. */
   private static final long READY_SECONDS = 90;
 
@@ -145,14 +142,9 @@ public final class RealCluster extends ZeppelinClient implements AutoCloseable {
     return this;
   }
 
-  /** Zeppelin's directory of notes on server 1, for a test that works with both storages. */
+  /** Zeppelin's directory of notes on server 1. */
   static Path notebook(Path dir) {
-    return (hasOwnStorageByDefault() ? dir.resolve("n1") : dir).resolve("notebook");
-  }
-
-  /** False with {@code -Dtest.storage=shared}. */
-  public static boolean hasOwnStorageByDefault() {
-    return !Launcher.SETTINGS.contains(SHARED_STORAGE);
+    return dir.resolve("n1/notebook");
   }
 
   /** Runs {@code dev/cluster.sh} and returns its output. An exception contains it, too. */
@@ -256,15 +248,8 @@ public final class RealCluster extends ZeppelinClient implements AutoCloseable {
     return "";
   }
 
-  private boolean sharesStorage() throws IOException {
-    return Files.readString(dir.resolve("n1/conf/zeppelin-site.xml")).contains(">shared<");
-  }
-
   /** A directory with the files of all saved notes. The server opens no note for this. */
   Path storedNotes(int server) throws IOException, InterruptedException {
-    if (sharesStorage()) {
-      return dir.resolve("notebook");
-    }
     Path backup = dir.resolve("backup-" + server);
     post(server, "/cluster/backup", Map.of("directory", backup.toString()));
     return backup.resolve("notebook");

@@ -73,6 +73,20 @@ public class RejectedInstallIT extends InstallScripts {
   }
 
   @Test
+  public void anUpgradeIsRejectedWhileTheStorageNeedsADecision() throws Exception {
+    install(module("1.0"), "--set", "zeppelin.cluster.addr=a:6000");
+    Path java = Files.createDirectories(top.resolve("jdk/bin")).resolve("java");
+    environment.put("JAVA_HOME", top.resolve("jdk").toString());
+    List<String> upgrade =
+        command(DEV.resolve("install.sh"), "--jar", System.getProperty("cluster.jar"), home);
+    script(java, "#!/bin/sh", "[ \"$3\" != settings ] || { echo the steps; exit 3; }");
+    refused(upgrade, "the steps", "nothing was changed");
+    // Other problems can come from settings that only the service has.
+    script(java, "#!/bin/sh", "[ \"$3\" != settings ]");
+    succeed(upgrade);
+  }
+
+  @Test
   public void theJavaOfTheGivenConfMustBeNewEnough() throws Exception {
     Path java = Files.createDirectories(top.resolve("jdk/bin")).resolve("java");
     Path conf = Files.createDirectories(top.resolve("etc"));

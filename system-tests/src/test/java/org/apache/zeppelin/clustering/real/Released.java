@@ -27,6 +27,12 @@ final class Released {
   /** The only one whose servers work together with those of this build. */
   static final String LAST = COMMITS.get(COMMITS.size() - 1);
 
+  /** Servers of these commits then share the directory of notes. */
+  static final String SHARED_STORAGE = "zeppelin.cluster.notes.storage=shared";
+
+  /** Changes such a cluster at its first start with this build. */
+  static final String OWN_STORAGE = "zeppelin.cluster.notes.storage=own";
+
   static final Path ROOT = Path.of(System.getProperty("cluster.script")).getParent().getParent();
 
   private Released() {}

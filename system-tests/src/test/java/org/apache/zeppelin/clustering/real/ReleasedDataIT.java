@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.real;
 
-import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 
@@ -142,7 +141,7 @@ public class ReleasedDataIT {
       options.addAll(List.of("--set", "zeppelin.interpreter.localRepo=/tmp/zeppelin-local-repo"));
       options.addAll(List.of("--env", "JAVA_TOOL_OPTIONS=-Duser.home=/tmp/zeppelin-home"));
       if (shared) {
-        options.addAll(List.of("--set", RealCluster.SHARED_STORAGE));
+        options.addAll(List.of("--set", Released.SHARED_STORAGE));
       }
       for (int server = 1; server <= servers; server++) {
         options.addAll(List.of("--module", server + ":" + Released.jar(commit)));
@@ -172,24 +171,23 @@ public class ReleasedDataIT {
   private RealCluster open(String commit, boolean shared, int servers, int port, Step more)
       throws Exception {
     Path dir = recorded(commit, shared, servers, port, more);
+    List<String> options = options(dir);
+    if (shared) {
+      options.addAll(List.of("--set", Released.OWN_STORAGE));
+    }
     RealCluster cluster =
         Launcher.with(Unusual.NO_WARMING, Unusual.FIXED_OWNERS, Unusual.LONG_ELECTIONS)
             .at(dir, server -> "localhost", port, JVM)
-            .up(servers, options(dir).toArray(new String[0]));
+            .up(servers, options.toArray(new String[0]));
     try {
       team.logIn(cluster, servers);
-      if (!shared) {
-        // In a directory, Zeppelin loses the revisions of a renamed note.
-        team.rename(servers, id("/nightly"), "/after/nightly");
-      }
+      team.rename(servers, id("/nightly"), "/after/nightly");
       team.run(servers, team.note(1, "bob", "/after/new", false), "new");
       team.compare(servers);
-      try (Stream<Path> files = Files.walk(dir.resolve("files"))) {
-        assertEquals(
-            "the storage is kept",
-            shared,
-            files.anyMatch(file -> file.toString().contains("/after/new")));
-      }
+      cluster.await(
+          "a copy only in a shared directory",
+          () -> Files.exists(dir.resolve("files/after")),
+          copied -> copied == shared);
       JsonObject status = team.ann().get(1, "/cluster/status").getAsJsonObject();
       String health = status.get("health").toString();
       assertFalse(health, health.contains("did not take over") || health.contains("locked"));
@@ -200,7 +198,6 @@ public class ReleasedDataIT {
     }
   }
 
-  /** Without a choice of the storage: an upgraded server must keep the one that it has. */
   private List<String> options(Path dir) throws IOException {
     Path shiro = dir.resolve("shiro.ini");
     Logins.writeShared(shiro);

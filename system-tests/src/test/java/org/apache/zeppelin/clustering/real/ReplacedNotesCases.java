@@ -25,7 +25,6 @@ public class ReplacedNotesCases {
 
   private static final int EDITS = 100;
   private static final int RESTORES = 20;
-  private static final String IN_USE = "was not reloaded: it is in use";
 
   private final RealCluster cluster = SHARED.cluster();
 
@@ -44,12 +43,7 @@ public class ReplacedNotesCases {
             });
     new Thread(edits, "edits").start();
     for (int i = 0; !edits.isDone(); i++) {
-      try {
-        reload(1 + i % 2, note);
-      } catch (IOException e) {
-        // A slow edit has changed the note, and not yet its file.
-        assertTrue(e.getMessage(), e.getMessage().contains(IN_USE));
-      }
+      reload(1 + i % 2, note);
     }
     List<String> lost = edits.get();
     lost.removeIf(read(note)::contains);
@@ -60,12 +54,15 @@ public class ReplacedNotesCases {
   public void aReloadReadsTheFileThroughEachServer() throws Exception {
     String note = cluster.note(1, "file", "%md version");
     Path file = SHARED.dir().resolve("notebook/file_" + note + ".zpln");
+    cluster.awaitText("the copy", () -> Files.readString(file), "%md version");
     for (int server = 1; server <= 2; server++) {
       int asked = server;
       try (Browser page = Browser.open(cluster, server, note)) {
+        awaitCopy();
         String first = change(file, "rest" + server);
         cluster.await(
             "the reload by REST", () -> reload(asked, note), text -> text.contains(first));
+        awaitCopy();
         String second = change(file, "page" + server);
         cluster.await(
             "the reload by a page",
@@ -78,52 +75,6 @@ public class ReplacedNotesCases {
             },
             text -> text.contains(second));
       }
-    }
-  }
-
-  @Test
-  public void aReloadOfADamagedFileKeepsTheNoteAndSaysSo() throws Exception {
-    String note = cluster.note(1, "damaged", "%md precious");
-    Path file = SHARED.dir().resolve("notebook/damaged_" + note + ".zpln");
-    try (Browser page = Browser.open(cluster, 1, note)) {
-      Files.writeString(file, "<<<<<<< HEAD");
-      String error = assertThrows(IOException.class, () -> reload(3, note)).getMessage();
-      assertTrue(read(note).contains("precious"));
-      assertTrue(error, error.contains("500") && error.contains("its file is damaged"));
-      page.say("RELOAD_NOTE", Map.of("id", note));
-      page.awaitHeard("ERROR_INFO", "its file is damaged");
-
-      cluster.paragraph(1, note, "%md more");
-      assertTrue(Files.readString(file).contains("precious"));
-    }
-  }
-
-  @Test
-  public void aReloadDuringARunFailsOnlyIfTheFileHasOtherCode() throws Exception {
-    String note = cluster.note(1, "running", "%md old");
-    Path file = SHARED.dir().resolve("notebook/running_" + note + ".zpln");
-    Path end = SHARED.dir().resolve("reloaded");
-    String running = cluster.paragraph(1, note, "");
-    try (Browser page = Browser.open(cluster, 2, note)) {
-      page.run(running, "%sample wait " + end);
-      page.awaitStatus(running, "RUNNING");
-      assertTrue(reload(3, note).contains("RUNNING"));
-
-      // A late save of the run can overwrite the file.
-      cluster.await(
-          "a refusal",
-          () -> {
-            change(file, "new");
-            page.say("RELOAD_NOTE", Map.of("id", note));
-            try {
-              return reload(3, note);
-            } catch (IOException e) {
-              return page.heard("ERROR_INFO").toString().contains(IN_USE) ? e.getMessage() : "";
-            }
-          },
-          answer -> answer.contains("409") && answer.contains(IN_USE));
-      Files.createFile(end);
-      page.awaitStatus(running, "FINISHED");
     }
   }
 
@@ -189,25 +140,6 @@ public class ReplacedNotesCases {
     reads.get();
   }
 
-  @Test
-  public void theImportNamesTheWayThatWorks() throws Exception {
-    Path files = Files.createDirectory(SHARED.dir().resolve("import"));
-    Path file =
-        Files.writeString(
-            files.resolve("new_2NEW00001.zpln"),
-            "{\"id\":\"2NEW00001\",\"name\":\"new\",\"paragraphs\":[]}");
-    String refusal =
-        CommandLine.at(SHARED.dir(), 1, 5, "import", files.toString(), "--url", cluster.url(1));
-    assertTrue(refusal, refusal.contains("Put the files there, and reload the notes"));
-    assertFalse(cluster.get(1, "/notebook").toString().contains("2NEW00001"));
-
-    Files.copy(file, SHARED.dir().resolve("notebook").resolve(file.getFileName()));
-    try (Browser page = Browser.connect(cluster, 1)) {
-      page.say("RELOAD_NOTES_FROM_REPO", new JsonObject());
-      cluster.awaitText("the note", () -> cluster.raw(1, "/notebook"), "2NEW00001");
-    }
-  }
-
   /** Returns the data of the message that restores the new revision. */
   private Map<String, String> checkpoint(Browser page, String note) throws Exception {
     page.say("CHECKPOINT_NOTE", Map.of("noteId", note, "commitMessage", "early"));
@@ -219,6 +151,11 @@ public class ReplacedNotesCases {
 
   private String reload(int server, String note) throws IOException, InterruptedException {
     return cluster.get(server, "/notebook/" + note + "?reload=true").toString();
+  }
+
+  /** A file that changes together with its note would become a second note. */
+  private void awaitCopy() throws Exception {
+    cluster.awaitHealth(1, "storage is up to date");
   }
 
   private String read(String note) throws Exception {

@@ -15,7 +15,7 @@ import org.apache.zeppelin.clustering.fixtures.TestFiles;
 import org.junit.rules.ErrorCollector;
 
 /**
- * Puts files back into one bucket, through the lives of four clusters with one server. Each step
+ * Puts files back into one bucket, through the lives of three clusters with one server. Each step
  * continues the one before, so a wrong result does not end the story.
  */
 final class ReturningFiles {
@@ -70,29 +70,6 @@ final class ReturningFiles {
     }
     newClusterTakesTheNewerFile();
     downloadedBucketIsLocked(download);
-    sharedStorageLocksAStampedFile(download);
-  }
-
-  private void sharedStorageLocksAStampedFile(Path download)
-      throws IOException, InterruptedException {
-    for (String file : storage.files()) {
-      storage.delete(file);
-    }
-    String[] shared =
-        storage.options(
-            "--shiro", top.resolve("shiro.ini").toString(), "--set", RealCluster.SHARED_STORAGE);
-    try (RealCluster cluster =
-        Launcher.with(Unusual.NO_WARMING).up(top.resolve("shared"), 1, shared)) {
-      RealCluster ann = cluster.as(1, "ann", "spring");
-      ann.note(1, "first");
-      for (String file : List.of("/newer_" + newer + ".zpln", "/Plain_2PLAIN001.zpln")) {
-        storage.write(file, Files.readString(Path.of(download + file)));
-      }
-      ann.get(1, "/notebook-repositories/reload");
-      expect(cluster, "bob", newer, 403);
-      expect(cluster, "bob", "2PLAIN001", 200);
-      expect("the log", cluster.log(1), "ignored file=notebook_old/newer_");
-    }
   }
 
   private void olderPermissionsDoNotReturn(RealCluster cluster)

@@ -89,13 +89,8 @@ public class RunRecordsCases {
         .collect(Collectors.toList());
   }
 
-  private static void assumeVersions() {
-    assumeTrue("a shared storage has no versions", RealCluster.hasOwnStorageByDefault());
-  }
-
   @Test
   public void aVersionHasTheInputsAndOnlyTheResultsOfItsRun() throws Exception {
-    assumeVersions();
     Path files = folder.getRoot().toPath();
     Files.writeString(files.resolve("02-02"), "loaded");
     String note =
@@ -128,7 +123,6 @@ public class RunRecordsCases {
 
   @Test
   public void aResultThatARunLeavesOutIsKeptOnce() throws Exception {
-    assumeVersions();
     String note = bob.note(1, "records/disabled", "%sample echo first");
     String off = bob.paragraph(1, note, "%sample echo total ${day=01-01}");
     bob.paragraph(1, note, "%sample echo last");
@@ -142,7 +136,6 @@ public class RunRecordsCases {
 
   @Test
   public void aVersionLacksTheEditsDuringItsRun() throws Exception {
-    assumeVersions();
     Path gate = folder.getRoot().toPath().resolve("gate");
     String note = bob.note(1, "records/edited", "%sample wait " + gate);
     String last = bob.paragraph(1, note, "%sample echo in $${region=none}");
@@ -178,9 +171,7 @@ public class RunRecordsCases {
         run.get("params"));
     String login = "--login=" + Secrets.write(folder.newFile().toPath(), "bob:s3cret-b");
     assertHas(CommandLine.run(bob, 2, "runs", note, login), "day=02-02");
-    if (RealCluster.hasOwnStorageByDefault()) {
-      assertLacks(version(run), "hunter");
-    }
+    assertLacks(version(run), "hunter");
     RealCluster administrator = SHARED.as("ann", "s3cret-a");
     for (String path : List.of("runs", "runs/" + note, "status", "notes")) {
       assertLacks(administrator.call(2, "GET", "/cluster/" + path, null).body(), "02-02\"");
@@ -197,7 +188,6 @@ public class RunRecordsCases {
 
   @Test
   public void aPurgeDeletesTheParametersAndKeepsTheOtherVersions() throws Exception {
-    assumeVersions();
     String note = bob.note(1, "records/purged", "%sample echo total ${day}");
     JsonObject february = run(note, Map.of("day", "02-02"));
     JsonObject march = run(note, Map.of("day", "03-03"));

@@ -5,18 +5,14 @@ import org.junit.ClassRule;
 import org.junit.runner.RunWith;
 import org.junit.runners.Suite.SuiteClasses;
 
-/** Runs the test classes for three servers that share a directory of notes. */
+/** Runs the test classes for three servers with a copy in a shared directory. */
 @RunWith(SuiteOfCases.class)
 @SuiteClasses({
-  HangingDirectoryCases.class,
-  SharedFoldersCases.class,
   ReplacedNotesCases.class,
-  UnloadableFilesCases.class,
   SharedStateCases.class,
   SharedValuesCases.class,
   VisitsCases.class,
   VisitorsCases.class,
-  TwoStoragesCases.class,
   UnsharedDirectoryCases.class,
 })
 public class SharedStateIT {

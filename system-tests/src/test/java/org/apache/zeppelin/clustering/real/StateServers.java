@@ -10,7 +10,7 @@ import org.junit.rules.TemporaryFolder;
 
 /**
  * Shared servers without logins that soon release notes which nobody uses, and that offer two
- * Helium packages. They share a Git storage, and a {@link SecondFolder} behind it.
+ * Helium packages. They keep a copy of the notes in a directory that all share.
  */
 final class StateServers extends SharedServers {
 
@@ -23,9 +23,7 @@ final class StateServers extends SharedServers {
     super(
         // The cases show %md without running it.
         Launcher.with(Unusual.NO_WARMING),
-        RealCluster.SHARED_STORAGE,
-        "zeppelin.notebook.storage=org.apache.zeppelin.notebook.repo.GitNotebookRepo,"
-            + SecondFolder.class.getName(),
+        "zeppelin.cluster.notes.remote.copy=true",
         "zeppelin.cluster.note.idle.ms=2000",
         "zeppelin.cluster.rpc.threads.max=" + CONNECTIONS,
         "zeppelin.cluster.placement.policy=spread",
@@ -49,14 +47,10 @@ final class StateServers extends SharedServers {
       helium.addProperty("icon", "");
       Files.writeString(registry.resolve(name + ".json"), helium.toString());
     }
-    Path plugins = files.newFolder("plugins").toPath();
-    StoragePlugin.install(plugins, SecondFolder.class);
-    return settingsAnd(
-        "--set", "zeppelin.helium.registry=" + registry,
-        "--set", "zeppelin.plugins.dir=" + plugins);
+    return settingsAnd("--set", "zeppelin.helium.registry=" + registry);
   }
 
-  /** The directory of the first storage. */
+  /** The directory of the copy. */
   Path notes() {
     return dir().resolve("notebook");
   }

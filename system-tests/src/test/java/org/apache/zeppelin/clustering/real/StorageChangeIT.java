@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.real;
 
-import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static org.apache.zeppelin.clustering.real.Texts.assertHas;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 
 import com.google.gson.Gson;
@@ -12,6 +12,7 @@ import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.Rule;
@@ -19,11 +20,13 @@ import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
 
 /**
- * The backup of a shared directory, and the change from files to own storage. {@link SharedS3IT}
- * has both with S3.
+ * Upgrades clusters of the last release that share a directory, and imports a large note. {@link
+ * S3ChangeIT} has the change with S3.
  */
+@SuppressWarnings("try") // The servers start again after close().
 public class StorageChangeIT {
 
+  private static final String NO_COPY = "zeppelin.cluster.notes.remote.copy=false";
   private static final String ODD_ID = "2A94M5J1Z (1)";
   private static final String LARGE_ID = "2LARGE001";
   private static final String SMALL_ID = "2SMALL001";
@@ -35,18 +38,24 @@ public class StorageChangeIT {
     Path dir = folder.newFolder().toPath();
     Path shiro = dir.resolve("shiro.ini");
     Logins.writeShared(shiro);
-    String[] options = {
-      "--shared-storage", "--shiro", shiro.toString(), "--set", "zeppelin.notebook.cron.enable=true"
-    };
-    try (RealCluster cluster = Launcher.with(Unusual.NO_WARMING).up(dir, 1, options)) {
-      restoreBackup(cluster, dir);
+    Path notes = dir.resolve("files");
+    List<String> site =
+        List.of(
+            "--shiro",
+            shiro.toString(),
+            "--set",
+            "zeppelin.notebook.cron.enable=true",
+            "--set",
+            "zeppelin.notebook.dir=" + notes);
+    try (RealCluster cluster = Launcher.with(Unusual.NO_WARMING).up(dir, 1, released(site))) {
       RealCluster ann = cluster.as(1, "ann", "spring");
       RealCluster bob = cluster.as(1, "bob", "autumn");
       String damaged = ann.note(1, "damaged", "%sample echo text");
-      Path file = dir.resolve("notebook/damaged_" + damaged + ".zpln");
+      Path file = notes.resolve("damaged_" + damaged + ".zpln");
       Files.copy(file, file.resolveSibling("copy_" + ODD_ID + ".zpln"));
       ann.get(1, "/notebook-repositories/reload");
       ann.permit(1, ODD_ID.replace(" ", "%20"), List.of("ann"));
+      String plus = ann.note(1, "C++", "%md before");
       KnownNote known = new KnownNote(ann, bob);
       try (Browser page = Browser.open(ann, 1, known.id)) {
         Map<String, String> revision = Map.of("noteId", known.id, "commitMessage", "before");
@@ -55,16 +64,19 @@ public class StorageChangeIT {
 
       cluster.script("stop", "1");
       Files.writeString(file, "{\"paragraphs\": [");
-      start(cluster, dir, "shared", "own");
+      cluster.close();
+      assertHas(refusal(cluster, site), "cannot be undone", Released.OWN_STORAGE);
+      assertHas(CommandLine.at(dir, 1, 3, "settings", "--check"), Released.OWN_STORAGE);
+
+      cluster.launch(1, with(site, Released.OWN_STORAGE));
       ann.awaitHealth(1, "/damaged (" + damaged + ")");
 
-      cluster.script("stop", "1");
-      start(cluster, dir, "own", "shared");
-      cluster.awaitOnline(1);
+      cluster.close();
+      cluster.up(1, released(site));
       known.assertKept();
 
-      cluster.script("stop", "1");
-      start(cluster, dir, "shared", "own");
+      cluster.close();
+      cluster.launch(1, with(site, Released.OWN_STORAGE));
       ann.awaitHealth(1, "/damaged (" + damaged + ")");
       assertEquals(404, ann.call(1, "POST", "/cluster/give-up", Map.of("note", "x")).statusCode());
       Map<String, String> note = Map.of("note", damaged);
@@ -78,6 +90,42 @@ public class StorageChangeIT {
       try (Browser page = Browser.open(ann, 1, known.id)) {
         page.say("LIST_REVISION_HISTORY", Map.of("noteId", known.id));
         page.awaitHeard("LIST_REVISION_HISTORY", "before");
+      }
+
+      // The directory stays the copy, also without the setting.
+      cluster.close();
+      cluster.up(1, with(site));
+      ann.paragraph(1, plus, "%md after");
+      Path copy = notes.resolve("C++_" + plus + ".zpln");
+      ann.awaitText("the copy", () -> Files.readString(copy), "%md before", "%md after");
+    }
+  }
+
+  @Test
+  public void twoStoragesNeedAChoiceAndThenStayAsTheyAre() throws Exception {
+    Path dir = folder.newFolder().toPath();
+    Path plugins = folder.newFolder().toPath();
+    StoragePlugin.install(plugins, SecondFolder.class);
+    List<String> site =
+        List.of(
+            "--set", "zeppelin.plugins.dir=" + plugins,
+            "--set", "zeppelin.notebook.dir=" + dir.resolve("files"),
+            "--set",
+                "zeppelin.notebook.storage=org.apache.zeppelin.notebook.repo.GitNotebookRepo,"
+                    + SecondFolder.class.getName());
+    try (RealCluster cluster = Launcher.with(Unusual.NO_WARMING).up(dir, 1, released(site))) {
+      String note = cluster.note(1, "plan", "%md before");
+      cluster.script("stop", "1");
+      cluster.close();
+      assertHas(refusal(cluster, site, Released.OWN_STORAGE), "several storages", NO_COPY);
+
+      cluster.up(1, with(site, Released.OWN_STORAGE, NO_COPY));
+      cluster.paragraph(1, note, "%md after");
+      assertHas(cluster.get(1, "/notebook/" + note).toString(), "%md before", "%md after");
+      cluster.script("stop", "1");
+      for (String storage : List.of("files", "files" + SecondFolder.SUFFIX)) {
+        String text = Files.readString(dir.resolve(storage).resolve("plan_" + note + ".zpln"));
+        assertTrue(text, text.contains("%md before") && !text.contains("%md after"));
       }
     }
   }
@@ -123,36 +171,25 @@ public class StorageChangeIT {
     Files.writeString(notebook.resolve(id + "_" + id + ".zpln"), note.toString());
   }
 
-  /** Follows the manual for a shared storage whose cluster is lost. */
-  private static void restoreBackup(RealCluster cluster, Path dir) throws Exception {
-    RealCluster ann = cluster.as(1, "ann", "spring");
-    String id = ann.note(1, "private");
-    ann.permit(1, id, List.of("ann"));
-    ann.sampleSetting("saved", Map.of());
-    ann.put(1, "/credential", Map.of("entity", "warehouse", "username", "u", "password", "p"));
-    Path backup = dir.resolve("backup");
-    ann.post(1, "/cluster/backup", Map.of("directory", backup.toString()));
-    cluster.script("stop", "1");
-
-    Files.move(dir.resolve("n1/raft"), dir.resolve("lost"));
-    for (String name : List.of("notebook-authorization", "interpreter", "credentials")) {
-      String file = "conf/" + name + ".json";
-      Files.copy(backup.resolve(file), dir.resolve("n1/" + file), REPLACE_EXISTING);
-    }
-    cluster.script("start", "1");
-    cluster.awaitOnline(1);
-    ann = cluster.as(1, "ann", "spring");
-    assertEquals("/private", ann.notePaths(1).get(id));
-    assertFalse(cluster.as(1, "bob", "autumn").notePaths(1).containsKey(id));
-    ann.awaitSetting(1, "saved");
-    ann.awaitBody(1, "/credential", "warehouse");
+  /** These options with further settings. */
+  static String[] with(List<String> options, String... settings) {
+    List<String> all = new ArrayList<>(options);
+    List.of(settings).forEach(setting -> all.addAll(List.of("--set", setting)));
+    return all.toArray(new String[0]);
   }
 
-  private static void start(RealCluster cluster, Path dir, String former, String storage)
-      throws Exception {
-    Path site = dir.resolve("n1/conf/zeppelin-site.xml");
-    Files.writeString(
-        site, Files.readString(site).replace(">" + former + "<", ">" + storage + "<"));
-    cluster.script("start", "1");
+  /** These options for one server of the last release, with a shared storage. */
+  static String[] released(List<String> options) throws IOException, InterruptedException {
+    List<String> all = new ArrayList<>(options);
+    all.addAll(Released.lastOn(1));
+    return with(all, Released.SHARED_STORAGE);
+  }
+
+  /** Returns the log of a start that fails. */
+  static String refusal(RealCluster cluster, List<String> options, String... settings)
+      throws IOException {
+    int before = cluster.log(1).length();
+    assertThrows(IOException.class, () -> cluster.launch(1, with(options, settings)));
+    return cluster.log(1).substring(before);
   }
 }

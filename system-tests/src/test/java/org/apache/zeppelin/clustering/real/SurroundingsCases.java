@@ -346,9 +346,7 @@ public class SurroundingsCases {
   public void zeppelinShowsTheNameOfTheStorage() throws Exception {
     JsonObject storage =
         cluster.get(1, "/notebook-repositories").getAsJsonArray().get(0).getAsJsonObject();
-    assertEquals(
-        RealCluster.hasOwnStorageByDefault() ? "ClusterNotebookRepo" : "GitNotebookRepo",
-        storage.get("name").getAsString());
+    assertEquals("ClusterNotebookRepo", storage.get("name").getAsString());
   }
 
   private static void lead(int server) throws Exception {

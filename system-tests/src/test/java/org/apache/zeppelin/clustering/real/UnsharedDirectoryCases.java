@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.ClassRule;
 import org.junit.Test;
 
-/** Tests servers that get a copy of the directory that the cluster shares. */
+/** Tests servers that do not mount the directory in which the cluster keeps its copy. */
 @SpoilsServers("server 2 has another directory")
 public class UnsharedDirectoryCases {
 

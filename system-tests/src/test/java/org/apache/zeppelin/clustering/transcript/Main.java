@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import org.apache.zeppelin.clustering.real.RealCluster;
 
 /**
  * Runs the same user actions on a plain Zeppelin and on a cluster, and prints the differences. The
@@ -109,7 +108,7 @@ public final class Main {
                   "login-cluster", null, Audience.ALL.size(), options.settings, login.login(true)));
     }
     List<Difference> differences = Comparison.of(plain, other);
-    if (!options.self && !options.settings.contains(RealCluster.SHARED_STORAGE)) {
+    if (!options.self) {
       differences.removeIf(Rules::isKeptHistory);
     }
     print(differences, name, plain, System.out);

@@ -7,7 +7,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import org.apache.zeppelin.clustering.real.RealCluster;
 
 /** The command line of dev/transcript.sh, whose --help describes the options. */
 final class Options {
@@ -44,9 +43,7 @@ final class Options {
         case "--only":
           options.only.add(value(option, rest));
           break;
-        case "--shared-storage":
-          options.settings.add(RealCluster.SHARED_STORAGE);
-          break;
+
         case "--set":
           options.settings.add(value(option, rest));
           break;
@@ -62,10 +59,6 @@ final class Options {
         default:
           throw new IllegalArgumentException("unknown option '" + option + "'");
       }
-    }
-    if (options.self && options.settings.contains(RealCluster.SHARED_STORAGE)) {
-      throw new IllegalArgumentException(
-          "--shared-storage needs a cluster, and --self starts none");
     }
     if (options.firstSeed > 0 && (!options.only.isEmpty() || options.keep != null)) {
       throw new IllegalArgumentException("--only and --keep cannot be combined with --seeds");

@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.apache.zeppelin.clustering.real.RealCluster;
 import org.junit.ClassRule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
@@ -60,9 +59,7 @@ public class TranscriptIT {
 
   private static List<Difference> unintended(Transcript plain, Transcript cluster) {
     List<Difference> differences = Comparison.of(plain, cluster);
-    if (RealCluster.hasOwnStorageByDefault()) {
-      differences.removeIf(Rules::isKeptHistory);
-    }
+    differences.removeIf(Rules::isKeptHistory);
     return differences;
   }
 }

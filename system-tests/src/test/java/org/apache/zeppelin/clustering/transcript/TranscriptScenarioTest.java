@@ -41,21 +41,9 @@ public class TranscriptScenarioTest {
   }
 
   @Test
-  public void sharedStorageIsASettingOfTheCluster() {
-    assertEquals(
-        List.of("zeppelin.cluster.notes.storage=shared"), Options.of("--shared-storage").settings);
-  }
-
-  @Test
   public void invalidOptionsAreRejected() {
     for (String[] mistake :
-        new String[][] {
-          {"--only"},
-          {"--patience", "0"},
-          {"--patience", "x"},
-          {"--nonsense"},
-          {"--shared-storage", "--self"}
-        }) {
+        new String[][] {{"--only"}, {"--patience", "0"}, {"--patience", "x"}, {"--nonsense"}}) {
       assertThrows(IllegalArgumentException.class, () -> Options.of(mistake));
     }
   }

@@ -26,11 +26,6 @@ public final class ClusterHooks {
     }
   }
 
-  /** For a module that has shut itself down before Zeppelin began. */
-  static void replace(Cluster cluster) {
-    CLUSTER.set(cluster);
-  }
-
   /** Returns the calls about permissions and credentials; null when there is no cluster. */
   public static ClusterAccess access() {
     Cluster present = cluster();

@@ -27,9 +27,7 @@ public interface ClusterStarter {
   /**
    * Starts the module that {@link #create} returned. The hooks can already use it.
    *
-   * @return false if the module has found that its cluster has another storage, and has shut down.
-   *     The next one that is created uses that storage
    * @throws RuntimeException with a message that says what to change
    */
-  boolean start();
+  void start();
 }

@@ -9,9 +9,7 @@ import org.apache.commons.vfs2.FileObject;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.NoteInfo;
 import org.apache.zeppelin.notebook.repo.NotebookRepo;
-import org.apache.zeppelin.notebook.repo.NotebookRepoWithVersionControl.Revision;
 import org.apache.zeppelin.storage.ConfigStorage;
-import org.apache.zeppelin.user.AuthenticationInfo;
 
 /** Calls from the hooks about the storages of notes. Any thread may call. */
 @TouchesZeppelin("name what woven code passes on about storages")
@@ -37,8 +35,7 @@ public interface ClusterStorages {
   Closeable writesHelium() throws IOException;
 
   /**
-   * Called when Zeppelin has opened its storages. Replaces them if the servers keep the notes on
-   * their own disks.
+   * Called when Zeppelin has opened its storages. Replaces them by the disks of the servers.
    *
    * @param storages can be changed
    */
@@ -47,16 +44,8 @@ public interface ClusterStorages {
   /** Called for each note that Zeppelin or a storage lists. Must be fast. */
   void lists(NoteInfo file);
 
-  /** Returns the path under which the storage has a note, which can be a former one. */
-  String place(String noteId, String notePath) throws IOException;
-
-  /**
-   * Writes the file of a note, unless another server may own the note.
-   *
-   * @return false when Zeppelin must write it, because the storage is not a local folder
-   * @throws IOException if the note was not written; the message is for the user
-   */
-  boolean write(NotebookRepo storage, FileObject root, Note note) throws IOException;
+  /** Called before Zeppelin reads a note. Fails if its owner could not load it. */
+  void requireLoadable(String noteId) throws IOException;
 
   /**
    * Reads a note from the storage and closes its file.
@@ -73,33 +62,4 @@ public interface ClusterStorages {
    * @param inMemory notes by id, the least recently used first
    */
   void evict(Map<String, Note> inMemory);
-
-  /**
-   * Reads an old revision of a note in a Git storage, without changing the working tree.
-   *
-   * @param git the storage's {@code org.eclipse.jgit.api.Git}
-   * @throws IOException if the revision does not contain the note
-   */
-  Note revision(NotebookRepo storage, Object git, String noteId, String notePath, String revision)
-      throws IOException;
-
-  /**
-   * Commits a note to a Git storage. Compares only the file of this note.
-   *
-   * @param git the storage's {@code org.eclipse.jgit.api.Git}
-   * @return the empty revision if the note has not changed since the last one
-   * @throws IOException if the note was not committed
-   */
-  Revision checkpoint(
-      NotebookRepo storage, Object git, String noteId, String notePath, String message)
-      throws IOException;
-
-  /** True until this server has joined the cluster. The storages are compared after that. */
-  boolean syncsLater();
-
-  /** Copies notes between two storages, except notes that a server has open. */
-  void copy(List<NoteInfo> notes, NotebookRepo from, NotebookRepo to, AuthenticationInfo subject);
-
-  /** Removes notes from the second storage that the first one does not contain. */
-  void remove(List<NoteInfo> notes, NotebookRepo storage, AuthenticationInfo subject);
 }

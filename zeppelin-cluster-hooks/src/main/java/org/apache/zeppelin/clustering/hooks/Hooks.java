@@ -739,7 +739,6 @@ public final class Hooks {
 
   private static void storages(List<Hook> hooks) {
     String both = "notebook.repo.NotebookRepoSync";
-    String repo = "org.apache.zeppelin.notebook.repo.NotebookRepo";
     hooks.add(
         Hook.forPurpose("make the Git repository of notes once")
             .in("notebook.repo.VFSNotebookRepo")
@@ -765,32 +764,12 @@ public final class Hooks {
             .in("notebook.repo.VFSNotebookRepo")
             .method("get", STRING, STRING, SUBJECT)
             .advice("StorageHooks$Read"));
-    hooks.add(
-        Hook.forPurpose("have the storage refuse notes from a server that was replaced")
-            .in("notebook.repo.VFSNotebookRepo")
-            .method("save", "org.apache.zeppelin.notebook.Note", SUBJECT)
-            .advice("StorageHooks$Write"));
-    hooks.add(
-        Hook.forPurpose("read an old revision without touching the files of notes")
-            .in("notebook.repo.GitNotebookRepo")
-            .method("get", STRING, STRING, STRING, SUBJECT)
-            .advice("StorageHooks$Revision"));
-    hooks.add(
-        Hook.forPurpose("commit a note to Git without comparing all other notes")
-            .in("notebook.repo.GitNotebookRepo")
-            .method("checkpoint", STRING, STRING, STRING, SUBJECT)
-            .advice("StorageHooks$Checkpoint"));
-    hooks.add(
-        Hook.forPurpose("save a restored revision once, like any other text")
-            .in("notebook.repo.GitNotebookRepo")
-            .method("setNoteRevision", STRING, STRING, STRING, SUBJECT)
-            .advice("StorageHooks$Revert"));
     for (String method : List.of("get", "revisionHistory", "setNoteRevision", "checkpoint")) {
       hooks.add(
-          Hook.forPurpose("find a file that has not followed its note yet (" + method + ")")
+          Hook.forPurpose("read no note again that cannot be loaded (" + method + ")")
               .in(both)
               .methodFrom(method, STRING, STRING)
-              .advice("StorageHooks$Place"));
+              .advice("StorageHooks$Loadable"));
     }
     hooks.add(
         Hook.forPurpose("give a note the id under which it is stored")
@@ -799,20 +778,10 @@ public final class Hooks {
             .advice("StorageHooks$Identity"));
 
     hooks.add(
-        Hook.forPurpose("compare two storages as a member only")
+        Hook.forPurpose("copy no notes between two storages")
             .in(both)
             .method("sync", "int", "int", SUBJECT)
             .advice("StorageHooks$Sync"));
-    hooks.add(
-        Hook.forPurpose("copy no note between two storages that a server has open")
-            .in(both)
-            .method("pushNotes", SUBJECT, "java.util.List", repo, repo)
-            .advice("StorageHooks$Copy"));
-    hooks.add(
-        Hook.forPurpose("remove no new note from the second storage")
-            .in(both)
-            .method("deleteNotes", SUBJECT, "java.util.List", repo)
-            .advice("StorageHooks$Remove"));
   }
 
   private static void helium(List<Hook> hooks) {

@@ -37,10 +37,7 @@ public final class Startup {
       Optional<Cluster> cluster = starter.create();
       if (cluster.isPresent()) {
         ClusterHooks.set(cluster.get());
-        if (!starter.start()) {
-          ClusterHooks.replace(starter.create().orElseThrow());
-          starter.start();
-        }
+        starter.start();
       }
     } catch (RuntimeException | LinkageError e) {
       refuse(e);

@@ -9,14 +9,9 @@ import org.apache.commons.vfs2.FileObject;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.NoteInfo;
 import org.apache.zeppelin.notebook.repo.NotebookRepo;
-import org.apache.zeppelin.notebook.repo.NotebookRepoWithVersionControl;
 import org.apache.zeppelin.storage.ConfigStorage;
-import org.apache.zeppelin.user.AuthenticationInfo;
 
-/**
- * Advice for {@code VFSNotebookRepo}, {@code GitNotebookRepo}, {@code NotebookRepoSync} and the
- * cache of notes: storages that all servers share.
- */
+/** Advice for the storages of notes and of the configuration, and for the cache of notes. */
 final class StorageHooks {
 
   private StorageHooks() {}
@@ -90,24 +85,12 @@ final class StorageHooks {
     }
   }
 
-  static final class Place {
+  static final class Loadable {
     @Advice.OnMethodEnter
-    static String enter(
-        @Advice.Argument(0) String noteId,
-        @Advice.Argument(value = 1, readOnly = false) String notePath)
-        throws IOException {
+    static void enter(@Advice.Argument(0) String noteId) throws IOException {
       Cluster cluster = ClusterHooks.cluster();
-      String listed = notePath;
       if (cluster != null) {
-        notePath = cluster.storages().place(noteId, notePath);
-      }
-      return listed;
-    }
-
-    @Advice.OnMethodExit
-    static void exit(@Advice.Enter String listed, @Advice.Return Object result) {
-      if (result instanceof Note && ClusterHooks.cluster() != null) {
-        ((Note) result).setPath(listed);
+        cluster.storages().requireLoadable(noteId);
       }
     }
   }
@@ -137,128 +120,11 @@ final class StorageHooks {
     }
   }
 
-  static final class Write {
-    /** Zeppelin would write the file even if another server has become the owner of the note. */
-    @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
-    static boolean enter(
-        @Advice.This NotebookRepo storage,
-        @Advice.FieldValue("rootNotebookFileObject") FileObject root,
-        @Advice.Argument(0) Note note)
-        throws IOException {
-      Cluster cluster = ClusterHooks.cluster();
-      return cluster != null && cluster.storages().write(storage, root, note);
-    }
-  }
-
-  static final class Revision {
-    /** Zeppelin would check out the revision over the files that other servers read and write. */
-    @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
-    static Note[] enter(
-        @Advice.This NotebookRepo storage,
-        @Advice.FieldValue("git") Object git,
-        @Advice.Argument(0) String noteId,
-        @Advice.Argument(1) String notePath,
-        @Advice.Argument(2) String revision)
-        throws IOException {
-      Cluster cluster = ClusterHooks.cluster();
-      return cluster == null
-          ? null
-          : new Note[] {cluster.storages().revision(storage, git, noteId, notePath, revision)};
-    }
-
-    @Advice.OnMethodExit
-    static void exit(@Advice.Enter Note[] read, @Advice.Return(readOnly = false) Note result) {
-      if (read != null) {
-        result = read[0];
-      }
-    }
-  }
-
-  static final class Revert {
-    /** Zeppelin would write the file while it moves. {@code Notebook} saves the note afterwards. */
-    @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
-    static Note[] enter(
-        @Advice.This NotebookRepoWithVersionControl storage,
-        @Advice.Argument(0) String noteId,
-        @Advice.Argument(1) String notePath,
-        @Advice.Argument(2) String revision,
-        @Advice.Argument(3) AuthenticationInfo subject)
-        throws IOException {
-      return ClusterHooks.cluster() == null
-          ? null
-          : new Note[] {storage.get(noteId, notePath, revision, subject)};
-    }
-
-    @Advice.OnMethodExit
-    static void exit(@Advice.Enter Note[] read, @Advice.Return(readOnly = false) Note result) {
-      if (read != null) {
-        result = read[0];
-      }
-    }
-  }
-
-  static final class Checkpoint {
-    /** Zeppelin would compare all files that were changed, and commit those of other servers. */
-    @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
-    static NotebookRepoWithVersionControl.Revision enter(
-        @Advice.This NotebookRepo storage,
-        @Advice.FieldValue("git") Object git,
-        @Advice.Argument(0) String noteId,
-        @Advice.Argument(1) String notePath,
-        @Advice.Argument(2) String message)
-        throws IOException {
-      Cluster cluster = ClusterHooks.cluster();
-      return cluster == null
-          ? null
-          : cluster.storages().checkpoint(storage, git, noteId, notePath, message);
-    }
-
-    @Advice.OnMethodExit
-    static void exit(
-        @Advice.Enter NotebookRepoWithVersionControl.Revision made,
-        @Advice.Return(readOnly = false) NotebookRepoWithVersionControl.Revision result) {
-      if (made != null) {
-        result = made;
-      }
-    }
-  }
-
   static final class Sync {
+    /** Zeppelin would do that at its start, on each server, with notes that can be out of date. */
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static boolean enter() {
-      Cluster cluster = ClusterHooks.cluster();
-      return cluster != null && cluster.storages().syncsLater();
-    }
-  }
-
-  static final class Copy {
-    @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
-    static boolean enter(
-        @Advice.Argument(0) AuthenticationInfo subject,
-        @Advice.Argument(1) List<NoteInfo> notes,
-        @Advice.Argument(2) NotebookRepo from,
-        @Advice.Argument(3) NotebookRepo to) {
-      Cluster cluster = ClusterHooks.cluster();
-      if (cluster == null) {
-        return false;
-      }
-      cluster.storages().copy(notes, from, to, subject);
-      return true;
-    }
-  }
-
-  static final class Remove {
-    @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
-    static boolean enter(
-        @Advice.Argument(0) AuthenticationInfo subject,
-        @Advice.Argument(1) List<NoteInfo> notes,
-        @Advice.Argument(2) NotebookRepo storage) {
-      Cluster cluster = ClusterHooks.cluster();
-      if (cluster == null) {
-        return false;
-      }
-      cluster.storages().remove(notes, storage, subject);
-      return true;
+      return ClusterHooks.cluster() != null;
     }
   }
 }

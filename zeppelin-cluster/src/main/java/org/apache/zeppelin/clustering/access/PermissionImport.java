@@ -73,8 +73,8 @@ public final class PermissionImport {
 
   /**
    * Like {@link #run}, for the notes that the storage has at the start of this server. After a
-   * recovery, a shared storage can have private notes whose permissions were on the lost disks.
-   * They are locked.
+   * recovery, a storage that the cluster has shared can have private notes whose permissions were
+   * on the lost disks. They are locked.
    *
    * @param returned for the state {@code listed}
    * @param others for a note that the file lacks

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.access.Permission.Kind;
@@ -25,7 +24,7 @@ import org.apache.zeppelin.clustering.metadata.wire.Command;
  * <table>
  *   <caption>The ways</caption>
  *   <tr><td>{@link #atImport}</td><td>the first import, also of a backup; the change to own
- *       storage; the start of a server with a shared storage</td></tr>
+ *       storage</td></tr>
  *   <tr><td>{@link #atReload}</td><td>a reload; the start of a cluster with a copy</td></tr>
  *   <tr><td>{@link #byImport}</td><td>the command and the request {@code import}</td></tr>
  *   <tr><td>{@link #fromBackup}</td><td>{@code restore --only}; the import of a backup</td></tr>
@@ -46,7 +45,6 @@ public final class ReturnedNotes {
 
   private final MetadataView view;
   private final boolean hasLogins;
-  private final Predicate<String> stamped;
 
   /** Once records are forgotten, a missing one does not prove that a note is new. */
   private final Supplier<Boolean> hasForgotten;
@@ -56,16 +54,7 @@ public final class ReturnedNotes {
    * @param hasLogins false if everybody can open all notes anyway
    */
   public ReturnedNotes(MetadataView view, boolean hasLogins) {
-    this(view, hasLogins, noteId -> false);
-  }
 
-  /**
-   * For a shared storage, whose files were only listed.
-   *
-   * @param stamped reads the file of a note; true if it can be from the copy of a cluster
-   */
-  public ReturnedNotes(MetadataView view, boolean hasLogins, Predicate<String> stamped) {
-    this.stamped = stamped;
     this.view = view;
     this.hasLogins = hasLogins;
     this.hasForgotten =
@@ -93,10 +82,6 @@ public final class ReturnedNotes {
    */
   public Permission atImport(String noteId, FormerPermissions file, Permission others) {
     boolean listedBefore = view.has(Schema.STORAGE_LISTED);
-    if (!file.names(noteId) && hasStamp(noteId)) {
-      // At the first start, another server can have the right file.
-      return of(noteId, listedBefore, FormerPermissions.LOCKED);
-    }
     return of(
         noteId,
         listedBefore && (file.names(noteId) || hasForgotten.get()),
@@ -111,7 +96,7 @@ public final class ReturnedNotes {
   public Permission atReload(String noteId, FormerPermissions file, boolean hadPermissions) {
     return of(
         noteId,
-        hadPermissions || file.names(noteId) || hasForgotten.get() || hasStamp(noteId),
+        hadPermissions || file.names(noteId) || hasForgotten.get(),
         file.of(noteId, Permission.PUBLIC));
   }
 
@@ -158,10 +143,6 @@ public final class ReturnedNotes {
 
   private Permission of(String noteId, boolean hadPermissions, Permission ofNew) {
     return ofRemoved(noteId).orElse(hasLogins && !isNew(noteId, hadPermissions) ? LOCKED : ofNew);
-  }
-
-  private boolean hasStamp(String noteId) {
-    return hasLogins && stamped.test(noteId);
   }
 
   private boolean isNew(String noteId, boolean hadPermissions) {

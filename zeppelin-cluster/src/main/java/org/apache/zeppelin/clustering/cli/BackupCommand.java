@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
     name = "backup",
     description = {
       "Writes all notes, revisions, permissions, interpreter settings and credentials to a"
-          + " directory on the disk of one server. With a shared storage, it leaves out the notes and revisions.",
+          + " directory on the disk of one server.",
       "This is the server at the first address of --url. Do not use the address of a load"
           + " balancer."
     })

@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "give-up",
     description = {
-      "Lets the change from a shared storage to own storage complete without a note.",
+      "Lets the change from a shared storage complete without a note.",
       "'status' names the notes for which it waits. No file is deleted."
     })
 final class GiveUpCommand extends ClusterCommand {

@@ -156,7 +156,6 @@ final class RollingRestart {
     return server.get("state").text().equals("ONLINE") && server.get("drain").isAbsent();
   }
 
-  /** Always true if the servers share a storage. */
   private static boolean hasAllNotes(Json server) {
     Json notes = server.get("notes");
     return notes.isAbsent() || notes.get("complete").isTrue();

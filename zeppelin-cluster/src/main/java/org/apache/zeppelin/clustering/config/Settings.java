@@ -69,8 +69,8 @@ public final class Settings {
       COMMON
           .perServer("zeppelin.cluster.dir", Types.PATH, "cluster")
           .text(
-              "The directory of the replicated metadata and, unless the servers share a"
-                  + " storage, of all notes and their revisions. A relative path starts at"
+              "The directory of the replicated metadata, and"
+                  + " of all notes and their revisions. A relative path starts at"
                   + " Zeppelin's home. Do not delete it. docs/storage.md describes backup and"
                   + " recovery.");
 
@@ -78,19 +78,16 @@ public final class Settings {
       COMMON
           .same("zeppelin.cluster.notes.storage", Types.oneOf("auto", "own", "shared"), "auto")
           .text(
-              "Where the notes are. \"own\": on the disks of the servers, in the directory"
-                  + " notes of zeppelin.cluster.dir. \"shared\": in zeppelin.notebook.storage,"
-                  + " which all servers must reach. \"auto\": a cluster keeps its storage; a new"
-                  + " one gets \"own\" if Zeppelin's only storage is remote, or a directory that no cluster"
-                  + " shares yet, otherwise \"shared\". All servers must use the same storage.");
+              "\"own\" lets a cluster of an earlier release move its notes from a shared storage to"
+                  + " the disks of the servers. That cannot be undone. Other clusters need no"
+                  + " value. \"shared\" is refused.");
 
   public static final Setting<Optional<Path>> BACKUP_DIR =
       COMMON
           .perServer("zeppelin.cluster.backup.dir", Types.PATH.optional(), "")
           .text(
               "The directory to which this server writes scheduled backups, relative to"
-                  + " Zeppelin's home. Use another disk. If empty, there are none. Not used with a"
-                  + " shared storage.");
+                  + " Zeppelin's home. Use another disk. If empty, there are none.");
 
   public static final Setting<String> ADMIN_ROLE =
       COMMON
@@ -149,8 +146,7 @@ public final class Settings {
           .text(
               "Git remote to which one server pushes all notes and revisions. Its readers"
                   + " see private notes, too. The URL must not contain a login: see"
-                  + " zeppelin.cluster.mirror.password.file. If empty, there is no mirror. Needs"
-                  + " own storage.");
+                  + " zeppelin.cluster.mirror.password.file. If empty, there is no mirror.");
 
   public static final Setting<String> SERVER =
       SERVERS
@@ -512,7 +508,7 @@ public final class Settings {
       NOTES
           .perServer("zeppelin.cluster.notes.copy.dir", Types.PATH.optional(), "notebook-copy")
           .text(
-              "Directory in which a server without a shared storage keeps a copy of all"
+              "Directory in which a server keeps a copy of all"
                   + " notes as ordinary files, relative to zeppelin.cluster.dir. A Zeppelin"
                   + " without this module can use it as its zeppelin.notebook.dir. If empty, there"
                   + " is no copy. Zeppelin ignores an empty value in zeppelin-site.xml, so set"
@@ -523,15 +519,17 @@ public final class Settings {
           .perServer("zeppelin.cluster.notes.former.check.ms", Types.millis(100), "1min")
           .text(
               "Time between two searches for new or changed files in zeppelin.notebook.dir"
-                  + " after its import, or in the copy in a remote storage, for each 1,000 files. Not used with a shared storage.");
+                  + " after its import, or in the copy in a remote storage, for each 1,000 files.");
 
   public static final Setting<String> NOTES_REMOTE_COPY =
       NOTES
           .same("zeppelin.cluster.notes.remote.copy", Types.oneOf("auto", "true", "false"), "auto")
           .text(
-              "Whether own storage keeps a copy of the notes in a remote zeppelin.notebook.storage,"
-                  + " such as S3 or HDFS. \"auto\": yes, unless the cluster has imported its notes"
-                  + " without this copy, as before release 0.4.0, or the storage is OSS or Azure.");
+              "Whether the cluster keeps a copy of the notes in zeppelin.notebook.storage: in S3, in"
+                  + " HDFS, or in a directory that all servers mount. \"auto\": yes, in a remote"
+                  + " storage and in a directory that a cluster has shared, unless the cluster has"
+                  + " imported its notes without this copy. OSS, Azure, GitHub and several"
+                  + " storages need another value, or a mirror.");
 
   public static final Setting<Long> NOTES_OWNER_LEASE_MS =
       NOTES
@@ -545,28 +543,28 @@ public final class Settings {
           .perServer("zeppelin.cluster.notes.free.min.bytes", Types.bytes(0), "1GB")
           .text(
               "Free disk space that is reserved for the metadata of the cluster. With less"
-                  + " free space, a server stores no notes. Not used with a shared storage.");
+                  + " free space, a server stores no notes.");
 
   public static final Setting<Long> HISTORY_CHANGES_MS =
       NOTES
           .same("zeppelin.cluster.history.changes.ms", Types.millis(0), "30d")
           .text(
               "How long the cluster keeps the automatic versions from before changes of a note."
-                  + " 0: it keeps none. Needs own storage.");
+                  + " 0: it keeps none.");
 
   public static final Setting<Long> HISTORY_RUNS_MS =
       NOTES
           .same("zeppelin.cluster.history.runs.ms", Types.millis(0), "30d")
           .text(
               "How long the cluster keeps a note as a run by a schedule or by REST has left it."
-                  + " 0: it keeps no such versions. Needs own storage.");
+                  + " 0: it keeps no such versions.");
 
   public static final Setting<Long> HISTORY_REMOVED_MS =
       NOTES
           .same("zeppelin.cluster.history.removed.ms", Types.millis(0), "30d")
           .text(
               "How long the owners of a removed note can bring it back."
-                  + " 0: a removal is final. Needs own storage.");
+                  + " 0: a removal is final.");
 
   public static final Setting<Long> HISTORY_NOTE_MAX_BYTES =
       NOTES
@@ -778,18 +776,17 @@ public final class Settings {
               "Time without a heartbeat after which the leader ends the session of a server"
                   + " and other servers take over its notes and processes. At least three"
                   + " heartbeat intervals. If a server refuses connections, the leader ends its"
-                  + " session at once, but only with own storage, or if the notes are in a folder"
-                  + " of the file system (VFSNotebookRepo, GitNotebookRepo).");
+                  + " session at once.");
 
   public static final Setting<Integer> DISK_TIMEOUT_MS =
       TIMEOUTS
           .perServer("zeppelin.cluster.disk.timeout.ms", Types.intMillis(4_000), "5s")
           .text(
               "Time after which a disk counts as hanging if a small write in"
-                  + " zeppelin.cluster.dir or in a shared directory of notes has not returned. The"
+                  + " zeppelin.cluster.dir has not returned. The"
                   + " server then leaves its notes, its processes and the leadership to the"
-                  + " others, if these are a majority with working disks. A remote storage of"
-                  + " notes that takes longer is only reported.");
+                  + " others, if these are a majority with working disks. A storage with the"
+                  + " copy that takes longer is only reported.");
 
   public static final Setting<Long> LOAD_WINDOW_MS =
       TIMEOUTS

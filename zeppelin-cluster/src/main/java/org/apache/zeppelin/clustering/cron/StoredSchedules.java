@@ -30,9 +30,8 @@ import org.slf4j.LoggerFactory;
  * Gives this server the schedules that it has not received as published changes: after its start, a
  * snapshot or an import. It reads only the notes that can have one.
  *
- * <p>With own storage, the metadata list the notes with a schedule. The list is complete for all
- * texts up to a log index, whichever release or import has saved them; later texts are read. The
- * files of a shared storage can change from outside, so Zeppelin reads all of them at its start.
+ * <p>The metadata list the notes with a schedule. The list is complete for all texts up to a log
+ * index, whichever release or import has saved them; later texts are read.
  *
  * <p>Thread-safe.
  */
@@ -48,7 +47,6 @@ public final class StoredSchedules implements AutoCloseable {
   private static final long LAG_CHECK_MILLIS = 2_000;
 
   private final Metadata metadata;
-  private final boolean own;
   private final Notes notes;
   private final AtomicBoolean missed;
   private final Task listing;
@@ -56,11 +54,6 @@ public final class StoredSchedules implements AutoCloseable {
 
   /** The versions of the texts whose schedules this object has set, by note id. */
   private final Map<String, Long> scheduled = new HashMap<>();
-
-  /** With a shared storage, the log index and the claimed notes when nothing was missing. */
-  private long sharedIndex;
-
-  private Set<String> sharedClaims;
 
   /** The notes and the scheduler of this server. */
   public interface Notes {
@@ -78,26 +71,16 @@ public final class StoredSchedules implements AutoCloseable {
     boolean isReady();
   }
 
-  /**
-   * @param own true for own storage
-   */
-  public StoredSchedules(Metadata metadata, Reconciler reconciler, boolean own, Notes notes) {
+  public StoredSchedules(Metadata metadata, Reconciler reconciler, Notes notes) {
     this.metadata = metadata;
-    this.own = own;
     this.notes = notes;
-    this.missed = new AtomicBoolean(own);
+    this.missed = new AtomicBoolean(true);
     this.listing = reconciler.single("schedule-list", this::run);
     this.reading = reconciler.task("schedule", noteId -> notes.isReady() && set(noteId));
-    remember(metadata.local());
   }
 
   public void start() {
     listing.every(LAG_CHECK_MILLIS).wake();
-  }
-
-  private void remember(MetadataView view) {
-    sharedIndex = view.index();
-    sharedClaims = view.versions(Schema.NOTE_CLAIMS).keySet();
   }
 
   /** Reads the schedules that may have changed without a publication. Does not block. */
@@ -124,7 +107,7 @@ public final class StoredSchedules implements AutoCloseable {
         missed.set(true);
         throw e;
       }
-    } else if (own && view.index() - complete(view) > MAX_LAG && metadata.status().leading()) {
+    } else if (view.index() - complete(view) > MAX_LAG && metadata.status().leading()) {
       // Sets no schedule: the owners of the notes have published them.
       updateList(view, this::hasSchedule);
     }
@@ -133,17 +116,9 @@ public final class StoredSchedules implements AutoCloseable {
 
   private void catchUp(MetadataView view) {
     Set<String> noteIds = new LinkedHashSet<>(notes.scheduled());
-    if (own) {
-      noteIds.addAll(view.versions(Schema.SCHEDULED_NOTES).keySet());
-      noteIds.forEach(this::schedule);
-      updateList(view, this::schedule);
-    } else {
-      noteIds.addAll(sharedClaims);
-      noteIds.addAll(newer(view, Schema.OPENED_NOTES, sharedIndex));
-      remember(view);
-      noteIds.addAll(sharedClaims);
-      noteIds.forEach(this::schedule);
-    }
+    noteIds.addAll(view.versions(Schema.SCHEDULED_NOTES).keySet());
+    noteIds.forEach(this::schedule);
+    updateList(view, this::schedule);
   }
 
   /** Sets the stored schedule of a note. Returns false if the note certainly has none. */
@@ -162,7 +137,7 @@ public final class StoredSchedules implements AutoCloseable {
   /** Returns false if the note was saved meanwhile. */
   private synchronized boolean set(String noteId) throws IOException {
     long version = version(noteId);
-    if (own && Long.valueOf(version).equals(scheduled.get(noteId))) {
+    if (Long.valueOf(version).equals(scheduled.get(noteId))) {
       return true;
     }
     scheduled.remove(noteId);

@@ -97,6 +97,11 @@ public final class NotebookDirectory {
         .collect(Collectors.toList());
   }
 
+  /** The names of all files by note id. */
+  public Map<String, List<String>> names() {
+    return Collections.unmodifiableMap(notes);
+  }
+
   /** The name of one file for each note id. */
   public Map<String, String> byId() {
     Map<String, String> first = new TreeMap<>();

@@ -162,16 +162,6 @@ public final class HomeEntries {
     }
   }
 
-  /** Like {@link #bring}, unless another server was first, or this one joins a cluster in use. */
-  public void bringFirst(String server, Collection<String> noteIds) {
-    MetadataView view = metadata.latest();
-    long joined = view.row(Schema.SERVERS, server).map(Row::epoch).orElse(Long.MAX_VALUE);
-    if (ofBroughtNotes(view).isEmpty()
-        && view.rows(Schema.HOMES).stream().allMatch(home -> home.epoch() > joined)) {
-      bring(server, noteIds, List.of());
-    }
-  }
-
   private static List<String> users(PermissionEntry note) {
     List<String> owners = note.getOwners().isEmpty() ? List.of("anonymous") : note.getOwners();
     return Stream.of(owners, note.getWriters(), note.getRunners())

@@ -19,7 +19,7 @@ public final class DiskState {
   /** The content of the disk with the Raft log. */
   public static final String METADATA = "metadata";
 
-  /** The content of the disk with own storage, or with a shared directory. */
+  /** The content of the disk with the notes. */
   public static final String NOTES = "notes";
 
   /** Also stands for a server of a release that does not report its disks. */

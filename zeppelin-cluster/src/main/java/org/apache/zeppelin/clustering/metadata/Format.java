@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.metadata;
 
+import java.util.Set;
 import org.apache.zeppelin.clustering.config.Setting;
 
 /**
@@ -29,8 +30,8 @@ import org.apache.zeppelin.clustering.config.Setting;
  *   <tr><td>12</td><td>10 with the {@link Lineage} in snapshots, and its lives in marks, stamps
  *       and tags outside the cluster</td></tr>
  *   <tr><td>13</td><td>11 and 12 together, with automatic versions and removed notes</td></tr>
- *   <tr><td>14</td><td>12 with the records of release 0.6.0</td></tr>
- *   <tr><td>15</td><td>13 and 14 together</td></tr>
+ *   <tr><td>15</td><td>13 with the records of release 0.6.0. No cluster has 14, which release 0.5.0
+ *       would take for a shared storage</td></tr>
  * </table>
  */
 public final class Format {
@@ -38,10 +39,10 @@ public final class Format {
   /** The highest format that this release supports. */
   public static final int UNDERSTOOD = 15;
 
-  /** The highest format for a shared storage that this release supports. */
-  public static final int UNDERSTOOD_SHARED = 14;
+  /** The last format of a shared storage. Such a cluster stays at it until its notes are read. */
+  public static final int LAST_SHARED = 12;
 
-  /** The highest format to which a server agrees. A shared storage lowers it. */
+  /** The highest format to which a server agrees. Tests lower it. */
   public static final Setting<Integer> ACCEPTED = Setting.fixed(UNDERSTOOD);
 
   /** The first format that has notes on the disks of the servers. */
@@ -69,10 +70,12 @@ public final class Format {
   public static final int OLDEST_IN_USE = HISTORIES;
 
   /** The first format of release 0.6.0. */
-  public static final int SAFE_DEFAULTS = 14;
+  public static final int SAFE_DEFAULTS = 15;
 
   /** The format of a log or snapshot that does not name one. */
   public static final Format FIRST = new Format(1, "0.1.0");
+
+  private static final Set<Integer> SHARED_TREES = Set.of(TREE, RECORDS, JOBS, SITES, HISTORIES);
 
   private final int number;
   private final String release;
@@ -92,13 +95,7 @@ public final class Format {
 
   /** Returns whether the tree of notes in this format is that of a shared storage. */
   public static boolean hasSharedTree(int format) {
-    return format >= TREE && format % 2 == 0;
-  }
-
-  /** Returns the highest format that two servers both support. */
-  public static int common(int one, int other) {
-    int lower = Math.min(one, other);
-    return hasOwnNotes(lower) && hasSharedTree(Math.max(one, other)) ? lower - 1 : lower;
+    return SHARED_TREES.contains(format);
   }
 
   public int number() {
@@ -117,16 +114,15 @@ public final class Format {
    *     release to install
    */
   public void require(int understood) {
-    if (common(number, understood) != number) {
+    if (number > understood) {
       throw new MetadataException(
           "The metadata of the cluster has format "
               + number
               + ", but this server supports only formats up to "
-              + Math.min(understood, number - 1)
+              + understood
               + ": install zeppelin-cluster "
               + release
-              + " or later on this server, and set zeppelin.cluster.notes.storage as on the other"
-              + " servers");
+              + " or later on this server");
     }
   }
 

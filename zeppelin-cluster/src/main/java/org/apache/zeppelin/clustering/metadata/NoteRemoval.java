@@ -54,7 +54,7 @@ public final class NoteRemoval {
   /** Returns the notes that do not exist, but have rows that end with them. */
   public static Set<String> notesWithLeftovers(MetadataView view) {
     Set<String> noteIds = new HashSet<>();
-    for (Table<?> table : tables(Format.UNDERSTOOD_SHARED)) {
+    for (Table<?> table : sweptTables()) {
       view.rows(table).forEach(row -> noteIds.add(noteId(table, row)));
     }
     noteIds.removeIf(noteId -> !isGone(view, noteId));
@@ -69,7 +69,7 @@ public final class NoteRemoval {
    */
   public static List<Command> deleteLeftovers(MetadataView view, String noteId, int most) {
     List<Command> commands = new ArrayList<>();
-    for (Table<?> table : tables(Format.UNDERSTOOD_SHARED)) {
+    for (Table<?> table : sweptTables()) {
       view.rows(table, noteId).stream()
           .filter(row -> noteId(table, row).equals(noteId))
           .limit(most - commands.size())
@@ -88,7 +88,12 @@ public final class NoteRemoval {
     return !view.hasNote(noteId) && view.notes().path(noteId).isEmpty();
   }
 
-  /** The tables for a shared storage also end with their note in own storage. */
+  private static List<Table<?>> sweptTables() {
+    return tables(Format.UNDERSTOOD).stream()
+        .filter(table -> !table.isPartOfNote)
+        .collect(Collectors.toList());
+  }
+
   private static List<Table<?>> tables(int format) {
     return Schema.tables().stream()
         .filter(table -> table.noteTie != null && table.noteTie.test(format))

@@ -189,22 +189,23 @@ public final class Schema {
       table("file/<note>", struct(FileEntry.class))
           .since(Format.TREE)
           .backup(DROPPED)
-          .writtenBy("notes.tree", "servers", "storage.remote", "metadata.state")
-          .about("a file in a shared storage that must follow a move or a removal");
+          .writtenBy("servers", "storage.remote", "metadata.state")
+          .about(
+              "a note of a shared storage that waits for its import, or whose file is to be deleted");
 
   public static final Table<FileEntry> REMOVALS =
       table("removal/<note>", struct(FileEntry.class))
           .since(Format.HISTORIES)
           .backup(DROPPED)
-          .writtenBy("metadata.state", "notes.tree")
+          .writtenBy("metadata.state")
           .about("the last path of a removed note that keeps its permissions for a shared storage");
 
   public static final Table<String> STORAGE_LISTED =
       table("lock/storage-listed", text())
           .since(Format.TREE)
           .backup(DROPPED)
-          .writtenBy("notes.tree")
-          .about("the server that last listed a shared storage");
+          .writtenBy("metadata.state")
+          .about("the cluster had a shared storage");
 
   public static final Table<ParagraphUsersEntry> PARAGRAPH_USERS =
       table("paragraph-users/<note>", struct(ParagraphUsersEntry.class))
@@ -358,7 +359,7 @@ public final class Schema {
           .endsWithNoteInOwnStorage()
           .backup(REBUILT)
           .onRename(RenameRule.ownStep())
-          .writtenBy("access", "notes.tree", "storage", "zeppelin.notes")
+          .writtenBy("access", "storage", "zeppelin.notes")
           .about("who may do what with a note");
 
   public static final Table<PermissionEntry> LAST_PERMISSIONS =

@@ -60,6 +60,9 @@ public final class Table<V> {
   /** Selects the formats in which the removal of a note deletes its rows; null for none. */
   IntPredicate noteTie;
 
+  /** True if only the state machine may delete the rows of a note. */
+  boolean isPartOfNote;
+
   Backup backup;
 
   List<String> writers;
@@ -112,8 +115,11 @@ public final class Table<V> {
     return this;
   }
 
-  /** With a shared storage, the row stays while the owner of the note deletes its file. */
+  /**
+   * For the rows that make a note exist. In the log of a shared storage, they outlast a removal.
+   */
   Table<V> endsWithNoteInOwnStorage() {
+    isPartOfNote = true;
     return endsWithNote(Format::hasOwnNotes);
   }
 

@@ -37,7 +37,6 @@ public final class NoteClaimer {
   private final Metadata metadata;
   private final Servers servers;
   private final LocalNotes notes;
-  private final StorageFence fence;
   private final NoteClaims claims;
   private final NoteWriter writer;
   private final NoteReleaser releaser;
@@ -59,7 +58,6 @@ public final class NoteClaimer {
       Metadata metadata,
       Servers servers,
       LocalNotes notes,
-      StorageFence fence,
       NoteClaims claims,
       NoteWriter writer,
       NoteReleaser releaser,
@@ -67,7 +65,6 @@ public final class NoteClaimer {
     this.metadata = metadata;
     this.servers = servers;
     this.notes = notes;
-    this.fence = fence;
     this.claims = claims;
     this.writer = writer;
     this.releaser = releaser;
@@ -148,9 +145,7 @@ public final class NoteClaimer {
     return entry.map(note -> note.value().getOwner()).filter(id -> !id.equals(self));
   }
 
-  private Result commitClaim(String noteId, String session, long version, List<Command> with)
-      throws IOException {
-    fence.admit(session);
+  private Result commitClaim(String noteId, String session, long version, List<Command> with) {
     List<Command> commands = new ArrayList<>(claiming(noteId, session, version));
     commands.addAll(with);
     commands.add(Schema.OPENED_NOTES.put(noteId, Flag.SET));
@@ -169,20 +164,16 @@ public final class NoteClaimer {
         Schema.NOTE_CLAIMS.set(noteId, version, owner, session));
   }
 
-  /**
-   * Returns when former owners can no longer change the note, and this server has applied what they
-   * committed.
-   */
-  private void excludeFormerOwners(NoteClaims.Claim claim) throws IOException {
+  /** Returns when this server has applied what former owners have committed. */
+  private void followFormerOwners(NoteClaims.Claim claim) {
     Blocking.await(metadata.applied(claim.version()));
-    fence.revokeEnded();
   }
 
   private void taken(String noteId, NoteClaims.Claim claim, Executor recovery) throws IOException {
     boolean read = false;
     claims.beginTaking(noteId);
     try {
-      excludeFormerOwners(claim);
+      followFormerOwners(claim);
       notes.followed(claim.version());
       if (!notes.listed(noteId)) {
         // The note was removed meanwhile, which Zeppelin reports.
@@ -256,7 +247,7 @@ public final class NoteClaimer {
       Optional<NoteClaims.Claim> claim = claimUnused(notes);
       if (claim.isPresent()) {
         try {
-          excludeFormerOwners(claim.get());
+          followFormerOwners(claim.get());
           writer.whileCopying(notes, claim.get(), () -> action.run(notes));
         } finally {
           releaser.giveBack(notes, claim.get());
@@ -290,7 +281,6 @@ public final class NoteClaimer {
         long version = view.version(Schema.NOTE_CLAIMS, noteId);
         commands.addAll(claiming(noteId, session, version));
       }
-      fence.admit(session);
       Result result = Blocking.await(metadata.commit(commands));
       if (result.getCode() == ResultCode.OK) {
         return Optional.of(new NoteClaims.Claim(session, result.getIndex()));

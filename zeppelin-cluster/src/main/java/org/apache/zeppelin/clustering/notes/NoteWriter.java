@@ -3,22 +3,18 @@ package org.apache.zeppelin.clustering.notes;
 
 import com.google.common.collect.Maps;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes the files of notes that this server has claimed. Any thread may call. */
+/** Writes the notes that this server has claimed. Any thread may call. */
 public final class NoteWriter {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(NoteWriter.class);
-  private static final String LOST =
-      "this server lost its connection to the cluster, and another server may have opened the note";
 
   private final NoteClaims claims;
 
@@ -29,35 +25,19 @@ public final class NoteWriter {
   private final ThreadLocal<Map<String, NoteClaims.Claim>> copying =
       ThreadLocal.withInitial(Map::of);
 
-  private final StorageFence fence;
-
   /** The writes in progress. */
   private final NoteUses writes;
 
-  private final BiConsumer<String, String> refused;
   private final long waitMillis;
 
   /**
-   * @param refused called with a session whose files the storage rejects, and the reason
    * @param waitMillis longest wait for a write to complete
    */
-  public NoteWriter(
-      NoteClaims claims,
-      StorageFence fence,
-      BiConsumer<String, String> refused,
-      long waitMillis,
-      LongSupplier nanoTicker) {
-    this.claims = claims;
-    this.fence = fence;
-    this.writes = new NoteUses(nanoTicker);
-    this.refused = refused;
-    this.waitMillis = waitMillis;
-  }
+  public NoteWriter(NoteClaims claims, long waitMillis, LongSupplier nanoTicker) {
 
-  /** Supplies the content of a file. */
-  @FunctionalInterface
-  public interface Content {
-    byte[] get() throws IOException;
+    this.claims = claims;
+    this.writes = new NoteUses(nanoTicker);
+    this.waitMillis = waitMillis;
   }
 
   /** Writes a note under the claim of this server. */
@@ -89,45 +69,6 @@ public final class NoteWriter {
       write.run(claim.session(), claim.version());
     } finally {
       writes.exit(noteId);
-    }
-  }
-
-  /**
-   * Writes the file of a note. The storage itself rejects the file if another server may own the
-   * note, even if this server has not detected that.
-   *
-   * @param storage folder of all notes
-   * @param file a file below that folder
-   * @param content called after this server's claim was looked up
-   * @throws IOException if the note was not saved, with a message for the user
-   */
-  public void write(String noteId, Path storage, Path file, Content content) throws IOException {
-    write(
-        noteId,
-        (session, claim) -> {
-          if (!fence.write(session, storage, file, content.get())) {
-            refused.accept(session, "the storage of notes rejects its files");
-            throw notSaved(noteId, LOST);
-          }
-        });
-  }
-
-  /**
-   * Call this immediately before Zeppelin writes a note. If a storage cannot reject the file, a
-   * majority confirms the claim: the lease of a suspended machine can look valid.
-   *
-   * @throws IOException if the note must not be written, with a message for the user
-   */
-  public void confirm(String noteId) throws IOException {
-    if (fence.needsConfirmation()) {
-      write(
-          noteId,
-          (session, claim) -> {
-            if (!fence.isConfirmed(session)) {
-              refused.accept(session, "the leader answered that it is not open");
-              throw notSaved(noteId, LOST);
-            }
-          });
     }
   }
 

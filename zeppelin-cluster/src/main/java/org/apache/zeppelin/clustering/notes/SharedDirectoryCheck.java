@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Finds out whether the directory of the notes is the same as that of the other servers. A starting
  * server creates a file with a random name there, and the leader looks for it in its own directory.
- * With a clone or a copy for each server, a new owner would save an old note over the newer one.
+ * With a clone or a copy for each server, each would have only a part of the changes.
  *
  * <p>Any thread may call.
  */
@@ -66,7 +66,7 @@ public final class SharedDirectoryCheck implements AutoCloseable {
   private final ExecutorService disk = DaemonThreads.pool("cluster-directory-answer", 1);
 
   /**
-   * @param directory empty if the notes are not in a shared directory
+   * @param directory empty if the cluster keeps no copy in a directory
    * @param stepDown transfers the leadership if this server leads
    */
   public SharedDirectoryCheck(Metadata metadata, Optional<Path> directory, Runnable stepDown) {
@@ -137,10 +137,10 @@ public final class SharedDirectoryCheck implements AutoCloseable {
         + directory.get()
         + ", is not shared: server "
         + other
-        + " does not find a file that this server has written there. With a copy or a Git clone for"
-        + " each server, old notes would replace newer ones. Mount the same directory on all"
-        + " servers and set zeppelin.notebook.dir to it. Or stop all servers and set"
-        + " zeppelin.cluster.notes.storage=own on each.";
+        + " does not find a file that this server has written there. The cluster keeps a copy of"
+        + " the notes in it. Mount the same directory on all servers and set"
+        + " zeppelin.notebook.dir to it. Or set zeppelin.cluster.notes.remote.copy=false on all"
+        + " servers.";
   }
 
   /** Each question has a new name, because clients of a network file system cache missing files. */

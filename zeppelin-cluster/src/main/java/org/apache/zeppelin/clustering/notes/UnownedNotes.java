@@ -45,8 +45,8 @@ public final class UnownedNotes {
   }
 
   /**
-   * True if the note is in own storage and has no owner, as far as this server has applied the log.
-   * Its pointer then names its present text. A shared storage needs the claim for its fence.
+   * True if the note is stored and has no owner, as far as this server has applied the log. Its
+   * pointer then names its present text.
    */
   public boolean isReadable(String noteId) {
     MetadataView view = metadata.local();

@@ -97,11 +97,6 @@ public final class DeferredService {
     if (handler != null) {
       return handler;
     }
-    throw new UnavailableException(
-        calls == SegmentCalls.class
-            ? "server "
-                + serverId
-                + " does not keep notes on its disk (zeppelin.cluster.notes.storage)"
-            : "server " + serverId + " is still starting");
+    throw new UnavailableException("server " + serverId + " is still starting");
   }
 }

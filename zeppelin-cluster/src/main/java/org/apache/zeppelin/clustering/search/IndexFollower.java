@@ -19,7 +19,6 @@ import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.Schema;
-import org.apache.zeppelin.clustering.metadata.Table;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -134,15 +133,14 @@ public final class IndexFollower {
   }
 
   private void collect(MetadataView view) {
-    // Own storage also shows whether an owner has changed the note.
-    Table<?> changes = view.has(Schema.NOTE_STORE) ? Schema.CONTENTS : Schema.OPENED_NOTES;
+
     if (seen == null) {
       long reached = readFile(view);
       view.versions(Schema.OPENED_NOTES).keySet().stream()
-          .filter(id -> view.version(changes, id) > reached)
+          .filter(id -> view.version(Schema.CONTENTS, id) > reached)
           .forEach(due::add);
     } else {
-      view.changedSince(seen, changes).stream()
+      view.changedSince(seen, Schema.CONTENTS).stream()
           .filter(id -> view.version(Schema.OPENED_NOTES, id) > 0)
           .forEach(due::add);
       view.changedSince(seen, Schema.NOTE_CLAIMS).stream()

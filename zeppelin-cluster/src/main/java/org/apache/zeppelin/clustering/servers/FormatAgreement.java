@@ -29,7 +29,7 @@ final class FormatAgreement {
             byServer.put(session.getOwner(), understood.getOrDefault(session.getId(), FIRST)));
     return members.stream()
         .mapToInt(member -> byServer.getOrDefault(member, FIRST))
-        .reduce(Format::common)
+        .min()
         .orElse(FIRST);
   }
 }

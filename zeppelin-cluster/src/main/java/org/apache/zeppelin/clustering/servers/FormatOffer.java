@@ -87,9 +87,7 @@ public final class FormatOffer {
   private Optional<String> offer() {
     // A change of the storage is a step of its own.
     int offered =
-        StorageChange.isShared(metadata.local())
-            ? Math.min(format, Format.UNDERSTOOD_SHARED)
-            : format;
+        StorageChange.isShared(metadata.local()) ? Math.min(format, Format.LAST_SHARED) : format;
     byte[] offer = (offered + " " + metadata.serverId()).getBytes(StandardCharsets.UTF_8);
     byte[] reply = Blocking.await(metadata.askLeader(LeaderMessages.FORMAT_OFFER, offer));
     String[] words = new String(reply, StandardCharsets.UTF_8).split(" ", 2);

@@ -28,7 +28,7 @@ final class FormatOffers {
     String missing =
         members.stream().filter(id -> !byServer.containsKey(id)).collect(Collectors.joining(", "));
     int common =
-        missing.isEmpty() ? members.stream().map(byServer::get).reduce(format, Format::common) : 0;
+        missing.isEmpty() ? members.stream().map(byServer::get).reduce(format, Math::min) : 0;
     return (common + " " + missing).getBytes(StandardCharsets.UTF_8);
   }
 }

@@ -168,8 +168,8 @@ final class ServerSession implements AutoCloseable {
   }
 
   /**
-   * Ends the session before its timeout. Writes to a shared storage that have begun get the same
-   * time as after the end of a lease. If the commit fails, the timeout applies.
+   * Ends the session before its timeout. Writes to the copy that have begun get the same time as
+   * after the end of a lease. If the commit fails, the timeout applies.
    */
   private void withdraw(String session, String reason) {
     lost(session, reason);
@@ -319,11 +319,6 @@ final class ServerSession implements AutoCloseable {
               own -> SafeCall.start(() -> metadata.askLeader(LeaderMessages.CPU_HISTORY, own)));
     }
     historyTerm = term;
-  }
-
-  /** Gives up a session and opens a new one. Does not block. */
-  void giveUp(String session, String reason) {
-    inLoop(() -> lost(session, reason));
   }
 
   private void troubled(String why, String what) {

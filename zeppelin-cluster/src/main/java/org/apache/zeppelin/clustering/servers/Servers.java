@@ -142,17 +142,6 @@ public final class Servers implements AutoCloseable {
   }
 
   /**
-   * Sends a heartbeat, which the leader answers after a majority has confirmed its leadership.
-   * Unlike the lease, this does not depend on the clock of this machine. Blocks.
-   *
-   * @return true if the session is open, and the leader has restarted its timeout
-   * @throws MetadataException if no leader answers in time, or the session is being ended
-   */
-  public boolean confirm(String ownSession) {
-    return heartbeat(ownSession).isSessionOpen();
-  }
-
-  /**
    * Asks the leader for the time for schedules. Unlike {@link #scheduleClock}, the answer is also
    * right just after a suspension of this machine. Blocks.
    *
@@ -167,15 +156,6 @@ public final class Servers implements AutoCloseable {
     byte[] heartbeat = LeaderMessages.write(heartbeats.bare(ownSession));
     byte[] reply = Blocking.await(metadata.askLeader(LeaderMessages.HEARTBEAT, heartbeat));
     return LeaderMessages.read(reply, new HeartbeatReply());
-  }
-
-  /**
-   * Gives up a session before the leader ends it, and opens a new one. Does not block.
-   *
-   * @param reason for people
-   */
-  public void giveUp(String ownSession, String reason) {
-    session.giveUp(ownSession, reason);
   }
 
   /** True before the first session, unless opening it takes unusually long. */

@@ -123,7 +123,7 @@ public final class StopDecision {
                 + Words.count(server.runs(), "running paragraph"));
   }
 
-  /** A server with a shared storage reports no notes. No wait brings back lost ones. */
+  /** No wait brings back lost notes. */
   private static boolean hasNotes(ServerView server) {
     return server.load().isPresent()
         && server

@@ -65,8 +65,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the notes on the disks of the servers, without a shared storage. A saved note is on the
- * disks of a majority.
+ * Keeps the notes on the disks of the servers. A saved note is on the disks of a majority.
  *
  * <p>Life cycle: new, {@link #start started}, {@link #close closed}. Any thread may call.
  */

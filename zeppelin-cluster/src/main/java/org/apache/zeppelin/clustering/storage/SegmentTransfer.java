@@ -150,8 +150,8 @@ final class SegmentTransfer {
   }
 
   /**
-   * Checks whether servers that are online do not keep notes on their disks: they have another
-   * setting.
+   * Checks whether servers that are online do not keep notes on their disks: they run an earlier
+   * release.
    *
    * @return the names of these servers and what to do; empty if there are none
    */
@@ -170,11 +170,9 @@ final class SegmentTransfer {
     }
     return found.isEmpty()
         ? ""
-        : "This server keeps the notes on its disk (zeppelin.cluster.notes.storage), and other servers use a shared"
-            + " storage: "
+        : "These servers use a shared storage, which this release does not support: "
             + String.join(", ", found)
-            + ". To join them, set it to shared on this server. To move all notes to own storage,"
-            + " stop all servers first";
+            + ". Stop all servers, and follow \"From a shared storage\" in docs/storage.md";
   }
 
   /**

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Keeps notes on the disks of the servers, without a shared storage.
+ * Keeps notes on the disks of the servers.
  *
  * <p>{@link OwnStorage} is the entry point. {@link NoteTexts} saves and reads notes by the rules of
  * the package {@code content}. {@link SegmentTransfer} sends files of the package {@code segments}

@@ -21,7 +21,6 @@ import org.apache.zeppelin.clustering.servers.MemberControl;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.storage.transfer.BackupPart;
 import org.apache.zeppelin.clustering.storage.transfer.BackupRestore;
-import org.apache.zeppelin.clustering.storage.transfer.SharedBackup;
 
 /**
  * Executes {@code POST} and {@code DELETE} requests to {@code /api/cluster/...}. Thread safe;
@@ -236,9 +235,7 @@ public final class ClusterActions {
     }
     String message =
         "The backup is written, but not complete. It lacks: " + String.join("; ", lacks);
-    return lacks.equals(List.of(SharedBackup.NO_NOTES))
-        ? Outcome.done(message, body)
-        : Outcome.failed(message, body);
+    return Outcome.failed(message, body);
   }
 
   Outcome backupProgress() {

@@ -456,7 +456,7 @@ final class Health {
     return cluster.servers.stream().filter(which).map(s -> s.name).collect(Collectors.toList());
   }
 
-  /** Returns nothing if the notes are complete, or in a shared storage. */
+  /** Returns nothing if the notes are complete. */
   private static List<Statement> notes(List<Server> servers) {
     List<Statement> statements = new ArrayList<>();
     int lost = 0;

@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.access.StricterSettings;
@@ -44,8 +43,7 @@ public final class HealthReport {
 
   private final InstallHealth install = new InstallHealth();
   private final Servers servers;
-  private final Optional<OwnStorage> storage;
-  private final BooleanSupplier fenced;
+  private final OwnStorage storage;
   private final Supplier<List<Run>> lateRuns;
   private final Timeline timeline;
   private final DepartedUsers departed;
@@ -53,15 +51,12 @@ public final class HealthReport {
   private final long drainWaitMillis;
 
   /**
-   * @param storage empty if the servers share a storage
-   * @param fenced tells whether the storage rejects the writes of a former owner
    * @param lateRuns returns the runs that are overdue or wait too long; must not block
    * @param drainWaitMillis how long a drained server keeps what is in use
    */
   public HealthReport(
       Servers servers,
-      Optional<OwnStorage> storage,
-      BooleanSupplier fenced,
+      OwnStorage storage,
       Supplier<List<Run>> lateRuns,
       Timeline timeline,
       DepartedUsers departed,
@@ -71,7 +66,6 @@ public final class HealthReport {
     this.credentials = credentials;
     this.servers = servers;
     this.storage = storage;
-    this.fenced = fenced;
     this.lateRuns = lateRuns;
     this.timeline = timeline;
     this.drainWaitMillis = drainWaitMillis;
@@ -109,7 +103,7 @@ public final class HealthReport {
       health.addAll(FailureHealth.of(Map.of(servers.id(), ownFailures()), members));
       health.sort(Comparator.comparing(Statement::level));
     }
-    if (status.majority() && storage.isPresent() && StorageChange.isShared(status.metadata())) {
+    if (status.majority() && StorageChange.isShared(status.metadata())) {
       // The other statements would describe a new cluster.
       health = new ArrayList<>(List.of(SharedHealth.change(status.metadata(), members)));
     }
@@ -193,14 +187,11 @@ public final class HealthReport {
       List<Statement> health, MetadataView view, Map<String, String> names, long now) {
     String self = names.get(servers.id());
     List<Statement> all = new ArrayList<>(health);
-    storage.ifPresent(
-        own -> own.backups().forEach(report -> all.add(BackupHealth.of(report, names, now))));
+    storage.backups().forEach(report -> all.add(BackupHealth.of(report, names, now)));
     view.value(Schema.HISTORY_CUT).map(BackupHealth::historyCut).ifPresent(all::add);
+    storage.plainCopyProblem().ifPresent(problem -> all.add(BackupHealth.plainCopy(self, problem)));
     storage
-        .flatMap(OwnStorage::plainCopyProblem)
-        .ifPresent(problem -> all.add(BackupHealth.plainCopy(self, problem)));
-    storage
-        .flatMap(OwnStorage::mirror)
+        .mirror()
         .ifPresent(
             mirror -> {
               MirrorState last = mirror.state();
@@ -209,7 +200,7 @@ public final class HealthReport {
               all.addAll(OutsideHealth.of(view, Place.MIRROR, List.of(usual)));
             });
     storage
-        .flatMap(OwnStorage::remoteCopy)
+        .remoteCopy()
         .flatMap(RemoteCopy::status)
         .ifPresent(
             copy -> all.addAll(OutsideHealth.of(view, Place.COPY, CopyHealth.of(copy, names))));
@@ -217,13 +208,9 @@ public final class HealthReport {
       all.removeIf(statement -> statement.level() == Level.OK && health.contains(statement));
     }
     all.sort(Comparator.comparing(Statement::level));
-    if (storage.filter(own -> own.backups().isEmpty()).isPresent()) {
+    if (storage.backups().isEmpty()) {
       // After the sort, so that it is never the verdict.
       all.add(BackupHealth.none());
-    }
-    if (!fenced.getAsBoolean()) {
-      // Last, so that it is never the verdict.
-      all.add(SharedHealth.unfenced());
     }
     return all;
   }

@@ -61,8 +61,7 @@ public final class HistoryRequests {
   }
 
   /**
-   * @param member waits until this server has joined; throws a {@link ServerChangeException} with a
-   *     shared storage
+   * @param member waits until this server has joined
    * @param ownsAll whether a user with this name and these roles owns every note
    */
   public HistoryRequests(

@@ -60,7 +60,7 @@ final class ServerJson {
   /** The operations that keep failing on the server; null if there are none. */
   final Set<String> failing;
 
-  /** On the disk of the server; null if the servers share a storage, or if unknown. */
+  /** On the disk of the server; null if unknown. */
   final Notes notes;
 
   /**

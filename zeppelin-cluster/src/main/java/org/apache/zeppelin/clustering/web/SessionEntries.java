@@ -73,15 +73,9 @@ public final class SessionEntries {
     return json;
   }
 
-  /**
-   * Returns false if the note of the session was removed. With a shared storage, its permissions
-   * stay for a while.
-   */
+  /** Returns false if the note of the session was removed. */
   boolean hasNote(Row<ClientSessionEntry> session) {
-    MetadataView view = view();
-    String noteId = session.value().getNoteId();
-    return view.has(Schema.PERMISSIONS, noteId)
-        && (!view.has(Schema.STORAGE_LISTED) || view.notes().path(noteId).isPresent());
+    return view().has(Schema.PERMISSIONS, session.value().getNoteId());
   }
 
   void remove(Row<ClientSessionEntry> session) {

@@ -12,20 +12,10 @@ import org.apache.zeppelin.clustering.servers.StorageChange;
 import org.apache.zeppelin.clustering.web.Statement.Level;
 import org.apache.zeppelin.clustering.words.Words;
 
-/** The statements about a shared storage, and about the change to own storage. Pure functions. */
+/** The statement about the change from a shared storage. A pure function. */
 final class SharedHealth {
 
   private SharedHealth() {}
-
-  /** Only a notice: the cluster works as it was set up, and scripts check the exit status. */
-  static Statement unfenced() {
-    return Statement.of(
-        Level.INFO,
-        "The shared storage cannot reject a late write.",
-        "A former owner of a note can overwrite newer text, or delete its file.",
-        "To end this risk, set zeppelin.cluster.notes.storage=own on all servers, and keep the"
-            + " settings of the storage. Then stop all servers, and start them.");
-  }
 
   /**
    * For a server with own storage, while the tree is still that of the shared one.
@@ -49,12 +39,12 @@ final class SharedHealth {
       steps.add("If the settings of zeppelin.notebook.storage have changed, restore them.");
       steps.add("Repair these files, or do without a note: 'zeppelin-cluster give-up NOTE'.");
     }
-    steps.add("To go back, stop all servers, and start them with their former settings.");
+    steps.add("To go back, stop all servers, and start release 0.5.0 with its former settings.");
     return Statement.of(
         Level.ERROR,
         "The change to own storage waits"
             + (awaited.isEmpty() ? "." : " for " + Words.names(awaited, "and") + "."),
-        "Notes cannot be used meanwhile. The former settings still work.",
+        "Notes cannot be used meanwhile. Nothing is converted yet.",
         steps.toArray(new String[0]));
   }
 }

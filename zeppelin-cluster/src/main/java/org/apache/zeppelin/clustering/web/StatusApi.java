@@ -47,7 +47,7 @@ public final class StatusApi {
   private final Timeline timeline;
   private final Notices notices;
   private final HomeRequests homes;
-  private final Supplier<Optional<HistorySpace.Share>> history;
+  private final Supplier<HistorySpace.Share> history;
   private final BooleanSupplier stillLoggedIn;
   private final String adminRole;
 
@@ -58,7 +58,7 @@ public final class StatusApi {
    * @param paths returns the path of a note; must not block
    * @param timeline latest events of the cluster
    * @param notices has the message of the administrators
-   * @param history empty with a shared storage
+   * @param history the disk space of versions and removed notes
    * @param stillLoggedIn returns whether the login of the present call has not ended meanwhile
    * @param adminRole name of the administrators' role
    * @param wallMillis wall clock
@@ -72,7 +72,7 @@ public final class StatusApi {
       Timeline timeline,
       Notices notices,
       HomeRequests homes,
-      Supplier<Optional<HistorySpace.Share>> history,
+      Supplier<HistorySpace.Share> history,
       BooleanSupplier stillLoggedIn,
       String adminRole,
       LongSupplier wallMillis) {
@@ -140,7 +140,7 @@ public final class StatusApi {
       body.addProperty("server", servers.id());
       body.add("servers", lists.servers(raft.members(), unreachable, timeline, now));
       body.add("unused", lists.unused());
-      history.get().ifPresent(share -> body.add("history", GSON.toJsonTree(share)));
+      body.add("history", GSON.toJsonTree(history.get()));
       body.add("events", GSON.toJsonTree(timeline.newest(NEWEST)));
     }
     body.add("homes", GSON.toJsonTree(homes.of(status.metadata(), asker.name())));

@@ -2,7 +2,6 @@
 package org.apache.zeppelin.clustering.zeppelin;
 
 import java.util.Optional;
-import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.drain.Draining;
 import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
@@ -17,8 +16,6 @@ import org.apache.zeppelin.clustering.runs.RunCoordinator;
 import org.apache.zeppelin.clustering.runs.Runs;
 import org.apache.zeppelin.clustering.runs.report.Outbox;
 import org.apache.zeppelin.clustering.runs.report.RunCounts;
-import org.apache.zeppelin.clustering.servers.ServerChangeException;
-import org.apache.zeppelin.clustering.storage.OwnStorage;
 import org.apache.zeppelin.clustering.storage.remote.RemoteCopy;
 import org.apache.zeppelin.clustering.threads.Parts;
 import org.apache.zeppelin.clustering.zeppelin.browsers.Broadcasts;
@@ -73,8 +70,8 @@ final class ClusterMember {
   private final MemberRequests requests;
   private final RequestContexts contexts;
   private final BackupSaves backupSaves;
-  private final Optional<FileImport> imports;
-  private final Optional<MemberHistory> history;
+  private final FileImport imports;
+  private final MemberHistory history;
   private final Warming warming;
   private final MessageRouter messages;
 
@@ -117,8 +114,7 @@ final class ClusterMember {
     contexts = new RequestContexts(openNotes.owners(), localNotes, saver, requests);
     backupSaves = make.backupSaves(saver);
     imports = make.imports();
-    history = make.history(this);
-    history.ifPresent(own -> parts.add(own, MemberHistory::start, MemberHistory::close));
+    history = parts.add(make.history(this), MemberHistory::start, MemberHistory::close);
     parts.onStart(
         () -> openNotes.followPages(new MemberMoves(services, localNotes, saver, contexts)));
     make.remoteCopy(imports)
@@ -166,27 +162,15 @@ final class ClusterMember {
   }
 
   FileImport imports() {
-    return imports.orElseThrow(
-        () ->
-            new ServerChangeException(
-                "The notes are in a shared storage. Put the files there, and reload the notes"));
+    return imports;
   }
 
   MemberHistory history() {
-    return history.orElseThrow(
-        () ->
-            new ServerChangeException(
-                "The notes are in a shared storage, which keeps no automatic versions and no removed notes."
-                    + " They need own storage: see "
-                    + Settings.NOTES_STORAGE));
+    return history;
   }
 
   Optional<RemoteCopy> remoteCopy() {
-    return services.storage().flatMap(OwnStorage::remoteCopy);
-  }
-
-  boolean hasOwnStorage() {
-    return services.storage().isPresent();
+    return services.storage().remoteCopy();
   }
 
   Optional<NotebookServer> notebookServer() {

@@ -34,7 +34,6 @@ import org.apache.zeppelin.clustering.web.Timeline;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
-import org.apache.zeppelin.clustering.zeppelin.services.SharedClusterException;
 import org.apache.zeppelin.common.Message;
 import org.apache.zeppelin.helium.Helium;
 import org.apache.zeppelin.interpreter.InterpreterException;
@@ -110,10 +109,7 @@ public final class ClusterModule implements Cluster {
       boolean first = services.start(ClusterModule::exit);
       Monitoring.publishReadiness(services);
       new ConfigurationCopy(services).keepLocal(first);
-    } catch (SharedClusterException e) {
-      // The next module finds metadata, although this is the first start.
-      new ConfigurationCopy(services).keepLocal(true);
-      throw e;
+
     } catch (RestartNeededException e) {
       exit(e);
     }
@@ -136,18 +132,11 @@ public final class ClusterModule implements Cluster {
     gateways.audit.use(known);
     ClusterMember member =
         new MemberFactory(services, zeppelin, gateways, notebook, known, storage).build();
-    if (gateways.storages.fenced()) {
-      services.storageFenced();
-    } else {
-      gateways.fence.confirmWith(services.servers()::confirm);
-      LOGGER.info(
-          "The storage of notes cannot reject writes from a crashed server. Other servers open its"
-              + " notes only after zeppelin.cluster.session.timeout.ms");
-    }
+
     member.start();
     joined.set(member);
-    gateways.start(storage);
-    Monitoring.publishMetrics(services, member, gateways.storages);
+    gateways.start();
+    Monitoring.publishMetrics(services, member);
     Reconciler reconciler = services.servers().reconciler();
     List<String> problems = services.settings().problems();
     begin(
@@ -337,7 +326,7 @@ public final class ClusterModule implements Cluster {
     Optional<ClusterMember> owner =
         joined.present().filter(member -> member.openNotes().owners().keeps(noteId));
     try {
-      return owner.isEmpty() ? services.storage().isPresent() : owner.get().cron().refuses(noteId);
+      return owner.isEmpty() || owner.get().cron().refuses(noteId);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -22,11 +22,8 @@ import org.apache.zeppelin.clustering.interpreters.placement.Policies;
 import org.apache.zeppelin.clustering.jobs.JobQueues;
 import org.apache.zeppelin.clustering.login.KnownRoles;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
-import org.apache.zeppelin.clustering.notes.StorageFence;
 import org.apache.zeppelin.clustering.servers.Peers;
-import org.apache.zeppelin.clustering.storage.OwnStorage;
 import org.apache.zeppelin.clustering.storage.transfer.CredentialsFile;
-import org.apache.zeppelin.clustering.storage.transfer.SharedBackup;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.threads.Parts;
 import org.apache.zeppelin.clustering.threads.ThreadFlag;
@@ -67,7 +64,6 @@ import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
 import org.apache.zeppelin.clustering.zeppelin.settings.ZeppelinHelium;
 import org.apache.zeppelin.conf.ZeppelinConfiguration.ConfVars;
-import org.apache.zeppelin.notebook.repo.NotebookRepo;
 import org.apache.zeppelin.search.SearchService;
 import org.apache.zeppelin.socket.NotebookSocket;
 
@@ -120,14 +116,12 @@ final class Gateways implements AutoCloseable {
   final AccessGateway access;
   final NoteRights rights;
 
-  /** Empty with a shared storage. */
-  final Optional<VisibleVersions> versions;
+  final VisibleVersions versions;
 
   /** The notice of the administrators to all users. */
   final Notices notices;
 
-  final StorageFence fence;
-  final SharedStorages storages;
+  final StorageGateway storages;
   final RestGateway rest;
   final LoginGateway logins;
   final AuditGateway audit;
@@ -162,8 +156,7 @@ final class Gateways implements AutoCloseable {
 
     Predicate<Set<String>> ownsAll =
         names -> NoteRights.actorOf(settings.zeppelin(), names).isEmpty();
-    this.versions =
-        services.storage().map(it -> new VisibleVersions(it, services.metadata(), ownsAll));
+    this.versions = new VisibleVersions(services.storage(), services.metadata(), ownsAll);
     this.own =
         parts.add(new OwnNotes(services, zeppelin, kept, versions, joined::await), OwnNotes::close);
 
@@ -179,16 +172,10 @@ final class Gateways implements AutoCloseable {
     this.rights =
         new NoteRights(settings.zeppelin(), access, access.permissions()::service, versions);
     this.audit = new AuditGateway(serverId, settings.zeppelin(), zeppelin, this::path);
-    this.fence = new StorageFence(services.metadata());
     this.storages =
-        new SharedStorages(
-            settings.zeppelin(),
-            zeppelin,
-            joined,
-            fence,
-            services.servers().operations(),
-            own,
-            new ConfigurationCopy(services));
+        new StorageGateway(
+            settings.zeppelin(), zeppelin, joined, own, new ConfigurationCopy(services));
+
     this.clientSessions = parts.add(clientSessions(), ClientSessions::close);
     this.notices =
         new Notices(
@@ -212,7 +199,7 @@ final class Gateways implements AutoCloseable {
                     departed,
                     credentials,
                     this::backUp,
-                    () -> services.storage().map(own -> own.backupProgress()).orElse(""),
+                    services.storage()::backupProgress,
                     () -> joined.await().imports().ready(),
                     services.config().get(Settings.IMPORT_MAX_BYTES)),
                 new ProcessActions(
@@ -231,7 +218,6 @@ final class Gateways implements AutoCloseable {
                     new HealthReport(
                         services.servers(),
                         services.storage(),
-                        storages::fenced,
                         () ->
                             joined.present().map(member -> member.runs().late()).orElse(List.of()),
                         services.timeline(),
@@ -241,7 +227,7 @@ final class Gateways implements AutoCloseable {
                     services.timeline(),
                     notices,
                     homes,
-                    () -> services.storage().map(OwnStorage::historyShare),
+                    services.storage()::historyShare,
                     () -> logins().stillLoggedIn(),
                     settings.config().get(Settings.ADMIN_ROLE),
                     System::currentTimeMillis),
@@ -267,7 +253,8 @@ final class Gateways implements AutoCloseable {
             () -> joined.present().map(ClusterMember::contexts),
             user -> logins().requireRoles(user),
             () -> services.unready().isEmpty(),
-            new StoredExports(services, storages, joined),
+            new StoredExports(
+                services.storage(), services.settings().config().get(Settings.DIR), joined),
             new RenamedUsers(joined, user -> logins().requireRoles(user))::apply);
     this.logins =
         parts.add(
@@ -286,10 +273,7 @@ final class Gateways implements AutoCloseable {
   private List<String> backUp(Path directory) throws IOException {
     List<String> unsaved =
         joined.present().map(member -> member.backupSaves().flushEverywhere()).orElse(List.of());
-    return services.storage().isPresent()
-        ? services.storage().get().backUp(directory, credentialsFile(), unsaved)
-        : SharedBackup.write(
-            directory, services.clusterId(), services.metadata().latest(), credentialsFile());
+    return services.storage().backUp(directory, credentialsFile(), unsaved);
   }
 
   private CredentialsFile credentialsFile() {
@@ -378,17 +362,11 @@ final class Gateways implements AutoCloseable {
         .ifPresent(member -> member.browsers().left(member.openNotes().requests(), socket));
   }
 
-  /**
-   * Starts the work that needs a member. Call this when this server has joined.
-   *
-   * @param storage the storage of the notes
-   */
-  void start(NotebookRepo storage) {
+  /** Starts the work that needs a member. Call this when this server has joined. */
+  void start() {
     logins.start();
-    storages.joined(storage);
-    storages.startProbe(
-        services.servers().reconciler(), services.config().get(Settings.DISK_TIMEOUT_MS));
-    services.storage().ifPresent(disks -> disks.startBackups(this::backUp));
+    own.joined();
+    services.storage().startBackups(this::backUp);
     clientSessions.start(
         services.servers().reconciler(),
         services.settings().zeppelin().getInt(ConfVars.ZEPPELIN_SESSION_CHECK_INTERVAL));

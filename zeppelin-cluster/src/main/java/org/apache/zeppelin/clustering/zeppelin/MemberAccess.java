@@ -4,11 +4,9 @@ package org.apache.zeppelin.clustering.zeppelin;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.access.CredentialFollower;
@@ -22,7 +20,6 @@ import org.apache.zeppelin.clustering.access.SharedCredentials;
 import org.apache.zeppelin.clustering.health.OwnFacts;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.install.NotebookDirectory;
-import org.apache.zeppelin.clustering.interpreters.HomeEntries;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
@@ -37,9 +34,7 @@ import org.apache.zeppelin.clustering.zeppelin.access.ZeppelinPermissions;
 import org.apache.zeppelin.clustering.zeppelin.access.ZeppelinSeal;
 import org.apache.zeppelin.clustering.zeppelin.browsers.NoteListSender;
 import org.apache.zeppelin.clustering.zeppelin.browsers.Subscriptions;
-import org.apache.zeppelin.clustering.zeppelin.config.StorageChoice;
 import org.apache.zeppelin.clustering.zeppelin.notes.NoteImport;
-import org.apache.zeppelin.clustering.zeppelin.notes.RepoFiles;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.apache.zeppelin.notebook.NoteManager;
@@ -105,7 +100,7 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
     this.permissionGateway =
         new PermissionGateway(permissions, notes, configuration, services.stricter(), sharing);
     boolean fileBesideCopy =
-        services.settings().allowsRemoteCopy() && !ConfigurationCopy.isLocal(configuration);
+        services.settings().storage().allowsCopy() && !ConfigurationCopy.isLocal(configuration);
     this.permissionFollower =
         new PermissionFollower(
             services.metadata(),
@@ -177,34 +172,19 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
    *
    * @param listed the state from which the paths were taken
    * @param paths of all notes, by id
-   * @param shared the files of the notes; empty with own storage
    * @throws IOException if the permissions were not committed
    */
-  synchronized void adoptAll(
-      MetadataView listed, Map<String, String> paths, Optional<RepoFiles> shared)
-      throws IOException {
+  synchronized void adoptAll(MetadataView listed, Map<String, String> paths) throws IOException {
     if (adopted) {
-      ReturnedNotes returned = returned(listed, paths, shared);
+      ReturnedNotes returned = new ReturnedNotes(listed, hasLogins);
       permissionImport.run(listed, paths.keySet(), id -> returned.atReload(id, former(), false));
       return;
     }
-    if (services.storage().isPresent()) {
-      unlockFormerNotes();
-      // The notes in the tree can be those of other servers.
-      commit(listed, paths, shared);
-    } else {
-      adopt(listed, paths, shared);
-    }
+    unlockFormerNotes();
+    // The notes in the tree can be those of other servers.
+    commit(listed, paths, false);
     adopted = true;
     unlocks.wake();
-  }
-
-  private ReturnedNotes returned(
-      MetadataView listed, Map<String, String> paths, Optional<RepoFiles> shared) {
-    return new ReturnedNotes(
-        listed,
-        hasLogins,
-        id -> shared.filter(files -> files.mayHaveStamp(id, paths.get(id))).isPresent());
   }
 
   /** Goes on during the first import, whose notes are all older than the administrator's files. */
@@ -215,7 +195,7 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
     if (supplied.isEmpty()) {
       return true;
     }
-    boolean last = services.storage().isEmpty() || NoteImport.isComplete(services.metadata());
+    boolean last = NoteImport.isComplete(services.metadata());
     permissionImport.unlockAll(supplied.get()::of);
     return last;
   }
@@ -235,7 +215,7 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
   void lockUnrecorded(String noteId) throws IOException {
     // A cluster that has shared the storage has the permissions already.
     if (hasLogins
-        && StorageChoice.beganOwn(services.config())
+        && services.settings().storage().beganOwn()
         && former().recorded(noteId).isEmpty()) {
       permissionImport.lock(noteId);
     }
@@ -254,7 +234,7 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
 
   /** Applies a file that an administrator has supplied to the notes of this server. */
   private void unlockFormerNotes() throws IOException {
-    Optional<Path> formerDirectory = services.settings().formerDirectory();
+    Optional<Path> formerDirectory = services.settings().storage().formerDirectory();
     if (formerDirectory.isPresent()
         && FormerPermissions.lockedNotes(services.metadata().local()) > 0) {
       List<String> noteIds =
@@ -270,43 +250,32 @@ final class MemberAccess implements NoteImport.Permissions, AutoCloseable {
   @Override
   public void adopt(Map<String, String> paths) throws IOException {
     // No note can be removed during the import.
-    adopt(services.metadata().local(), paths, Optional.empty());
-  }
-
-  private void adopt(MetadataView listed, Map<String, String> paths, Optional<RepoFiles> shared)
-      throws IOException {
+    MetadataView listed = services.metadata().local();
     List<String> conflicts =
-        commit(listed, paths, shared).stream()
+        commit(listed, paths, listed.has(Schema.STORAGE_LISTED)).stream()
             .map(noteId -> "The permissions of note " + noteId)
             .collect(Collectors.toList());
-    if (services.storage().isEmpty() && !services.report().wasCompared(FormerPermissions.FILE)) {
-      // All servers list a shared storage. Its notes come from the one that has their permissions.
-      Set<String> brought = new HashSet<>(paths.keySet());
-      brought.removeIf(
-          id -> FormerPermissions.isExample(paths.get(id)) || former().recorded(id).isEmpty());
-      new HomeEntries(services.metadata()).bringFirst(services.servers().id(), brought);
-    }
     services.report().conflicts(FormerPermissions.FILE, conflicts);
   }
 
-  /** Returns the notes for which the cluster keeps other permissions. */
-  private List<String> commit(
-      MetadataView listed, Map<String, String> paths, Optional<RepoFiles> shared)
+  /**
+   * Returns the notes for which the cluster keeps other permissions.
+   *
+   * @param wasShared true if the paths are those in a storage that the cluster has shared
+   */
+  private List<String> commit(MetadataView listed, Map<String, String> paths, boolean wasShared)
       throws IOException {
     FormerPermissions file = former();
-    boolean wasCopy =
-        shared.filter(RepoFiles::isMarked).isPresent() && !listed.has(Schema.STORAGE_LISTED);
-    // The file of a cluster has all its notes, so one that lacks a note of its copy is outdated.
-    Permission unnamed = wasCopy ? FormerPermissions.LOCKED : file.ofOthers(paths);
+
     // Without logins, everybody can open all notes anyway.
-    Permission others = hasLogins ? unnamed : Permission.PUBLIC;
+    Permission others = hasLogins ? file.ofOthers(paths) : Permission.PUBLIC;
     permissionImport.runFirst(
         listed,
         paths.keySet(),
-        returned(listed, paths, shared),
+        new ReturnedNotes(listed, hasLogins),
         file,
         others,
-        hasLogins && services.storage().isEmpty());
+        hasLogins && wasShared);
     return permissionImport.unlock(paths.keySet(), file);
   }
 

@@ -125,7 +125,7 @@ final class MemberFactory {
   }
 
   MemberTree tree() {
-    return new MemberTree(services, zeppelin, gateways, known, this::member);
+    return new MemberTree(services, zeppelin, known, this::member);
   }
 
   MemberPages pages(MemberInterpreters interpreters) {
@@ -159,7 +159,6 @@ final class MemberFactory {
   Recovery recovery(MemberInterpreters interpreters, ZeppelinRuns noteRuns) {
     return new Recovery(
         gateways.runs.jobs(),
-        services.storage().isPresent(),
         notebook,
         zeppelin,
         interpreters.variables(),
@@ -192,7 +191,6 @@ final class MemberFactory {
         services.servers(),
         peers,
         localNotes,
-        gateways.fence,
         browsers,
         this::handleForwarded,
         services.retries()::submit,
@@ -212,14 +210,9 @@ final class MemberFactory {
         () -> member().lists().showNotes(gateways.access.permissions().service()));
   }
 
-  /** Empty with a shared storage. */
-  Optional<MemberHistory> history(ClusterMember member) {
-    return services
-        .storage()
-        .map(
-            own ->
-                new MemberHistory(
-                    own, gateways.versions.orElseThrow(), services.servers().reconciler(), member));
+  MemberHistory history(ClusterMember member) {
+    return new MemberHistory(
+        services.storage(), gateways.versions, services.servers().reconciler(), member);
   }
 
   ScheduledNotes cron(OpenNotes openNotes, ZeppelinRuns noteRuns) {
@@ -252,7 +245,7 @@ final class MemberFactory {
   }
 
   void connect(MemberTree tree, OpenNotes openNotes, NoteSaver saver) {
-    tree.connect(peers, openNotes, saver, gateways.storages.files(), storage);
+    tree.connect(peers, openNotes, saver, storage);
   }
 
   BackupSaves backupSaves(NoteSaver saver) {
@@ -260,27 +253,22 @@ final class MemberFactory {
         services.metadata(), peers, saver, settings.config(), services.release());
   }
 
-  Optional<FileImport> imports() {
-    return gateways
-        .own
-        .repo()
-        .map(
-            own ->
-                new FileImport(
-                    services.metadata(),
-                    gateways.noteLimit,
-                    settings.zeppelin(),
-                    known,
-                    own,
-                    new MemberImports(zeppelin, notebook, gateways.logins, this::member)));
+  FileImport imports() {
+    return new FileImport(
+        services.metadata(),
+        gateways.noteLimit,
+        settings.zeppelin(),
+        known,
+        gateways.own.repo(),
+        new MemberImports(zeppelin, notebook, gateways.logins, this::member));
   }
 
-  Optional<RemoteCopy> remoteCopy(Optional<FileImport> imports) {
-    if (!settings.allowsRemoteCopy()) {
+  Optional<RemoteCopy> remoteCopy(FileImport imports) {
+    if (!settings.storage().allowsCopy()) {
       return Optional.empty();
     }
-    OwnStorage disks = services.storage().orElseThrow();
-    OwnNotebookRepo own = gateways.own.repo().orElseThrow();
+    OwnStorage disks = services.storage();
+    OwnNotebookRepo own = gateways.own.repo();
     disks.keepsCopy(
         new RemoteCopy(
             services.metadata(),
@@ -289,11 +277,7 @@ final class MemberFactory {
             settings.config(),
             gateways.own.files(),
             new OutsideNotes(
-                services.metadata(),
-                disks,
-                own,
-                imports.orElseThrow(),
-                new MemberCopy(this::member)),
+                services.metadata(), disks, own, imports, new MemberCopy(this::member)),
             System::nanoTime));
     return disks.remoteCopy();
   }

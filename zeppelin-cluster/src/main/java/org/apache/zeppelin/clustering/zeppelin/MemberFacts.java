@@ -37,7 +37,7 @@ final class MemberFacts implements Supplier<Map<String, String>> {
     fixed.put(OwnFacts.TIME_ZONE, zone.equals(ZoneOffset.UTC) ? "UTC" : zone.getId());
     fixed.put(ZeppelinCipher.KEY, OwnFacts.ofSecret(zeppelin.getCredentialsEncryptKey()));
     fixed.putAll(services.config().sameOnAllServers());
-    if (services.settings().allowsRemoteCopy()) {
+    if (services.settings().storage().allowsCopy()) {
       fixed.putAll(ComparedSettings.location(zeppelin));
     }
     ConfVars limit = ConfVars.ZEPPELIN_INTERPRETER_OUTPUT_LIMIT;

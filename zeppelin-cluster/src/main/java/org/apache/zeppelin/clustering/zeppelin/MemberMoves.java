@@ -31,8 +31,7 @@ final class MemberMoves implements MoveHost {
 
   @Override
   public boolean takesNotes() {
-    return services.unready().isEmpty()
-        && services.storage().map(own -> own.freeBytes() > 0).orElse(true);
+    return services.unready().isEmpty() && services.storage().freeBytes() > 0;
   }
 
   @Override

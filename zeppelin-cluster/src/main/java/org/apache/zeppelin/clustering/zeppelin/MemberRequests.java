@@ -111,9 +111,6 @@ final class MemberRequests implements RequestContexts.Server {
 
   @Override
   public Runnable announce(String noteId, VersionCause cause, String user) {
-    return services
-        .storage()
-        .map(own -> own.history().announce(noteId, cause, user))
-        .orElse(() -> {});
+    return services.storage().history().announce(noteId, cause, user);
   }
 }

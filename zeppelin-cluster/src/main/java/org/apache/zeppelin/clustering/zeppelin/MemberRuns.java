@@ -81,15 +81,11 @@ final class MemberRuns implements ZeppelinRuns.Member {
 
   @Override
   public Optional<String> keepVersion(Run ended, UnaryOperator<byte[]> ofRun) throws IOException {
-    return member.get().hasOwnStorage()
-        ? member.get().history().keepAfter(ended, ofRun)
-        : Optional.empty();
+    return member.get().history().keepAfter(ended, ofRun);
   }
 
   @Override
   public void keepResults(Run starting) throws IOException {
-    if (member.get().hasOwnStorage()) {
-      member.get().history().keepBefore(starting);
-    }
+    member.get().history().keepBefore(starting);
   }
 }

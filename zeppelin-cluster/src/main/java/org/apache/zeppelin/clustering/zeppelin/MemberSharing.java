@@ -44,9 +44,6 @@ final class MemberSharing implements PermissionGateway.Member {
   public void beforeSharing(String noteId, Permission present, Permission wanted)
       throws IOException {
     ClusterMember owner = member.get();
-    if (!owner.hasOwnStorage()) {
-      return;
-    }
     try {
       // A later save would keep a version with the text that a user has just deleted.
       owner.saver().flush(noteId);

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ExecutorService;
 import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
@@ -23,17 +22,12 @@ import org.apache.zeppelin.clustering.metadata.wire.PublishCommand;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
 import org.apache.zeppelin.clustering.notes.saves.NoteSaver;
 import org.apache.zeppelin.clustering.notes.tree.ClusterTree;
-import org.apache.zeppelin.clustering.notes.tree.FileStore;
 import org.apache.zeppelin.clustering.notes.tree.LeftoverRows;
-import org.apache.zeppelin.clustering.notes.tree.MissingFiles;
-import org.apache.zeppelin.clustering.notes.tree.SharedFiles;
-import org.apache.zeppelin.clustering.notes.tree.StorageListing;
 import org.apache.zeppelin.clustering.notes.tree.TreeFollower;
 import org.apache.zeppelin.clustering.reconcile.Reconciler;
 import org.apache.zeppelin.clustering.reconcile.Task;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.storage.remote.RemoteCopy;
-import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.zeppelin.access.NoteRights;
 import org.apache.zeppelin.clustering.zeppelin.notes.NoteImport;
 import org.apache.zeppelin.clustering.zeppelin.notes.TreeActions;
@@ -61,18 +55,10 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
   private final Supplier<ClusterMember> member;
   private final ZeppelinTree local;
   private final TreeFollower follower;
-  private final Optional<StorageListing> listing;
-  private final ExecutorService mover = DaemonThreads.pool("cluster-note-files", 1);
   private final Task checks;
-  private final Task schedules;
   private final LeftoverRows leftovers;
   private final List<Watch> watches = new ArrayList<>();
-  private Optional<SharedFiles> files;
-  private Optional<MissingFiles> missing = Optional.empty();
   private TreeActions actions;
-
-  /** True when the notes that the storage had at the start are in the tree. */
-  private boolean loaded;
 
   /**
    * @param member not called before {@link #start}
@@ -80,7 +66,6 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
   MemberTree(
       ClusterServices services,
       ZeppelinRelease zeppelin,
-      Gateways gateways,
       NoteManager known,
       Supplier<ClusterMember> member) {
     this.services = services;
@@ -88,37 +73,13 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
     this.member = member;
     Reconciler reconciler = services.servers().reconciler();
     this.checks = reconciler.single("note-tree", this::check).backOff(CHECK_MILLIS, CHECK_MILLIS);
-    this.schedules = reconciler.task("new-file-schedule", this::schedule);
     this.leftovers = new LeftoverRows(metadata, reconciler);
     this.local = new ZeppelinTree(known, zeppelin, this::listChanged);
-    boolean shared = services.storage().isEmpty();
-    this.follower = new TreeFollower(metadata, local, shared);
-    this.listing =
-        shared
-            ? Optional.of(
-                new StorageListing(
-                    metadata,
-                    services.servers(),
-                    follower,
-                    gateways.fence,
-                    gateways.storages.files(),
-                    (listed, paths) ->
-                        member
-                            .get()
-                            .access()
-                            .adoptAll(listed, paths, Optional.of(gateways.storages.files()))))
-            : Optional.empty();
+    this.follower = new TreeFollower(metadata, local);
   }
 
   /** Creates the classes that need the owners of notes. */
-  void connect(
-      Peers peers, OpenNotes openNotes, NoteSaver saver, FileStore store, NotebookRepo storage) {
-    files = listing.map(each -> new SharedFiles(metadata, follower, openNotes, store, this::soon));
-    Reconciler reconciler = services.servers().reconciler();
-    missing =
-        files.map(
-            each ->
-                new MissingFiles(metadata, reconciler, openNotes.owners(), store, saver::changed));
+  void connect(Peers peers, OpenNotes openNotes, NoteSaver saver, NotebookRepo storage) {
     ClusterTree tree =
         new ClusterTree(
             metadata,
@@ -128,11 +89,7 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
             openNotes,
             services.retries()::submit,
             services.config().get(Settings.NOTES_MAX));
-    actions = new TreeActions(local, tree, files, storage, saver, this);
-  }
-
-  private void soon(Runnable work) {
-    DaemonThreads.offer(mover, work);
+    actions = new TreeActions(local, tree, storage, saver, this);
   }
 
   void start() {
@@ -141,23 +98,16 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
     watches.add(metadata.watch(leftovers));
     leftovers.start();
 
-    files.ifPresent(each -> watches.add(metadata.watch(each)));
     follower.follow();
     checks.wake();
-    missing.ifPresent(MissingFiles::start);
   }
 
   private boolean check() throws IOException {
     if (services.servers().session().isEmpty()) {
       return false;
     }
-    files.ifPresent(SharedFiles::check);
-    if (!loaded) {
-      compare();
-      loaded = true;
-    }
-    // Only the files of a shared storage need further checks.
-    return listing.isEmpty();
+    adopt();
+    return true;
   }
 
   /**
@@ -167,7 +117,7 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
    */
   void reload() throws IOException {
     try {
-      compare();
+      adopt();
       Optional<RemoteCopy> copy = member.get().remoteCopy();
       if (copy.isPresent()) {
         copy.get().reload();
@@ -187,23 +137,9 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
     }
   }
 
-  private void compare() throws IOException {
-    if (listing.isEmpty()) {
-      MetadataView listed = metadata.latest();
-      member.get().access().adoptAll(listed, listed.notes().in("/"), Optional.empty());
-      return;
-    }
-    // Zeppelin has read the schedules of the notes that it listed at its start.
-    boolean converted = hasTree();
-    Set<String> added = listing.get().reload();
-    if (converted) {
-      added.forEach(schedules::wake);
-    }
-  }
-
-  private boolean schedule(String noteId) throws IOException {
-    member.get().cron().importedLater(noteId);
-    return true;
+  private void adopt() throws IOException {
+    MetadataView listed = metadata.latest();
+    member.get().access().adoptAll(listed, listed.notes().in("/"));
   }
 
   /** Adds a note to the list if another server has added it a moment ago. */
@@ -214,7 +150,7 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
     follower.catchUp();
   }
 
-  /** False until a new cluster has listed its shared storage. */
+  /** See {@link TreeFollower#hasTree}. */
   boolean hasTree() {
     return follower.hasTree(metadata.local());
   }
@@ -222,7 +158,7 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
   /** Lists have no drafts, and a needless list would delay the next one. */
   @Override
   public void changed(RowChange change) {
-    if (change.isIn(Schema.PATHS) || change.isIn(Schema.STORAGE_LISTED)) {
+    if (change.isIn(Schema.PATHS)) {
       member.get().access().noteList().changed();
     }
   }
@@ -236,7 +172,6 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
 
   private void listChanged(List<String> moved, List<String> removed) {
     member.get().openNotes().moved(moved);
-    moved.forEach(member.get().cron()::moved);
     member.get().openNotes().listChanged();
     removed.forEach(member.get().cron()::unschedule);
   }
@@ -265,9 +200,7 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
 
   @Override
   public void requireRemovable() throws IOException {
-    if (listing.isEmpty()) {
-      NoteImport.requireComplete(metadata);
-    }
+    NoteImport.requireComplete(metadata);
   }
 
   /** The list of notes in this server's Zeppelin. */
@@ -283,18 +216,10 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
     return actions;
   }
 
-  /** Empty with own storage. */
-  Optional<SharedFiles> files() {
-    return files;
-  }
-
   @Override
   public void close() {
     watches.forEach(Watch::close);
     checks.close();
-    missing.ifPresent(MissingFiles::close);
-    schedules.close();
     leftovers.close();
-    mover.shutdownNow();
   }
 }

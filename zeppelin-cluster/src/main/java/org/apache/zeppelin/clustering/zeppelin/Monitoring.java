@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin;
 
-import org.apache.zeppelin.clustering.metadata.DiskState;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.runs.report.Outbox;
-import org.apache.zeppelin.clustering.storage.OwnStorage;
 import org.apache.zeppelin.clustering.zeppelin.monitoring.ClusterMetrics;
 import org.apache.zeppelin.clustering.zeppelin.monitoring.ReadinessCheck;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
@@ -26,9 +24,8 @@ final class Monitoring {
     attempt("Readiness", () -> new ReadinessCheck(services::readiness).register());
   }
 
-  static void publishMetrics(
-      ClusterServices services, ClusterMember member, SharedStorages storages) {
-    attempt("Metrics", () -> register(ClusterMetrics.ofZeppelin(), services, member, storages));
+  static void publishMetrics(ClusterServices services, ClusterMember member) {
+    attempt("Metrics", () -> register(ClusterMetrics.ofZeppelin(), services, member));
   }
 
   static void attempt(String what, Runnable publication) {
@@ -44,10 +41,7 @@ final class Monitoring {
   }
 
   private static void register(
-      ClusterMetrics metrics,
-      ClusterServices services,
-      ClusterMember member,
-      SharedStorages storages) {
+      ClusterMetrics metrics, ClusterServices services, ClusterMember member) {
     Metadata metadata = services.metadata();
     metrics.servers(
         metadata::status,
@@ -55,8 +49,7 @@ final class Monitoring {
         () -> metadata.local().sessions().size(),
         services.commits());
     metrics.health(services.servers().operations(), services::certificateRemaining);
-    metrics.disks(
-        disk -> services.diskHangs(disk) || (disk.equals(DiskState.NOTES) && storages.hangs()));
+    metrics.disks(services::diskHangs);
     metrics.notes(
         () -> member.openNotes().owners().owned().size(),
         member.browsers()::count,
@@ -66,10 +59,10 @@ final class Monitoring {
     metrics.runs(member.runCounts(), () -> member.webhook().map(Outbox::failures).orElse(0L));
     services
         .storage()
-        .flatMap(OwnStorage::mirror)
+        .mirror()
         .ifPresent(mirror -> metrics.mirror(mirror::delay, () -> mirror.state().failures));
     member.remoteCopy().ifPresent(copy -> metrics.copy(copy::status));
-    services.storage().ifPresent(own -> metrics.storage(own::state, own::freeBytes));
-    services.storage().ifPresent(own -> metrics.backups(own::backups, System::currentTimeMillis));
+    metrics.storage(services.storage()::state, services.storage()::freeBytes);
+    metrics.backups(services.storage()::backups, System::currentTimeMillis);
   }
 }

@@ -249,7 +249,6 @@ final class NoteGateway implements ClusterNotes {
   @Override
   public void requireOwned(String noteId) throws IOException {
     joined.await().openNotes().owners().requireOwned(noteId);
-    joined.await().openNotes().writer().confirm(noteId);
   }
 
   @Override

@@ -2,15 +2,10 @@
 package org.apache.zeppelin.clustering.zeppelin;
 
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.saves.RefusalException;
 import org.apache.zeppelin.clustering.storage.remote.RemoteCopy;
-import org.apache.zeppelin.notebook.Note;
-import org.apache.zeppelin.notebook.Paragraph;
 import org.apache.zeppelin.notebook.exception.CorruptedNoteException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,9 +38,10 @@ final class NoteReload {
         return Optional.of(RefusalException.reloadOfBothChanged());
       }
       // Zeppelin itself reports a damaged note that is not in memory.
-      return member.localNotes().inMemory(noteId).isPresent() && !replaces() && fileHasOtherCode()
-          ? Optional.of(RefusalException.reloadDuringUse())
-          : Optional.empty();
+      if (member.localNotes().inMemory(noteId).isPresent()) {
+        replaceUnlessUsed();
+      }
+      return Optional.empty();
     } catch (CorruptedNoteException e) {
       // Its message quotes the whole file.
       LOGGER.warn("Damaged note not reloaded note={}", noteId);
@@ -61,7 +57,7 @@ final class NoteReload {
     return copy.isEmpty() || member.imports().inRequest(() -> copy.get().reload(noteId));
   }
 
-  private boolean replaces() throws IOException {
+  private void replaceUnlessUsed() throws IOException {
     try {
       if (member.localNotes().idle(noteId)) {
         member.openNotes().whileAlone(noteId, WAIT_MILLIS, this::replace);
@@ -72,7 +68,6 @@ final class NoteReload {
       }
       LOGGER.debug("Note in use is not reloaded note={}", noteId, e);
     }
-    return began;
   }
 
   private void replace() throws IOException {
@@ -83,37 +78,5 @@ final class NoteReload {
       // Otherwise the next change of each page would look like an interruption.
       member.contexts().continueRounds(noteId, rounds);
     }
-  }
-
-  /** False if a save is due or has passed meanwhile: it gives the file the code in memory. */
-  private boolean fileHasOtherCode() throws IOException {
-    Optional<List<String>> saved = savedCode();
-    return !member.hasOwnStorage()
-        && saved.isPresent()
-        && !member.localNotes().stored(noteId).map(NoteReload::code).equals(saved)
-        && savedCode().equals(saved);
-  }
-
-  private Optional<List<String>> savedCode() throws IOException {
-    try {
-      return member
-          .localNotes()
-          .inMemory(noteId)
-          .map(NoteReload::code)
-          .filter(code -> !member.saver().isUnsaved(noteId));
-    } catch (IndexOutOfBoundsException e) {
-      // Another request is removing a paragraph.
-      return Optional.empty();
-    }
-  }
-
-  /** Without results, forms and settings, which a run changes between its saves. */
-  private static List<String> code(Note note) {
-    List<String> code = new ArrayList<>();
-    for (int i = 0; i < note.getParagraphCount(); i++) {
-      Paragraph paragraph = note.getParagraph(i);
-      code.addAll(Arrays.asList(paragraph.getId(), paragraph.getTitle(), paragraph.getText()));
-    }
-    return code;
   }
 }

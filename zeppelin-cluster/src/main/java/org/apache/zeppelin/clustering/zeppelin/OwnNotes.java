@@ -19,12 +19,13 @@ import org.apache.zeppelin.clustering.install.FormerDirectory;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.reconcile.Task;
+import org.apache.zeppelin.clustering.storage.remote.DirectoryFiles;
+import org.apache.zeppelin.clustering.storage.remote.RemoteFiles;
 import org.apache.zeppelin.clustering.storage.transfer.ImportMarker;
 import org.apache.zeppelin.clustering.storage.transfer.RestoredMetadata;
 import org.apache.zeppelin.clustering.threads.ThreadFlag;
 import org.apache.zeppelin.clustering.words.Words;
 import org.apache.zeppelin.clustering.zeppelin.access.VisibleVersions;
-import org.apache.zeppelin.clustering.zeppelin.config.StorageChoice;
 import org.apache.zeppelin.clustering.zeppelin.notes.FormerNotes;
 import org.apache.zeppelin.clustering.zeppelin.notes.GitHistory;
 import org.apache.zeppelin.clustering.zeppelin.notes.NoteImport;
@@ -33,20 +34,18 @@ import org.apache.zeppelin.clustering.zeppelin.notes.PluginFiles;
 import org.apache.zeppelin.clustering.zeppelin.notes.RemoteImport;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
+import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.apache.zeppelin.conf.ZeppelinConfiguration.ConfVars;
 import org.apache.zeppelin.notebook.repo.NotebookRepo;
 
-/**
- * Replaces Zeppelin's storages of notes by the disks of the servers, unless the cluster has a
- * shared storage. Any thread may call.
- */
+/** Replaces Zeppelin's storages of notes by the disks of the servers. Any thread may call. */
 @TouchesZeppelin("replace the storage of notes")
 final class OwnNotes {
 
   private final ClusterServices services;
   private final ZeppelinRelease zeppelin;
   private final ThreadFlag kept;
-  private final Optional<VisibleVersions> versions;
+  private final VisibleVersions versions;
   private final Supplier<ClusterMember> member;
   private final List<Task> tasks = new CopyOnWriteArrayList<>();
   private volatile OwnNotebookRepo repo;
@@ -59,17 +58,13 @@ final class OwnNotes {
       ClusterServices services,
       ZeppelinRelease zeppelin,
       ThreadFlag kept,
-      Optional<VisibleVersions> versions,
+      VisibleVersions versions,
       Supplier<ClusterMember> member) {
     this.services = services;
     this.zeppelin = zeppelin;
     this.kept = kept;
     this.versions = versions;
     this.member = member;
-  }
-
-  boolean enabled() {
-    return services.storage().isPresent();
   }
 
   /** Call this when Zeppelin opens a Git storage, before {@link #replace}. */
@@ -81,27 +76,33 @@ final class OwnNotes {
    * @param storages the storages that Zeppelin's settings name; only the first one is imported
    */
   void replace(List<NotebookRepo> storages) {
-    if (enabled()) {
-      repo =
-          new OwnNotebookRepo(
-              services.storage().get(),
-              versions.orElseThrow(),
-              zeppelin,
-              storages.get(0),
-              () -> member.get().openNotes().writer(),
-              () -> member.get().saver(),
-              () -> member.get().contexts().current().requester());
-      storages.clear();
-      storages.add(repo.forZeppelin());
-      if (services.settings().allowsRemoteCopy() && importsNothingYet()) {
-        requireRoom(remoteImport());
-      }
+
+    repo =
+        new OwnNotebookRepo(
+            services.storage(),
+            versions,
+            zeppelin,
+            storages.get(0),
+            () -> member.get().openNotes().writer(),
+            () -> member.get().saver(),
+            () -> member.get().contexts().current().requester());
+    storages.clear();
+    storages.add(repo.forZeppelin());
+    if (services.settings().storage().allowsCopy() && importsNothingYet()) {
+      requireRoom(remoteImport());
     }
   }
 
-  /** The remote storage. Call this only if the settings name one. */
-  PluginFiles files() {
-    return new PluginFiles(repo.former(), services.settings().zeppelin());
+  /** Call this only if the storage is remote, or has the copy. */
+  RemoteFiles files() {
+    ZeppelinConfiguration configuration = services.settings().zeppelin();
+    Charset encoding = Charset.forName(configuration.getString(ConfVars.ZEPPELIN_ENCODING));
+    return services
+        .settings()
+        .storage()
+        .copyDirectory()
+        .<RemoteFiles>map(directory -> new DirectoryFiles(directory, encoding))
+        .orElseGet(() -> new PluginFiles(repo.former(), configuration));
   }
 
   private RemoteImport remoteImport() {
@@ -112,7 +113,7 @@ final class OwnNotes {
   private boolean importsNothingYet() {
     try {
       return !services.report().wasCompared(FormerPermissions.FILE)
-          && services.settings().formerDirectory().isEmpty()
+          && services.settings().storage().formerDirectory().isEmpty()
           && services.metadata().latest().versions(Schema.CONTENTS).isEmpty()
           && !NoteImport.isComplete(services.metadata());
     } catch (MetadataException e) {
@@ -146,65 +147,58 @@ final class OwnNotes {
                   + Settings.NOTES_FREE_MIN_BYTES
                   + ", and "
                   + Words.size(free)
-                  + " are free. Use a larger disk. Or set "
-                  + Settings.NOTES_STORAGE
-                  + "=shared on all servers"
-                  + (StorageChoice.beganOwn(services.config())
-                      ? ", and move their " + Settings.DIR + " aside: it has no notes yet"
-                      : "")));
+                  + " are free. Use a larger disk"));
     }
   }
 
   /** Starts to import the notes of the former storage. Call this when this server has joined. */
   void joined() {
-    if (repo != null) {
-      ClusterMember joined = member.get();
-      repo.afterRead(
-          (note, json) -> {
-            // A claim or a newer text replaces the note in memory, also during a request.
-            if (joined.openNotes().unowned().isBeingRead(note.getId())) {
-              joined.localNotes().users().parsed(note, json);
-            }
-          });
-      Optional<Path> directory = services.settings().formerDirectory();
-      String encoding = services.settings().zeppelin().getString(ConfVars.ZEPPELIN_ENCODING);
-      Path conf = Path.of(services.settings().zeppelin().getConfigFSDir(true));
-      boolean remote = services.settings().allowsRemoteCopy();
-      if (remote && directory.isPresent()) {
-        // Zeppelin has not opened the directory of the backup.
-        history =
-            new GitHistory(
-                directory.filter(it -> Files.exists(it.resolve(".git"))),
-                Charset.forName(encoding));
-      }
-      FormerNotes former = new FormerNotes(repo, history, directory, Charset.forName(encoding));
-      former.locksWith(joined.access()::lockUnrecorded);
-      if (services.settings().hasRemoteStorage()) {
-        former.listsIn(files());
-      }
-      if (remote) {
-        former.with(remoteImport());
-      }
-      NoteImport imports =
-          new NoteImport(
-              services.metadata(),
-              services.servers(),
-              repo,
-              joined.openNotes().claimer(),
-              joined.access(),
-              former,
-              joined.cron(),
-              services.report(),
-              new RestoredMetadata(services.metadata(), conf));
-      directory.ifPresent(this::watch);
-      boolean runsContinue = joined.interpreters().plain().found();
-      tasks.add(imports.start(runsContinue ? kept : new ThreadFlag()));
+
+    ClusterMember joined = member.get();
+    repo.afterRead(
+        (note, json) -> {
+          // A claim or a newer text replaces the note in memory, also during a request.
+          if (joined.openNotes().unowned().isBeingRead(note.getId())) {
+            joined.localNotes().users().parsed(note, json);
+          }
+        });
+    Optional<Path> directory = services.settings().storage().formerDirectory();
+    String encoding = services.settings().zeppelin().getString(ConfVars.ZEPPELIN_ENCODING);
+    Path conf = Path.of(services.settings().zeppelin().getConfigFSDir(true));
+    boolean remote = services.settings().storage().allowsCopy();
+    if (remote && directory.isPresent()) {
+      // Zeppelin has not opened the directory of the backup.
+      history =
+          new GitHistory(
+              directory.filter(it -> Files.exists(it.resolve(".git"))), Charset.forName(encoding));
     }
+    FormerNotes former = new FormerNotes(repo, history, directory, Charset.forName(encoding));
+    former.locksWith(joined.access()::lockUnrecorded);
+    if (remote || services.settings().storage().isRemote()) {
+      former.listsIn(files());
+    }
+    if (remote) {
+      former.with(remoteImport());
+    }
+    NoteImport imports =
+        new NoteImport(
+            services.metadata(),
+            services.servers(),
+            repo,
+            joined.openNotes().claimer(),
+            joined.access(),
+            former,
+            joined.cron(),
+            services.report(),
+            new RestoredMetadata(services.metadata(), conf));
+    directory.ifPresent(this::watch);
+    boolean runsContinue = joined.interpreters().plain().found();
+    tasks.add(imports.start(runsContinue ? kept : new ThreadFlag()));
   }
 
-  /** Empty if the servers share a storage. */
-  Optional<OwnNotebookRepo> repo() {
-    return Optional.ofNullable(repo);
+  /** Null until Zeppelin has opened its storages. */
+  OwnNotebookRepo repo() {
+    return repo;
   }
 
   /** Starts to report files that appear in the imported directory. */

@@ -44,12 +44,11 @@ final class RenamedUsers {
       }
     }
     member.localNotes().users().forget(noteId, rename.from);
-    if (member.hasOwnStorage()) {
-      Optional<String> successor = Optional.of(rename.to).filter(any -> !rename.handOver);
-      member
-          .history()
-          .changeReaders(noteId, version -> VersionReaders.rename(version, rename.from, successor));
-    }
+
+    Optional<String> successor = Optional.of(rename.to).filter(any -> !rename.handOver);
+    member
+        .history()
+        .changeReaders(noteId, version -> VersionReaders.rename(version, rename.from, successor));
     member
         .access()
         .permissions()

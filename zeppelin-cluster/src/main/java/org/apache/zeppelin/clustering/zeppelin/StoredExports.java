@@ -6,16 +6,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.heap.HeapRoom;
-import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.hooks.BodyParts;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.storage.OwnStorage;
 import org.apache.zeppelin.clustering.zeppelin.notes.ExportBody;
 import org.apache.zeppelin.clustering.zeppelin.notes.RestGateway;
 import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinNotes;
-import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
 
 /**
  * Exports a note from its storage if it cannot be loaded, or if Zeppelin's copies of its text could
@@ -24,13 +22,13 @@ import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
 @TouchesZeppelin("be the storage of notes")
 final class StoredExports implements RestGateway.Exports {
 
-  private final ClusterServices services;
-  private final SharedStorages shared;
+  private final OwnStorage storage;
+  private final Path directory;
   private final JoinedMember joined;
 
-  StoredExports(ClusterServices services, SharedStorages shared, JoinedMember joined) {
-    this.services = services;
-    this.shared = shared;
+  StoredExports(OwnStorage storage, Path directory, JoinedMember joined) {
+    this.storage = storage;
+    this.directory = directory;
     this.joined = joined;
   }
 
@@ -38,7 +36,7 @@ final class StoredExports implements RestGateway.Exports {
   public Optional<BodyParts> body(String noteId) throws IOException {
     ZeppelinNotes notes = joined.await().localNotes();
     if (!notes.listed(noteId)
-        || (length(noteId) <= HeapRoom.OWN.maxCopiedBytes()
+        || (storage.length(noteId) <= HeapRoom.OWN.maxCopiedBytes()
             && notes.inMemory(noteId).isPresent())) {
       return Optional.empty();
     }
@@ -55,22 +53,6 @@ final class StoredExports implements RestGateway.Exports {
 
   private Optional<BodyParts> stored(String noteId) throws IOException {
     joined.await().saver().flush(noteId);
-    Path directory = services.settings().config().get(Settings.DIR);
-    if (services.storage().isPresent()) {
-      return Optional.of(new ExportBody(services.storage().get().stream(noteId), UTF_8, directory));
-    }
-    Streamed file =
-        shared.stream(noteId)
-            .orElseThrow(
-                () ->
-                    new IOException(
-                        "The note cannot be loaded. Ask an administrator for its file in the storage"));
-    return Optional.of(new ExportBody(file, shared.encoding(), directory));
-  }
-
-  private long length(String noteId) throws IOException {
-    return services.storage().isPresent()
-        ? services.storage().get().length(noteId)
-        : shared.stream(noteId).map(Streamed::length).orElse(0L);
+    return Optional.of(new ExportBody(storage.stream(noteId), UTF_8, directory));
   }
 }

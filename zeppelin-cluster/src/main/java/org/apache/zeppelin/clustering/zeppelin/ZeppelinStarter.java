@@ -14,7 +14,6 @@ import org.apache.zeppelin.clustering.zeppelin.config.MenuEntry;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ConfinedLaunches;
 import org.apache.zeppelin.clustering.zeppelin.release.Releases;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
-import org.apache.zeppelin.clustering.zeppelin.services.SharedClusterException;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 
 /** Creates and starts the module if Zeppelin's settings enable the cluster. */
@@ -46,22 +45,15 @@ public final class ZeppelinStarter implements ClusterStarter {
     StartCheck.require(Releases.presentVersion(), getClass().getClassLoader());
     IdleWebThreads.setDefaultTimeout(configuration);
     ClusterSettings settings = ClusterSettings.read(configuration);
-    if (module == null) {
-      MenuEntry.add(configuration, settings.config().get(Settings.PAGE_FAILOVER));
-    }
+    MenuEntry.add(configuration, settings.config().get(Settings.PAGE_FAILOVER));
     new ConfinedLaunches(configuration, settings.config()).moveSearchIndex();
     module = ClusterModule.create(settings, zeppelin);
     return Optional.of(module);
   }
 
   @Override
-  public boolean start() {
-    try {
-      module.start();
-    } catch (SharedClusterException e) {
-      module.shutdown();
-      return false;
-    }
+  public void start() {
+    module.start();
     CompletableFuture<Void> end = new CompletableFuture<>();
     Runnable shutdown =
         () -> {
@@ -73,6 +65,5 @@ public final class ZeppelinStarter implements ClusterStarter {
         };
     Runtime.getRuntime().addShutdownHook(new Thread(shutdown, "zeppelin-cluster-shutdown"));
     HadoopShutdown.awaits(end);
-    return true;
   }
 }

@@ -17,7 +17,6 @@ import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.notes.AnyNotes;
-import org.apache.zeppelin.clustering.notes.StorageFence;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
 import org.apache.zeppelin.clustering.notes.forwarding.RemoteBrowser;
 import org.apache.zeppelin.clustering.servers.Peers;
@@ -48,7 +47,6 @@ public abstract class PermissionServers {
               node.servers,
               new Peers(node.metadata, node.clients),
               new AnyNotes(),
-              new StorageFence(node.metadata),
               Mockito.mock(RemoteBrowser.Factory.class),
               call -> {
                 throw new IllegalStateException("no REST here");

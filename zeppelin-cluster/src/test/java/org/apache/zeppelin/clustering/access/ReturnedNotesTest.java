@@ -102,7 +102,7 @@ public class ReturnedNotesTest {
     create("c", PRIVATE);
     assertEquals(LOCKED, remove("c").atReload("c", NO_FILE, false));
 
-    metadata = new InMemoryMetadata(Format.UNDERSTOOD_SHARED);
+    metadata = new InMemoryMetadata(Format.LAST_SHARED);
     create("a", PRIVATE);
     create("b", OPEN);
     assertEquals(LOCKED, remove("a").atReload("a", NO_FILE, false));
@@ -133,18 +133,6 @@ public class ReturnedNotesTest {
   @Test
   public void nothingIsLockedWithoutLogins() {
     assertEquals(PUBLIC, new ReturnedNotes(metadata.local(), false).atReload("a", NO_FILE, true));
-  }
-
-  @Test
-  public void aStampedFileInASharedStorageIsLockedUnlessTheFirstStartFindsItsEntry() {
-    FormerPermissions file = new FormerPermissions(Map.of("a", OPEN), Map.of());
-    ReturnedNotes first = new ReturnedNotes(metadata.local(), true, id -> true);
-    assertEquals(OPEN, first.atImport("a", file, PUBLIC));
-    assertEquals(FormerPermissions.LOCKED, first.atImport("b", file, PUBLIC));
-    metadata.apply(Commands.put(Keys.STORAGE_LISTED, EntryValue.lock(new LockEntry("a", ""))));
-    ReturnedNotes later = new ReturnedNotes(metadata.local(), true, id -> true);
-    assertEquals(LOCKED, later.atImport("b", file, PUBLIC));
-    assertEquals(LOCKED, later.atReload("b", file, false));
   }
 
   @Test

@@ -15,9 +15,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.metadata.AppliedLog;
 import org.apache.zeppelin.clustering.metadata.MetadataStatus;
-import org.apache.zeppelin.clustering.metadata.Schema;
-import org.apache.zeppelin.clustering.metadata.records.Flag;
-import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.reconcile.ManualReconciler;
 import org.junit.Before;
 import org.junit.Test;
@@ -77,11 +74,11 @@ public class StoredSchedulesTest implements StoredSchedules.Notes {
     log.save(noteId);
   }
 
-  private void start(boolean own) {
+  private void start() {
     scheduler.clear();
     reads.clear();
     clock = new ManualReconciler();
-    schedules = new StoredSchedules(log.metadata(), clock.reconciler, own, this);
+    schedules = new StoredSchedules(log.metadata(), clock.reconciler, this);
     schedules.start();
     clock.pass(2_000);
   }
@@ -92,9 +89,9 @@ public class StoredSchedulesTest implements StoredSchedules.Notes {
 
   @Test
   public void onlyTheFirstStartReadsAllNotes() {
-    start(true);
+    start();
     assertEquals(NOTES, reads.size());
-    start(true);
+    start();
     assertRead("n5");
     assertEquals(Map.of("n5", "daily"), scheduler);
   }
@@ -102,7 +99,7 @@ public class StoredSchedulesTest implements StoredSchedules.Notes {
   /** Servers of earlier releases save notes without a word about their schedules. */
   @Test
   public void aSnapshotReadsTheNotesThatWereSavedMeanwhile() {
-    start(true);
+    start();
     save("n5", null);
     save("n6", "hourly");
     reads.clear();
@@ -110,13 +107,13 @@ public class StoredSchedulesTest implements StoredSchedules.Notes {
     clock.pass(2_000);
     assertEquals(Set.of("n5", "n6"), Set.copyOf(reads));
     assertEquals(Map.of("n6", "hourly"), scheduler);
-    start(true);
+    start();
     assertRead("n6");
   }
 
   @Test
   public void theLeaderKeepsTheListCompleteWithoutSchedulingCopies() {
-    start(true);
+    start();
     when(status.leading()).thenReturn(true);
     save("copy", "daily");
     for (int i = 10; i < NOTES; i++) {
@@ -124,15 +121,15 @@ public class StoredSchedulesTest implements StoredSchedules.Notes {
     }
     clock.pass(2_000);
     assertEquals(Set.of("n5"), scheduler.keySet());
-    start(true);
+    start();
     assertRead("copy", "n5");
   }
 
   @Test
   public void anUnreadableNoteKeepsItsSchedule() {
     unreadable.add("n5");
-    start(true);
-    start(true);
+    start();
+    start();
     assertEquals(Map.of(), scheduler);
     unreadable.clear();
     clock.pass(10_000);
@@ -140,23 +137,9 @@ public class StoredSchedulesTest implements StoredSchedules.Notes {
   }
 
   @Test
-  public void withASharedStorageASnapshotReadsTheNotesThatWereOpen() {
-    log.commit(Schema.OPENED_NOTES.put("n1", Flag.SET));
-    log.claim("n2");
-    start(false);
-    assertRead();
-    log.remove(Keys.note("n2"));
-    log.commit(Schema.OPENED_NOTES.put("n5", Flag.SET));
-    schedules.missed();
-    clock.pass(2_000);
-    assertRead("n2", "n5");
-    assertEquals(Map.of("n5", "daily"), scheduler);
-  }
-
-  @Test
   public void aNoteThatFillsTheHeapStopsNoOtherSchedule() {
     save("n1", "too large");
-    start(true);
+    start();
     clock.pass(30_000);
     assertEquals(Map.of("n5", "daily"), scheduler);
     assertEquals(List.of("schedule n1"), clock.reported());

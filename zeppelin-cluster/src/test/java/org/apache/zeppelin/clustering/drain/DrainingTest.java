@@ -5,8 +5,6 @@ import static org.junit.Assert.assertEquals;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.mock;
-import static org.mockito.Mockito.never;
-import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.when;
 
 import java.util.ArrayList;
@@ -106,7 +104,6 @@ public class DrainingTest {
     nanos.addAndGet(Draining.NOTES_NANOS);
     Await.until("the processes are moved", () -> processChecks.get() > 1);
     assertEquals(1, attempts.get());
-    verify(servers, never()).giveUp(any(), any());
   }
 
   @Test
@@ -134,6 +131,5 @@ public class DrainingTest {
     nanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(10 * WAIT_MILLIS));
     int before = attempts.get();
     Await.until("further attempts", () -> attempts.get() > before + 2);
-    verify(servers, never()).giveUp(any(), any());
   }
 }

@@ -4,7 +4,6 @@ package org.apache.zeppelin.clustering.hooks;
 import static org.junit.Assert.assertEquals;
 import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
 import static org.mockito.Mockito.mock;
-import static org.mockito.Mockito.when;
 
 import java.lang.reflect.Field;
 import java.util.List;
@@ -40,11 +39,9 @@ public class IdentityHooksTest {
     repos.set(storages, List.of(new Copied()));
     hooks.weave(type);
     Cluster cluster = mock(Cluster.class, RETURNS_DEEP_STUBS);
-    when(cluster.storages().place("copy", "/copy")).thenReturn("/former");
     hooks.call(cluster);
     Note note = storages.get("copy", "/copy", AuthenticationInfo.ANONYMOUS);
     assertEquals("copy", note.getId());
-    assertEquals("/copy", note.getPath());
     hooks.after();
     assertEquals("original", storages.get("copy", "/copy", AuthenticationInfo.ANONYMOUS).getId());
   }

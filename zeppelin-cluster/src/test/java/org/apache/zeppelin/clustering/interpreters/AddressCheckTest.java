@@ -45,7 +45,7 @@ public class AddressCheckTest {
   private static final Application SEEN = new Application("0", Set.of(), State.RUNNING, "", "", "");
 
   private final LocalInterpreters local = mock(LocalInterpreters.class);
-  private InMemoryMetadata metadata = new InMemoryMetadata(Format.UNDERSTOOD_SHARED);
+  private InMemoryMetadata metadata = new InMemoryMetadata(Format.UNDERSTOOD);
   private Row<ProcessEntry> entry;
 
   private void launch(long pid, String launcher) {

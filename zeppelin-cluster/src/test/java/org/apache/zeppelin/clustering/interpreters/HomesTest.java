@@ -415,23 +415,6 @@ public class HomesTest {
   }
 
   @Test
-  public void withASharedStorageAnEarlyRunDoesNotDecideAndALaterServerTakesNothing()
-      throws IOException {
-    GroupRequest request = byHand("ann", "N", SHARED);
-    metadata.setOwners("N", "ann");
-    assertEquals("c", start(request));
-    entries.bringFirst("a:1", List.of("N"));
-    assertEquals("a", start(request));
-
-    entries.release(any -> true);
-    assertEquals("c", start(request));
-    members.add("d:1");
-    server("d", ServerState.ONLINE, 0, 0);
-    entries.bringFirst("d:1", List.of("N"));
-    assertEquals("c", start(request));
-  }
-
-  @Test
   public void aHomeYieldsWhileItHasNoProcessSlot() throws IOException {
     bring("a", "N", "ann");
     for (int i = 0; i < SLOTS; i++) {

@@ -53,7 +53,7 @@ final class SimulatedHistory {
 
   static SimulatedHistory create(Random random) {
     SimulatedHistory created = new SimulatedHistory(MetadataState.empty(), random, false);
-    created.append(List.of(Commands.raise(Format.UNDERSTOOD_SHARED, "test")));
+    created.append(List.of(Commands.raise(Format.UNDERSTOOD, "test")));
     created.append(
         List.of(
             Commands.put(Keys.IDENTITY, EntryValue.lock(new LockEntry(IDENTITY.toString(), ""))),

@@ -56,7 +56,7 @@ public class SchemaDocumentedTest {
       ends.add(table.sessionTie == Table.SessionTie.ALWAYS ? "session" : "session (some rows)");
     }
     if (table.noteTie != null) {
-      ends.add(table.noteTie.test(Format.UNDERSTOOD_SHARED) ? "note" : "note (own storage)");
+      ends.add("note");
     }
     return String.join(", ", ends);
   }

@@ -36,15 +36,12 @@ public class UnusedNotesTest {
       when(mock(Servers.class).operations()).thenReturn(new Operations(() -> 0)).getMock();
   private final LocalNotes notes = mock(LocalNotes.class);
   private final NoteClaims claims = new NoteClaims(servers::session);
-  private final StorageFence fence = new StorageFence(metadata);
-  private final NoteWriter writer =
-      new NoteWriter(claims, fence, (session, reason) -> {}, 0, System::nanoTime);
+  private final NoteWriter writer = new NoteWriter(claims, 0, System::nanoTime);
   private final NoteClaimer claimer =
       new NoteClaimer(
           metadata,
           servers,
           notes,
-          fence,
           claims,
           writer,
           new NoteReleaser(

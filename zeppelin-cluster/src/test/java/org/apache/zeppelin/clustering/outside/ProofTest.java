@@ -30,7 +30,7 @@ public class ProofTest {
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
 
-  private final InMemoryMetadata metadata = new InMemoryMetadata(Format.UNDERSTOOD_SHARED);
+  private final InMemoryMetadata metadata = new InMemoryMetadata(Format.UNDERSTOOD);
 
   private static Moment change(InMemoryMetadata cluster) {
     cluster.setOwners("note");

@@ -68,9 +68,6 @@ public class DeferredServiceTest {
     assertEquals(
         "server a:1 is still starting",
         assertThrows(UnavailableException.class, calls::noteJobs).getMessage());
-    assertEquals(
-        "server a:1 does not keep notes on its disk (zeppelin.cluster.notes.storage)",
-        assertThrows(UnavailableException.class, calls::segmentsComplete).getMessage());
   }
 
   @Test

@@ -18,39 +18,26 @@ import org.junit.Before;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
-import org.junit.runner.RunWith;
 import org.junit.runners.Parameterized;
 
-/** Tests which of thousands of notes a server indexes, with both storages. */
-@RunWith(Parameterized.class)
+/** Tests which of thousands of notes a server indexes. */
 public class IndexFollowerTest {
 
   private static final int NOTES = 2_000;
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
 
-  private final boolean own;
   private final AppliedLog log = new AppliedLog();
   private final List<String> indexed = new ArrayList<>();
   private final Set<String> unreadable = new HashSet<>();
   private final Set<String> inUse = new HashSet<>();
   private IndexFollower follower;
 
-  public IndexFollowerTest(boolean own) {
-    this.own = own;
-  }
-
   @Parameterized.Parameters(name = "own={0}")
-  public static List<Boolean> storages() {
-    return List.of(true, false);
-  }
-
   @Before
   public void openAllNotesButOne() throws IOException {
-    if (own) {
-      log.useOwnStorage();
-      log.save("imported");
-    }
+    log.useOwnStorage();
+    log.save("imported");
     log.permit("imported");
     for (int i = 0; i < NOTES; i++) {
       log.permit("n" + i);
@@ -77,9 +64,7 @@ public class IndexFollowerTest {
   private void edit(String noteId) {
     log.claim(noteId);
     log.commit(Schema.OPENED_NOTES.put(noteId, Flag.SET));
-    if (own) {
-      log.save(noteId);
-    }
+    log.save(noteId);
   }
 
   private void release(String noteId) {

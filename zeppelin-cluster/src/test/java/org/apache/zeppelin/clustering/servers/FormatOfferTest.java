@@ -2,7 +2,6 @@
 package org.apache.zeppelin.clustering.servers;
 
 import static org.junit.Assert.assertEquals;
-import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 
 import java.nio.charset.StandardCharsets;
@@ -105,9 +104,9 @@ public class FormatOfferTest {
   @Test
   public void olderDataAreRaisedAfterACrashOfAllServers() throws Exception {
     openSessionOfRelease040("a:1");
-    assertEquals(Optional.empty(), offer(lead(), Format.UNDERSTOOD_SHARED));
-    assertEquals(Optional.empty(), offer(second, Format.UNDERSTOOD_SHARED));
-    assertEquals(Format.UNDERSTOOD_SHARED, cluster.view().format().number());
+    assertEquals(Optional.empty(), offer(lead(), Format.LAST_SHARED));
+    assertEquals(Optional.empty(), offer(second, Format.LAST_SHARED));
+    assertEquals(Format.LAST_SHARED, cluster.view().format().number());
   }
 
   @Test
@@ -125,14 +124,5 @@ public class FormatOfferTest {
     cluster.apply(List.of(Commands.raise(Format.HISTORIES, "0.5.0")));
 
     assertEquals(Optional.empty(), offer(second, Format.UNDERSTOOD));
-  }
-
-  @Test
-  public void ownNotesAreNotRaisedToTheFormatOfASharedStorage() {
-    byte[] shared = (Format.SITES + " a:1").getBytes(StandardCharsets.UTF_8);
-    Format own = new Format(Format.PATCHES, "0.1.0");
-
-    assertThrows(
-        MetadataException.class, () -> new FormatOffers().answer(shared, own, List.of("a:1")));
   }
 }

@@ -247,22 +247,19 @@ public class ServersTest {
 
   /** The lease never ends here, like that of a machine whose clocks stood still. */
   @Test
-  public void aConfirmationNeedsAMajorityAndAnOpenSession() throws Exception {
+  public void aConfirmationNeedsAMajority() throws Exception {
     Servers a = join(A, PATIENT);
     Servers b = join(B, PATIENT);
     cluster.elect(A);
     b.start();
     eventually(() -> b.session().isPresent() && a.loads().getServersSize() == 1);
     String session = b.requireSession();
-    assertTrue(b.confirm(session));
+    b.confirmedTime(session);
     assertEquals(100, a.loads().getServers().get(0).getLoad().getMemoryCapacity());
 
     cluster.cutOff(B);
     assertEquals(session, b.requireSession());
-    assertThrows(MetadataUnavailableException.class, () -> b.confirm(session));
-    endSession(session);
-    cluster.reconnect(B);
-    assertFalse(b.confirm(session));
+    assertThrows(MetadataUnavailableException.class, () -> b.confirmedTime(session));
   }
 
   @Test

@@ -14,7 +14,6 @@ import org.apache.zeppelin.clustering.simulation.schedule.Trace;
 /** The running servers and their users. */
 final class Cluster implements Faults.Target<SimulatedServer> {
 
-  private static final int SERVERS = 3;
   private static final int USERS = 2;
 
   private final Scheduler scheduler = Scheduler.current();
@@ -33,9 +32,8 @@ final class Cluster implements Faults.Target<SimulatedServer> {
   }
 
   void start() {
-    for (int i = 0; i < SERVERS; i++) {
-      start("s" + i);
-    }
+    ServerDisks.mount();
+    ServerDisks.SERVERS.forEach(this::start);
   }
 
   private void start(String name) {
@@ -53,7 +51,7 @@ final class Cluster implements Faults.Target<SimulatedServer> {
   }
 
   boolean complete() {
-    return servers.size() == SERVERS;
+    return servers.size() == ServerDisks.SERVERS.size();
   }
 
   @Override

@@ -17,7 +17,6 @@ import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.EntryCommands;
-import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.raft.SimulatedLog;
@@ -43,7 +42,7 @@ final class CopyServer extends Member implements CopiedNotes {
   private final PermissionFollower permissions;
 
   CopyServer(SimulatedLog log, SimulatedBucket bucket) {
-    super(log, Format.UNDERSTOOD, () -> Scheduler.current().broken("The metadata has stopped"));
+    super(log);
     Config settings =
         Config.DEFAULTS
             .with(Settings.NOTES_FORMER_CHECK_MS, 10_000L)

@@ -6,7 +6,7 @@ import org.apache.zeppelin.clustering.simulation.schedule.Scheduler;
 
 /** What must happen in a simulation. Otherwise, its success would mean little. */
 enum Covered {
-  // With own storage.
+  // In StorageScenario.
   SAVED_TYPING,
   CHANGE_COVERED_BY_AN_OPENING,
   REPEATED_CHANGE,
@@ -26,7 +26,7 @@ enum Covered {
   CANCEL_IN_A_SILENCE,
   JOB_OF_A_FORMER_OWNER,
 
-  // With a shared storage.
+  // In Scenario.
   SUCCEEDED_RUN,
   STEP_OF_A_FORMER_OWNER,
   HARMLESS_NEW_PROCESS,

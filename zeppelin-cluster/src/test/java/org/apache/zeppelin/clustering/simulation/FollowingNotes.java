@@ -4,7 +4,7 @@ package org.apache.zeppelin.clustering.simulation;
 import org.apache.zeppelin.clustering.notes.AnyNotes;
 import org.apache.zeppelin.clustering.notes.tree.TreeFollower;
 
-/** What a simulated Zeppelin does with either storage: its list of notes follows the log. */
+/** What each simulated Zeppelin does: its list of notes follows the log. */
 abstract class FollowingNotes extends AnyNotes {
 
   final TreeFollower follower;

@@ -3,21 +3,24 @@ package org.apache.zeppelin.clustering.simulation;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Fixed;
 import org.apache.zeppelin.clustering.config.Settings;
+import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.raft.SimulatedLog;
 import org.apache.zeppelin.clustering.metadata.raft.SimulatedMetadata;
 import org.apache.zeppelin.clustering.metadata.retry.RetryQueue;
 import org.apache.zeppelin.clustering.notes.LocalNotes;
 import org.apache.zeppelin.clustering.notes.OwnerAction;
-import org.apache.zeppelin.clustering.notes.StorageFence;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
 import org.apache.zeppelin.clustering.notes.forwarding.RemoteBrowser;
 import org.apache.zeppelin.clustering.probe.Probe;
@@ -36,21 +39,22 @@ import org.apache.zeppelin.clustering.simulation.schedule.Machine;
 import org.apache.zeppelin.clustering.simulation.schedule.Network;
 import org.apache.zeppelin.clustering.simulation.schedule.Scheduler;
 import org.apache.zeppelin.clustering.simulation.schedule.Trace;
+import org.apache.zeppelin.clustering.storage.OwnStorage;
+import org.apache.zeppelin.clustering.storage.transfer.FileNames;
 
-/**
- * What a simulated server has with either storage: metadata, a session, and the owners of notes.
- */
+/** What each simulated server has: metadata, a session, and the owners of notes. */
 abstract class Member {
 
   private static final String RELEASE = "simulated";
   private static final int PORT = 6000;
   private static final long IDLE_MILLIS = 10_000;
+  private static final long CALL_MILLIS = 10_000;
+  private static final int DISK_CALLS = 4;
 
   final LeaderSessions sessions;
   final SimulatedMetadata metadata;
   final Servers servers;
   final RetryQueue retries;
-  final StorageFence fence;
   final Peers peers;
 
   private final Machine machine = Scheduler.here();
@@ -58,13 +62,19 @@ abstract class Member {
   private Function<RestCall, RestAnswer> handler;
 
   /** Joins the log on the machine of the calling thread, as {@link SimulatedMetadata} describes. */
-  Member(SimulatedLog log, int format, Runnable stopped) {
+  Member(SimulatedLog log) {
     String host = machine.name();
     String id = host + ":" + PORT;
     Network network = Scheduler.current().network();
     Config settings = Config.DEFAULTS;
     sessions = new LeaderSessions(settings, (to, port) -> probe(network, to));
-    metadata = new SimulatedMetadata(log, id, sessions, format, stopped);
+    metadata =
+        new SimulatedMetadata(
+            log,
+            id,
+            sessions,
+            Format.UNDERSTOOD,
+            () -> Scheduler.current().broken("The metadata has stopped"));
     ServerIdentity identity =
         new ServerIdentity(id, host, PORT, PORT, machine.nanos(), List.of(), RELEASE, 1, 0);
     servers =
@@ -74,12 +84,28 @@ abstract class Member {
             Config.DEFAULTS
                 .with(Settings.SERVER, id)
                 .with(Settings.ADDR, List.of(id))
-                .with(Settings.DIR, SimulatedFiles.ROOT),
+                .with(Settings.DIR, Path.of("/unused")),
             metadata::commit);
-    fence = new StorageFence(metadata);
     peers =
         new Peers(
             metadata, new RpcClients(TestLimits.CLIENT, RpcSockets.plain(), System::nanoTime));
+  }
+
+  /** Opens the notes on the disk of this server. */
+  final OwnStorage openStorage(Supplier<MetadataView> newest) {
+    return new OwnStorage(
+        PlantedDefects.in(metadata, newest),
+        servers.reconciler(),
+        peers,
+        Config.DEFAULTS
+            .with(Settings.NOTES_FREE_MIN_BYTES, 0)
+            .with(Settings.CALL_TIMEOUT_MS, CALL_MILLIS)
+            .with(Settings.RPC_THREADS_MAX, 8 * DISK_CALLS)
+            .with(Settings.NOTES_COPY_DIR, Optional.empty()),
+        ServerDisks.directory(machine.name()),
+        Optional.empty(),
+        FileNames.PORTABLE,
+        servers.scheduleClock());
   }
 
   /** Call this once, with the server's Zeppelin. */
@@ -91,7 +117,6 @@ abstract class Member {
             servers,
             peers,
             notes,
-            fence,
             new NoBrowsers(),
             handler,
             retries::submit,

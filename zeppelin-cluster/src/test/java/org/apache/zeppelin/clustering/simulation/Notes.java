@@ -1,24 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.simulation;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import org.apache.zeppelin.clustering.simulation.schedule.Scheduler;
-import org.apache.zeppelin.clustering.simulation.schedule.Trace;
 
 /** The notes of a simulation. Anchors run and are never removed. Other notes come and go. */
 final class Notes {
 
   /** Only this folder is removed. */
   static final String TRASH = "/trash";
-
-  /** The ids of files that an administrator puts into the storage begin with this. */
-  static final String OUTSIDE = "x";
 
   private static final int ANCHORS = 3;
   private static final int FOLDERS = 4;
@@ -29,31 +20,17 @@ final class Notes {
   private final List<String> others = new ArrayList<>();
   private int ids;
 
-  /** Writes the first notes to the storage. */
-  void create() {
+  /** Chooses the ids of the first notes. */
+  List<String> first() {
+    List<String> noteIds = new ArrayList<>();
     for (int i = 0; i < ANCHORS; i++) {
-      write(ANCHOR + i);
+      noteIds.add(ANCHOR + i);
     }
     for (int i = 0; i < OTHERS; i++) {
-      addFile();
+      use(newId());
     }
-  }
-
-  /** Adds a file as an administrator does. */
-  void addFile() {
-    String noteId = OUTSIDE + ids++;
-    write(noteId);
-    use(noteId);
-  }
-
-  private void write(String noteId) {
-    Path file = SimulatedFiles.file(noteId, folder() + "/" + name(noteId));
-    try {
-      Files.createDirectories(file.getParent());
-      Files.write(file, new byte[0]);
-    } catch (IOException e) {
-      Trace.say("a server has deleted the empty folder of " + file);
-    }
+    noteIds.addAll(others);
+    return noteIds;
   }
 
   String newId() {
@@ -89,16 +66,5 @@ final class Notes {
   /** Returns the unique name, or sometimes one that other notes have too. */
   String name(String unique) {
     return !unique.startsWith(ANCHOR) && scheduler.random(4) == 0 ? "same" : unique;
-  }
-
-  /** The path of each note in the storage, by id. */
-  Map<String, String> stored() {
-    Map<String, String> paths = new TreeMap<>();
-    for (Path file : scheduler.disk().files(SimulatedFiles.ROOT).keySet()) {
-      if (SimulatedFiles.isNote(file)) {
-        paths.put(SimulatedFiles.noteId(file), SimulatedFiles.path(file));
-      }
-    }
-    return paths;
   }
 }

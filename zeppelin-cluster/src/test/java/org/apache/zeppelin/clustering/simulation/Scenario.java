@@ -37,12 +37,17 @@ public final class Scenario implements LongConsumer {
 
   @Override
   public void accept(long steps) {
-    scheduler.disk().listen(promises::stored, promises::deleted);
-    notes.create();
+
     cluster.start();
     await("a server has not started", cluster::complete);
     cluster.log().start();
-    await("the cluster has no tree", promises::hasTree);
+    await(
+        "a storage is not ready",
+        () -> cluster.servers().stream().allMatch(it -> it.storage.isUsable()));
+    SimulatedServer first = cluster.servers().iterator().next();
+    for (String noteId : notes.first()) {
+      on(first, () -> first.zeppelin().create(noteId, notes.folder() + "/" + noteId, "first"));
+    }
     changeBesideAPausedServer();
     removeBesideAnOwner();
     cluster.open();
@@ -63,12 +68,7 @@ public final class Scenario implements LongConsumer {
       scheduler.await(() -> false, TimeUnit.SECONDS.toNanos(1));
     }
     awaitNone(Schema.DRAFTS);
-    awaitNone(Schema.FILES);
-    // The file of a draft whose server was lost is in the tree after a reload.
-    SimulatedServer first = cluster.servers().iterator().next();
-    first.machine().start(() -> first.attempt(() -> first.zeppelin().reloadAll()));
-    await("a server's list of notes differs from the storage", this::allListTheStorage);
-    awaitNone(Schema.FILES);
+    await("a server's list of notes differs from the tree", this::allListTheTree);
     awaitNone(Schema.NOTE_CLAIMS);
   }
 
@@ -146,8 +146,8 @@ public final class Scenario implements LongConsumer {
         .allMatch(server -> promises.runs.allEnded(server.runs()));
   }
 
-  private boolean allListTheStorage() {
-    Map<String, String> stored = notes.stored();
+  private boolean allListTheTree() {
+    Map<String, String> stored = promises.newest().notes().in("/");
     return cluster.servers().stream().allMatch(server -> server.zeppelin().paths().equals(stored));
   }
 

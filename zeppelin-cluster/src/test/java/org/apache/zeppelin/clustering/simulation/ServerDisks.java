@@ -31,7 +31,12 @@ final class ServerDisks {
   private Optional<String> emptied = Optional.empty();
 
   ServerDisks() {
-    SERVERS.forEach(server -> disk.mount(device(server)));
+    mount();
+  }
+
+  /** Gives each server an empty disk. */
+  static void mount() {
+    SERVERS.forEach(server -> Scheduler.current().disk().mount(device(server)));
   }
 
   private static Path device(String server) {

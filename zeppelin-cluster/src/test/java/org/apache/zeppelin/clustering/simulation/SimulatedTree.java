@@ -13,14 +13,12 @@ final class SimulatedTree implements LocalTree {
   private final Runnable changed;
 
   /** The path of each note, by id. Replaced at each change. */
-  private volatile Map<String, String> paths;
+  private volatile Map<String, String> paths = Map.of();
 
   /**
-   * @param listing the notes that Zeppelin finds at its start
    * @param changed called after a change of the list
    */
-  SimulatedTree(Map<String, String> listing, Runnable changed) {
-    this.paths = listing;
+  SimulatedTree(Runnable changed) {
     this.changed = changed;
   }
 

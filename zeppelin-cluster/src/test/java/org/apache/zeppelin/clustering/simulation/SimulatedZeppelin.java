@@ -5,8 +5,6 @@ import com.google.gson.Gson;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -18,13 +16,11 @@ import org.apache.zeppelin.clustering.jobs.JobList;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
 import org.apache.zeppelin.clustering.notes.tree.ClusterTree;
-import org.apache.zeppelin.clustering.notes.tree.SharedFiles;
-import org.apache.zeppelin.clustering.notes.tree.StorageListing;
 import org.apache.zeppelin.clustering.notes.tree.TreeFollower;
 import org.apache.zeppelin.clustering.rpc.wire.RestAnswer;
 import org.apache.zeppelin.clustering.rpc.wire.RestCall;
 import org.apache.zeppelin.clustering.runs.RunCoordinator;
-import org.apache.zeppelin.clustering.simulation.schedule.Trace;
+import org.apache.zeppelin.clustering.storage.OwnStorage;
 
 /**
  * Simulates the parts of Zeppelin that notes need. Notes are in memory and are saved after each
@@ -44,11 +40,10 @@ final class SimulatedZeppelin extends FollowingNotes {
   private static final Gson GSON = new Gson();
 
   private final SimulatedTree list;
-  private final StorageListing listing;
+  private final OwnStorage storage;
   private final Promises promises;
   private final Map<String, Text> memory = new TreeMap<>();
   private ClusterTree tree;
-  private SharedFiles files;
   private Permissions permissions;
   private OpenNotes openNotes;
   private RunCoordinator runs;
@@ -78,35 +73,29 @@ final class SimulatedZeppelin extends FollowingNotes {
     }
   }
 
-  /** The JSON in the file of a note. An empty file is an empty note. */
+  /** The JSON of a note. */
   private static final class Stored {
     Map<String, Long> edits = Map.of();
     JobList.Saved jobs = new JobList.Saved();
     Set<String> running = Set.of();
 
     static Stored of(byte[] json) {
-      return json.length == 0
-          ? new Stored()
-          : GSON.fromJson(new String(json, StandardCharsets.UTF_8), Stored.class);
+      return GSON.fromJson(new String(json, StandardCharsets.UTF_8), Stored.class);
     }
   }
 
   SimulatedZeppelin(
-      SimulatedTree list, TreeFollower follower, StorageListing listing, Promises promises) {
+      SimulatedTree list, TreeFollower follower, OwnStorage storage, Promises promises) {
     super(follower);
     this.list = list;
-    this.listing = listing;
+    this.storage = storage;
     this.promises = promises;
   }
 
   void use(
-      ClusterTree clusterTree,
-      SharedFiles sharedFiles,
-      Permissions rights,
-      OpenNotes notes,
-      RunCoordinator coordinator) {
+      ClusterTree clusterTree, Permissions rights, OpenNotes notes, RunCoordinator coordinator) {
+
     tree = clusterTree;
-    files = sharedFiles;
     permissions = rights;
     openNotes = notes;
     runs = coordinator;
@@ -141,19 +130,9 @@ final class SimulatedZeppelin extends FollowingNotes {
         break;
       case MOVE:
         tree.moveNote(noteId, call.getPath());
-        moveFile(noteId);
         break;
       default:
         tree.removeNote(noteId);
-        moveFile(noteId);
-    }
-  }
-
-  private void moveFile(String noteId) {
-    try {
-      files.use(noteId, path -> path);
-    } catch (IOException e) {
-      Trace.say("the file follows later: " + e.getMessage());
     }
   }
 
@@ -173,7 +152,6 @@ final class SimulatedZeppelin extends FollowingNotes {
     synchronized (locksAllServers() ? promises : new Object()) {
       tree.moveFolder(from, to, actor);
     }
-    files.folderChanged();
   }
 
   /** A test disables this method, which then returns true. */
@@ -183,12 +161,6 @@ final class SimulatedZeppelin extends FollowingNotes {
 
   void removeFolder(String folder, Optional<Set<String>> actor) throws IOException {
     tree.removeFolder(folder, actor);
-    files.folderChanged();
-  }
-
-  /** Compares the tree with the storage. */
-  void reloadAll() throws IOException {
-    listing.reload();
   }
 
   /** This server's list of notes. */
@@ -212,34 +184,15 @@ final class SimulatedZeppelin extends FollowingNotes {
 
   void save(String noteId, Text text) throws IOException {
     Runnable jobsSaved = text.jobs.saveBegins();
-    files.use(
-        noteId,
-        path -> {
-          write(noteId, file(noteId, path), text);
-          return null;
-        });
-    files.written(noteId);
+    OwnStorage.Text bytes =
+        () -> {
+          if (text.removed) {
+            throw new IOException("The note was reloaded or removed");
+          }
+          return text.bytes();
+        };
+    openNotes.writer().write(noteId, (session, claim) -> storage.save(noteId, claim, bytes));
     jobsSaved.run();
-  }
-
-  private static Path file(String noteId, Optional<String> path) throws IOException {
-    return SimulatedFiles.file(
-        noteId, path.orElseThrow(() -> new IOException("The note was removed")));
-  }
-
-  private void write(String noteId, Path file, Text text) throws IOException {
-    openNotes
-        .writer()
-        .write(
-            noteId,
-            SimulatedFiles.ROOT,
-            file,
-            () -> {
-              if (text.removed) {
-                throw new IOException("The note was reloaded or removed");
-              }
-              return text.bytes();
-            });
   }
 
   static Map<String, Long> decode(byte[] content) {
@@ -259,8 +212,7 @@ final class SimulatedZeppelin extends FollowingNotes {
         old.removed = true;
       }
     }
-    Text text = new Text(Stored.of(Files.readAllBytes(file(noteId, files.find(noteId)))));
-    promises.taken(noteId);
+    Text text = new Text(Stored.of(promises.read(noteId, () -> storage.read(noteId))));
     synchronized (memory) {
       memory.put(noteId, text);
     }

@@ -256,11 +256,6 @@ public class SimulationTest {
   }
 
   @Test
-  public void findsWritesOfAFormerOwner() throws Exception {
-    assertFinds(" by a server that does not own it", "StorageFence.revokeEnded");
-  }
-
-  @Test
   public void findsARemovedNoteThatCanBeRead() throws Exception {
     assertFinds(" was removed, but can be read", "TreeRules.remove");
   }
@@ -269,17 +264,6 @@ public class SimulationTest {
   public void findsAnOwnerThatAnswersAfterTheRemovalOfItsFolder() throws Exception {
     // As for a page, whose reads the leader does not confirm.
     assertFinds(" can be read on its owner", "ClusterTree.awaitOwners", "NoteOwners.isConfirmed");
-  }
-
-  @Test
-  public void findsAnEditThatAMoveLosesOrDoubles() throws Exception {
-    // A note is saved at its new path, although its file has not left the former one. The
-    // check of the place and a reload would notice that earlier.
-    assertFinds(
-        " is lost, the file has | has two files: ",
-        "SimulatedFiles.move",
-        "Promises.checkPlace",
-        "User.reload");
   }
 
   @Category(Slow.class)

@@ -4,12 +4,8 @@ package org.apache.zeppelin.clustering.simulation;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import org.apache.zeppelin.clustering.config.Config;
-import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.content.Patch;
 import org.apache.zeppelin.clustering.health.Operations;
-import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.raft.SimulatedLog;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
@@ -19,19 +15,14 @@ import org.apache.zeppelin.clustering.notes.tree.ClusterTree;
 import org.apache.zeppelin.clustering.notes.tree.TreeFollower;
 import org.apache.zeppelin.clustering.rpc.NoteCalls;
 import org.apache.zeppelin.clustering.rpc.SegmentCalls;
-import org.apache.zeppelin.clustering.simulation.schedule.Scheduler;
 import org.apache.zeppelin.clustering.storage.OwnStorage;
-import org.apache.zeppelin.clustering.storage.transfer.FileNames;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 
 /**
- * A server with own storage in the newest format, connected as in {@code ClusterServices}, {@code
+ * A server that saves edits and jobs, connected as in {@code ClusterServices}, {@code
  * ClusterMember} and {@code OwnNotes}.
  */
 final class StorageServer extends Member {
-
-  private static final long CALL_MILLIS = 10_000;
-  private static final int DISK_CALLS = 4;
 
   final OwnStorage storage;
   final OpenNotes notes;
@@ -43,24 +34,10 @@ final class StorageServer extends Member {
 
   /** Starts a server on the machine of the calling thread. */
   StorageServer(SimulatedLog log, StoragePromises promises) {
-    super(log, Format.UNDERSTOOD, () -> Scheduler.current().broken("The metadata has stopped"));
+    super(log);
+    storage = openStorage(promises::newest);
     this.promises = promises;
-    storage =
-        new OwnStorage(
-            PlantedDefects.in(metadata, promises::newest),
-            servers.reconciler(),
-            peers,
-            Config.DEFAULTS
-                .with(Settings.NOTES_FREE_MIN_BYTES, 0)
-                .with(Settings.CALL_TIMEOUT_MS, CALL_MILLIS)
-                .with(Settings.RPC_THREADS_MAX, 8 * DISK_CALLS)
-                .with(Settings.NOTES_COPY_DIR, Optional.empty()),
-            ServerDisks.directory(machine().name()),
-            Optional.empty(),
-            FileNames.PORTABLE,
-            servers.scheduleClock());
-    TreeFollower follower =
-        new TreeFollower(metadata, new SimulatedTree(Map.of(), this::listChanged), false);
+    TreeFollower follower = new TreeFollower(metadata, new SimulatedTree(this::listChanged));
     zeppelin = new StorageZeppelin(this, follower, promises);
     notes = connect(zeppelin, zeppelin::handle);
     saver =

@@ -58,10 +58,9 @@ final class User implements Runnable {
       tell("empty the trash", server.attempt(() -> zeppelin.removeFolder(Notes.TRASH, actor())));
     } else if (kind < 28) {
       remove(notes.other());
-    } else if (kind < 33) {
+    } else if (kind < 36) {
       create(notes.newId());
-    } else if (kind < 38) {
-      reload();
+
     } else if (kind < 41) {
       share(notes.any());
     } else if (kind < 51) {
@@ -144,13 +143,6 @@ final class User implements Runnable {
   private void share(String noteId) {
     String owner = scheduler.random(2) == 0 ? "" : team();
     tell("share " + noteId, server.call(name, noteId, SimulatedZeppelin.SHARE, owner));
-  }
-
-  private void reload() {
-    if (scheduler.random(3) == 0) {
-      notes.addFile();
-    }
-    tell("reload", server.attempt(zeppelin::reloadAll));
   }
 
   private void remove(String noteId) {

@@ -85,7 +85,7 @@ public class StorageDutiesTest {
     assertEquals("", duties.problem());
     servers.shares("b");
     duties.run();
-    assertTrue(duties.problem(), duties.problem().contains("use a shared storage: b."));
+    assertTrue(duties.problem(), duties.problem().contains("does not support: b."));
   }
 
   /** After an outage, the others have deleted the text that this server's metadata still name. */

@@ -2,7 +2,6 @@
 package org.apache.zeppelin.clustering.web;
 
 import static org.junit.Assert.assertEquals;
-import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyCollection;
 import static org.mockito.ArgumentMatchers.anySet;
@@ -25,9 +24,6 @@ import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.ClientSessionEntry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
-import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
-import org.apache.zeppelin.clustering.metadata.wire.TreeCommand;
-import org.apache.zeppelin.clustering.metadata.wire.TreeStep;
 import org.junit.After;
 import org.junit.Before;
 import org.junit.Test;
@@ -64,21 +60,10 @@ public class ClientSessionsTest {
     return sessions.answer(call, asker).status();
   }
 
-  /** A shared storage can still have a file of the note, which would become public. */
   @Test
   public void theEndOfASessionLeavesThePermissionsToTheTree() {
     assertEquals(200, delete(404));
     verify(metadata).commit(List.of(Commands.delete(Keys.clientSession(ID))));
-  }
-
-  @Test
-  public void aNoteThatHasLeftTheTreeIsRemovedAlthoughItHasPermissions() {
-    metadata.addNote(NOTE, "/session");
-    metadata.apply(Commands.cas(Keys.STORAGE_LISTED, 0, EntryValue.lock(new LockEntry("", ""))));
-    assertEquals(Optional.of(NOTE), sessions.noteOf(ID));
-    metadata.apply(new TreeCommand(TreeStep.REMOVE_NOTE, NOTE));
-    assertTrue(metadata.local().get(Keys.permission(NOTE)).isPresent());
-    assertEquals(Optional.empty(), sessions.noteOf(ID));
   }
 
   @Test

@@ -17,7 +17,6 @@ import org.apache.zeppelin.clustering.imports.ImportRequest;
 import org.apache.zeppelin.clustering.servers.MemberControl;
 import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.storage.transfer.BackupPart;
-import org.apache.zeppelin.clustering.storage.transfer.SharedBackup;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
@@ -161,9 +160,9 @@ public class ClusterActionsTest {
   }
 
   @Test
-  public void aBackupFailsIfItLacksMoreThanTheNotesOfASharedStorage() throws IOException {
+  public void aBackupFailsIfItLacksANote() throws IOException {
     JsonBody request = new JsonBody("{\"directory\":\"/backup\"}".getBytes(StandardCharsets.UTF_8));
-    lacks.add(SharedBackup.NO_NOTES);
+
     assertEquals(200, actions.backUp(request).status);
     lacks.add("Note /plan");
     Outcome outcome = actions.backUp(request);

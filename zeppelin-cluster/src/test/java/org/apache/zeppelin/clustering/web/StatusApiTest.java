@@ -71,8 +71,7 @@ public class StatusApiTest {
           id -> Optional.of("/team/" + id),
           new HealthReport(
               servers,
-              Optional.of(mock(OwnStorage.class)),
-              () -> true,
+              mock(OwnStorage.class),
               runs::late,
               timeline,
               mock(DepartedUsers.class),
@@ -81,7 +80,7 @@ public class StatusApiTest {
           timeline,
           notices,
           new HomeRequests(metadata, () -> SERVERS, true, name -> name),
-          Optional::empty,
+          () -> null,
           loggedIn::get,
           "chief",
           () -> NOW);

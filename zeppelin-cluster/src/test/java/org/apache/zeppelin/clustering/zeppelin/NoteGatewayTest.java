@@ -7,10 +7,8 @@ import static org.junit.Assert.assertTrue;
 import static org.mockito.AdditionalAnswers.answerVoid;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyLong;
-import static org.mockito.ArgumentMatchers.argThat;
 import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
 import static org.mockito.Mockito.doAnswer;
-import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.inOrder;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.never;
@@ -20,7 +18,6 @@ import static org.mockito.Mockito.when;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
-import org.apache.zeppelin.clustering.notes.NoteWriter;
 import org.apache.zeppelin.clustering.notes.OwnerAction;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
 import org.apache.zeppelin.clustering.notes.saves.Change;
@@ -61,14 +58,6 @@ public class NoteGatewayTest {
     when(open.owners().keeps("note")).thenReturn(true);
     when(member.localNotes().idle("note")).thenReturn(true);
     when(member.localNotes().inMemory("note")).thenReturn(Optional.of(present));
-    when(member.localNotes().stored("note")).thenReturn(Optional.of(note("other")));
-  }
-
-  @Test
-  public void aValidLeaseIsNotSufficientForASave() throws IOException {
-    NoteWriter writer = open.writer();
-    doThrow(new IOException("lost")).when(writer).confirm("note");
-    assertThrows(IOException.class, () -> notes.requireOwned("note"));
   }
 
   @Test
@@ -100,20 +89,7 @@ public class NoteGatewayTest {
   }
 
   @Test
-  public void aReloadBesideAnotherRequestFailsOnlyIfTheFileHasOtherCode() throws IOException {
-    doThrow(new IOException("busy")).when(open).whileAlone(any(), anyLong(), any());
-    present.getParagraph(0).setText("other");
-    notes.reloads("note");
-    verify(request, never()).refuse(any());
-
-    present.getParagraph(0).setText("present");
-    notes.reloads("note");
-    verify(request).refuse(argThat(it -> it.reason() == RefusalException.Reason.CONFLICT));
-  }
-
-  @Test
-  public void ownStorageHasNoFileThatAReloadCouldMiss() {
-    when(member.hasOwnStorage()).thenReturn(true);
+  public void aReloadOfANoteInUseIsNoError() {
     when(member.localNotes().idle("note")).thenReturn(false);
     notes.reloads("note");
     verify(request, never()).refuse(any());

@@ -70,30 +70,18 @@ final class DiskWatch {
   void start(Map<String, Path> directories, DurableFiles files) {
     directories.forEach(
         (content, directory) ->
-            threads.execute(() -> check(content, directory.resolve(FILE), false, files)));
+            threads.execute(() -> check(content, directory.resolve(FILE), files)));
     DaemonThreads.repeat(timer, this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
   }
 
-  /**
-   * Each server has its own file. A network file system would let all writers of one file wait for
-   * a client that is cut off.
-   */
-  void addShared(Path directory, String server, DurableFiles files) {
-    Path file = directory.resolve(FILE + "-" + server.replaceAll("[^\\w.-]", "_"));
-    threads.execute(() -> check(DiskState.NOTES, file, true, files));
-  }
-
-  /**
-   * @param shared the file is not private, because the Git of other servers reads it
-   */
-  private void check(String content, Path file, boolean shared, DurableFiles files) {
+  private void check(String content, Path file, DurableFiles files) {
     Path directory = file.getParent();
     decision.writeBegins(content, directory.toString());
     Operations.Attempt attempt =
         operations.get().begin(Operations.Kind.STORAGE, directory.toString());
     // In place, so that the write needs no free space.
     try (FileChannel channel =
-        shared || Files.exists(file)
+        Files.exists(file)
             ? FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)
             : PrivateFiles.create(file)) {
       channel.write(ByteBuffer.allocate(1));
@@ -109,7 +97,7 @@ final class DiskWatch {
       decision.writeEnds(content);
       DaemonThreads.offer(
           timer,
-          () -> DaemonThreads.offer(threads, () -> check(content, file, shared, files)),
+          () -> DaemonThreads.offer(threads, () -> check(content, file, files)),
           WRITE_EVERY_MILLIS,
           TimeUnit.MILLISECONDS);
     }

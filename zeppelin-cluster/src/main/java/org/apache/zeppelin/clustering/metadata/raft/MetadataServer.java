@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -435,15 +434,8 @@ public final class MetadataServer implements AutoCloseable {
    *
    * @param notes the directory of own storage, which need not exist yet
    */
-  public void watchDisks(Optional<Path> notes, DurableFiles files) {
-    Map<String, Path> directories = new TreeMap<>(Map.of(DiskState.METADATA, node.directory()));
-    notes.ifPresent(directory -> directories.put(DiskState.NOTES, directory));
-    diskWatch.start(directories, files);
-  }
-
-  /** Also checks a directory of a shared storage, which need not exist yet. */
-  public void watchSharedDisk(Path directory, DurableFiles files) {
-    diskWatch.addShared(directory, settings.get(Settings.SERVER), files);
+  public void watchDisks(Path notes, DurableFiles files) {
+    diskWatch.start(Map.of(DiskState.METADATA, node.directory(), DiskState.NOTES, notes), files);
   }
 
   /** The state of this server's slowest disk. */

@@ -24,7 +24,6 @@ import org.apache.zeppelin.clustering.notes.NoteTakers;
 import org.apache.zeppelin.clustering.notes.NoteUses;
 import org.apache.zeppelin.clustering.notes.NoteWriter;
 import org.apache.zeppelin.clustering.notes.OwnerAction;
-import org.apache.zeppelin.clustering.notes.StorageFence;
 import org.apache.zeppelin.clustering.notes.UnownedNotes;
 import org.apache.zeppelin.clustering.reconcile.Reconciler;
 import org.apache.zeppelin.clustering.reconcile.Task;
@@ -87,7 +86,6 @@ public final class OpenNotes implements AutoCloseable {
   private Watch abandonedWatch;
 
   /**
-   * @param fence fence for the storage of the notes
    * @param browserFactory creates remote browsers
    * @param restHandler executes a REST call in this server's Zeppelin
    * @param nanoTicker monotonic clock in nanoseconds
@@ -97,7 +95,6 @@ public final class OpenNotes implements AutoCloseable {
       Servers servers,
       Peers peers,
       LocalNotes notes,
-      StorageFence fence,
       RemoteBrowser.Factory browserFactory,
       Function<RestCall, RestAnswer> restHandler,
       RetryingWriter retryingWriter,
@@ -110,11 +107,9 @@ public final class OpenNotes implements AutoCloseable {
     this.executor = DaemonThreads.cached("cluster-open-notes");
     Reconciler reconciler = servers.reconciler();
     NoteClaims claims = new NoteClaims(servers::session);
-    this.writer =
-        new NoteWriter(claims, fence, servers::giveUp, settings.get(Fixed.HANDLING_MS), nanoTicker);
+    this.writer = new NoteWriter(claims, settings.get(Fixed.HANDLING_MS), nanoTicker);
     this.releaser = new NoteReleaser(metadata, notes, claims, writer, retryingWriter);
-    this.claimer =
-        new NoteClaimer(metadata, servers, notes, fence, claims, writer, releaser, this::soon);
+    this.claimer = new NoteClaimer(metadata, servers, notes, claims, writer, releaser, this::soon);
     this.owners =
         new NoteOwners(
             metadata,

@@ -31,12 +31,6 @@ public final class RefusalException extends IOException {
         Reason.CONFLICT);
   }
 
-  public static RefusalException reloadDuringUse() {
-    return new RefusalException(
-        "The note was not reloaded: it is in use, and its next save overwrites the changed file",
-        Reason.CONFLICT);
-  }
-
   public static RefusalException reloadOfBothChanged() {
     return new RefusalException(
         "The note was not reloaded: it is in use, or has changed too. If both have changed, the"

@@ -51,9 +51,7 @@ public final class LeftoverRows implements MetadataListener, AutoCloseable {
     MetadataView view = metadata.local();
     // A restore commits rows before it imports their notes.
     boolean imported =
-        view.row(Schema.NOTE_STORE)
-            .map(store -> new ImportOrder(store).isComplete())
-            .orElse(view.has(Schema.STORAGE_LISTED));
+        view.row(Schema.NOTE_STORE).map(store -> new ImportOrder(store).isComplete()).orElse(false);
     Set<String> before = found;
     found = imported ? NoteRemoval.notesWithLeftovers(view) : Set.of();
     // Only at the second sweep, because a later import of a note takes several commits.

@@ -28,23 +28,18 @@ public final class TreeFollower implements MetadataListener {
 
   private final Metadata metadata;
   private final LocalTree local;
-  private final boolean shared;
 
   /** The tree that the list shows; null before the first one. */
   private volatile NoteTree followed;
 
-  /**
-   * @param shared true if the notes are in a shared storage
-   */
-  public TreeFollower(Metadata metadata, LocalTree local, boolean shared) {
+  public TreeFollower(Metadata metadata, LocalTree local) {
     this.metadata = metadata;
     this.local = local;
-    this.shared = shared;
   }
 
-  /** False until the metadata has the paths of the notes that this server's storage has. */
+  /** False while the cluster waits for its change from a shared storage. */
   public boolean hasTree(MetadataView view) {
-    return shared ? view.has(Schema.STORAGE_LISTED) : !Format.hasSharedTree(view.format().number());
+    return !Format.hasSharedTree(view.format().number());
   }
 
   /** The path of a note in this server's list. */
@@ -104,9 +99,7 @@ public final class TreeFollower implements MetadataListener {
 
   @Override
   public void changed(RowChange change) {
-    if (change.isIn(Schema.PATHS)
-        || change.isIn(Schema.DRAFTS)
-        || change.isIn(Schema.STORAGE_LISTED)) {
+    if (change.isIn(Schema.PATHS) || change.isIn(Schema.DRAFTS)) {
       follow();
     }
   }

@@ -3,6 +3,6 @@
 /**
  * The tree of notes. The state machine of the metadata holds it, and {@link
  * org.apache.zeppelin.clustering.notes.tree.ClusterTree} commits its changes. Zeppelin's list of
- * notes and the files of a shared storage follow the log.
+ * notes follows the log.
  */
 package org.apache.zeppelin.clustering.notes.tree;

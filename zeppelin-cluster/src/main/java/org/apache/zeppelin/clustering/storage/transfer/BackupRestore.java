@@ -84,7 +84,14 @@ public final class BackupRestore {
 
   /** Reads all files of a backup. Returns what is wrong with it, as clauses. */
   public static List<String> faults(Path backup) throws IOException {
-    SharedBackup.refuseRestore(backup);
+    if (Files.exists(backup.resolve("shared-storage.txt"))
+        && !Files.exists(backup.resolve(NoteBackup.NOTES))) {
+      throw new IOException(
+          backup
+              + " is the backup of a shared storage, and has no notes. To restore it, copy the files"
+              + " in its directory conf to Zeppelin's conf on each server of a new cluster, before"
+              + " the first start");
+    }
     Path permissions = backup.resolve(NoteBackup.CONF).resolve(BackupConf.PERMISSIONS);
     if (!Files.isDirectory(backup.resolve(NoteBackup.NOTES))
         || !Files.exists(permissions)
@@ -137,8 +144,7 @@ public final class BackupRestore {
       throws IOException {
     if (rehearsal && !places.imports()) {
       throw new IOException(
-          "Nothing was changed. Only a cluster with own storage can pause for --rehearsal: set"
-              + " zeppelin.cluster.addr, and do not set zeppelin.cluster.notes.storage to shared");
+          "Nothing was changed. Only a cluster can pause for --rehearsal: set zeppelin.cluster.addr");
     }
     requireSeparate();
     Map<String, byte[]> conf = new LinkedHashMap<>();

@@ -29,19 +29,18 @@ public final class NoteRights {
   private final Predicate<Set<String>> ownsAll;
   private final ClusterAccess access;
   private final Supplier<AuthorizationService> service;
-  private final Optional<VisibleVersions> versions;
+  private final VisibleVersions versions;
 
   /**
    * @param configuration without logins, all rights are granted here, and only Zeppelin checks
    * @param access reads the permissions of many notes in one round trip
    * @param service Zeppelin's own service, which answers from the committed permissions
-   * @param versions empty with a shared storage
    */
   public NoteRights(
       ZeppelinConfiguration configuration,
       ClusterAccess access,
       Supplier<AuthorizationService> service,
-      Optional<VisibleVersions> versions) {
+      VisibleVersions versions) {
     this.versions = versions;
     this.logins = !configuration.getShiroPath().isBlank();
     this.ownsAll = names -> actorOf(configuration, names).isEmpty();
@@ -152,9 +151,7 @@ public final class NoteRights {
    * @throws IOException if the user sees no such revision or version, with a message for the user
    */
   public void requireVersion(String noteId, String id, Set<String> names) throws IOException {
-    if (versions.isPresent()) {
-      versions.get().require(noteId, id, names);
-    }
+    versions.require(noteId, id, names);
   }
 
   private boolean grants(Right right, String noteId, Set<String> names) {

@@ -158,7 +158,9 @@ public final class StoppedServer {
       throw new IOException(target + " is not empty. Name a new or empty directory");
     }
     if (!metadata.view().has(Schema.NOTE_STORE)) {
-      list("This directory has no notes. With a shared storage, copy that.", metadata.lacks());
+      list(
+          "This directory has no notes. If its cluster had a shared storage, copy that.",
+          metadata.lacks());
       return INCOMPLETE;
     }
     List<String> lacks =

@@ -13,7 +13,6 @@ import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.files.FileOwners;
 import org.apache.zeppelin.clustering.hooks.StartRefusedException;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
-import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.raft.MetadataServer;
 import org.apache.zeppelin.clustering.runs.report.Webhook;
@@ -47,7 +46,7 @@ public final class ClusterSettings {
   private final SecuritySettings security;
   private final ListenAddress listen;
   private final boolean insecure;
-  private final boolean guessed;
+  private final StorageChoice storage;
   private final Optional<URI> webhookUrl;
   private final Config config;
 
@@ -63,12 +62,9 @@ public final class ClusterSettings {
         address.listen(given.get(Settings.BIND), security.kind() != SecuritySettings.Kind.NONE);
     this.insecure = securities.insecure(security, listen.address, address.resolved());
     this.webhookUrl = given.get(Settings.RUNS_WEBHOOK_URL_FILE).map(Webhook::readUrl);
-    boolean remote =
-        StorageChoice.isRemote(reader)
-            && StorageChoice.obstacle(reader, given.get(Settings.NOTES_REMOTE_COPY)).isEmpty();
-    boolean own = StorageChoice.isOwn(given, StorageChoice.notebookDirectory(reader, home), remote);
-    this.guessed = own && remote && given.get(Settings.NOTES_STORAGE).equals("auto");
-    SettingRules.check(given, own);
+    this.storage = new StorageChoice(reader, home);
+    storage.requireDecided();
+    SettingRules.check(given);
     int port = given.get(Settings.SERVICE_PORT);
     // Only the owner of a note has the fields that Zeppelin does not save.
     boolean movable = reader.text("zeppelin.note.file.exclude.fields", "").isEmpty();
@@ -81,8 +77,8 @@ public final class ClusterSettings {
                 Settings.SERVICE_PORT,
                 port == 0 ? Membership.port(self()) + SERVICE_PORT_OFFSET : port)
             .with(Settings.NOTE_MOVE_MS, movable ? given.get(Settings.NOTE_MOVE_MS) : 0)
-            .with(Settings.NOTES_STORAGE, own ? "own" : "shared")
-            .with(Format.ACCEPTED, StorageChoice.format(own));
+            // Servers compare their settings, and the others need not have this one.
+            .with(Settings.NOTES_STORAGE, "own");
   }
 
   /** Returns whether Zeppelin's settings enable the cluster. */
@@ -117,7 +113,7 @@ public final class ClusterSettings {
     }
   }
 
-  /** The effective values: this server, its addresses and its storage are filled in. */
+  /** The effective values: this server and its addresses are filled in. */
   public Config config() {
     return config;
   }
@@ -135,9 +131,7 @@ public final class ClusterSettings {
     List<String> warnings = new ArrayList<>(new GivenSettings(zeppelin).warnings());
     hiddenWebPort().filter(any -> !isWebPortForgotten()).ifPresent(warnings::add);
     security.warning().ifPresent(warnings::add);
-    noCopy()
-        .filter(any -> !ownStorage())
-        .ifPresent(why -> warnings.add(why + ". The servers share this storage instead"));
+
     return warnings;
   }
 
@@ -147,31 +141,9 @@ public final class ClusterSettings {
     hiddenWebPort()
         .filter(any -> isWebPortForgotten())
         .ifPresent(sentence -> problems.add(sentence + "."));
-    if (!ownStorage() && config.get(Settings.BACKUP_DIR).isPresent()) {
-      problems.add(
-          Settings.BACKUP_DIR
-              + " has no effect, because the servers share a storage. Back up that storage, and remove the setting.");
-    }
-    if (config.get(Settings.NOTES_REMOTE_COPY).equals("true") && !allowsRemoteCopy()) {
-      problems.add(
-          Settings.NOTES_REMOTE_COPY
-              + " has no effect. It needs own storage, and one remote storage in zeppelin.notebook.storage.");
-    }
-    noCopy()
-        .filter(any -> ownStorage())
-        .map(
-            why ->
-                why
-                    + ". The notes there get no changes. Make backups, and set "
-                    + Settings.NOTES_REMOTE_COPY
-                    + " to false; or to true for a copy all the same.")
-        .ifPresent(problems::add);
+    storage.openChoice().ifPresent(problems::add);
+    storage.ignoredCopy().ifPresent(problems::add);
     return problems;
-  }
-
-  private Optional<String> noCopy() {
-    return StorageChoice.obstacle(reader, config.get(Settings.NOTES_REMOTE_COPY))
-        .map(why -> "The cluster keeps no copy in zeppelin.notebook.storage: " + why);
   }
 
   private Optional<String> hiddenWebPort() {
@@ -251,54 +223,14 @@ public final class ClusterSettings {
         .filter(name -> !name.isEmpty() && !name.equals(NO_RECOVERY));
   }
 
-  /** True if the servers keep the notes on their own disks; false if they share a storage. */
-  public boolean ownStorage() {
-    return config.get(Settings.NOTES_STORAGE).equals("own");
-  }
-
-  /** True if only the metadata can tell whether the cluster shares its remote storage after all. */
-  public boolean isStorageGuessed() {
-    return guessed;
-  }
-
-  /** True if own storage may keep a copy in Zeppelin's remote storage. */
-  public boolean allowsRemoteCopy() {
-    return ownStorage() && StorageChoice.allowsCopy(reader, config.get(Settings.NOTES_REMOTE_COPY));
-  }
-
-  /** Whether Zeppelin's only storage is a plugin such as that for S3 or HDFS. */
-  public boolean hasRemoteStorage() {
-    return StorageChoice.isRemote(reader);
+  /** What becomes of the storage that Zeppelin's settings name. */
+  public StorageChoice storage() {
+    return storage;
   }
 
   /** The directory of own storage. */
   public Path notesDirectory() {
     return config.get(Settings.DIR).resolve("notes");
-  }
-
-  /** Has the notes to import; empty if they are in another kind of storage. */
-  public Optional<Path> formerDirectory() {
-    Path restored = StorageChoice.restoredDirectory(config.get(Settings.DIR));
-    return StorageChoice.notebookDirectory(reader, home)
-        .or(
-            () ->
-                Optional.of(restored)
-                    .filter(it -> allowsRemoteCopy() && StorageChoice.isFilled(it)));
-  }
-
-  /** The directory of notes that all servers must share; empty with any other kind of storage. */
-  public Optional<Path> sharedDirectory() {
-    return ownStorage() ? Optional.empty() : usedDirectory();
-  }
-
-  /** True if the servers share a storage that cannot reject the writes of a former owner. */
-  public boolean sharesUnfencedStorage() {
-    return !ownStorage() && !StorageChoice.hasOnlyDirectories(reader, home);
-  }
-
-  /** The directory of notes that Zeppelin opens at its start, also with own storage. */
-  public Optional<Path> usedDirectory() {
-    return StorageChoice.usedDirectory(reader, home);
   }
 
   /** Empty if no webhook reports runs. Can hold a secret. */

@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.TreeMap;
 import org.apache.zeppelin.clustering.access.StricterSettings;
 import org.apache.zeppelin.clustering.config.Config;
@@ -97,10 +96,5 @@ public final class ComparedSettings {
   /** The directory that has one directory for each interpreter. */
   public Path interpreters() {
     return home.resolve(reader.text("zeppelin.interpreter.dir", "interpreter"));
-  }
-
-  /** The directory of the notes; empty if they are not in a file system of this machine. */
-  public Optional<Path> notes() {
-    return StorageChoice.notebookDirectory(reader, home);
   }
 }

@@ -51,11 +51,8 @@ public final class DataPlaces implements BackupRestore.Places {
 
   @Override
   public Path notebook() {
-    return StorageChoice.notebookDirectory(reader, home())
-        .or(
-            () ->
-                Optional.of(StorageChoice.restoredDirectory(cluster()))
-                    .filter(any -> keepsRemoteCopy()))
+    StorageChoice storage = new StorageChoice(reader, home());
+    return (imports() ? storage.restoreDirectory() : storage.notebookDirectory())
         .orElseThrow(
             () ->
                 notLocal(
@@ -66,8 +63,7 @@ public final class DataPlaces implements BackupRestore.Places {
 
   /** Whether a new cluster would keep a copy in Zeppelin's remote storage. */
   public boolean keepsRemoteCopy() {
-    return imports()
-        && StorageChoice.allowsCopy(reader, reader.get(Settings.NOTES_REMOTE_COPY, home()));
+    return imports() && new StorageChoice(reader, home()).allowsCopy();
   }
 
   @Override
@@ -88,8 +84,7 @@ public final class DataPlaces implements BackupRestore.Places {
 
   @Override
   public boolean imports() {
-    return ClusterSettings.wanted(configuration)
-        && !reader.get(Settings.NOTES_STORAGE, home()).equals("shared");
+    return ClusterSettings.wanted(configuration);
   }
 
   @Override

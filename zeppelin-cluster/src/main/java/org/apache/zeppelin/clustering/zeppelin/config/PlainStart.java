@@ -18,9 +18,7 @@ public final class PlainStart {
   public static Optional<String> refusal(ZeppelinConfiguration configuration) {
     SettingReader reader = new SettingReader(configuration);
     String harm = " Without the module, it would serve outdated notes and run removed schedules. ";
-    String leave =
-        " To leave the cluster, follow \"Back to a plain Zeppelin\" in docs/storage.md."
-            + " With a shared storage, run uninstall.sh, or move zeppelin.cluster.dir aside.";
+    String leave = " To leave the cluster, follow \"Back to a plain Zeppelin\" in docs/storage.md.";
     if (!reader.installed.values.getOrDefault(Settings.ADDR.key(), "").isBlank()) {
       return Optional.of(
           "install.sh has made this server part of a cluster, but zeppelin-env.sh does not load the module."

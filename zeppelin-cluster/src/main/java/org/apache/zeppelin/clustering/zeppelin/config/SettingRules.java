@@ -12,10 +12,9 @@ final class SettingRules {
   private SettingRules() {}
 
   /**
-   * @param own false if the servers share a storage
    * @throws InvalidSettingException if two settings do not fit together
    */
-  static void check(Config settings, boolean own) {
+  static void check(Config settings) {
     long heartbeat = settings.get(Settings.HEARTBEAT_INTERVAL_MS);
     String interval = Settings.HEARTBEAT_INTERVAL_MS + ", which is " + heartbeat;
     if (settings.get(Settings.SESSION_TIMEOUT_MS) / 3 < heartbeat) {
@@ -30,24 +29,15 @@ final class SettingRules {
           Settings.ELECTION_TIMEOUT_MAX_MS,
           "more than " + Settings.ELECTION_TIMEOUT_MIN_MS + ", which is " + election);
     }
-    if (own && settings.get(Settings.RPC_CALL_MAX_BYTES) < OwnStorage.MIN_CALL_BYTES) {
-      throw settings.wrong(
-          Settings.RPC_CALL_MAX_BYTES,
-          "at least " + OwnStorage.MIN_CALL_BYTES + ", or " + Settings.NOTES_STORAGE + "=shared");
+    if (settings.get(Settings.RPC_CALL_MAX_BYTES) < OwnStorage.MIN_CALL_BYTES) {
+      throw settings.wrong(Settings.RPC_CALL_MAX_BYTES, "at least " + OwnStorage.MIN_CALL_BYTES);
     }
     if (!settings.get(Settings.MIRROR_URL).isEmpty()) {
-      checkMirror(settings, own);
+      checkMirror(settings);
     }
   }
 
-  private static void checkMirror(Config settings, boolean own) {
-    if (!own) {
-      throw new InvalidSettingException(
-          Settings.MIRROR_URL,
-          "...",
-          "the servers share a storage",
-          "remove the setting, and push that storage");
-    }
+  private static void checkMirror(Config settings) {
     if (!settings.get(Settings.MIRROR_BRANCH).matches("\\w[\\w-]*([./]\\w[\\w-]*)*")) {
       throw settings.wrong(Settings.MIRROR_BRANCH, "a name such as main");
     }

@@ -7,223 +7,262 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.zeppelin.clustering.config.Config;
-import org.apache.zeppelin.clustering.config.InvalidSettingException;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.files.DurableFiles;
 import org.apache.zeppelin.clustering.files.PrivateFiles;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.raft.MetadataServer;
-import org.apache.zeppelin.clustering.notes.StorageFence;
 import org.apache.zeppelin.clustering.storage.transfer.ImportMarker;
 import org.apache.zeppelin.clustering.storage.transfer.NoteFiles;
 
-/** Decides whether the servers keep the notes on their own disks or share a storage. */
+/**
+ * Decides what becomes of the storage that Zeppelin's settings name: the cluster only imports it,
+ * or also keeps its copy there. Immutable.
+ */
 public final class StorageChoice {
 
-  private static final String GIT = "org.apache.zeppelin.notebook.repo.GitNotebookRepo";
-  private static final String FILES = "org.apache.zeppelin.notebook.repo.VFSNotebookRepo";
-  private static final String GITHUB = "org.apache.zeppelin.notebook.repo.GitHubNotebookRepo";
+  private static final String STORAGE = "zeppelin.notebook.storage";
+  private static final String PLUGINS = "org.apache.zeppelin.notebook.repo.";
+  private static final String GIT = PLUGINS + "GitNotebookRepo";
+  private static final String FILES = PLUGINS + "VFSNotebookRepo";
+  private static final String GITHUB = PLUGINS + "GitHubNotebookRepo";
 
   /** Why a copy does harm with a plugin, by its class. */
   private static final Map<String, String> UNFIT =
       Map.of(
-          "org.apache.zeppelin.notebook.repo.OSSNotebookRepo",
+          PLUGINS + "OSSNotebookRepo",
           "a copy would delete the revisions in OSS of each note that is renamed",
-          "org.apache.zeppelin.notebook.repo.AzureNotebookRepo",
+          PLUGINS + "AzureNotebookRepo",
           "a copy adds folders, and Zeppelin's plugin for Azure cannot list a share with a folder");
 
-  /** An empty file in zeppelin.cluster.dir. */
-  private static final String WAS_SHARED = "uses-shared-storage";
+  /** A folder in a directory of notes that all servers of a cluster have mounted. */
+  private static final String MOUNTED_BY_ALL = ".zeppelin-cluster";
 
-  /** An empty file in zeppelin.cluster.dir: the server had own storage at its first start. */
+  /**
+   * An empty file in zeppelin.cluster.dir that says the same. Without it, a directory that is not
+   * mounted would look like a local one.
+   */
+  private static final String WAS_MOUNTED_BY_ALL = "uses-shared-storage";
+
+  /** An empty file in zeppelin.cluster.dir. A server that began with a shared storage lacks it. */
   private static final String BEGAN_OWN = "began-with-own-storage";
 
-  private StorageChoice() {}
+  private final SettingReader reader;
+  private final Path home;
+  private final Path cluster;
+  private final String storage;
+  private final String copy;
+  private final OptionalInt format;
 
-  /**
-   * @param notebook the result of {@link #notebookDirectory}
-   * @param remote true if Zeppelin's storage {@link #isRemote is remote}, and no {@link #obstacle}
-   *     keeps it shared
-   * @throws InvalidSettingException if the setting would bring back old notes
-   */
-  static boolean isOwn(Config settings, Optional<Path> notebook, boolean remote) {
-    String storage = settings.get(Settings.NOTES_STORAGE);
-    Optional<ImportMarker> imported = notebook.map(ImportMarker::new).filter(ImportMarker::exists);
-    switch (storage) {
-      case "own":
-        return true;
-      case "auto":
-        return imported.isPresent() || isOwnByDefault(settings.get(Settings.DIR), notebook, remote);
-      default:
-        if (imported.isPresent()) {
-          throw new InvalidSettingException(
-              Settings.NOTES_STORAGE,
-              storage,
-              "the notes in "
-                  + notebook.get()
-                  + " are out of date, because a cluster has imported them",
-              "remove the setting, " + imported.get().remedy());
-        }
-        return false;
-    }
+  /** The classes of the storages that Zeppelin uses: one or two. */
+  private final List<String> plugins;
+
+  private final Optional<Path> copyDirectory;
+
+  StorageChoice(SettingReader reader, Path home) {
+    this.reader = reader;
+    this.home = home;
+    this.cluster = reader.get(Settings.DIR, home);
+    this.storage = reader.get(Settings.NOTES_STORAGE, home);
+    this.copy = reader.get(Settings.NOTES_REMOTE_COPY, home);
+    this.format = MetadataServer.storedFormat(cluster);
+    List<String> named =
+        Stream.of(reader.text(STORAGE, GIT).split(","))
+            .limit(2)
+            .map(String::trim)
+            .filter(name -> !name.isEmpty())
+            .collect(Collectors.toList());
+    this.plugins = named.isEmpty() ? List.of(GIT) : named;
+    this.copyDirectory = notebookDirectory().flatMap(any -> usedDirectory()).filter(this::getsCopy);
   }
 
-  /** A cluster keeps the storage that it has. Only a new one gets own storage. */
-  private static boolean isOwnByDefault(Path cluster, Optional<Path> notebook, boolean remote) {
-    OptionalInt format = MetadataServer.storedFormat(cluster);
-    if (Format.hasOwnNotes(format.orElse(0))) {
-      return true;
+  private boolean getsCopy(Path directory) {
+    if (copy.equals("false") || new ImportMarker(directory).exists()) {
+      return false;
     }
-    // The first release had only shared storages, and left no file that says so.
-    boolean isNew = format.isEmpty() || Files.exists(cluster.resolve(BEGAN_OWN));
-    // Two storages, or a directory behind a URL, are the choice of an administrator.
-    return isNew
-        && (remote
-            ? !Files.exists(cluster.resolve(WAS_SHARED))
-            : notebook.filter(n -> !isShared(cluster, n)).isPresent());
+    return copy.equals("true")
+        || hasSharedData()
+        || Files.exists(cluster.resolve(WAS_MOUNTED_BY_ALL))
+        || Files.exists(directory.resolve(MOUNTED_BY_ALL));
   }
 
-  /** True if this server or another one has used the directory as a shared storage. */
-  private static boolean isShared(Path cluster, Path notebook) {
-    return Files.exists(cluster.resolve(WAS_SHARED))
-        || Files.exists(notebook.resolve(StorageFence.DIRECTORY));
+  /** True if an earlier release has left the metadata of a cluster with a shared storage. */
+  private boolean hasSharedData() {
+    return format.isPresent()
+        && !hasOwnData()
+        && (Format.hasSharedTree(format.getAsInt()) || !beganOwn());
   }
 
-  /**
-   * Keeps the choice of a server without metadata. Call this before the metadata is created:
-   * without the file, it looks like that of the first release.
-   */
-  public static void begin(Config settings) {
-    Path file = settings.get(Settings.DIR).resolve(BEGAN_OWN).toAbsolutePath();
-    DurableFiles disk = new DurableFiles();
-    try {
-      if (settings.get(Settings.NOTES_STORAGE).equals("own")) {
-        if (!Files.exists(file.getParent())) {
-          PrivateFiles.make(Files.createDirectories(file.getParent()));
-        }
-        disk.write(file, new byte[0]);
-        disk.flushNames(file.getParent());
-      } else {
-        Files.deleteIfExists(file);
-      }
-    } catch (IOException e) {
-      throw unwritable(file, e);
-    }
+  private boolean hasOwnData() {
+    return Format.hasOwnNotes(format.orElse(0));
   }
 
   /**
-   * Keeps the choice for later starts. Otherwise a shared directory that is not mounted would look
-   * like that of a new cluster.
-   */
-  public static void record(Config settings) {
-    Path file = settings.get(Settings.DIR).resolve(WAS_SHARED);
-    try {
-      if (settings.get(Settings.NOTES_STORAGE).equals("own")) {
-        Files.deleteIfExists(file);
-      } else if (!Files.exists(file)) {
-        Files.createFile(file);
-      }
-    } catch (IOException e) {
-      throw unwritable(file, e);
-    }
-  }
-
-  /** Corrects the choice of a new server, which has found that its cluster shares the storage. */
-  public static void recordShared(Config settings) {
-    Config shared = settings.with(Settings.NOTES_STORAGE, "shared");
-    record(shared);
-    begin(shared);
-  }
-
-  /** Whether the first start of this server was one with own storage. */
-  public static boolean beganOwn(Config settings) {
-    return Files.exists(settings.get(Settings.DIR).resolve(BEGAN_OWN));
-  }
-
-  /** Whether Zeppelin's only storage is a plugin such as that for S3 or HDFS. */
-  static boolean isRemote(SettingReader reader) {
-    return directoryPosition(reader) < 0
-        && !reader
-            .text("zeppelin.notebook.storage", GIT)
-            .replaceFirst("[,\\s]+$", "")
-            .contains(",");
-  }
-
-  /**
-   * Why "auto" makes no copy in Zeppelin's remote storage. Empty if it does, or is not in force.
+   * Checks what only the administrator can decide. Changes nothing.
    *
-   * @param copy the value of zeppelin.cluster.notes.remote.copy
+   * @throws StorageRefusedException with the steps
    */
-  static Optional<String> obstacle(SettingReader reader, String copy) {
-    String plugin = reader.text("zeppelin.notebook.storage", GIT).replaceAll("[,\\s]", "");
-    return Optional.ofNullable(UNFIT.get(plugin)).filter(any -> copy.equals("auto"));
+  void requireDecided() {
+    if (hasSharedData()) {
+      requireConsent();
+    } else if (storage.equals("shared")) {
+      throw new StorageRefusedException(
+          Settings.NOTES_STORAGE
+              + " is shared, but every cluster keeps its notes on the disks of its servers. Remove"
+              + " the setting. To keep a copy in a directory that all servers mount, set "
+              + Settings.NOTES_REMOTE_COPY
+              + "=true. If the other servers share a storage, follow \"From a shared storage\" in"
+              + " docs/storage.md first.");
+    }
+    // A running cluster only reports this, so that its upgrade needs no stop.
+    if (!hasOwnData() && openChoice().isPresent()) {
+      throw new StorageRefusedException(openChoice().get());
+    }
   }
 
-  /** Whether own storage may keep a copy in Zeppelin's storage. */
-  static boolean allowsCopy(SettingReader reader, String copy) {
-    return isRemote(reader) && !copy.equals("false") && obstacle(reader, copy).isEmpty();
+  /**
+   * Call this if the cluster of this server has a shared storage.
+   *
+   * @throws StorageRefusedException unless the administrator has asked for the change
+   */
+  public void requireConsent() {
+    if (!storage.equals("own")) {
+      throw new StorageRefusedException(
+          "This cluster has a shared storage, which this release does not support. It can move the"
+              + " notes to the disks of the servers, but that cannot be undone."
+              + " 1. With the former release, run 'zeppelin-cluster backup', and back up the storage."
+              + " 2. Stop all servers."
+              + " 3. On each, run install.sh with --set "
+              + Settings.NOTES_STORAGE
+              + "=own, and keep the settings of the storage."
+              + " 4. Start all servers. See \"From a shared storage\" in docs/storage.md."
+              + openChoice().map(choice -> " " + choice).orElse(""));
+    }
   }
 
-  /** Where "restore" puts the notes if Zeppelin's storage is remote. */
-  static Path restoredDirectory(Path cluster) {
-    return cluster.resolve("restored-notebook");
+  /** Sentences for a storage that gets no changes, although nobody has chosen that. */
+  Optional<String> openChoice() {
+    boolean chosen =
+        allowsCopy()
+            || copy.equals("false")
+            || !reader.text(Settings.MIRROR_URL.key(), "").isEmpty();
+    return obstacle()
+        .filter(any -> !chosen)
+        .map(
+            why ->
+                "The cluster keeps no copy in "
+                    + STORAGE
+                    + ": "
+                    + why
+                    + ". The notes there get no changes. Choose one of these on all servers."
+                    + " For a copy, set "
+                    + copySettings()
+                    + ". For a Git mirror, set "
+                    + mirrorSettings()
+                    + ". For neither, set "
+                    + Settings.NOTES_REMOTE_COPY
+                    + "=false, and make backups.");
+  }
+
+  private Optional<String> obstacle() {
+    if (plugins.size() > 1) {
+      return Optional.of("it names several storages, and the cluster imports only the first");
+    }
+    return plugins.contains(GITHUB)
+        ? Optional.of("Zeppelin's plugin for GitHub pushes only revisions, and a copy has none")
+        : Optional.ofNullable(UNFIT.get(plugins.get(0)));
+  }
+
+  private String copySettings() {
+    String first = plugins.get(0).equals(GITHUB) ? GIT : plugins.get(0);
+    return (plugins.equals(List.of(first)) ? "" : STORAGE + "=" + first + " and ")
+        + Settings.NOTES_REMOTE_COPY
+        + "=true"
+        + (Set.of(GIT, FILES).contains(first)
+            ? ", and mount the same zeppelin.notebook.dir on all servers"
+            : "");
+  }
+
+  private String mirrorSettings() {
+    boolean github = plugins.contains(GITHUB);
+    String url = github ? reader.text("zeppelin.notebook.git.remote.url", "URL") : "URL";
+    String user = github ? reader.text("zeppelin.notebook.git.remote.username", "token") : "USER";
+    return Settings.MIRROR_URL
+        + "="
+        + url.replaceFirst("(?i)^(https?://)[^/]*@", "$1")
+        + ", "
+        + Settings.MIRROR_USER
+        + "="
+        + user
+        + " and "
+        + Settings.MIRROR_PASSWORD_FILE
+        + " to a file with the access token";
+  }
+
+  /** A sentence if the settings ask for a copy in a directory whose notes are out of date. */
+  Optional<String> ignoredCopy() {
+    return notebookDirectory()
+        .filter(any -> copy.equals("true") && !allowsCopy())
+        .map(
+            directory ->
+                Settings.NOTES_REMOTE_COPY
+                    + " has no effect, because a cluster has imported "
+                    + directory
+                    + " without a copy. Set zeppelin.notebook.dir to an empty directory that all"
+                    + " servers mount.");
+  }
+
+  /** Whether the cluster may keep a copy in Zeppelin's storage. */
+  public boolean allowsCopy() {
+    return copyDirectory.isPresent()
+        || (isRemote() && (copy.equals("true") || (copy.equals("auto") && obstacle().isEmpty())));
+  }
+
+  /** Whether Zeppelin's only storage is a plugin such as that for S3 or HDFS, or behind a URL. */
+  public boolean isRemote() {
+    return plugins.size() == 1 && !plugins.contains(GITHUB) && notebookDirectory().isEmpty();
+  }
+
+  /** Present if the copy is in a directory, which must be the same on all servers. */
+  public Optional<Path> copyDirectory() {
+    return copyDirectory;
+  }
+
+  /** The directory from which this server alone imports notes: its own, or a restored backup. */
+  public Optional<Path> formerDirectory() {
+    return allowsCopy() ? restoreDirectory().filter(StorageChoice::isFilled) : notebookDirectory();
+  }
+
+  /** Where "restore" puts the notes; empty if that is impossible. It never changes a copy. */
+  Optional<Path> restoreDirectory() {
+    return allowsCopy() ? Optional.of(cluster.resolve("restored-notebook")) : notebookDirectory();
   }
 
   /** False after "restore --empty", which leaves only the folder with the former data. */
-  static boolean isFilled(Path restored) {
+  private static boolean isFilled(Path restored) {
     String[] names = restored.toFile().list((parent, name) -> !name.startsWith(NoteFiles.ASIDE));
     return names != null && names.length > 0;
   }
 
-  private static UncheckedIOException unwritable(Path file, IOException cause) {
-    return new UncheckedIOException(
-        "Cannot write to " + file.getParent() + ": check its disk and permissions", cause);
-  }
-
-  /**
-   * Zeppelin's directory of notes; empty unless its only storage is a directory of this machine.
-   */
-  static Optional<Path> notebookDirectory(SettingReader reader, Path home) {
-    String storage = reader.text("zeppelin.notebook.storage", GIT);
+  /** Empty unless Zeppelin's only storage is a directory of this machine. */
+  Optional<Path> notebookDirectory() {
     String directory = reader.text("zeppelin.notebook.dir", "notebook").replaceFirst("^file:", "");
-    boolean files = storage.isEmpty() || storage.equals(GIT) || storage.equals(FILES);
+    boolean files = plugins.equals(List.of(GIT)) || plugins.equals(List.of(FILES));
     return files && !directory.contains(":")
         ? Optional.of(home.resolve(directory))
         : Optional.empty();
   }
 
-  /** True if all storages that Zeppelin uses are directories of this machine. */
-  static boolean hasOnlyDirectories(SettingReader reader, Path home) {
-    return usedDirectory(reader, home).isPresent()
-        && Stream.of(reader.text("zeppelin.notebook.storage", GIT).split(","))
-            .limit(2)
-            .allMatch(storage -> Set.of(GIT, FILES, GITHUB, "").contains(storage.trim()));
-  }
-
-  /** The position of the directory among the two storages that Zeppelin uses; -1 if none is one. */
-  static int directoryPosition(SettingReader reader) {
-    String[] storages = reader.text("zeppelin.notebook.storage", GIT).split(",", -1);
-    for (int i = 0; i < Math.min(2, storages.length); i++) {
-      String storage = storages[i].trim();
-      if (Set.of(GIT, FILES, GITHUB).contains(storage) || (i == 0 && storage.isEmpty())) {
-        return i;
-      }
-    }
-    return -1;
-  }
-
-  /**
-   * The directory from which Zeppelin reads notes, also if a remote repository is behind it, or if
-   * it is one of two storages. Empty if no storage is a directory of this machine.
-   */
-  static Optional<Path> usedDirectory(SettingReader reader, Path home) {
-    if (directoryPosition(reader) < 0) {
+  /** The directory of this machine that Zeppelin opens at its start, for any of its storages. */
+  public Optional<Path> usedDirectory() {
+    if (plugins.stream().noneMatch(Set.of(GIT, FILES, GITHUB)::contains)) {
       return Optional.empty();
     }
     String directory = reader.text("zeppelin.notebook.dir", "notebook");
@@ -237,11 +276,45 @@ public final class StorageChoice {
     }
   }
 
+  /** False if this server has the metadata of a cluster that once had a shared storage. */
+  public boolean beganOwn() {
+    return Files.exists(cluster.resolve(BEGAN_OWN));
+  }
+
   /**
-   * The highest format of the metadata that a server accepts. It depends on the storage, so a
-   * server whose setting differs from that of the cluster gets no session, and writes no notes.
+   * Keeps the choice for later starts. Call this before the metadata is created: without a mark,
+   * new metadata looks like that of the first release, which had only shared storages.
    */
-  static int format(boolean ownStorage) {
-    return ownStorage ? Format.UNDERSTOOD : Format.UNDERSTOOD_SHARED;
+  public void record() {
+    if (format.isEmpty()) {
+      mark(BEGAN_OWN);
+    }
+    if (copyDirectory.isPresent()) {
+      mark(WAS_MOUNTED_BY_ALL);
+    }
+  }
+
+  /** Lets servers without data find the copy. Call this when the directory has passed its check. */
+  public void markCopyDirectory() {
+    // Health reports a directory that cannot be written.
+    copyDirectory.ifPresent(directory -> directory.resolve(MOUNTED_BY_ALL).toFile().mkdirs());
+  }
+
+  private void mark(String name) {
+    Path file = cluster.resolve(name).toAbsolutePath();
+    if (Files.exists(file)) {
+      return;
+    }
+    try {
+      if (!Files.exists(file.getParent())) {
+        PrivateFiles.make(Files.createDirectories(file.getParent()));
+      }
+      DurableFiles disk = new DurableFiles();
+      disk.write(file, new byte[0]);
+      disk.flushNames(file.getParent());
+    } catch (IOException e) {
+      throw new UncheckedIOException(
+          "Cannot write to " + file.getParent() + ": check its disk and permissions", e);
+    }
   }
 }

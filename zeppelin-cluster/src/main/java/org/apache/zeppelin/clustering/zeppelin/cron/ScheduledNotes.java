@@ -78,9 +78,6 @@ public final class ScheduledNotes implements NoteImport.Schedules, AutoCloseable
   /** Notes whose next save publishes the schedule in any case, with a token for the last change. */
   private final Map<String, Object> unpublished = new ConcurrentHashMap<>();
 
-  /** Notes whose schedule is read when they move. */
-  private final Set<String> ignored = ConcurrentHashMap.newKeySet();
-
   /** Its own thread, because a firing must not wait for one. Only it uses the next two fields. */
   private final ScheduledExecutorService ticks = DaemonThreads.scheduler("cluster-cron-ticks");
 
@@ -127,7 +124,6 @@ public final class ScheduledNotes implements NoteImport.Schedules, AutoCloseable
     if (enabled) {
       DaemonThreads.offer(ticks, this::tick);
     }
-    ignored.addAll(local.ignoredAtStart());
     exposure.every(PERMISSIONS_MILLIS);
     local.stored().start();
   }
@@ -364,13 +360,6 @@ public final class ScheduledNotes implements NoteImport.Schedules, AutoCloseable
   /** Changes the note in memory if its schedule runs as the first user. Returns whether it did. */
   public boolean renameUser(Note note, String from, String to, Set<String> roles) {
     return ScheduleUser.rename(note.getConfig(), from, to, roles);
-  }
-
-  /** Called on each server when a note has a new path. Does not block. */
-  public void moved(String noteId) {
-    if (jobs.isStarted() && ignored.remove(noteId)) {
-      local.stored().readAgain(noteId);
-    }
   }
 
   /** Called on each server when a note has left its list. */

@@ -15,7 +15,6 @@ import java.time.zone.ZoneOffsetTransition;
 import java.util.ArrayList;
 import java.util.Date;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -99,8 +98,7 @@ final class ZeppelinCron implements LocalCron, StoredSchedules.Notes {
     this.zone = services.servers().scheduleZone();
     this.runs = runs;
     Reconciler reconciler = services.servers().reconciler();
-    this.stored =
-        new StoredSchedules(services.metadata(), reconciler, services.storage().isPresent(), this);
+    this.stored = new StoredSchedules(services.metadata(), reconciler, this);
     this.exposed =
         new ExposedSchedules(
             reconciler, (noteId, path) -> ScheduleUser.of(load(noteId, path).getConfig()));
@@ -371,19 +369,6 @@ final class ZeppelinCron implements LocalCron, StoredSchedules.Notes {
     exposed.update(services.config().get(Settings.DIR), paths(), services.metadata().local());
   }
 
-  /** The notes of a shared storage whose schedules Zeppelin may ignore because of their paths. */
-  Set<String> ignoredAtStart() {
-    if (services.storage().isPresent()) {
-      return Set.of();
-    }
-    Set<String> noteIds = new HashSet<>(notes.getNotesInfo().keySet());
-    String folders = configuration.getZeppelinNotebookCronFolders();
-    if (folders == null || folders.isBlank()) {
-      noteIds.removeIf(this::present);
-    }
-    return noteIds;
-  }
-
   @Override
   public void missed(String noteId, long scheduledMillis) {
     runs.coordinator().missed(noteId, scheduledMillis);
@@ -520,22 +505,20 @@ final class ZeppelinCron implements LocalCron, StoredSchedules.Notes {
 
   @Override
   public String read(String noteId) throws IOException {
-    String path = notes.getNotesInfo().get(noteId);
-    if (services.storage().isPresent()) {
-      // Most notes need not be parsed.
-      if (!services.metadata().local().has(Schema.CONTENTS, noteId)
-          || !mentionsCron(services.storage().get(), noteId)) {
-        return null;
-      }
-      path =
-          services
-              .metadata()
-              .local()
-              .row(Schema.PATHS, noteId)
-              .map(entry -> entry.value().getPath())
-              .orElseThrow(() -> new IOException("its import has not ended"));
+
+    // Most notes need not be parsed.
+    if (!services.metadata().local().has(Schema.CONTENTS, noteId)
+        || !mentionsCron(services.storage(), noteId)) {
+      return null;
     }
-    return path == null ? null : cron(load(noteId, path));
+    String path =
+        services
+            .metadata()
+            .local()
+            .row(Schema.PATHS, noteId)
+            .map(entry -> entry.value().getPath())
+            .orElseThrow(() -> new IOException("its import has not ended"));
+    return cron(load(noteId, path));
   }
 
   private Note load(String noteId, String path) throws IOException {

@@ -27,6 +27,7 @@ import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
 import org.apache.zeppelin.clustering.zeppelin.config.ComparedSettings;
 import org.apache.zeppelin.clustering.zeppelin.config.GivenSettings;
 import org.apache.zeppelin.clustering.zeppelin.config.PlainStart;
+import org.apache.zeppelin.clustering.zeppelin.config.StorageRefusedException;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.Pods;
 import org.apache.zeppelin.clustering.zeppelin.release.Releases;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
@@ -47,16 +48,21 @@ public final class Doctor {
   /** Checks the settings for install.sh. The keys that it is about to change follow. */
   public static final String TRIAL = "trial";
 
+  /** The exit status of a {@link #TRIAL} after which install.sh must not even upgrade. */
+  private static final int STORAGE_UNDECIDED = 3;
+
   private static final int PROBE_MILLIS = 3_000;
   private static final long FREE_MIN_BYTES = 1L << 30;
 
   private final Findings findings = new Findings();
   private final Probe probe = new ConnectProbe(PROBE_MILLIS);
 
+  private int failure = 1;
+
   private Doctor() {}
 
   /**
-   * Exit status: 0 if there is no problem, otherwise 1.
+   * Exit status: 0 if there is no problem, otherwise 1 or {@link #STORAGE_UNDECIDED}.
    *
    * <p>Reads the facts of other servers from the standard input, one server in each line.
    *
@@ -75,7 +81,7 @@ public final class Doctor {
     }
     out.flush();
     // Threads of Zeppelin's libraries could prevent the end of the JVM.
-    System.exit(doctor.findings.problems().isEmpty() ? 0 : 1);
+    System.exit(doctor.findings.problems().isEmpty() ? 0 : doctor.failure);
   }
 
   private void run(String task, List<String> keys, PrintStream out) {
@@ -102,6 +108,9 @@ public final class Doctor {
       // Zeppelin fails so at an incomplete entry of zeppelin-site.xml.
       findings.problem(e);
       GivenSettings.problemsOfFiles().forEach(findings::problem);
+    } catch (StorageRefusedException e) {
+      findings.problem(e);
+      failure = task.equals(TRIAL) ? STORAGE_UNDECIDED : 1;
     } catch (RuntimeException e) {
       // Messages of a refused start contain the remedy.
       findings.problem(e);
@@ -132,7 +141,7 @@ public final class Doctor {
       settings.problems().forEach(findings::problem);
       MetadataServer.checkStored(settings.config());
       settings.unresolvedNames().forEach(name -> findings.problem(name + "."));
-      directories(settings, compared);
+      directories(settings);
       installation(settings);
       ScheduleCheck.check(settings.config().get(Settings.DIR), findings);
       StricterSettings.lastDifferences(settings.config().get(Settings.DIR))
@@ -160,26 +169,19 @@ public final class Doctor {
     return Optional.of(facts);
   }
 
-  private void directories(ClusterSettings settings, ComparedSettings compared) throws IOException {
+  private void directories(ClusterSettings settings) throws IOException {
     OwnChecks checks = new OwnChecks(findings);
     checks.directory("metadata", settings.config().get(Settings.DIR), FREE_MIN_BYTES);
-    Optional<Path> notes = settings.ownStorage() ? Optional.empty() : compared.notes();
+    Optional<Path> notes = settings.storage().copyDirectory();
     if (notes.isPresent()) {
       checks.directory("notes", notes.get(), FREE_MIN_BYTES);
-    }
-    if (settings.sharesUnfencedStorage()) {
-      findings.note(
-          "The shared storage cannot reject a late write, so a former owner of a note can overwrite"
-              + " newer text. To end this risk, set zeppelin.cluster.notes.storage=own on all"
-              + " servers, and keep the settings of the storage. Then stop all servers, and start"
-              + " them");
     }
   }
 
   private void installation(ClusterSettings settings) throws IOException {
     OwnChecks checks = new OwnChecks(findings);
-    Optional<Path> notes = settings.formerDirectory();
-    if (settings.ownStorage() && notes.isPresent()) {
+    Optional<Path> notes = settings.storage().formerDirectory();
+    if (notes.isPresent()) {
       ZeppelinConfiguration configuration = settings.zeppelin();
       boolean needed =
           !configuration.getShiroPath().isBlank()

@@ -59,8 +59,8 @@ final class FactComparison {
     if (!here.notes.isEmpty() && !other.notes.isEmpty() && !here.notes.equals(other.notes)) {
       findings.problem(
           "The directory of the notes is not the same as that of " + other.server,
-          "Mount the same shared directory on both and set zeppelin.notebook.dir to it, or set"
-              + " zeppelin.cluster.notes.storage=own on all servers");
+          "Mount the same directory on both and set zeppelin.notebook.dir to it, or set"
+              + " zeppelin.cluster.notes.remote.copy=false on all servers");
     }
   }
 

@@ -46,7 +46,7 @@ final class FactReader {
    * @throws IOException if a directory cannot be read, or the directory of the notes not be written
    */
   Facts read(String zeppelin, Path shiro) throws IOException {
-    Optional<Path> notes = settings.sharedDirectory();
+    Optional<Path> notes = settings.storage().copyDirectory();
     Map<String, String> values = new TreeMap<>(compared.values(settings.config()));
     values.putAll(new LoginFiles(shiro).checksums());
     return new Facts(

@@ -16,7 +16,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
@@ -436,12 +435,8 @@ public final class Jobs {
     return started -> started.withVariables(group.getId(), values);
   }
 
-  /**
-   * Checks the jobs of a note that was just read, before any request can change it.
-   *
-   * @param trusted false for a job that the file alone must not start
-   */
-  public void read(String noteId, Note note, Predicate<JobLife> trusted) {
+  /** Checks the jobs of a note that was just read, before any request can change it. */
+  public void read(String noteId, Note note) {
     Optional<JobList> stored = StoredJobs.of(note);
     if (stored.filter(list -> origin(noteId).equals(list.origin())).isEmpty()) {
       StoredJobs.discard(note);
@@ -456,8 +451,7 @@ public final class Jobs {
       }
       boolean runs = list.isShown(job) && shown.isRunning() && !job.record().isPersonal();
       // Without an id, a process finds only the paragraph's latest job, of any user.
-      if (!trusted.test(job)
-          || (job.isContinued() && job.record().idInProcess().isEmpty() && !runs)) {
+      if (job.isContinued() && job.record().idInProcess().isEmpty() && !runs) {
         job.giveUp(WAITED);
       }
       if (!shown.isRunning()) {

@@ -312,7 +312,7 @@ public final class FileImport implements ClusterActions.Import {
       throw new IllegalArgumentException("Invalid path '" + path + "': use /folder/name");
     }
     try {
-      StoragePath.OWN.requireNote(path);
+      StoragePath.requireNote(path);
     } catch (IOException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
     }

@@ -45,7 +45,6 @@ public final class Recovery {
   private static final Logger LOGGER = LoggerFactory.getLogger(Recovery.class);
 
   private final Jobs jobs;
-  private final boolean ownStorage;
   private final Consumer<Note> startPromised;
   private final Notebook notebook;
   private final ZeppelinRelease zeppelin;
@@ -61,7 +60,6 @@ public final class Recovery {
    */
   public Recovery(
       Jobs jobs,
-      boolean ownStorage,
       Notebook notebook,
       ZeppelinRelease zeppelin,
       AngularVariables variables,
@@ -70,7 +68,6 @@ public final class Recovery {
       RunCoordinator runs,
       Consumer<Note> startPromised) {
     this.jobs = jobs;
-    this.ownStorage = ownStorage;
     this.startPromised = startPromised;
     this.notebook = notebook;
     this.zeppelin = zeppelin;
@@ -138,12 +135,7 @@ public final class Recovery {
 
   /** Gives a note that was just read the status that the records of its jobs and its run have. */
   Note showRecords(String noteId, Note note) {
-    // Anybody can put an older file back into a shared storage. Only a process can then tell
-    // whether a job has run.
-    jobs.read(
-        noteId,
-        note,
-        job -> ownStorage || job.isContinued() || job.record().kind() == JobRecord.Kind.DISPLAY);
+    jobs.read(noteId, note);
     Optional<Run> run = runs.present(noteId);
     if (run.isEmpty()) {
       return note;

@@ -11,6 +11,7 @@ import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.storage.remote.CopyMark;
 import org.apache.zeppelin.clustering.storage.remote.RemoteCopy;
+import org.apache.zeppelin.clustering.storage.remote.RemoteFiles;
 import org.apache.zeppelin.clustering.storage.remote.StoredFiles;
 import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.notebook.NoteInfo;
@@ -25,9 +26,9 @@ public final class RemoteImport {
   private static final int READ_TOGETHER = 8;
 
   private final Metadata metadata;
-  private final PluginFiles files;
+  private final RemoteFiles files;
 
-  public RemoteImport(Metadata metadata, PluginFiles files) {
+  public RemoteImport(Metadata metadata, RemoteFiles files) {
     this.metadata = metadata;
     this.files = files;
   }

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * Finds out what the interface of Zeppelin's storages does not tell about the files behind a
  * plugin, such as those for S3 and HDFS. Any thread may call.
  */
-@TouchesZeppelin("move and delete the files of notes in a shared storage")
+@TouchesZeppelin("import notes from the former storage")
 final class SharedPlugin {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(SharedPlugin.class);
@@ -44,17 +44,6 @@ final class SharedPlugin {
     }
   }
 
-  /** Asks for a note that does not exist. Fails if the answer is recognisably another one. */
-  static void ask(NotebookRepo storage) throws IOException {
-    try {
-      read(storage, "CHECK", "/zeppelin-cluster-check");
-    } catch (IOException | RuntimeException e) {
-      if (PluginFiles.isExact(storage)) {
-        throw new IOException(e);
-      }
-    }
-  }
-
   /** Returns false only if the storage has said that it lacks the file. */
   private static boolean read(NotebookRepo storage, String noteId, String path) throws IOException {
     try {
@@ -68,17 +57,6 @@ final class SharedPlugin {
         return false;
       }
       throw e;
-    }
-  }
-
-  /** Moves a file, and checks the result: some plugins return although they have done nothing. */
-  static void move(NotebookRepo storage, String noteId, String from, String to) throws IOException {
-    storage.move(noteId, from, to, AuthenticationInfo.ANONYMOUS);
-    // HDFS replaces no file. Other plugins can find a note by its id at any path.
-    if (PluginFiles.isHadoop(storage)
-        ? exists(storage, noteId, from)
-        : !exists(storage, noteId, to)) {
-      throw new IOException("The storage has not moved the file to " + to);
     }
   }
 

@@ -12,13 +12,7 @@ import org.apache.zeppelin.notebook.NoteManager;
  * Refuses paths that the storage would resolve to other files than the list of notes shows. With
  * such a path, a user could change notes of others, or files that are not notes.
  */
-enum StoragePath {
-
-  /** Own storage keeps notes by id. Its copies give a file another name if they have to. */
-  OWN,
-
-  /** The path names the file. Zeppelin lists no hidden file, and takes a backslash for a slash. */
-  SHARED;
+final class StoragePath {
 
   private static final String NOTE_FILE = ".zpln";
 
@@ -38,11 +32,13 @@ enum StoragePath {
   private static final Pattern SUFFIX = Pattern.compile("( [0-9: -]+)?");
   private static final String TRASH = "/" + NoteManager.TRASH_FOLDER;
 
+  private StoragePath() {}
+
   /**
    * @param path new path of a note
    * @throws IOException if no note can have this path, with a message for the user
    */
-  void requireNote(String path) throws IOException {
+  static void requireNote(String path) throws IOException {
     int name = path.lastIndexOf('/') + 1;
     if (name == path.length()) {
       throw new IOException("Invalid path '" + path + "': a note needs a name");
@@ -56,7 +52,7 @@ enum StoragePath {
    * Like {@link #requireNote}, for a note that exists. Does not check the name if only the folder
    * changes: notes that were not created in this cluster can have invalid names.
    */
-  void requireMove(String from, String to) throws IOException {
+  static void requireMove(String from, String to) throws IOException {
     if (isRemovalOrRestore(from, to)) {
       return;
     }
@@ -75,7 +71,8 @@ enum StoragePath {
    * @param notes the new paths of all notes in the folder
    * @throws IOException if one of them is invalid or too long, with a message for the user
    */
-  void requireFolderMove(String from, String to, Collection<String> notes) throws IOException {
+  static void requireFolderMove(String from, String to, Collection<String> notes)
+      throws IOException {
     if (isRemovalOrRestore(from, to)) {
       return;
     }
@@ -105,7 +102,7 @@ enum StoragePath {
   /**
    * @throws IOException if no folder of notes can have this path, with a message for the user
    */
-  private void requireFolder(String path) throws IOException {
+  private static void requireFolder(String path) throws IOException {
     for (String part : path.split("/")) {
       require(path, part, MAX_FOLDER_NAME_BYTES);
       if (part.endsWith(NOTE_FILE)) {
@@ -129,16 +126,10 @@ enum StoragePath {
     return text.getBytes(StandardCharsets.UTF_8).length;
   }
 
-  private void require(String path, String part, int maxBytes) throws IOException {
+  private static void require(String path, String part, int maxBytes) throws IOException {
     if (bytes(part) > maxBytes) {
       throw new IOException(
           "The name '" + part + "' is too long. The limit is " + maxBytes + " bytes");
-    }
-    if (this == SHARED && (part.startsWith(".") || part.indexOf('\\') >= 0)) {
-      throw new IOException(
-          "Invalid path '"
-              + path
-              + "': with a shared storage, a name must not begin with a dot or contain a backslash");
     }
     if (part.equals(".") || part.equals("..")) {
       throw new IOException("Invalid path '" + path + "': '" + part + "' is no name");

@@ -16,10 +16,8 @@ import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.metadata.NoteTree;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.TreeRefusal;
-import org.apache.zeppelin.clustering.notes.OwnerAction;
 import org.apache.zeppelin.clustering.notes.saves.NoteSaver;
 import org.apache.zeppelin.clustering.notes.tree.ClusterTree;
-import org.apache.zeppelin.clustering.notes.tree.SharedFiles;
 import org.apache.zeppelin.clustering.notes.tree.TreeRefusedException;
 import org.apache.zeppelin.clustering.zeppelin.access.NoteRights;
 import org.apache.zeppelin.notebook.Note;
@@ -47,8 +45,6 @@ public final class TreeActions {
 
   private final ZeppelinTree local;
   private final ClusterTree tree;
-  private final Optional<SharedFiles> files;
-  private final StoragePath names;
   private final NotebookRepo storage;
   private final NoteSaver saver;
   private final Member member;
@@ -71,20 +67,11 @@ public final class TreeActions {
     void requireRemovable() throws IOException;
   }
 
-  /**
-   * @param files empty with own storage
-   */
   public TreeActions(
-      ZeppelinTree local,
-      ClusterTree tree,
-      Optional<SharedFiles> files,
-      NotebookRepo storage,
-      NoteSaver saver,
-      Member member) {
+      ZeppelinTree local, ClusterTree tree, NotebookRepo storage, NoteSaver saver, Member member) {
+
     this.local = local;
     this.tree = tree;
-    this.files = files;
-    this.names = files.isPresent() ? StoragePath.SHARED : StoragePath.OWN;
     this.storage = storage;
     this.saver = saver;
     this.member = member;
@@ -103,8 +90,7 @@ public final class TreeActions {
   public void add(Note note, AuthenticationInfo user, Function<String, List<Command>> permissions)
       throws IOException {
     String path = NoteTree.normal(note.getPath());
-    names.requireNote(path);
-    requireFileName(note.getId(), path);
+    StoragePath.requireNote(path);
     try {
       tree.add(note.getId(), path, permissions, () -> local.add(note, user));
     } catch (TreeRefusedException e) {
@@ -121,30 +107,8 @@ public final class TreeActions {
     if (!local.save(note, user)) {
       return false;
     }
-    saver.save(note.getId(), note, () -> write(note, user));
+    saver.save(note.getId(), note, () -> storage.save(note, user));
     return true;
-  }
-
-  private void write(Note note, AuthenticationInfo user) throws IOException {
-    if (files.isEmpty()) {
-      storage.save(note, user);
-      return;
-    }
-    // Most storages name the file by the path in memory, which follows the tree at any time.
-    boolean byPlace = files.get().store().areFenced();
-    SharedFiles.Use<Boolean> write =
-        place -> {
-          String path = local.place(note);
-          if (!byPlace && !place.equals(Optional.of(path))) {
-            return false;
-          }
-          storage.save(note, user);
-          return byPlace || path.equals(note.getPath());
-        };
-    while (!files.get().use(note.getId(), write)) {
-      LOGGER.debug("Note was moved during its save note={}", note.getId());
-    }
-    files.get().written(note.getId());
   }
 
   public void moveNote(String noteId, String to, AuthenticationInfo user) throws IOException {
@@ -162,7 +126,6 @@ public final class TreeActions {
     } catch (IOException e) {
       LOGGER.warn("Note not saved after its move note={}", noteId, e);
     }
-    moveFile(noteId);
   }
 
   /** Called before Zeppelin changes the name of a note in memory, which it then saves. */
@@ -178,10 +141,9 @@ public final class TreeActions {
 
   private void move(String noteId, String to) throws IOException {
     String path = NoteTree.normal(to);
-    names.requireMove(local.path(noteId).orElse(path), path);
-    requireFileName(noteId, path);
+    StoragePath.requireMove(local.path(noteId).orElse(path), path);
     try {
-      withFiles(Set.of(noteId), () -> tree.moveNote(noteId, path));
+      tree.moveNote(noteId, path);
     } catch (TreeRefusedException e) {
       throw aboutNote(noteId, e);
     }
@@ -201,32 +163,6 @@ public final class TreeActions {
         note.get().setRemoved(false);
       }
       throw e;
-    }
-    moveFile(noteId);
-  }
-
-  /** Lets the file of an open note follow before the user gets the answer, if that is possible. */
-  private void moveFile(String noteId) {
-    try {
-      if (files.isPresent()) {
-        files.get().use(noteId, path -> path);
-      }
-    } catch (IOException e) {
-      LOGGER.info("File of a note follows later note={} reason={}", noteId, e.getMessage());
-    }
-  }
-
-  private void withFiles(Set<String> noteIds, OwnerAction move) throws IOException {
-    if (files.isPresent()) {
-      files.get().follow(noteIds, move);
-    } else {
-      move.run();
-    }
-  }
-
-  private void requireFileName(String noteId, String path) throws IOException {
-    if (files.isPresent()) {
-      files.get().store().requireName(noteId, path);
     }
   }
 
@@ -250,26 +186,21 @@ public final class TreeActions {
           .filter(path -> path.startsWith(source))
           .ifPresent(path -> paths.put(node.getNoteId(), target + path.substring(source.length())));
     }
-    names.requireFolderMove(withoutSlash(source), withoutSlash(target), paths.values());
-    // Only the folder is new. The notes keep the names that their files have.
-    if (!paths.isEmpty()) {
-      requireFileName(paths.keySet().iterator().next(), target + "note");
-    }
+    StoragePath.requireFolderMove(withoutSlash(source), withoutSlash(target), paths.values());
     try {
       try {
-        withFiles(paths.keySet(), () -> tree.moveFolder(source, target, member.actor(user)));
+        tree.moveFolder(source, target, member.actor(user));
       } catch (TreeRefusedException e) {
         if (e.reason() != TreeRefusal.PATH_TAKEN || !target.startsWith(TRASH)) {
           throw e;
         }
         String other =
             withoutSlash(target) + SUFFIX.format(LocalDateTime.now(ZoneId.systemDefault()));
-        withFiles(paths.keySet(), () -> tree.moveFolder(source, other, member.actor(user)));
+        tree.moveFolder(source, other, member.actor(user));
       }
     } catch (TreeRefusedException e) {
       refuseFolder(source, e);
     }
-    files.ifPresent(SharedFiles::folderChanged);
   }
 
   public void restoreAll(AuthenticationInfo user) throws IOException {
@@ -288,7 +219,6 @@ public final class TreeActions {
       refuseFolder(folder, e);
     }
     notes.removeIf(node -> local.has(node.getNoteId()));
-    files.ifPresent(SharedFiles::folderChanged);
     return notes;
   }
 

@@ -312,15 +312,13 @@ public final class ZeppelinRuns implements LocalRuns {
   private boolean startPromised(Note note, String runId, RunCode code) {
     List<String> paragraphIds = code.requested();
     Run.Builder run = coordinator.newRun(runId, note.getId(), Run.Trigger.BROWSER, code.user());
-    String reason = "its server was lost";
+    String reason;
     try {
-      // A shared storage can have an older file, whose run has left the history.
-      if (services.storage().isPresent()) {
-        ZeppelinRun execution = ofPage(note, run.build(), withPresentRoles(code.user()));
-        execution.promised(code);
-        coordinator.runInBackground(run.build(), execution);
-        return true;
-      }
+
+      ZeppelinRun execution = ofPage(note, run.build(), withPresentRoles(code.user()));
+      execution.promised(code);
+      coordinator.runInBackground(run.build(), execution);
+      return true;
     } catch (IOException | RuntimeException e) {
       reason = e.getMessage();
     }

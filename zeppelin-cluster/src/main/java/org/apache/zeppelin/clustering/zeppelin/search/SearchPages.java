@@ -213,7 +213,6 @@ public final class SearchPages implements SearchCalls, AutoCloseable {
                     "Search index of a server not searched, no answer server={}", other, e));
     answers.put(self, search(query));
     List<Map<String, String>> all = new ArrayList<>();
-    // With a shared storage, a removed note still has its permissions.
     catchUp.run();
     Map<String, String> known = notes.getNotesInfo();
     // Hits for unknown notes are dropped, because Zeppelin treats such notes as readable for all

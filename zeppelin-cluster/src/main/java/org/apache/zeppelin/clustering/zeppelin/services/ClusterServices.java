@@ -40,9 +40,7 @@ import org.apache.zeppelin.clustering.metadata.raft.RaftMetadata;
 import org.apache.zeppelin.clustering.metadata.retry.RetryQueue;
 import org.apache.zeppelin.clustering.metrics.OperationMetrics;
 import org.apache.zeppelin.clustering.notes.SharedDirectoryCheck;
-import org.apache.zeppelin.clustering.notes.StorageFence;
 import org.apache.zeppelin.clustering.probe.ConnectProbe;
-import org.apache.zeppelin.clustering.probe.Probe;
 import org.apache.zeppelin.clustering.rpc.DeferredService;
 import org.apache.zeppelin.clustering.rpc.RpcClients;
 import org.apache.zeppelin.clustering.rpc.RpcServer;
@@ -68,7 +66,6 @@ import org.apache.zeppelin.clustering.threads.Parts;
 import org.apache.zeppelin.clustering.web.Timeline;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
 import org.apache.zeppelin.clustering.zeppelin.config.ComparedSettings;
-import org.apache.zeppelin.clustering.zeppelin.config.StorageChoice;
 import org.apache.zeppelin.clustering.zeppelin.release.Releases;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -102,10 +99,9 @@ public final class ClusterServices {
   private final Optional<TunnelServer> tunnels;
   private final DeferredService service;
   private final RpcServer rpc;
-  private final Optional<OwnStorage> storage;
+  private final OwnStorage storage;
   private final SharedDirectoryCheck directory;
   private final CompletableFuture<Void> directoryChecked = new CompletableFuture<>();
-  private final Probe connect = new ConnectProbe(PROBE_TIMEOUT_MILLIS);
   private final InstallReport report;
   private final OutsideEdits edits;
 
@@ -116,7 +112,6 @@ public final class ClusterServices {
   private volatile Executor webThreads = Runnable::run;
 
   private volatile boolean joined;
-  private volatile boolean storageFenced;
 
   public ClusterServices(ClusterSettings settings, String release) {
     this.settings = settings;
@@ -173,32 +168,29 @@ public final class ClusterServices {
                     PROCESS_CONNECT_TIMEOUT_MILLIS));
     this.service = new DeferredService(settings.self());
     this.storage =
-        settings.ownStorage()
-            ? Optional.of(
-                new OwnStorage(
-                    metadata,
-                    servers.reconciler(),
-                    new Peers(metadata, clients),
-                    config,
-                    settings.notesDirectory(),
-                    settings.formerDirectory(),
-                    Releases.present().fileNames(),
-                    servers.scheduleClock()))
-            : Optional.empty();
-    storage.ifPresent(
-        own -> {
-          parts.onClose(own::close);
-          service.serve(own.rpc());
-          servers.heartbeats().reportNotes(own::state);
-          own.followDisks(() -> servers.loads().getServers());
-        });
+        new OwnStorage(
+            metadata,
+            servers.reconciler(),
+            new Peers(metadata, clients),
+            config,
+            settings.notesDirectory(),
+            settings.storage().formerDirectory(),
+            Releases.present().fileNames(),
+            servers.scheduleClock());
+    parts.onClose(storage::close);
+    service.serve(storage.rpc());
+    servers.heartbeats().reportNotes(storage::state);
+    storage.followDisks(() -> servers.loads().getServers());
     this.retries = parts.add(new RetryQueue(config, metadata::commit), RetryQueue::close);
     this.directory =
         parts.add(
             new SharedDirectoryCheck(
-                metadata, settings.sharedDirectory(), metadataServer::stepDown),
+                metadata, settings.storage().copyDirectory(), metadataServer::stepDown),
             SharedDirectoryCheck::close);
-    this.leader = parts.add(new LeaderSessions(config, this::probe), LeaderSessions::close);
+    this.leader =
+        parts.add(
+            new LeaderSessions(config, new ConnectProbe(PROBE_TIMEOUT_MILLIS)),
+            LeaderSessions::close);
     this.rpc =
         parts.add(
             new RpcServer(
@@ -226,7 +218,7 @@ public final class ClusterServices {
   /** Returns why load balancers should send no users to this server; empty if they should. */
   public Optional<String> unready() {
     return servers
-        .unready(storage.map(OwnStorage::isUsable).orElseGet(this::isListed))
+        .unready(storage.isUsable())
         .or(stricter::missingLogins);
   }
 
@@ -245,11 +237,6 @@ public final class ClusterServices {
         .row(Schema.NOTE_STORE)
         .map(store -> !new ImportOrder(store).isComplete())
         .orElse(false);
-  }
-
-  /** A new cluster lists its shared storage first. */
-  private boolean isListed() {
-    return metadata.local().has(Schema.STORAGE_LISTED);
   }
 
   private ProcessConnector connector(RpcSockets sockets) {
@@ -294,12 +281,10 @@ public final class ClusterServices {
     metadata.watch(timeline);
     OptionalInt stored = MetadataServer.storedFormat(settings.config().get(Settings.DIR));
     boolean first = stored.isEmpty();
-    if (first) {
-      StorageChoice.begin(config);
-    }
+    settings.storage().record();
     metadataServer.onFailure(why -> refuse.accept(new RestartNeededException(why)));
     metadataServer.start(directory.addTo(leader));
-    StorageChoice.record(config);
+
     metadata.watch(new LostServers(clients, this::lost));
     leader.start(metadata);
     try {
@@ -316,26 +301,22 @@ public final class ClusterServices {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("This server was stopped before it joined the cluster", e);
     }
-    if (settings.isStorageGuessed() && Format.hasSharedTree(metadata.local().format().number())) {
-      StorageChoice.recordShared(config);
-      throw new SharedClusterException();
+    // A new server learns this only now. Others can still be replaying older formats.
+    if (first && Format.hasSharedTree(metadata.local().format().number())) {
+      settings.storage().requireConsent();
     }
     joined = true;
     metadataServer.identify();
-    metadataServer.watchDisks(storage.map(own -> settings.notesDirectory()), new DurableFiles());
-    settings
-        .sharedDirectory()
-        .map(notes -> notes.resolve(StorageFence.DIRECTORY))
-        .ifPresent(fence -> metadataServer.watchSharedDisk(fence, new DurableFiles()));
-    storage.ifPresent(OwnStorage::start);
+    metadataServer.watchDisks(settings.notesDirectory(), new DurableFiles());
+    storage.start();
     if (!config.get(Settings.MIRROR_URL).isEmpty()) {
-      storage.orElseThrow().startMirror(servers::session);
+      storage.startMirror(servers::session);
     }
     config
         .get(Settings.MEMBERS_FILE)
         .ifPresent(file -> followMembersFile(new MembersFile(file), refuse));
     // Zeppelin fails if another server creates it at the same moment, and reports other failures.
-    settings.usedDirectory().map(Path::toFile).ifPresent(File::mkdirs);
+    settings.storage().usedDirectory().map(Path::toFile).ifPresent(File::mkdirs);
     // In the background: a server without a majority must start, and tell its users so.
     DaemonThreads.start("cluster-directory-check", () -> checkDirectory(refuse));
     return first;
@@ -369,7 +350,7 @@ public final class ClusterServices {
       directory
           .problem()
           .map(StartRefusedException::new)
-          .ifPresentOrElse(refuse, () -> directoryChecked.complete(null));
+          .ifPresentOrElse(refuse, this::directoryPassed);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException e) {
@@ -377,9 +358,14 @@ public final class ClusterServices {
     }
   }
 
+  private void directoryPassed() {
+    settings.storage().markCopyDirectory();
+    directoryChecked.complete(null);
+  }
+
   /**
-   * Opens this server's session as soon as its directory of notes is known to be shared. Without a
-   * session, a server owns no note.
+   * Opens this server's session as soon as the directory of the copy has passed its check. Without
+   * a session, a server owns no note.
    */
   public void openSession() {
     directoryChecked.thenRun(servers::start);
@@ -397,20 +383,6 @@ public final class ClusterServices {
   /** Lets health check that the web port has a thread for the next request. */
   public void probeWebPort(Executor threads) {
     webThreads = threads;
-  }
-
-  /**
-   * Reports a refused connection only if the storage refuses notes from servers without a session.
-   * A firewall can also refuse connections to a server that is alive and writes notes, and the
-   * leader ends a server's session when a connection is refused.
-   */
-  private Probe.Outcome probe(String host, int port) {
-    return storageFenced ? connect.probe(host, port) : Probe.Outcome.SILENT;
-  }
-
-  /** Call this if the storage of notes refuses files from a server whose session has ended. */
-  public void storageFenced() {
-    storageFenced = true;
   }
 
   private void lost(String server) {
@@ -463,11 +435,7 @@ public final class ClusterServices {
 
   /** Changes the members only if the cluster keeps its majority and its notes. */
   public MemberControl memberControl() {
-    return new MemberControl(
-        metadata,
-        members(),
-        servers,
-        (server, others) -> storage.map(own -> own.canSpare(server, others)).orElse(true));
+    return new MemberControl(metadata, members(), servers, storage::canSpare);
   }
 
   public Servers servers() {
@@ -485,8 +453,8 @@ public final class ClusterServices {
     return connector;
   }
 
-  /** The notes on the disks of the servers; empty if the servers share a storage. */
-  public Optional<OwnStorage> storage() {
+  /** The notes on the disks of the servers. */
+  public OwnStorage storage() {
     return storage;
   }
 

@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.zeppelin.clustering.Slow;
@@ -41,7 +40,7 @@ public class DiskWatchTest extends RaftServers {
       RaftMetadata sick = cluster.leader();
       RaftMetadata other = cluster.follower();
       String id = sick.serverId();
-      cluster.server(id).watchDisks(Optional.of(notes), files);
+      cluster.server(id).watchDisks(notes, files);
 
       Await.until(
           "the report",

@@ -169,12 +169,10 @@ public class DrainedNotesTest extends NoteServers {
           .writer()
           .write(
               NOTE,
-              storage.folder(),
-              storage.file(NOTE),
-              () -> {
+              (session, claim) -> {
                 writing.countDown();
                 Await.open(answers);
-                return StoredEdits.content(List.of("late"));
+                storage.put(NOTE, List.of("late"));
               });
       return true;
     } catch (IOException e) {

@@ -24,9 +24,13 @@ import org.apache.zeppelin.clustering.config.Fixed;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.interpreters.TestNode;
 import org.apache.zeppelin.clustering.metadata.Await;
+import org.apache.zeppelin.clustering.metadata.Blocking;
+import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.metadata.Schema;
+import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.notes.AnyNotes;
 import org.apache.zeppelin.clustering.notes.LocalBrowser;
-import org.apache.zeppelin.clustering.notes.StorageFence;
 import org.apache.zeppelin.clustering.rpc.NoteCalls;
 import org.apache.zeppelin.clustering.rpc.wire.RestAnswer;
 import org.apache.zeppelin.clustering.rpc.wire.RestCall;
@@ -69,7 +73,6 @@ final class FakeZeppelin extends AnyNotes implements RemoteBrowser.Factory {
 
   final List<String> recovered = new CopyOnWriteArrayList<>();
   final Set<String> busy = ConcurrentHashMap.newKeySet();
-  final StorageFence fence;
   final OpenNotes notes;
 
   /** A browser that shows a note of this server: one of its own, or a remote browser. */
@@ -89,15 +92,12 @@ final class FakeZeppelin extends AnyNotes implements RemoteBrowser.Factory {
     this.running = running;
     this.node = node;
     this.storage = storage;
-    this.fence = new StorageFence(node.metadata);
-    fence.add(storage.folder());
     this.notes =
         new OpenNotes(
             node.metadata,
             node.servers,
             new Peers(node.metadata, node.clients),
             this,
-            fence,
             this,
             this::rest,
             (key, commands) -> node.metadata.commit(commands),
@@ -214,9 +214,18 @@ final class FakeZeppelin extends AnyNotes implements RemoteBrowser.Factory {
         .writer()
         .write(
             noteId,
-            storage.folder(),
-            storage.file(noteId),
-            () -> StoredEdits.content(memory.get(noteId)));
+            (session, claim) -> {
+              // As in the real storage, the log refuses the save of a former owner.
+              List<Command> owned = List.of(Schema.NOTE_CLAIMS.require(noteId, claim));
+              try {
+                if (Blocking.await(node.metadata.commit(owned)).getCode() != ResultCode.OK) {
+                  throw new IOException("Note " + noteId + " was not saved");
+                }
+              } catch (MetadataException e) {
+                throw new IOException(e);
+              }
+              storage.put(noteId, memory.get(noteId));
+            });
   }
 
   @Override

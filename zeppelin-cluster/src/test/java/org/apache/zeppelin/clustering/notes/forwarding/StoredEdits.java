@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The storage that all servers share. Each note is a file with one edit per line. */
+/** The saved notes. Each note is a file with one edit per line. */
 final class StoredEdits {
 
   private final Path folder;
@@ -17,23 +17,15 @@ final class StoredEdits {
     this.folder = folder;
   }
 
-  Path folder() {
-    return folder;
-  }
-
-  Path file(String noteId) {
+  private Path file(String noteId) {
     return folder.resolve(noteId);
-  }
-
-  static byte[] content(List<String> edits) {
-    return String.join("\n", edits).getBytes(StandardCharsets.UTF_8);
   }
 
   boolean has(String noteId) {
     return Files.exists(file(noteId));
   }
 
-  List<String> get(String noteId) {
+  synchronized List<String> get(String noteId) {
     try {
       return Files.readAllLines(file(noteId));
     } catch (IOException e) {
@@ -41,10 +33,9 @@ final class StoredEdits {
     }
   }
 
-  /** Writes the note without the storage fence, like a program outside the cluster. */
-  void put(String noteId, List<String> edits) {
+  synchronized void put(String noteId, List<String> edits) {
     try {
-      Files.write(file(noteId), content(edits));
+      Files.write(file(noteId), String.join("\n", edits).getBytes(StandardCharsets.UTF_8));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

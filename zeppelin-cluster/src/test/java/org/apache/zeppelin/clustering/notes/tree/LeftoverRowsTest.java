@@ -77,18 +77,18 @@ public class LeftoverRowsTest {
 
   @Test
   public void lateRowsAreDeletedButNotThoseOfAMissingFile() {
-    start(Format.UNDERSTOOD_SHARED);
+    start(Format.UNDERSTOOD);
     addAndRemove("n");
     addRuns("n");
     metadata.setOwners("missing");
     addRuns("missing");
     sweep();
-    assertEquals("before the first listing", RUNS, runs("n"));
-    metadata.apply(Schema.STORAGE_LISTED.put("server"));
+    assertEquals("before the import", RUNS, runs("n"));
+    metadata.apply(Schema.NOTE_STORE.put(new StoreEntry("id", List.of("a:1"))));
     sweep();
     assertEquals(0, runs("n"));
     assertEquals(RUNS, runs("missing"));
-    assertTrue("its file must not become public", metadata.local().has(Schema.PERMISSIONS, "n"));
+    assertTrue(metadata.local().has(Schema.PERMISSIONS, "missing"));
   }
 
   @Test

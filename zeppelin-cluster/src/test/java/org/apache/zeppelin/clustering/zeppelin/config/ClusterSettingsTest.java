@@ -14,11 +14,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.apache.zeppelin.clustering.config.InvalidSettingException;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.config.TestConfig;
-import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.junit.Rule;
 import org.junit.Test;
@@ -49,13 +47,6 @@ public class ClusterSettingsTest {
   }
 
   @Test
-  public void aServerWithASharedStorageCannotJoinAClusterWithNotesOnTheDisksOfTheServers() {
-    assertEquals(15, (int) ClusterSettings.read(configuration).config().get(Format.ACCEPTED));
-    set("zeppelin.cluster.notes.storage", "shared");
-    assertEquals(14, (int) ClusterSettings.read(configuration).config().get(Format.ACCEPTED));
-  }
-
-  @Test
   public void onlyWithAFileOfMembersAServerNeedNotBeAFirstMember() {
     set("zeppelin.cluster.server", "localhost:6001");
     assertThrows(InvalidSettingException.class, () -> ClusterSettings.read(configuration));
@@ -63,24 +54,6 @@ public class ClusterSettingsTest {
     ClusterSettings settings = ClusterSettings.read(configuration);
     assertEquals("localhost:6001", settings.self());
     assertEquals(List.of("localhost:6000"), settings.config().get(Settings.ADDR));
-  }
-
-  private Optional<Path> sharedDirectory(String storage, String directory) {
-    set("zeppelin.notebook.storage", storage.replace("*", "org.apache.zeppelin.notebook.repo."));
-    set("zeppelin.notebook.dir", directory);
-    return ClusterSettings.read(configuration).sharedDirectory();
-  }
-
-  @Test
-  public void theDirectoryOfEitherStorageMustBeShared() {
-    Optional<Path> notes = Optional.of(Path.of("/zeppelin/my notes"));
-    assertEquals(notes, sharedDirectory("*GitHubNotebookRepo", "my%20notes"));
-    assertEquals(notes, sharedDirectory("*GitNotebookRepo, *S3NotebookRepo", "my notes"));
-    assertEquals(notes, sharedDirectory("*GitHubNotebookRepo", "file:///zeppelin/my%20notes"));
-    assertEquals(notes, sharedDirectory("*S3NotebookRepo, *GitNotebookRepo", "my notes"));
-    assertEquals(Optional.empty(), sharedDirectory("*S3NotebookRepo,", "notes"));
-    assertEquals(Optional.empty(), sharedDirectory("*VFSNotebookRepo", "sftp://host/notes"));
-    assertEquals("own storage", Optional.empty(), sharedDirectory("*GitNotebookRepo", "notes"));
   }
 
   @Test

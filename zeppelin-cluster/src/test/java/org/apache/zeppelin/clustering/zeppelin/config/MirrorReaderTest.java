@@ -16,9 +16,9 @@ import org.junit.Test;
 /** Which URLs the Git mirror accepts. */
 public class MirrorReaderTest {
 
-  private static boolean read(String url, boolean own) {
+  private static boolean read(String url) {
     Config settings = TestConfig.read(Map.of(Settings.MIRROR_URL.key(), url));
-    SettingRules.check(settings, own);
+    SettingRules.check(settings);
     return !settings.get(Settings.MIRROR_URL).isEmpty();
   }
 
@@ -33,13 +33,13 @@ public class MirrorReaderTest {
             "ssh://ann:s3cret@host/a.git",
             "ann:s3cret@host:a.git")) {
       String message =
-          assertThrows(url, InvalidSettingException.class, () -> read(url, true)).getMessage();
+          assertThrows(url, InvalidSettingException.class, () -> read(url)).getMessage();
       assertFalse(message, message.contains("s3cret"));
     }
   }
 
   @Test
-  public void usualUrlsAreAcceptedWithOwnStorage() {
+  public void usualUrlsAreAccepted() {
     for (String url :
         List.of(
             "https://host:8443/a.git",
@@ -47,9 +47,8 @@ public class MirrorReaderTest {
             "host:/srv/a.git",
             "ssh://git@host:22/a",
             "/srv/a@b")) {
-      assertTrue(url, read(url, true));
-      assertThrows(InvalidSettingException.class, () -> read(url, false));
+      assertTrue(url, read(url));
     }
-    assertFalse(read("", false));
+    assertFalse(read(""));
   }
 }

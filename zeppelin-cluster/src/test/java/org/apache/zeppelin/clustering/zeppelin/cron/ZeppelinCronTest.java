@@ -17,6 +17,7 @@ import io.micrometer.core.instrument.Metrics;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +31,7 @@ import org.apache.zeppelin.clustering.metadata.records.Run;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.FiringEntry;
+import org.apache.zeppelin.clustering.metadata.wire.PathEntry;
 import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
 import org.apache.zeppelin.clustering.runs.Schedule;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
@@ -73,6 +75,15 @@ public class ZeppelinCronTest {
     Metrics.globalRegistry.find("cronjob").timers().forEach(Metrics.globalRegistry::remove);
   }
 
+  /** Saves notes whose text mentions a schedule. */
+  private void store(ClusterServices services, String... noteIds) throws IOException {
+    when(services.storage().read(any())).thenReturn("\"cron\"".getBytes(StandardCharsets.UTF_8));
+    for (String noteId : noteIds) {
+      log.save(noteId);
+      log.put(Keys.path(noteId), EntryValue.path(new PathEntry("/" + noteId)));
+    }
+  }
+
   @Test
   public void aMissedFiringGoesToTheHistory() {
     local.missed("N", 1_000);
@@ -83,7 +94,7 @@ public class ZeppelinCronTest {
   public void aScheduleIsActiveOnlyIfItsNoteWouldRun() throws IOException {
     ClusterServices services = mock(ClusterServices.class, RETURNS_DEEP_STUBS);
     when(services.metadata()).thenReturn(log.metadata());
-    when(services.storage()).thenReturn(Optional.empty());
+    store(services, "a", "b", "N");
     doReturn(withFolders("")).when(services).stricter();
     ZeppelinConfiguration settings = services.settings().zeppelin();
     when(settings.isZeppelinNotebookCronEnable()).thenReturn(true);
@@ -111,7 +122,7 @@ public class ZeppelinCronTest {
   public void aNoteThatCannotBeReadMayStillHaveItsSchedule() throws IOException {
     ClusterServices services = mock(ClusterServices.class, RETURNS_DEEP_STUBS);
     when(services.metadata()).thenReturn(log.metadata());
-    when(services.storage()).thenReturn(Optional.empty());
+    store(services, "a", "b", "N");
     doReturn(withFolders("")).when(services).stricter();
     when(services.settings().zeppelin().isZeppelinNotebookCronEnable()).thenReturn(true);
     NotebookRepo storage = mock(NotebookRepo.class);

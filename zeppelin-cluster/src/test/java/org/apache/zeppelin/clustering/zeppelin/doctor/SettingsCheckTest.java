@@ -59,13 +59,6 @@ public class SettingsCheckTest {
   }
 
   @Test
-  public void backupsOfASharedStorageAreReportedAsWithoutEffect() throws IOException {
-    values.put("zeppelin.cluster.backup.dir", "backup");
-    assertEquals(List.of(), ClusterSettings.read(zeppelin).problems());
-    assertSays(set("zeppelin.cluster.notes.storage", "shared").notes(), "backup.dir has no effect");
-  }
-
-  @Test
   public void aHiddenWebPortIsAProblemOnSeveralMachinesUnlessItWasChosen() {
     values.put("zeppelin.cluster.addr", "localhost:6000," + ELSEWHERE + ":6000");
     values.put("zeppelin.cluster.server", "localhost:6000");

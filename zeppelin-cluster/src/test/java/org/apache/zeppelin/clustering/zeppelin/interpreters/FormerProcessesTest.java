@@ -861,7 +861,7 @@ public class FormerProcessesTest {
     long pid = interpreter().pid();
     ProcessEntry process = entry(HOST, port, pid);
     connect();
-    MetadataView view = new InMemoryMetadata(Format.UNDERSTOOD_SHARED).local();
+    MetadataView view = new InMemoryMetadata(Format.UNDERSTOOD).local();
     when(service.getResource(LaunchReport.QUESTION))
         .thenThrow(new InterpreterRPCException("as in an earlier release"))
         .thenAnswer(

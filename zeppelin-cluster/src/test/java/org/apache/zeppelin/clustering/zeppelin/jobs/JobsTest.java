@@ -201,7 +201,7 @@ public class JobsTest {
     return (ParagraphJob) queues.of(Jobs.of(note.getParagraph("p")).get(0)).orElseThrow();
   }
 
-  private void changeOwner(boolean trusted) throws IOException {
+  private void changeOwner() throws IOException {
     String file = StoredJobs.storedText(note).orElseThrow();
     note = Note.fromJson(note.getId(), file);
     connect();
@@ -210,7 +210,7 @@ public class JobsTest {
     queues = new JobQueues(false);
     block();
     jobs = new Jobs(server, queues, current);
-    jobs.read(note.getId(), note, job -> trusted);
+    jobs.read(note.getId(), note);
     jobs.resume(note, () -> false);
   }
 
@@ -348,7 +348,7 @@ public class JobsTest {
       start("ann", "p", "%python(a=1\ncode", null);
       start("ann", "q", "other", null);
       if (moves) {
-        changeOwner(true);
+        changeOwner();
       }
       assertTrue(runAll().contains("its header cannot be read"));
       assertEquals(Job.Status.ERROR, note.getParagraph("p").getStatus());
@@ -376,7 +376,7 @@ public class JobsTest {
     note.getParagraph("p").setConfig(Map.of("clusterConflict", "7.1mjtapj.6no64c"));
     start("ann", "p", "x=1\nx=2", null);
     note.getParagraph("p").setConfig(Map.of());
-    changeOwner(true);
+    changeOwner();
     assertTrue(runAll().contains("two versions"));
     assertEquals(List.of(), executed);
   }
@@ -404,7 +404,7 @@ public class JobsTest {
       note.getParagraph("p").settings.setParams(Map.of("day", "3"));
       note.setNoteParams(Map.of("db", "production"));
       if (moves) {
-        changeOwner(true);
+        changeOwner();
       }
       runAll();
 
@@ -584,7 +584,7 @@ public class JobsTest {
     variables.add("id", "A", note.getId(), "p", false);
     variables.add("sum", 1, note.getId(), null, false);
     start("ann", "p", "${id} ${sum=0} ${day}", null);
-    changeOwner(true);
+    changeOwner();
     assertEquals(Map.of("id", "A", "sum", "1"), jobOfP().record().code().variables());
     queues.variableSet("group", note.getId(), "p"::equals, "sum", "2");
     queues.variableSet("group", note.getId(), "q"::equals, "id", "X");
@@ -597,14 +597,14 @@ public class JobsTest {
   public void aCancelHoldsOnTheNextOwner() throws Throwable {
     when(server.processWithIds("group")).thenReturn(Optional.of(7L));
     start("ann", "p", "code", null);
-    changeOwner(true);
+    changeOwner();
     when(server.isSilent("group")).thenReturn(true);
     when(server.cancel(any(), any())).thenReturn(Cancel.WANTED);
     jobs.cancel(note.getParagraph("p"), () -> {});
     verify(server).save(note);
 
     ParagraphJob former = jobOfP();
-    changeOwner(true);
+    changeOwner();
     verify(server, timeout(60_000).atLeastOnce()).cancel(same(jobOfP().record()), any());
     former.abandon();
     jobOfP().abandon();
@@ -632,7 +632,7 @@ public class JobsTest {
     jobs.cancel(former.shown(), () -> {});
     verify(server).save(note);
 
-    changeOwner(true);
+    changeOwner();
     ParagraphJob next = step("p", true);
 
     verify(server, timeout(60_000).atLeastOnce()).cancel(same(next.record()), eq("Shell"));
@@ -650,7 +650,7 @@ public class JobsTest {
     step("r", false).life().forbid("The run has left this server");
     runAll();
 
-    changeOwner(true);
+    changeOwner();
     RunCode run = jobs.listOf(note).runs().get("run");
     assertEquals(Optional.of(Outcome.FINISHED), run.outcomeOf("p"));
     assertEquals(Optional.of(Outcome.WITHDRAWN), run.outcomeOf("q"));
@@ -683,7 +683,7 @@ public class JobsTest {
     when(server.processWithIds("group")).thenReturn(Optional.of(7L));
     start("ann", "p", "code", null);
     when(server.lossOfProcess(any())).thenReturn(Optional.of("its machine has rebooted"));
-    changeOwner(true);
+    changeOwner();
 
     assertTrue(runAll().contains("rebooted. It may have run"));
     assertEquals(List.of(), executed);
@@ -691,13 +691,10 @@ public class JobsTest {
 
   @Test
   public void aRestoredFileStartsNothing() throws Throwable {
-    start("ann", "p", "code", null);
-    changeOwner(false);
-    assertTrue(runAll().contains(Jobs.WAITED));
 
     start("ann", "p", "code", null);
     when(server.clusterId()).thenReturn("restored");
-    changeOwner(true);
+    changeOwner();
     assertEquals(List.of(), Jobs.of(note.getParagraph("p")));
     assertEquals(List.of(), executed);
   }
@@ -712,7 +709,7 @@ public class JobsTest {
     assertEquals(note.toJson(), StoredJobs.storedText(note).orElseThrow());
 
     note.getParagraph("q").setText("half-ty");
-    changeOwner(true);
+    changeOwner();
     RunCode read = jobs.listOf(note).runs().get("run");
     assertEquals(Optional.empty(), read.of("p"));
     assertEquals(Optional.of("started"), read.of("q").map(Code::text));

@@ -16,6 +16,7 @@ import java.util.Optional;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
 import org.apache.zeppelin.clustering.storage.transfer.BackupHistory;
 import org.eclipse.jgit.api.Git;
+import org.eclipse.jgit.api.errors.GitAPIException;
 import org.eclipse.jgit.lib.CommitBuilder;
 import org.eclipse.jgit.lib.Constants;
 import org.eclipse.jgit.lib.FileMode;
@@ -59,7 +60,12 @@ public class GitHistoryTest {
     Path path = folder.resolve(file);
     Files.createDirectories(path.getParent());
     Files.write(path, text.getBytes(StandardCharsets.ISO_8859_1));
-    return GitRevision.commit(git, file, message).orElseThrow();
+    try {
+      git.add().addFilepattern(file).call();
+      return git.commit().setMessage(message).call();
+    } catch (GitAPIException e) {
+      throw new IOException(e);
+    }
   }
 
   /** The messages and texts of the revisions. */

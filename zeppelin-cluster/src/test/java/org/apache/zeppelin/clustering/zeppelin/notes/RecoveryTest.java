@@ -24,8 +24,7 @@ import org.junit.Test;
 public class RecoveryTest {
   private final RunCoordinator runs = mock(RunCoordinator.class);
   private final Jobs jobs = new Jobs(mock(JobServer.class), new JobQueues(false), null);
-  private final Recovery recovery =
-      new Recovery(jobs, true, null, null, null, null, null, runs, null);
+  private final Recovery recovery = new Recovery(jobs, null, null, null, null, null, runs, null);
   private final Run.Builder run =
       Run.builder("run", "note").trigger(Run.Trigger.REST).startMillis(1);
 

@@ -4,10 +4,7 @@ package org.apache.zeppelin.clustering.zeppelin.runs;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
-import static org.mockito.ArgumentMatchers.contains;
-import static org.mockito.ArgumentMatchers.eq;
 import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
-import static org.mockito.Mockito.doReturn;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.mockConstruction;
 import static org.mockito.Mockito.never;
@@ -23,7 +20,6 @@ import org.apache.zeppelin.clustering.jobs.JobList;
 import org.apache.zeppelin.clustering.jobs.RunCode;
 import org.apache.zeppelin.clustering.metadata.records.Run;
 import org.apache.zeppelin.clustering.runs.RunCoordinator;
-import org.apache.zeppelin.clustering.storage.OwnStorage;
 import org.apache.zeppelin.clustering.zeppelin.jobs.Jobs;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
 import org.apache.zeppelin.notebook.Note;
@@ -55,7 +51,6 @@ public class PromisedRunTest {
     paragraph.setText("half-ty");
     list = new JobList(former.toSave());
     when(member.paragraphJobs().listOf(note)).thenReturn(list);
-    doReturn(Optional.of(mock(OwnStorage.class))).when(services).storage();
     when(services.config()).thenReturn(Config.DEFAULTS);
     try (MockedConstruction<RunCoordinator> made = mockConstruction(RunCoordinator.class)) {
       runs = new ZeppelinRuns(services, null, null, null, user -> new HashSet<>(), null, member);
@@ -79,14 +74,5 @@ public class PromisedRunTest {
     runs.startPromised(note);
     verify(coordinator, never()).runInBackground(any(), any());
     assertTrue(list.runs().isEmpty());
-  }
-
-  @Test
-  public void aFileOfASharedStorageStartsNothingAndSaysSo() throws IOException {
-    doReturn(Optional.empty()).when(services).storage();
-    runs.startPromised(note);
-    verify(coordinator, never()).runInBackground(any(), any());
-    verify(coordinator).notStarted(eq(run), eq(Run.Outcome.FAILED), contains("not started"));
-    verify(member.recovery()).fail(any(), contains("Run the note again"));
   }
 }

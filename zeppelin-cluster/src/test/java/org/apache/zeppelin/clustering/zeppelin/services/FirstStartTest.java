@@ -47,7 +47,7 @@ public class FirstStartTest {
     }
     // A kill a moment later would also leave this file.
     Files.writeString(cluster.resolve("member"), "cluster=zeppelin\nserver=localhost:1\n");
-    assertTrue(settings(ports).ownStorage());
+    assertTrue("not taken for a shared storage", settings(ports).storage().beganOwn());
   }
 
   @Test(timeout = 60_000)

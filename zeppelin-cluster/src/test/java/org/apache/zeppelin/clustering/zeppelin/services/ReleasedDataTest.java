@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.zeppelin.services;
 
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 
 import com.google.common.collect.Iterables;
@@ -34,6 +35,7 @@ import org.apache.zeppelin.clustering.notes.wire.VersionKind;
 import org.apache.zeppelin.clustering.ports.FreePorts;
 import org.apache.zeppelin.clustering.storage.OwnStorage;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
+import org.apache.zeppelin.clustering.zeppelin.config.StorageRefusedException;
 import org.apache.zeppelin.clustering.zeppelin.release.StoredJobs;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.apache.zeppelin.notebook.Note;
@@ -84,7 +86,7 @@ public class ReleasedDataTest {
         ReleasedFiles.ofFormat(format), home.getRoot().toPath().resolve("cluster"), wanted);
   }
 
-  private ClusterSettings settings() throws IOException {
+  private ClusterSettings settings(String storage) throws IOException {
     ZeppelinConfiguration configuration = ZeppelinConfiguration.create();
     ZeppelinConfiguration.reset();
     configuration.setProperty("zeppelin.home", home.getRoot().toString());
@@ -93,12 +95,16 @@ public class ReleasedDataTest {
         "zeppelin.cluster.service.port", String.valueOf(FreePorts.some(1).get(0)));
     configuration.setProperty("zeppelin.cluster.election.timeout.min.ms", "50");
     configuration.setProperty("zeppelin.cluster.election.timeout.max.ms", "100");
+    configuration.setProperty("zeppelin.cluster.notes.storage", storage);
     return ClusterSettings.read(configuration);
   }
 
   private void assertAllIsThere() throws Exception {
-    ClusterSettings settings = settings();
-    assertEquals("own storage", Format.hasOwnNotes(format), settings.ownStorage());
+    boolean own = Format.hasOwnNotes(format);
+    if (!own) {
+      assertThrows(StorageRefusedException.class, () -> settings("auto"));
+    }
+    ClusterSettings settings = settings(own ? "auto" : "own");
     ClusterServices services = new ClusterServices(settings, "test");
     try {
       services.start(
@@ -114,7 +120,10 @@ public class ReleasedDataTest {
       assertTrue(Blocking.await(metadata.get(Keys.SETTING_PREFIX + "md")).isPresent());
       int raised = metadata.local().format().number();
       assertTrue("lower formats are raised at the start", raised >= Format.OLDEST_IN_USE);
-      assertEquals(settings.ownStorage(), Format.hasOwnNotes(raised));
+      assertEquals(
+          "a shared tree waits for its notes",
+          !own && format >= Format.TREE,
+          Format.hasSharedTree(raised));
       if (format >= Format.OWN_NOTES) {
         assertTrue(metadata.local().notes().noteAt("/team/kept").isPresent());
       }
@@ -123,8 +132,8 @@ public class ReleasedDataTest {
         assertTrue(end.getValue().getProcessEnd().getText().endsWith("it was restarted."));
       }
       String note = permissions.get(0).getKey().substring(Keys.PERMISSION_PREFIX.length());
-      if (settings.ownStorage()) {
-        OwnStorage storage = services.storage().orElseThrow();
+      if (own) {
+        OwnStorage storage = services.storage();
         assertEquals(Map.of(note, "/team/kept"), storage.list());
         assertTrue(new String(storage.read(note), StandardCharsets.UTF_8).contains("%md kept"));
       }
@@ -134,8 +143,8 @@ public class ReleasedDataTest {
       }
       if (format >= Format.HISTORIES) {
         assertLifeScheduleAndRemovalAreThere(metadata.local(), note);
-        if (settings.ownStorage()) {
-          assertVersionIsThere(services.storage().orElseThrow(), note);
+        if (own) {
+          assertVersionIsThere(services.storage(), note);
         }
       }
     } finally {
@@ -173,8 +182,8 @@ public class ReleasedDataTest {
 
   private void assertJobsAreThere(ClusterServices services, String noteId) throws IOException {
     String json =
-        services.storage().isPresent()
-            ? new String(services.storage().get().read(noteId), StandardCharsets.UTF_8)
+        Format.hasOwnNotes(format)
+            ? new String(services.storage().read(noteId), StandardCharsets.UTF_8)
             : Files.readString(home.getRoot().toPath().resolve("cluster/kept.zpln"));
     Note note = Note.fromJson(noteId, json);
     StoredJobs.restore(note, json);

@@ -15,22 +15,14 @@ import org.apache.zeppelin.clustering.real.StorageCall.Kind;
 import org.junit.AfterClass;
 import org.junit.BeforeClass;
 import org.junit.ClassRule;
-import org.junit.FixMethodOrder;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
-import org.junit.runners.MethodSorters;
 
-/**
- * The life of a cluster of the last release with its notes in a real S3 server: the upgrade, faults
- * of the shared storage, and the change to own storage. Without the first case, the others show
- * what the last release does.
- */
-@FixMethodOrder(MethodSorters.NAME_ASCENDING)
+/** Upgrades a cluster of the last release whose servers share a real S3 server. */
 @SuppressWarnings("try") // A rule of the relay applies while it is open.
-public class SharedS3IT {
+public class S3ChangeIT {
 
   private static final int SERVERS = 3;
-  private static final String OWN = "zeppelin.cluster.notes.storage=own";
 
   @ClassRule public static final TemporaryFolder FOLDER = new TemporaryFolder();
 
@@ -48,7 +40,7 @@ public class SharedS3IT {
     Logins.writeShared(dir.resolve("shiro.ini"));
     // Only the owner can read a temporary file.
     login = Files.writeString(Files.createTempFile(dir, "login", ""), "ann:spring");
-    List<String> released = new ArrayList<>(List.of("--set", RealCluster.SHARED_STORAGE));
+    List<String> released = new ArrayList<>(List.of("--set", Released.SHARED_STORAGE));
     for (int server = 1; server <= SERVERS; server++) {
       released.addAll(List.of("--module", server + ":" + Released.jar(Released.LAST)));
     }
@@ -76,89 +68,6 @@ public class SharedS3IT {
   }
 
   @Test
-  public void aRollingUpgradeKeepsTheSharedStorage() throws Exception {
-    String busy = ann.note(1, "busy");
-    RollingUpgrade upgrade = new RollingUpgrade(ann, dir);
-    upgrade.roll(busy, server -> {}, server -> {});
-    assertTrue(s3.read(s3.fileOf(busy)).contains(upgrade.lastEdit()));
-    assertTrue(Files.exists(dir.resolve("n1/raft/uses-shared-storage")));
-  }
-
-  @Test
-  public void backupHasPermissionsSettingsAndCredentials() throws Exception {
-    String id = ann.note(1, "private");
-    ann.permit(1, id, List.of("ann"));
-    ann.sampleSetting("saved", Map.of());
-    ann.put(2, "/credential", Map.of("entity", "warehouse", "username", "u", "password", "p"));
-    Path backup = dir.resolve("backup");
-    for (int time = 0; time < 2; time++) {
-      String output = command(0, "backup", backup.toString());
-      assertTrue(output, output.contains("It lacks: The notes"));
-    }
-    Map.of("notebook-authorization", id, "interpreter", "saved", "credentials", "warehouse")
-        .forEach((name, part) -> assertTrue(name, read(backup, name).contains(part)));
-    String refusal = command(1, "backup", dir.resolve("n1").toString());
-    assertTrue(refusal, refusal.contains("is not from a backup of this cluster"));
-  }
-
-  private static String read(Path backup, String name) {
-    try {
-      return Files.readString(backup.resolve("conf/" + name + ".json"));
-    } catch (IOException e) {
-      throw new AssertionError(e);
-    }
-  }
-
-  @Test
-  public void deniedCopiesUndoTheMoveOfAFolder() throws Exception {
-    List<String> ids = List.of(ann.note(1, "team/one"), ann.note(2, "team/two"));
-    try (Browser page = Browser.connect(ann, 1)) {
-      try (StorageRelay.Rule denied = s3.relay().refuse(call -> call.kind == Kind.RENAME)) {
-        page.say("FOLDER_RENAME", Map.of("id", "team", "name", "crew"));
-        denied.awaitCall();
-        for (String id : ids) {
-          ann.paragraph(3, id, "%md saved");
-          assertTrue(s3.read(s3.fileOf(id)).contains("%md saved"));
-        }
-        page.awaitHeard("ERROR_INFO", "has refused to move 2 notes");
-        assertEquals("/team/two", ann.notePaths(1).get(ids.get(1)));
-      }
-      page.say("FOLDER_RENAME", Map.of("id", "team", "name", "crew"));
-      for (String id : ids) {
-        ann.await("the move", () -> s3.filesOf(id), all -> !all.toString().contains("team"));
-        assertTrue(s3.fileOf(id).startsWith("/crew/"));
-      }
-    }
-  }
-
-  @Test
-  public void errorsAreNotTakenForMissingFiles() throws Exception {
-    String id = ann.note(1, "twice", "%md present");
-    // A listing shows only the last file with an id.
-    String other = "/zz_" + id + ".zpln";
-    s3.write(other, s3.read(s3.fileOf(id)).replace("present", "old"));
-    try (StorageRelay.Rule denied = s3.relay().refuse(call -> call.is(Kind.READ, id))) {
-      ann.call(2, "GET", "/notebook-repositories/reload", null);
-      denied.awaitCall();
-    }
-    assertEquals("/twice", ann.notePaths(2).get(id));
-    s3.delete(other);
-
-    try (StorageRelay.Rule expired = s3.relay().refuse(call -> call.isFrom(cluster, 3))) {
-      ann.await("health", 40, 500, () -> ann.findings(1), all -> all.contains("AccessDenied"));
-    }
-    ann.await("health", () -> ann.findings(1), all -> !all.contains("AccessDenied"));
-  }
-
-  @Test
-  public void statusAndDoctorNameTheRiskAndTheStep() throws Exception {
-    ann.awaitHealth(1, "All is well");
-    for (String output : List.of(command(0, "status"), CommandLine.at(dir, 1, 0, "doctor"))) {
-      assertTrue(output, output.contains("former owner") && output.contains(OWN));
-    }
-  }
-
-  @Test
   public void theChangeToOwnStorageWaitsForEachNote() throws Exception {
     String gone = ann.note(1, "gone");
     String twice = ann.note(1, "two files", "%md present");
@@ -166,22 +75,13 @@ public class SharedS3IT {
     s3.write(second, s3.read(s3.fileOf(twice)).replace("present", "old"));
     KnownNote known = new KnownNote(ann, bob);
 
-    // The settings for S3 are removed in the same change.
-    restart(options("--set", OWN));
-    ann.await("health", 30, 500, () -> ann.findings(1), all -> all.contains("/known/Plan"));
-    assertTrue(command(1, "status").contains("The change to own storage waits"));
-    assertEquals(500, cluster.health(1, "readiness").statusCode());
-
-    restart(s3.options(options()));
-    cluster.awaitOnline(SERVERS);
-    known.assertKept();
-    String late = ann.note(2, "late", "%md after the return");
+    String late = ann.note(2, "late", "%md before the change");
     Map<String, String> paths = ann.notePaths(2);
 
     cluster.close();
     s3.delete(s3.fileOf(gone));
     try (StorageRelay.Rule denied = s3.relay().refuse(call -> call.is(Kind.READ, late))) {
-      cluster.launch(SERVERS, s3.options(options("--set", OWN)));
+      cluster.launch(SERVERS, s3.options(options("--set", Released.OWN_STORAGE)));
       ann.awaitText("health", () -> ann.findings(1), "/gone", "/late");
       command(0, "give-up", "/gone");
       ann.await("health", () -> ann.findings(1), all -> !all.contains("/gone"));
@@ -191,7 +91,7 @@ public class SharedS3IT {
     Released.awaitImport(ann);
     paths.remove(gone);
     assertEquals(paths, ann.notePaths(3));
-    assertTrue(ann.get(3, "/notebook/" + late).toString().contains("after the return"));
+    assertTrue(ann.get(3, "/notebook/" + late).toString().contains("before the change"));
     assertTrue(ann.get(3, "/notebook/" + twice).toString().contains("%md present"));
     known.assertKept();
 
@@ -222,11 +122,6 @@ public class SharedS3IT {
     assertTrue(cluster.log(2).contains("Copy in the storage is complete"));
     assertTrue(s3.read(s3.fileOf(id)).contains("%md last"));
     assertFalse(cluster.log(3).substring(before).contains("This server writes the copy"));
-  }
-
-  private static void restart(String... options) throws Exception {
-    cluster.close();
-    cluster.launch(SERVERS, options);
   }
 
   private static String command(int status, String... words) throws Exception {

@@ -17,19 +17,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.vfs2.FileObject;
 import org.apache.commons.vfs2.VFS;
 import org.apache.zeppelin.clustering.config.Config;
-import org.apache.zeppelin.clustering.health.Operations;
-import org.apache.zeppelin.clustering.metadata.Metadata;
-import org.apache.zeppelin.clustering.notes.StorageFence;
 import org.apache.zeppelin.clustering.storage.OwnStorage;
 import org.apache.zeppelin.clustering.threads.ThreadFlag;
 import org.apache.zeppelin.clustering.zeppelin.access.VisibleVersions;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
+import org.apache.zeppelin.clustering.zeppelin.config.StorageChoice;
 import org.apache.zeppelin.clustering.zeppelin.notes.NoteImport;
 import org.apache.zeppelin.clustering.zeppelin.notes.ParagraphUsers;
 import org.apache.zeppelin.clustering.zeppelin.release.PersonalCopies;
@@ -50,25 +47,23 @@ import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
 import org.mockito.MockedConstruction;
 
-public class SharedStoragesTest {
+public class StorageGatewayTest {
 
   private static final String NOTE = "2AAAAAAAA";
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();
 
   private final VFSNotebookRepo storage = new VFSNotebookRepo();
-  private SharedStorages storages;
+  private StorageGateway storages;
   private FileObject root;
 
   @Before
   public void up() throws IOException {
     storages =
-        new SharedStorages(
+        new StorageGateway(
             ZeppelinConfiguration.create(),
             Releases.present(),
             new JoinedMember(),
-            new StorageFence(mock(Metadata.class)),
-            new Operations(() -> 0),
             mock(OwnNotes.class),
             mock(ConfigurationCopy.class));
     root = VFS.getManager().resolveFile(folder.getRoot().toURI());
@@ -82,7 +77,7 @@ public class SharedStoragesTest {
     Assume.assumeTrue(Files.isDirectory(descriptors));
     try (Stream<Path> all = Files.list(descriptors)) {
       return all.filter(Files::isSymbolicLink)
-          .map(SharedStoragesTest::target)
+          .map(StorageGatewayTest::target)
           .filter(file -> file.startsWith(folder.getRoot().toPath()))
           .collect(Collectors.toList());
     }
@@ -148,7 +143,7 @@ public class SharedStoragesTest {
             servicesWith(disks),
             zeppelin,
             new ThreadFlag(),
-            Optional.of(mock(VisibleVersions.class)),
+            mock(VisibleVersions.class),
             () -> member);
     List<NotebookRepo> repos = new ArrayList<>(List.of(storage));
     // A real import would outlive the test.
@@ -174,12 +169,13 @@ public class SharedStoragesTest {
     when(configuration.getString(ConfVars.ZEPPELIN_ENCODING)).thenReturn("UTF-8");
     when(configuration.getConfigFSDir(true)).thenReturn(folder.getRoot().getPath());
     ClusterSettings settings = mock(ClusterSettings.class);
+    when(settings.storage()).thenReturn(mock(StorageChoice.class));
     when(settings.zeppelin()).thenReturn(configuration);
 
     ClusterServices services = mock(ClusterServices.class);
     when(services.settings()).thenReturn(settings);
     when(services.config()).thenReturn(Config.DEFAULTS);
-    when(services.storage()).thenReturn(Optional.of(disks));
+    when(services.storage()).thenReturn(disks);
     return services;
   }
 }
