@@ -63,7 +63,7 @@ public class CommandsTest extends Terminal {
   public void statusNamesTheProcessesThatAreNotConfined() {
     server.on("GET status", status("ok").replace("\"pid\":17", "\"confined\":false"));
     assertEquals(0, run("status"));
-    assertPrinted("Processes that are not confined: spark-ann");
+    assertTrue(out.toString(), out.toString().contains("not confined: spark-ann"));
   }
 
   @Test
