@@ -201,7 +201,6 @@ public class RunRecordsCases {
 
   @Test
   public void aPurgeWaitsForARunAndRevivesNoFailure() throws Exception {
-    assumeVersions();
     Path gate = folder.getRoot().toPath().resolve("gate");
     String note = bob.note(1, "records/mended", "%sample throw hunter2");
     run(note, Map.of());

@@ -217,9 +217,7 @@ public final class ClusterServices {
 
   /** Returns why load balancers should send no users to this server; empty if they should. */
   public Optional<String> unready() {
-    return servers
-        .unready(storage.isUsable())
-        .or(stricter::missingLogins);
+    return servers.unready(storage.isUsable()).or(stricter::missingLogins);
   }
 
   public StricterSettings stricter() {
