@@ -17,7 +17,7 @@ enum Intended {
   /** {@link Sequence} ends after the move of a folder. */
   MERGED_FOLDERS("Folders that get the same path are merged"),
   /** {@link Sequence} restores no revision of a former path. */
-  KEPT_REVISIONS("a note keeps its revisions when it is moved"),
+  KEPT_REVISIONS("A note keeps its revisions when it is moved"),
   /** {@link Player#observe} expects the schedule of the note. */
   RESTORED_SCHEDULE("Restoring a revision also applies its schedule"),
   /** {@link Player#observe} expects the user after the step that sets the schedule. */

@@ -70,6 +70,7 @@ public final class TestConfig {
   public static ZeppelinConfiguration zeppelin(Map<String, String> texts, String home) {
     ZeppelinConfiguration zeppelin = mock(ZeppelinConfiguration.class);
     when(zeppelin.getAbsoluteDir(anyString())).thenReturn(home);
+    when(zeppelin.getShiroPath()).thenReturn("");
     when(zeppelin.getString(anyString(), anyString(), any()))
         .thenAnswer(call -> texts.getOrDefault(call.<String>getArgument(1), call.getArgument(2)));
     return zeppelin;

@@ -68,7 +68,7 @@ public class ScheduledNotesTest {
   public void up() throws IOException, SchedulerException {
     when(services.servers().id()).thenReturn("host1:6000");
     when(services.config()).thenReturn(Config.DEFAULTS.with(Settings.CRON_RUNS_MAX, 1));
-
+    when(services.stricter().adminRoles()).thenReturn(Set.of("admin"));
     when(services.settings().zeppelin().getShiroPath()).thenReturn("shiro.ini");
     when(writes.submit(anyString(), any()))
         .thenReturn(CompletableFuture.completedFuture(new Result()));
