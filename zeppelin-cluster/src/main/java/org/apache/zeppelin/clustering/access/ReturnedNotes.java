@@ -15,6 +15,7 @@ import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.migration.StorageChange;
 
 /**
  * Decides the permissions of each note that comes from a file, whichever way the file takes into
@@ -81,7 +82,7 @@ public final class ReturnedNotes {
    * @param others for a note that the file lacks
    */
   public Permission atImport(String noteId, FormerPermissions file, Permission others) {
-    boolean listedBefore = view.has(Schema.STORAGE_LISTED);
+    boolean listedBefore = StorageChange.hadNotes(view);
     return of(
         noteId,
         listedBefore && (file.names(noteId) || hasForgotten.get()),

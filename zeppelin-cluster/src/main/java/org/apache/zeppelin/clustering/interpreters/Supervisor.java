@@ -267,7 +267,7 @@ public final class Supervisor {
       throws StaleException, IOException {
     ProcessRef ref = ProcessCommands.ref(claim);
     boolean confined =
-        process.isConfined() && metadata.local().format().number() >= Format.SAFE_DEFAULTS;
+        process.isConfined() && metadata.local().format().recordsConfinement();
     Consumer<ProcessEntry> address =
         ProcessCommands.address(process, System.currentTimeMillis())
             .andThen(confined ? entry -> entry.setConfined(true) : entry -> {});

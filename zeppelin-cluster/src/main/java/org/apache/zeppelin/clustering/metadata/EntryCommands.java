@@ -16,14 +16,13 @@ public final class EntryCommands {
     return Command.requireSession(new RequireSessionCommand(session));
   }
 
-  /** Keeps a new note in the tree. Commit this with its first save. Needs format 4. */
+  /** Keeps a new note in the tree. Commit this with its first save. */
   public static Command stored(String noteId) {
     return Command.tree(new TreeCommand(TreeStep.STORED, noteId));
   }
 
   /**
    * Gives a note the path at which a storage has it, unless this version of its path has changed.
-   * Needs format 4.
    *
    * @param path null if the storage lacks the note
    */

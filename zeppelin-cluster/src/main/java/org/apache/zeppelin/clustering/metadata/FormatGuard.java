@@ -12,8 +12,7 @@ import org.apache.zeppelin.clustering.metadata.wire.Result;
  * Refuses commands for a table that the format of the cluster does not have yet. A member with an
  * earlier release would stop at them.
  *
- * <p>Only the server that proposes a request checks this. Replicas apply whatever the log has, and
- * earlier releases have written some tables before their format.
+ * <p>Only the server that proposes a request checks this. Replicas apply whatever the log has.
  */
 public final class FormatGuard {
 

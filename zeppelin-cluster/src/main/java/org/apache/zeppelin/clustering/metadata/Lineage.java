@@ -18,7 +18,7 @@ import org.apache.zeppelin.clustering.metadata.wire.Life;
  * life, and a token with an index names one state. The state machine derives all of this from the
  * log, as Kafka does with its leader epochs.
  *
- * <p>The life before {@link Format#HISTORIES} has an empty token. Immutable.
+ * <p>The life in which an old release has begun the log has an empty token. Immutable.
  */
 public final class Lineage {
 

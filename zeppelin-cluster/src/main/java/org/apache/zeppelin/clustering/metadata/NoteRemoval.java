@@ -20,8 +20,7 @@ public final class NoteRemoval {
   private NoteRemoval() {}
 
   /**
-   * A note exists while it has permissions. With a shared storage, these outlive a removal, which
-   * therefore leaves a row in {@link Schema#REMOVALS}.
+   * A note exists while it has permissions, and no row in {@link Schema#REMOVALS}.
    *
    * @param stored whether the state has a raw key
    */
@@ -38,12 +37,13 @@ public final class NoteRemoval {
   /**
    * Returns the raw keys that the state machine deletes with a note. Some may have no entry.
    *
+   * @param outlasts selects the tables whose rows stay, in an old log
    * @param ids returns the ids of a table that begin with a text
    */
   public static List<String> keys(
-      String noteId, int format, BiFunction<Table<?>, String, List<String>> ids) {
+      String noteId, Predicate<Table<?>> outlasts, BiFunction<Table<?>, String, List<String>> ids) {
     List<String> keys = new ArrayList<>();
-    for (Table<?> table : tables(format)) {
+    for (Table<?> table : tables(outlasts)) {
       List<String> ofNote =
           hasOneRowPerNote(table) ? List.of(noteId) : ids.apply(table, noteId + "/");
       ofNote.forEach(id -> keys.add(table.key(id)));
@@ -89,14 +89,12 @@ public final class NoteRemoval {
   }
 
   private static List<Table<?>> sweptTables() {
-    return tables(Format.UNDERSTOOD).stream()
-        .filter(table -> !table.isPartOfNote)
-        .collect(Collectors.toList());
+    return tables(table -> table.isPartOfNote);
   }
 
-  private static List<Table<?>> tables(int format) {
+  private static List<Table<?>> tables(Predicate<Table<?>> except) {
     return Schema.tables().stream()
-        .filter(table -> table.noteTie != null && table.noteTie.test(format))
+        .filter(table -> table.endsWithNote && !except.test(table))
         .collect(Collectors.toList());
   }
 

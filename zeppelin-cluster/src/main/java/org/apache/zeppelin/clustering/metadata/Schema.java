@@ -80,7 +80,6 @@ public final class Schema {
 
   public static final Table<ServerEntry> SERVERS =
       table("server/<server>", struct(ServerEntry.class))
-          .since(1)
           .endsWithSession()
           .backup(DROPPED)
           .writtenBy("servers")
@@ -88,57 +87,42 @@ public final class Schema {
 
   public static final Table<String> IDENTITY =
       table("lock/identity", text())
-          .since(1)
           .backup(DROPPED)
           .writtenBy("metadata.raft")
           .about("the identity of the cluster");
 
   public static final Table<ClusterRecovery> RECOVERY =
       table("lock/recovered", ServerCodecs.RECOVERY)
-          .since(1)
           .backup(DROPPED)
           .writtenBy("metadata.state")
           .about("the cluster comes from the disk of one survivor");
 
   public static final Table<String> LEADER =
       table("lock/leader", text())
-          .since(Format.JOBS)
           .backup(DROPPED)
           .writtenBy("web")
           .about("the last leader, for the list of events");
 
   public static final Table<String> ZEPPELIN_LINE =
       table("lock/zeppelin-line", text())
-          .since(Format.JOBS)
           .backup(DROPPED)
           .writtenBy("servers")
           .about("the line of Zeppelin's releases that the servers run");
 
-  public static final Table<List<String>> STORAGE_CHANGES =
-      table("lock/change/<server>", ServerCodecs.OBSTACLES)
-          .since(Format.JOBS)
-          .endsWithSession()
-          .backup(DROPPED)
-          .writtenBy("servers")
-          .about("what keeps a server from changing to own storage");
-
   public static final Table<ReportLines> INSTALL_REPORTS =
       table("lock/report/<server>", StorageCodecs.LINES)
-          .since(Format.TREE)
           .backup(DROPPED)
           .writtenBy("install")
           .about("what the cluster did not take over from a server");
 
   public static final Table<ReportLines> SETTING_WARNINGS =
       table("lock/settings/<server>", StorageCodecs.LINES)
-          .since(Format.JOBS)
           .backup(DROPPED)
           .writtenBy("install")
           .about("settings that do not have the effect that they seem to have");
 
   public static final Table<ReportLines> UNSHARED_LOGINS =
       table("lock/unshared-logins/<server>", StorageCodecs.LINES)
-          .since(Format.SITES)
           .backup(DROPPED)
           .writtenBy("install")
           .about("why logins are valid only on one server");
@@ -152,7 +136,6 @@ public final class Schema {
 
   public static final Table<ReportLines> NOTE_LIMITS =
       table("lock/note-limit/<server>", StorageCodecs.LINES)
-          .since(Format.JOBS)
           .backup(DROPPED)
           .writtenBy("install")
           .about("the largest note that the heap of a server allows");
@@ -161,56 +144,30 @@ public final class Schema {
 
   public static final Table<NoteEntry> NOTE_CLAIMS =
       table("note/<note>", struct(NoteEntry.class))
-          .since(1)
           .endsWithSession()
-          .endsWithNoteInOwnStorage()
+          .isPartOfNote()
           .backup(DROPPED)
           .writtenBy("notes")
           .about("the owner of an open note");
 
   public static final Table<PathEntry> PATHS =
       table("path/<note>", struct(PathEntry.class))
-          .since(Format.OWN_NOTES)
-          .endsWithNote(1)
+          .endsWithNote()
           .backup(REBUILT)
           .writtenBy("metadata.state")
           .about("the path of a note");
 
   public static final Table<PathEntry> DRAFTS =
       table("draft/<note>", struct(PathEntry.class))
-          .since(Format.TREE)
           .endsWithSession()
-          .endsWithNote(1)
+          .endsWithNote()
           .backup(DROPPED)
           .writtenBy("metadata.state")
           .about("the path of a new note before its first save");
 
-  public static final Table<FileEntry> FILES =
-      table("file/<note>", struct(FileEntry.class))
-          .since(Format.TREE)
-          .backup(DROPPED)
-          .writtenBy("servers", "storage.remote", "metadata.state")
-          .about(
-              "a note of a shared storage that waits for its import, or whose file is to be deleted");
-
-  public static final Table<FileEntry> REMOVALS =
-      table("removal/<note>", struct(FileEntry.class))
-          .since(Format.HISTORIES)
-          .backup(DROPPED)
-          .writtenBy("metadata.state")
-          .about("the last path of a removed note that keeps its permissions for a shared storage");
-
-  public static final Table<String> STORAGE_LISTED =
-      table("lock/storage-listed", text())
-          .since(Format.TREE)
-          .backup(DROPPED)
-          .writtenBy("metadata.state")
-          .about("the cluster had a shared storage");
-
   public static final Table<ParagraphUsersEntry> PARAGRAPH_USERS =
       table("paragraph-users/<note>", struct(ParagraphUsersEntry.class))
-          .since(Format.RECORDS)
-          .endsWithNote(1)
+          .endsWithNote()
           .backup(CARRIED)
           .onRename(RenameRule.ownStep())
           .writtenBy("zeppelin.notes")
@@ -218,15 +175,13 @@ public final class Schema {
 
   public static final Table<Flag> OPENED_NOTES =
       table("lock/opened/<note>", flag(""))
-          .since(Format.TREE)
-          .endsWithNote(Format.HISTORIES)
+          .endsWithNote()
           .backup(REBUILT)
           .writtenBy("notes", "storage")
           .about("a note that has had an owner; the version is the log index of its last claim");
 
   public static final Table<ImportedFile> IMPORTED_NOTES =
       table("lock/imported/<note>", StorageCodecs.IMPORTED_FILE)
-          .since(Format.TREE)
           .backup(DROPPED)
           .writtenBy("zeppelin.notes")
           .about("the server from which a note was imported, and its checksum");
@@ -235,22 +190,19 @@ public final class Schema {
 
   public static final Table<StoreEntry> NOTE_STORE =
       table("store/notes", struct(StoreEntry.class))
-          .since(Format.OWN_NOTES)
           .backup(DROPPED)
           .writtenBy("content")
           .about("the servers whose disks count for a save");
 
   public static final Table<ContentEntry> CONTENTS =
       table("content/<note>", struct(ContentEntry.class))
-          .since(Format.OWN_NOTES)
-          .endsWithNoteInOwnStorage()
+          .isPartOfNote()
           .backup(REBUILT)
           .writtenBy("content", "storage")
           .about("the segments with the text, the revisions and the versions of a note");
 
   public static final Table<RemovedEntry> REMOVED_NOTES =
       table("removed/<note>", struct(RemovedEntry.class))
-          .since(Format.HISTORIES)
           .backup(REBUILT)
           .onRename(RenameRule.permissions("Removed notes", RemovedEntry::getPermission))
           .writtenBy("metadata.state", "storage")
@@ -272,14 +224,12 @@ public final class Schema {
 
   public static final Table<BackupState> BACKUPS =
       table("lock/backup/<server>", StorageCodecs.BACKUP)
-          .since(Format.TREE)
           .backup(DROPPED)
           .writtenBy("storage.transfer")
           .about("the last scheduled backup of a server");
 
   public static final Table<Long> RESTORE_PROGRESS =
       table("lock/restored", number())
-          .since(Format.RECORDS)
           .backup(DROPPED)
           .writtenBy("storage.transfer")
           .about("how many commits of a restore are done");
@@ -288,14 +238,12 @@ public final class Schema {
 
   public static final Table<MirrorState> MIRROR =
       table("lock/mirror", CopyCodecs.MIRROR)
-          .since(Format.TREE)
           .backup(DROPPED)
           .writtenBy("storage.transfer")
           .about("the server that pushes to the mirror, and its last result");
 
   public static final Table<String> REVISION_AUTHORS =
       table("lock/author/<revision>", text())
-          .since(Format.TREE)
           .backup(CARRIED)
           .onRename(RenameRule.kept())
           .writtenBy("storage.transfer")
@@ -303,21 +251,18 @@ public final class Schema {
 
   public static final Table<CopySource> COPY =
       table("lock/copy", CopyCodecs.SOURCE)
-          .since(Format.SITES)
           .backup(DROPPED)
           .writtenBy("storage.remote")
           .about("the cluster has a copy; where its first notes came from");
 
   public static final Table<CopyWriterState> COPY_WRITER =
       table("lock/copy-writer", CopyCodecs.WRITER)
-          .since(Format.SITES)
           .backup(DROPPED)
           .writtenBy("storage.remote")
           .about("the server that writes the copy, and its progress");
 
   public static final Table<LeavingServer> COPY_LEAVING =
       table("lock/copy-leaving/<server>", CopyCodecs.LEAVING)
-          .since(Format.SITES)
           .endsWithSession()
           .backup(DROPPED)
           .writtenBy("storage.remote")
@@ -325,28 +270,24 @@ public final class Schema {
 
   public static final Table<CopyRecord> COPIED =
       table("lock/copied/<note>", CopyCodecs.COPIED)
-          .since(Format.SITES)
           .backup(DROPPED)
           .writtenBy("storage.remote")
           .about("what a note and its file had when they last agreed");
 
   public static final Table<Flag> COPY_REMOVED =
       table("lock/copy-removed/<note>", flag("copy"))
-          .since(Format.SITES)
           .backup(DROPPED)
           .writtenBy("storage.remote")
           .about("a removed note of which the copy can have a file");
 
   public static final Table<PlaceRecord> PLACES =
       table("lock/place/<place>", CopyCodecs.PLACE)
-          .since(Format.SITES)
           .backup(DROPPED)
           .writtenBy("outside")
           .about("whether this cluster owns the mirror or the copy");
 
   public static final Table<Flag> REHEARSAL =
       table("lock/rehearsal", flag("restore"))
-          .since(Format.SITES)
           .backup(DROPPED)
           .writtenBy("outside")
           .about("the cluster rehearses a restore, and does not act outside");
@@ -355,16 +296,14 @@ public final class Schema {
 
   public static final Table<PermissionEntry> PERMISSIONS =
       table("permission/<note>", struct(PermissionEntry.class))
-          .since(1)
-          .endsWithNoteInOwnStorage()
+          .isPartOfNote()
           .backup(REBUILT)
           .onRename(RenameRule.ownStep())
-          .writtenBy("access", "storage", "zeppelin.notes")
+          .writtenBy("access", "storage", "migration")
           .about("who may do what with a note");
 
   public static final Table<PermissionEntry> LAST_PERMISSIONS =
       table("last-permission/<note>", struct(PermissionEntry.class))
-          .since(Format.HISTORIES)
           .backup(CARRIED)
           .onRename(RenameRule.permissions("Permissions at the removal", last -> last))
           .writtenBy("access", "metadata.state")
@@ -372,7 +311,6 @@ public final class Schema {
 
   public static final Table<CredentialEntry> CREDENTIALS =
       table("credential/<user>", struct(CredentialEntry.class))
-          .since(1)
           .backup(REBUILT)
           .onRename(RenameRule.ownStep())
           .writtenBy("access")
@@ -380,23 +318,13 @@ public final class Schema {
 
   public static final Table<LoginEntry> LOGINS =
       table("login/<digest>", struct(LoginEntry.class))
-          .since(1)
           .backup(CARRIED)
           .onRename(RenameRule.ownStep())
           .writtenBy("login")
           .about("a login");
 
-  public static final Table<TicketEntry> TICKETS =
-      table("ticket/<user>", struct(TicketEntry.class))
-          .since(1)
-          .backup(DROPPED)
-          .onRename(RenameRule.kept())
-          .writtenBy("login")
-          .about("a ticket of format 1; servers only delete it");
-
   public static final Table<TokenEntry> TOKENS =
       table("token/<digest>", struct(TokenEntry.class))
-          .since(Format.RECORDS)
           .backup(CARRIED_IN_ORDER)
           .onRename(RenameRule.ownStep())
           .writtenBy("login")
@@ -404,7 +332,6 @@ public final class Schema {
 
   public static final Table<TokenRefusal> TOKEN_REFUSALS =
       table("lock/refused-token/<digest>/<server>", UserCodecs.TOKEN_REFUSAL)
-          .since(Format.JOBS)
           .backup(DROPPED)
           .onRename(RenameRule.kept())
           .writtenBy("login")
@@ -412,7 +339,6 @@ public final class Schema {
 
   public static final Table<Flag> LOCKED_OUT_USERS =
       table("lock/locked-out/<user>", flag(""))
-          .since(Format.SITES)
           .backup(CARRIED)
           .onRename(RenameRule.kept())
           .writtenBy("login")
@@ -428,7 +354,6 @@ public final class Schema {
 
   public static final Table<Rename> RENAMES =
       table("lock/rename/<user>", UserCodecs.RENAME)
-          .since(Format.SITES)
           .backup(CARRIED)
           .onRename(RenameRule.ownStep())
           .writtenBy("web")
@@ -438,7 +363,6 @@ public final class Schema {
 
   public static final Table<SettingEntry> SETTINGS =
       table("setting/<id>", struct(SettingEntry.class))
-          .since(1)
           .backup(REBUILT)
           .onRename(RenameRule.kept())
           .writtenBy("settings")
@@ -446,14 +370,12 @@ public final class Schema {
 
   public static final Table<SettingEntry> REPOSITORIES =
       table("repository/<id>", StorageCodecs.REPOSITORY)
-          .since(1)
           .backup(REBUILT)
           .writtenBy("settings")
           .about("a repository of dependencies");
 
   public static final Table<SettingEntry> HELIUM =
       table("helium/packages", struct(SettingEntry.class))
-          .since(2)
           .backup(REBUILT)
           .writtenBy("settings")
           .about("the content of `helium.json`");
@@ -462,7 +384,6 @@ public final class Schema {
 
   public static final Table<ProcessEntry> PROCESSES =
       table("process/<group>", struct(ProcessEntry.class))
-          .since(1)
           .mayEndWithSession()
           .backup(DROPPED)
           .onRename(RenameRule.kept())
@@ -471,14 +392,12 @@ public final class Schema {
 
   public static final Table<ConfEntry> CONFS =
       table("conf/<group>", struct(ConfEntry.class))
-          .since(2)
           .backup(DROPPED)
           .writtenBy("interpreters")
           .about("the properties that `%conf` has set for a group, or for a session below it");
 
   public static final Table<HomeEntry> HOMES =
       table("home/<scope>", struct(HomeEntry.class))
-          .since(Format.RECORDS)
           .backup(CARRIED)
           .onRename(RenameRule.moved("Homes", "home"))
           .writtenBy("interpreters")
@@ -486,14 +405,12 @@ public final class Schema {
 
   public static final Table<ChosenServersEntry> CHOSEN_SERVERS =
       table("placement/chosen", struct(ChosenServersEntry.class))
-          .since(Format.HISTORIES)
           .backup(DROPPED)
           .writtenBy("interpreters")
           .about("the servers on which the claimed processes are being started");
 
   public static final Table<ProcessUsersEntry> PROCESS_USERS =
       table("process-users/<group>", struct(ProcessUsersEntry.class))
-          .since(Format.RECORDS)
           .backup(DROPPED)
           .onRename(RenameRule.kept())
           .writtenBy("interpreters")
@@ -501,14 +418,12 @@ public final class Schema {
 
   public static final Table<ProcessEndEntry> PROCESS_ENDS =
       table("process-end/<group>", struct(ProcessEndEntry.class))
-          .since(Format.RECORDS)
           .backup(DROPPED)
           .writtenBy("interpreters")
           .about("why the last process of a group, or a part of a process, has ended");
 
   public static final Table<IdleNoticeEntry> IDLE_NOTICES =
       table("idle-notice/<group>", struct(IdleNoticeEntry.class))
-          .since(Format.RECORDS)
           .endsWithSession()
           .backup(DROPPED)
           .onRename(RenameRule.kept())
@@ -517,30 +432,19 @@ public final class Schema {
 
   public static final Table<WarmEntry> WARM_PROCESSES =
       table("warm/<group>", struct(WarmEntry.class))
-          .since(Format.RECORDS)
           .backup(DROPPED)
           .writtenBy("interpreters")
           .about("a process that was started ahead of need, and is unused");
 
   public static final Table<WarmUpEntry> WARM_UPS =
       table("warm-up/<host>", struct(WarmUpEntry.class))
-          .since(Format.RECORDS)
           .endsWithSession()
           .backup(DROPPED)
           .writtenBy("interpreters")
           .about("a warm-up occupies a machine");
 
-  public static final Table<WarmOfferEntry> WARM_OFFERS =
-      table("warm-offer/<server>", struct(WarmOfferEntry.class))
-          .since(Format.RECORDS)
-          .endsWithSession()
-          .backup(DROPPED)
-          .writtenBy()
-          .about("servers up to 0.4.0 write it for those of 0.2.0; nobody reads it");
-
   public static final Table<LastUsedEntry> LAST_USED =
       table("last-used/<user>", struct(LastUsedEntry.class))
-          .since(Format.RECORDS)
           .backup(CARRIED)
           .onRename(RenameRule.moved("Recently used interpreters", "list"))
           .writtenBy("warm")
@@ -548,14 +452,12 @@ public final class Schema {
 
   public static final Table<Optional<Application>> APPLICATIONS =
       table("lock/application/<tag>", InterpreterCodecs.APPLICATION)
-          .since(Format.SITES)
           .backup(DROPPED)
           .writtenBy("interpreters")
           .about("the last seen state of an application on YARN or of a pod, once it is submitted");
 
   public static final Table<Flag> APPLICATIONS_USED =
       table("lock/applications-used", flag(""))
-          .since(Format.SITES)
           .backup(DROPPED)
           .writtenBy("interpreters")
           .about("the cluster has launched an application");
@@ -564,8 +466,7 @@ public final class Schema {
 
   public static final Table<RunState> RUNS =
       table("lock/run/<note>", RunCodecs.STATE)
-          .since(Format.TREE)
-          .endsWithNote(Format.HISTORIES)
+          .endsWithNote()
           .backup(DROPPED)
           .onRename(RenameRule.kept())
           .writtenBy("runs")
@@ -573,16 +474,14 @@ public final class Schema {
 
   public static final Table<RunPlan> RUN_PLANS =
       table("lock/run-plan/<note>", RunCodecs.PLAN)
-          .since(Format.TREE)
-          .endsWithNote(Format.HISTORIES)
+          .endsWithNote()
           .backup(DROPPED)
           .writtenBy("runs")
           .about("the paragraphs and parameters of the present run");
 
   public static final Table<Run> ENDED_RUNS =
       table("lock/ran/<note>/<run>", RunCodecs.RUN)
-          .since(Format.TREE)
-          .endsWithNote(Format.HISTORIES)
+          .endsWithNote()
           .backup(CARRIED_IN_ORDER)
           .onRename(RenameRule.kept())
           .writtenBy("runs", "storage")
@@ -590,7 +489,6 @@ public final class Schema {
 
   public static final Table<WebhookEntry> WEBHOOK_MESSAGES =
       table("webhook/<run>", struct(WebhookEntry.class))
-          .since(Format.HISTORIES)
           .backup(DROPPED)
           .onRename(RenameRule.kept())
           .writtenBy("runs.report")
@@ -598,48 +496,84 @@ public final class Schema {
 
   public static final Table<ScheduleEntry> ACTIVE_SCHEDULES =
       table("schedule/<note>", struct(ScheduleEntry.class))
-          .since(Format.HISTORIES)
-          .endsWithNote(Format.HISTORIES)
+          .endsWithNote()
           .backup(DROPPED)
           .writtenBy("cron")
           .about("since when a note fires by its present schedule");
 
   public static final Table<FiringEntry> FIRINGS =
       table("firing/<note>", struct(FiringEntry.class))
-          .since(1)
-          .endsWithNote(1)
+          .endsWithNote()
           .backup(DROPPED)
           .writtenBy("cron")
           .about("the decided firings of a schedule");
 
   public static final Table<Long> SCHEDULED_NOTES =
       table("lock/scheduled/<note>", number())
-          .since(Format.TREE)
-          .endsWithNote(Format.HISTORIES)
+          .endsWithNote()
           .backup(REBUILT)
           .writtenBy("cron")
           .about("a note that has a schedule, or could not be read");
 
   public static final Table<Long> SCHEDULES_LISTED =
       table("lock/scheduled-until", number())
-          .since(Format.TREE)
           .backup(REBUILT)
           .writtenBy("cron")
           .about("the log index up to which the list of scheduled notes is complete");
 
   public static final Table<Long> JOBS_LISTED =
       table("lock/jobs-listed", number())
-          .since(Format.JOBS)
           .backup(DROPPED)
           .writtenBy("notes.forwarding")
           .about("the log index up to which notes were searched for abandoned jobs");
 
   public static final Table<ClientSessionEntry> CLIENT_SESSIONS =
       table("client/<session>", struct(ClientSessionEntry.class))
-          .since(2)
           .backup(CARRIED)
           .writtenBy("web")
           .about("a session of Zeppelin's client API");
+
+  // Rows that only the data of old releases have, or their conversion: see the package migration.
+
+  public static final Table<List<String>> STORAGE_CHANGES =
+      table("lock/change/<server>", ServerCodecs.OBSTACLES)
+          .endsWithSession()
+          .backup(DROPPED)
+          .writtenBy("migration")
+          .about("what keeps a server from importing all notes");
+
+  public static final Table<FileEntry> FILES =
+      table("file/<note>", struct(FileEntry.class))
+          .backup(DROPPED)
+          .writtenBy("migration", "storage.remote", "metadata.state")
+          .about(
+              "a note that waits for its import, or whose file is to be deleted");
+
+  public static final Table<FileEntry> REMOVALS =
+      table("removal/<note>", struct(FileEntry.class))
+          .backup(DROPPED)
+          .writtenBy("metadata.state")
+          .about("the last path of a removed note whose permissions are left");
+
+  public static final Table<String> STORAGE_LISTED =
+      table("lock/storage-listed", text())
+          .backup(DROPPED)
+          .writtenBy("metadata.state")
+          .about("the cluster had its notes before it imported them");
+
+  public static final Table<TicketEntry> TICKETS =
+      table("ticket/<user>", struct(TicketEntry.class))
+          .backup(DROPPED)
+          .onRename(RenameRule.kept())
+          .writtenBy("login")
+          .about("a list of tickets; servers only delete it");
+
+  public static final Table<WarmOfferEntry> WARM_OFFERS =
+      table("warm-offer/<server>", struct(WarmOfferEntry.class))
+          .endsWithSession()
+          .backup(DROPPED)
+          .writtenBy()
+          .about("nobody writes or reads it");
 
   private Schema() {}
 

@@ -4,7 +4,6 @@ package org.apache.zeppelin.clustering.metadata;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.IntPredicate;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.CompareAndSetCommand;
 import org.apache.zeppelin.clustering.metadata.wire.DeleteCommand;
@@ -36,7 +35,7 @@ public final class Table<V> {
     CARRIED_IN_ORDER,
     /** A restored cluster creates the rows from Zeppelin's files in the backup. */
     REBUILT,
-    /** The rows describe the former servers, their disks or their work in progress. */
+    /** The rows describe the previous servers, their disks or their work in progress. */
     DROPPED
   }
 
@@ -53,12 +52,14 @@ public final class Table<V> {
   final ValueCodec<V> codec;
   private final String prefix;
 
+  /** 0 if every running cluster has the table. */
   int firstFormat;
+
 
   SessionTie sessionTie = SessionTie.NEVER;
 
-  /** Selects the formats in which the removal of a note deletes its rows; null for none. */
-  IntPredicate noteTie;
+  /** Whether the removal of a note deletes its rows. */
+  boolean endsWithNote;
 
   /** True if only the state machine may delete the rows of a note. */
   boolean isPartOfNote;
@@ -80,7 +81,7 @@ public final class Table<V> {
 
   // The declaration.
 
-  /** A cluster with a lower format refuses writes. */
+  /** Required for a table that the last release lacks. A lower format refuses writes. */
   Table<V> since(int format) {
     firstFormat = format;
     return this;
@@ -100,27 +101,21 @@ public final class Table<V> {
   /**
    * The removal of a note deletes its rows in the same commit. Their ids begin with {@code <note>}.
    *
-   * @param format from which the state machine does so. Replicas of all releases must agree, so
-   *     name an unreleased format, and never change it
+   * <p>Replicas of all releases must delete the same rows. So never add this to a released table,
+   * and never take it away.
    */
-  Table<V> endsWithNote(int format) {
-    return endsWithNote(present -> present >= format);
-  }
-
-  private Table<V> endsWithNote(IntPredicate formats) {
+  Table<V> endsWithNote() {
     if (!(pattern + "/").startsWith(prefix + "<note>/")) {
       throw new IllegalArgumentException("The ids of " + pattern + " must begin with <note>");
     }
-    noteTie = formats;
+    endsWithNote = true;
     return this;
   }
 
-  /**
-   * For the rows that make a note exist. In the log of a shared storage, they outlast a removal.
-   */
-  Table<V> endsWithNoteInOwnStorage() {
+  /** For the rows that make a note exist. They end with it, and no sweep deletes them. */
+  Table<V> isPartOfNote() {
     isPartOfNote = true;
-    return endsWithNote(Format::hasOwnNotes);
+    return endsWithNote();
   }
 
   Table<V> backup(Backup treatment) {

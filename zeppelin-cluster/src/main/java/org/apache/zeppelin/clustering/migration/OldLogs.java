@@ -10,12 +10,12 @@ public final class OldLogs {
 
   /** Whether each change of a note's text gets a later time than the one before. */
   public static boolean ordersTexts(Format format) {
-    return format.number() >= Format.PATCHES;
+    return format.number() >= OldFormats.PATCHES;
   }
 
   /** Whether the state and its snapshots have the lives of the cluster. */
   public static boolean hasLives(Format format) {
-    return format.number() >= Format.HISTORIES;
+    return format.number() >= OldFormats.LINEAGE;
   }
 
   /**
@@ -23,6 +23,6 @@ public final class OldLogs {
    * them cannot read that, and must be able to start again until the format is raised.
    */
   public static boolean allowsSnapshot(Format format) {
-    return format.number() == Format.FIRST.number() || format.number() >= Format.RECORDS;
+    return !OldFormats.isNamed(format) || format.number() >= OldFormats.RECORDS;
   }
 }

@@ -43,6 +43,20 @@ public final class OldTree {
     void delete(String key);
   }
 
+  /** Before {@link OldFormats#LINEAGE}, these rows outlast the removal of their note. */
+  private static final Set<Table<?>> TIED_LATER =
+      Set.of(
+          Schema.OPENED_NOTES,
+          Schema.RUNS,
+          Schema.RUN_PLANS,
+          Schema.ENDED_RUNS,
+          Schema.ACTIVE_SCHEDULES,
+          Schema.SCHEDULED_NOTES);
+
+  /** With a shared storage, these rows outlast the removal of their note. */
+  private static final Set<Table<?>> TIED_TO_FILE =
+      Set.of(Schema.NOTE_CLAIMS, Schema.CONTENTS, Schema.PERMISSIONS);
+
   private final Entries entries;
   private final int format;
 
@@ -53,16 +67,32 @@ public final class OldTree {
 
   /** If not, the actor of a move must own every note in the old folder and in the new one. */
   public boolean sharesFolders() {
-    return format >= Format.RECORDS;
+    return format >= OldFormats.RECORDS;
   }
 
   /** Whether a removed note leaves records of itself. */
   public boolean recordsRemovals() {
-    return format >= Format.HISTORIES;
+    return format >= OldFormats.LINEAGE;
   }
 
-  public boolean isShared() {
-    return !Format.hasOwnNotes(format);
+  /** Whether a removal leaves the rows of this table, although they end with their note today. */
+  public boolean outlastsRemoval(Table<?> table) {
+    return (!recordsRemovals() && TIED_LATER.contains(table))
+        || (isShared() && TIED_TO_FILE.contains(table));
+  }
+
+  /** The entry whose version is the log index at which the last import has ended. */
+  public Entry lastImport() {
+    return entries.get((isShared() ? Schema.STORAGE_LISTED : Schema.NOTE_STORE).key(""));
+  }
+
+  /** Whether a reload can find a file that has no note. */
+  public boolean reloadsFiles() {
+    return isShared();
+  }
+
+  private boolean isShared() {
+    return !OldFormats.hasOwnNotes(format);
   }
 
   /** Whether the file of the note in a shared storage has not followed its path yet. */
@@ -97,7 +127,7 @@ public final class OldTree {
 
   /** Whether each note of a shared storage has an entry {@code file/} until it is imported. */
   private boolean awaitsNotes() {
-    return !isShared() && format >= Format.SITES;
+    return !isShared() && format >= OldFormats.SITES;
   }
 
   /** Converts the entries after the format was raised. */
@@ -105,9 +135,9 @@ public final class OldTree {
     if (isShared()) {
       return;
     }
-    if (Format.hasSharedTree(before.number())) {
+    if (OldFormats.hasSharedTree(before.number())) {
       leaveSharedStorage();
-    } else if (before.number() == Format.OWN_NOTES) {
+    } else if (before.number() == OldFormats.OWN_NOTES) {
       makePathsUnique();
     }
   }

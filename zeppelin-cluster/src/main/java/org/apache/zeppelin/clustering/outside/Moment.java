@@ -75,7 +75,7 @@ public final class Moment {
     return index;
   }
 
-  /** False for a moment before format 12, which has only an index, as in release 0.4.0. */
+  /** False for a moment in the part of a log that an old release has written: it is only an index. */
   public boolean hasLife() {
     return !life.isEmpty();
   }

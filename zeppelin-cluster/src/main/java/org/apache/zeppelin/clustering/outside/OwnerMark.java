@@ -4,6 +4,7 @@ package org.apache.zeppelin.clustering.outside;
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import org.apache.zeppelin.clustering.words.Words;
+import org.apache.zeppelin.clustering.migration.OldMarks;
 
 /**
  * Says which cluster writes a {@link Place}. Other releases read its text, so fields may only be
@@ -60,15 +61,13 @@ final class OwnerMark {
     try {
       JsonObject json = new Gson().fromJson(text, JsonObject.class);
       String lease = json.has("answerMillis") ? "answerMillis" : "leaseMillis";
-      String moment = json.has("moment") ? "moment" : "index";
+      String moment = json.has("moment") ? json.get("moment").getAsString() : OldMarks.moment(json);
       return new OwnerMark(
           shown(json.get("cluster").getAsString()),
           shown(json.get("name").getAsString()),
           Math.max(FOREVER, json.get(lease).getAsLong()),
           json.get("renewal").getAsLong(),
-          json.has(moment)
-              ? Moment.parse(json.get(moment).getAsString()).orElseThrow()
-              : Moment.BEGIN,
+          Moment.parse(moment).orElseThrow(),
           json.has("asked"));
     } catch (RuntimeException e) {
       return UNKNOWN;
@@ -118,8 +117,8 @@ final class OwnerMark {
     }
     if (moment.hasLife()) {
       json.addProperty("moment", moment.toString());
-    } else if (moment.index() > 0) {
-      json.addProperty("index", moment.index());
+    } else {
+      OldMarks.addIndex(json, moment.index());
     }
     return json;
   }

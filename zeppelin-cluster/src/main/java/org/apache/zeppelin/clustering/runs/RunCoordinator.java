@@ -51,6 +51,7 @@ import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.threads.Pause;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.apache.zeppelin.clustering.migration.StorageChange;
 
 /**
  * Gives each run that has not ended a {@link RunDriver} on the owner of its note, for which {@code
@@ -400,14 +401,12 @@ public final class RunCoordinator implements Runs, MetadataListener, AutoCloseab
     }
   }
 
-  /**
-   * No server can own such a note. A row in {@code FILES} can mean that it waits for its import.
-   */
+  /** No server can own such a note. */
   private boolean isMissing(String noteId) {
     MetadataView view = metadata.local();
     return view.hasNote(noteId)
         && view.notes().path(noteId).isEmpty()
-        && !view.has(Schema.FILES, noteId);
+        && !StorageChange.mayArrive(view, noteId);
   }
 
   private boolean mustEnd(Row<RunState> entry) {

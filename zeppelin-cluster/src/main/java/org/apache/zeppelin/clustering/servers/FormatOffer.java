@@ -14,10 +14,12 @@ import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.RaiseFormatCommand;
 import org.apache.zeppelin.clustering.servers.wire.ClusterLoads;
+import org.apache.zeppelin.clustering.migration.OldFormats;
+import org.apache.zeppelin.clustering.migration.StorageChange;
 
 /**
  * Brings new metadata, or that of a release before 0.5.0, to the present format before this server
- * writes anything else. So no other code handles a format below {@link Format#OLDEST_IN_USE}.
+ * writes anything else. So the features need not know the {@link OldFormats}.
  *
  * <p>Each member offers its format to the leader ({@link FormatOffers}). The format is raised when
  * all have done so. Until then, the earlier release can still open the data. A member that works in
@@ -59,7 +61,7 @@ public final class FormatOffer {
     while (isMember.getAsBoolean()) {
       String obstacle;
       try {
-        if (metadata.latest().format().number() >= Format.OLDEST_IN_USE) {
+        if (OldFormats.allowsSessions(metadata.latest().format().number())) {
           break;
         } else if (refused) {
           // Only after the read: the format may just have been raised.
@@ -85,9 +87,7 @@ public final class FormatOffer {
 
   /** Returns what this server waits for; empty if a member needs a lower format. */
   private Optional<String> offer() {
-    // A change of the storage is a step of its own.
-    int offered =
-        StorageChange.isShared(metadata.local()) ? Math.min(format, Format.LAST_SHARED) : format;
+    int offered = StorageChange.firstOffer(metadata.local(), format);
     byte[] offer = (offered + " " + metadata.serverId()).getBytes(StandardCharsets.UTF_8);
     byte[] reply = Blocking.await(metadata.askLeader(LeaderMessages.FORMAT_OFFER, offer));
     String[] words = new String(reply, StandardCharsets.UTF_8).split(" ", 2);
@@ -96,8 +96,8 @@ public final class FormatOffer {
       return Optional.of(
           "upgrade and start "
               + words[1]
-              + ". A server that has lost its disk can start with an empty one. If it is gone for good, start the former release again, and remove it first");
-    } else if (common < Format.OLDEST_IN_USE) {
+              + ". A server that has lost its disk can start with an empty one. If it is gone for good, start the earlier release again, and remove it first");
+    } else if (!OldFormats.allowsSessions(common)) {
       return Optional.empty();
     }
     Blocking.await(

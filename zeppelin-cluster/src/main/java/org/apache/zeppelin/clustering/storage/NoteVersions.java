@@ -487,7 +487,7 @@ public final class NoteVersions {
   }
 
   private boolean keepsReaders() {
-    return metadata.local().format().number() >= Format.SAFE_DEFAULTS;
+    return metadata.local().format().recordsVersionReaders();
   }
 
   /** Those who can read the note now, or could at its removal. */

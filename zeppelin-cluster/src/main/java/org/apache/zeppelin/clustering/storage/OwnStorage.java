@@ -231,7 +231,7 @@ public final class OwnStorage implements AutoCloseable {
   /**
    * Starts to complete the notes on this server. The metadata must have been started.
    *
-   * @throws IllegalStateException if another server has a shared storage
+   * @throws IllegalStateException to refuse another server that has a shared storage
    */
   public void start() {
     String sharing = transfer.storageConflict();

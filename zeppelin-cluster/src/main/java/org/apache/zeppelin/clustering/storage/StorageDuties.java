@@ -24,6 +24,7 @@ import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.shaded.thrift.TException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.apache.zeppelin.clustering.migration.StorageChange;
 
 /**
  * On the leader, makes the voters the replicas of the notes ({@link Schema#NOTE_STORE}). On every
@@ -127,7 +128,7 @@ final class StorageDuties {
       } else {
         LOG.warn("Notes of removed servers are not imported members={}", members.all());
       }
-    } else if (Format.hasOwnNotes(view.format().number())) {
+    } else if (StorageChange.allowsStore(view)) {
       commands = Replicas.create(UUID.randomUUID().toString(), members);
     }
     if (!commands.isEmpty()) {

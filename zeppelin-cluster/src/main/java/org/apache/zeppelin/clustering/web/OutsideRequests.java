@@ -13,7 +13,7 @@ import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.outside.Place;
 import org.apache.zeppelin.clustering.outside.Rehearsal;
 import org.apache.zeppelin.clustering.outside.Standings;
-import org.apache.zeppelin.clustering.servers.StorageChange;
+import org.apache.zeppelin.clustering.migration.StorageChange;
 import org.apache.zeppelin.clustering.storage.remote.RemoteCopy;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

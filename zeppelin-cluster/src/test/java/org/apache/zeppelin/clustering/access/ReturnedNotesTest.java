@@ -24,6 +24,7 @@ import org.apache.zeppelin.clustering.metadata.wire.TreeCommand;
 import org.apache.zeppelin.clustering.metadata.wire.TreeStep;
 import org.apache.zeppelin.clustering.storage.remote.RemoteCopy;
 import org.junit.Test;
+import org.apache.zeppelin.clustering.migration.OldFormats;
 
 /** Removes notes from the replicated state, and lets their files come back in each way. */
 public class ReturnedNotesTest {
@@ -102,7 +103,7 @@ public class ReturnedNotesTest {
     create("c", PRIVATE);
     assertEquals(LOCKED, remove("c").atReload("c", NO_FILE, false));
 
-    metadata = new InMemoryMetadata(Format.LAST_SHARED);
+    metadata = new InMemoryMetadata(OldFormats.LAST_SHARED);
     create("a", PRIVATE);
     create("b", OPEN);
     assertEquals(LOCKED, remove("a").atReload("a", NO_FILE, false));
@@ -111,7 +112,7 @@ public class ReturnedNotesTest {
 
   @Test
   public void noRecordIsWrittenWhileAnEarlierReleaseReadsTheLog() {
-    metadata = new InMemoryMetadata(Format.HISTORIES - 1);
+    metadata = new InMemoryMetadata(OldFormats.LINEAGE - 1);
     create("a", OPEN);
     permit("a", PRIVATE);
     remove("a");

@@ -37,6 +37,7 @@ import org.apache.zeppelin.clustering.outside.Proof;
 import org.apache.zeppelin.clustering.probe.Probe;
 import org.apache.zeppelin.clustering.servers.wire.ServerDetails;
 import org.junit.Test;
+import org.apache.zeppelin.clustering.migration.OldFormats;
 
 /** Tests whose a process is if it has no manager, cannot report, or is very old. */
 public class AddressCheckTest {
@@ -118,9 +119,9 @@ public class AddressCheckTest {
 
   @Test
   public void anApplicationOfTheFormerReleaseNeedsAWitnessAfterTheUpgrade() throws IOException {
-    metadata = new InMemoryMetadata(Format.SITES);
+    metadata = new InMemoryMetadata(OldFormats.SITES);
     launchAnApplication();
-    metadata.apply(Commands.raise(Format.HISTORIES, "test"));
+    metadata.apply(Commands.raise(OldFormats.LINEAGE, "test"));
     applications().endOrphans(List.of(entry));
     assertEquals(Finding.ANONYMOUS, findingAfterARestart());
   }

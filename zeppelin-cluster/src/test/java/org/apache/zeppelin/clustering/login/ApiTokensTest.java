@@ -40,6 +40,7 @@ import org.apache.zeppelin.clustering.metadata.wire.LoginEntry;
 import org.apache.zeppelin.clustering.metadata.wire.LoginPrincipal;
 import org.junit.Before;
 import org.junit.Test;
+import org.apache.zeppelin.clustering.migration.OldFormats;
 
 /** Two servers that apply the log only when they must. A user can have 2 tokens, for 40 days. */
 public class ApiTokensTest {
@@ -89,7 +90,7 @@ public class ApiTokensTest {
 
   @Before
   public void raiseFormat() {
-    log.commit(Commands.raise(Format.RECORDS, "test"));
+    log.commit(Commands.raise(OldFormats.RECORDS, "test"));
   }
 
   private void logIn(String role) {

@@ -13,14 +13,15 @@ import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.junit.Test;
+import org.apache.zeppelin.clustering.fixtures.ReleasedFiles;
+import org.apache.zeppelin.clustering.metadata.wire.LockOutEntry;
 
-/** A server proposes commands while its own state has the format of release 0.4.0. */
+/** A server proposes commands while its own state has the format of release 0.5.0. */
 public class FormatGuardTest {
-  private static final PermissionEntry OPEN =
-      new PermissionEntry(List.of(), List.of(), List.of(), List.of());
-  private static final Table<PermissionEntry> NEW = Schema.LAST_PERMISSIONS;
+  private static final LockOutEntry LOCKED = new LockOutEntry();
+  private static final Table<LockOutEntry> NEW = Schema.LOCK_OUTS;
 
-  private final InMemoryMetadata cluster = new InMemoryMetadata(Format.SITES);
+  private final InMemoryMetadata cluster = new InMemoryMetadata(ReleasedFiles.LAST_FORMAT);
   private final MetadataView local = cluster.local();
   private int reads;
 
@@ -39,7 +40,7 @@ public class FormatGuardTest {
   @Test
   public void noCommandForALaterTableReachesTheLog() {
     for (Command command :
-        List.of(NEW.put("a", OPEN), NEW.set("a", 0, OPEN), NEW.remove("a"), NEW.require("a", 0))) {
+        List.of(NEW.put("a", LOCKED), NEW.set("a", 0, LOCKED), NEW.remove("a"), NEW.require("a", 0))) {
       String refusal =
           assertThrows(MetadataException.class, () -> commit(Schema.LEADER.put("a:1"), command))
               .getMessage();
@@ -50,8 +51,8 @@ public class FormatGuardTest {
 
   @Test
   public void anOutdatedLocalFormatRefusesNothing() {
-    cluster.apply(Commands.raise(Format.HISTORIES, "test"));
-    commit(NEW.put("a", OPEN));
+    cluster.apply(Commands.raise(Format.UNDERSTOOD, "test"));
+    commit(NEW.put("a", LOCKED));
     assertTrue(cluster.local().has(NEW, "a"));
   }
 

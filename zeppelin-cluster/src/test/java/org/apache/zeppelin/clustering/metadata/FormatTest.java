@@ -7,6 +7,7 @@ import static org.junit.Assert.assertTrue;
 
 import java.util.stream.IntStream;
 import org.junit.Test;
+import org.apache.zeppelin.clustering.migration.OldFormats;
 
 /** Tests what follows from the number of a format. */
 public class FormatTest {
@@ -25,7 +26,7 @@ public class FormatTest {
   public void releasedFormatsKeepTheirStorage() {
     assertArrayEquals(
         new int[] {3, 5, 7, 9, 11, 13},
-        IntStream.rangeClosed(1, 13).filter(Format::hasOwnNotes).toArray());
-    assertTrue(Format.hasOwnNotes(Format.UNDERSTOOD));
+        IntStream.rangeClosed(1, 13).filter(OldFormats::hasOwnNotes).toArray());
+    assertTrue(OldFormats.hasOwnNotes(Format.UNDERSTOOD));
   }
 }

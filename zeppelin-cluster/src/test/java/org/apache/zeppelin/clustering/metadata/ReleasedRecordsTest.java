@@ -28,7 +28,7 @@ public class ReleasedRecordsTest {
     missing.removeIf(table -> table.firstFormat > ReleasedFiles.LAST_FORMAT);
     ReleasedRecords.ALL.forEach(sample -> missing.removeIf(table -> table.hasKey(sample.key)));
 
-    assertEquals(List.of(), missing);
+    assertEquals("A new table needs since()", List.of(), missing);
   }
 
   @Test

@@ -44,7 +44,7 @@ public class SchemaDocumentedTest {
         table.description,
         code(type),
         table.writers.stream().map(SchemaDocumentedTest::code).collect(Collectors.joining(", ")),
-        String.valueOf(table.firstFormat),
+        table.firstFormat == 0 ? "" : String.valueOf(table.firstFormat),
         ends(table),
         table.backup.name().toLowerCase(Locale.ROOT).replace('_', ' '),
         table.renameRule == null ? "" : table.renameRule.name);
@@ -55,7 +55,7 @@ public class SchemaDocumentedTest {
     if (table.sessionTie != Table.SessionTie.NEVER) {
       ends.add(table.sessionTie == Table.SessionTie.ALWAYS ? "session" : "session (some rows)");
     }
-    if (table.noteTie != null) {
+    if (table.endsWithNote) {
       ends.add("note");
     }
     return String.join(", ", ends);

@@ -13,6 +13,7 @@ import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
 import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
 import org.junit.Test;
+import org.apache.zeppelin.clustering.migration.OldFormats;
 
 /** The rules for a declaration, and the checks with which other tests hold features to them. */
 public class SchemaTest {
@@ -26,8 +27,7 @@ public class SchemaTest {
           table + " needs a key such as name/<note> or name/word",
           table.pattern.matches("(?=.*/)[a-z-]+(/[a-z-]+)?(/<[a-z]+>)*"));
       assertTrue(
-          table + " needs since()",
-          table.firstFormat >= 1 && table.firstFormat <= Format.UNDERSTOOD);
+          table + " needs a known format", table.firstFormat <= Format.UNDERSTOOD);
       assertNotNull(table + " needs backup()", table.backup);
       assertNotNull(table + " needs writtenBy()", table.writers);
       assertNotNull(table + " needs about()", table.description);
@@ -57,7 +57,7 @@ public class SchemaTest {
     for (Table<?> table : Schema.tables()) {
       assertFalse(
           table + " needs a struct in Metadata.thrift",
-          table.firstFormat >= Format.HISTORIES && table.field() == EntryValue._Fields.LOCK);
+          table.firstFormat > 0 && table.field() == EntryValue._Fields.LOCK);
     }
   }
 

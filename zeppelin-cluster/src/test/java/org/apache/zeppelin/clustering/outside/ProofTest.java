@@ -24,6 +24,7 @@ import org.apache.zeppelin.clustering.outside.Moment.Relation;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
+import org.apache.zeppelin.clustering.migration.OldFormats;
 
 /** The moments of a real state machine that is restarted, rolled back and upgraded. */
 public class ProofTest {
@@ -70,11 +71,11 @@ public class ProofTest {
 
   @Test
   public void aSessionOfAnEarlierFormatWitnessesOnlyWhatFollowsIt() {
-    InMemoryMetadata former = new InMemoryMetadata(Format.SITES);
+    InMemoryMetadata former = new InMemoryMetadata(OldFormats.SITES);
     Moment before = change(former);
     former.startFrom(former.local());
     Moment after = change(former);
-    former.apply(Commands.raise(Format.HISTORIES, "test"));
+    former.apply(Commands.raise(OldFormats.LINEAGE, "test"));
     Proof proof = proof(former, InMemoryMetadata.SESSION).orElseThrow();
     assertFalse(proof.hasWitnessed(before));
     assertTrue(proof.hasWitnessed(after));
@@ -109,11 +110,11 @@ public class ProofTest {
 
   @Test
   public void anIndexOfTheFormerReleaseCountsUpToTheUpgrade() {
-    InMemoryMetadata upgraded = new InMemoryMetadata(Format.SITES);
+    InMemoryMetadata upgraded = new InMemoryMetadata(OldFormats.SITES);
     Moment before = change(upgraded);
     assertEquals(Long.toString(upgraded.local().index()), before.toString());
     assertEquals(Relation.THIS_LIFE, before.seenFrom(upgraded.local()));
-    upgraded.apply(Commands.raise(Format.HISTORIES, "test"));
+    upgraded.apply(Commands.raise(OldFormats.LINEAGE, "test"));
     assertEquals(Relation.EARLIER_LIFE, before.seenFrom(upgraded.local()));
     Moment bare = Moment.parse(Long.toString(change(upgraded).index())).orElseThrow();
     assertEquals(Relation.FOREIGN, bare.seenFrom(upgraded.local()));

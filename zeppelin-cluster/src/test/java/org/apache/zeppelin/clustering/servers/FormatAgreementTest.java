@@ -21,16 +21,16 @@ public class FormatAgreementTest {
   }
 
   @Test
-  public void aMemberWithoutAReportCountsAsSupportingOnlyTheFirstFormat() {
-    assertEquals(1, FormatAgreement.highest(List.of("a", "b"), OPEN, Map.of("sa", 3)));
+  public void aMemberWithoutAReportCountsAsSupportingNoFormat() {
+    assertEquals(0, FormatAgreement.highest(List.of("a", "b"), OPEN, Map.of("sa", 3)));
     assertEquals(
         "an offline member may return with an older release",
-        1,
+        0,
         FormatAgreement.highest(List.of("a", "b", "c"), OPEN, Map.of("sa", 3, "sb", 3)));
     assertEquals(
         "the report of a former session does not count",
-        1,
+        0,
         FormatAgreement.highest(List.of("a", "b"), OPEN, Map.of("sa", 3, "former", 3)));
-    assertEquals(1, FormatAgreement.highest(List.of(), OPEN, Map.of()));
+    assertEquals(0, FormatAgreement.highest(List.of(), OPEN, Map.of()));
   }
 }

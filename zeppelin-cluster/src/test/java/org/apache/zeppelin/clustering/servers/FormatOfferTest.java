@@ -19,6 +19,7 @@ import org.apache.zeppelin.clustering.servers.wire.Load;
 import org.junit.After;
 import org.junit.Test;
 import org.mockito.Mockito;
+import org.apache.zeppelin.clustering.migration.OldFormats;
 
 /** Two members whose metadata has format 1. Server a:1 leads. */
 public class FormatOfferTest {
@@ -66,10 +67,10 @@ public class FormatOfferTest {
   @Test
   public void theFormatIsRaisedToWhatAllSupportWhenAllHaveOffered() throws Exception {
     assertEquals(Optional.empty(), offer(lead(), Format.UNDERSTOOD));
-    assertEquals(Format.FIRST, cluster.view().format());
+    assertEquals(OldFormats.UNNAMED, cluster.view().format());
 
-    assertEquals(Optional.empty(), offer(second, Format.HISTORIES));
-    assertEquals(Format.HISTORIES, cluster.view().format().number());
+    assertEquals(Optional.empty(), offer(second, OldFormats.LINEAGE));
+    assertEquals(OldFormats.LINEAGE, cluster.view().format().number());
     assertEquals("next", cluster.view().format().release());
   }
 
@@ -89,31 +90,31 @@ public class FormatOfferTest {
     assertEquals("a session alone", Optional.empty(), offer(first, Format.UNDERSTOOD));
     Heartbeat heartbeat =
         new Heartbeat("b:1", "s", new Load(1, 2, 3, 4), 1)
-            .setFormat(Format.SITES)
+            .setFormat(OldFormats.SITES)
             .setProcesses(List.of());
     leader.answer(LeaderMessages.HEARTBEAT, LeaderMessages.write(heartbeat));
     assertTrue(
         offer(first, Format.UNDERSTOOD).orElseThrow().contains("Stop all servers, upgrade all"));
-    assertEquals(Format.SITES, cluster.view().format().number());
+    assertEquals(OldFormats.SITES, cluster.view().format().number());
   }
 
   private void openSessionOfRelease040(String server) {
-    cluster.apply(List.of(Commands.raise(Format.SITES, "0.4.0"), Commands.open("s", server)));
+    cluster.apply(List.of(Commands.raise(OldFormats.SITES, "0.4.0"), Commands.open("s", server)));
   }
 
   @Test
   public void olderDataAreRaisedAfterACrashOfAllServers() throws Exception {
     openSessionOfRelease040("a:1");
-    assertEquals(Optional.empty(), offer(lead(), Format.LAST_SHARED));
-    assertEquals(Optional.empty(), offer(second, Format.LAST_SHARED));
-    assertEquals(Format.LAST_SHARED, cluster.view().format().number());
+    assertEquals(Optional.empty(), offer(lead(), OldFormats.LAST_SHARED));
+    assertEquals(Optional.empty(), offer(second, OldFormats.LAST_SHARED));
+    assertEquals(OldFormats.LAST_SHARED, cluster.view().format().number());
   }
 
   @Test
   public void noNewClusterIsFormedWithRelease040() throws Exception {
     Metadata first = lead();
     leader.answer(
-        LeaderMessages.FORMAT_OFFER, (Format.SITES + " b:1").getBytes(StandardCharsets.UTF_8));
+        LeaderMessages.FORMAT_OFFER, (OldFormats.SITES + " b:1").getBytes(StandardCharsets.UTF_8));
     assertTrue(offer(first, Format.UNDERSTOOD).orElseThrow().contains("Stop all servers"));
     assertEquals(0, cluster.commits());
   }
@@ -121,7 +122,7 @@ public class FormatOfferTest {
   @Test
   public void aNewMemberJoinsUnderALeaderOfTheReleaseBefore() throws Exception {
     leadWithAnEarlierRelease();
-    cluster.apply(List.of(Commands.raise(Format.HISTORIES, "0.5.0")));
+    cluster.apply(List.of(Commands.raise(OldFormats.LINEAGE, "0.5.0")));
 
     assertEquals(Optional.empty(), offer(second, Format.UNDERSTOOD));
   }

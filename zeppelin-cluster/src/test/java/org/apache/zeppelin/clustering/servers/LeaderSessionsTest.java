@@ -34,6 +34,7 @@ import org.apache.zeppelin.clustering.servers.wire.ServerLoad;
 import org.junit.After;
 import org.junit.Before;
 import org.junit.Test;
+import org.apache.zeppelin.clustering.migration.OldFormats;
 
 /** The test controls the clock, and starts each check of the leader itself. */
 public class LeaderSessionsTest {
@@ -302,13 +303,13 @@ public class LeaderSessionsTest {
     int next = Format.UNDERSTOOD;
     beat(understanding(next, "sa", A));
     pass(0.1);
-    assertEquals(Format.FIRST, cluster.view().format());
+    assertEquals(OldFormats.UNNAMED, cluster.view().format());
     heartbeat("sb", B);
     pass(0.1);
-    assertEquals("one server has an older release", Format.FIRST, cluster.view().format());
+    assertEquals("one server has an older release", OldFormats.UNNAMED, cluster.view().format());
     open("sb2", B);
     pass(0.1);
-    assertEquals(Format.FIRST, cluster.view().format());
+    assertEquals(OldFormats.UNNAMED, cluster.view().format());
     beat(understanding(next, "sb2", B));
     pass(0.1);
     eventually(() -> cluster.view().format().number() == next);
@@ -324,7 +325,7 @@ public class LeaderSessionsTest {
 
   @Test
   public void aLeaderDoesNotRaiseTheFormatAboveItsOwnLimit() throws Exception {
-    Config limited = SLOW.with(Format.ACCEPTED, Format.FIRST.number());
+    Config limited = SLOW.with(Format.ACCEPTED, OldFormats.UNNAMED.number());
     try (LeaderSessions leader =
         new LeaderSessions(limited, this::probe, nanos::get, random::nextLong)) {
       leader.start(cluster.join(A, leader));
@@ -338,7 +339,7 @@ public class LeaderSessionsTest {
       leader.look();
       // The log is written by one thread, so this is committed after all that the leader wanted.
       open("sb2", B);
-      assertEquals(Format.FIRST, cluster.view().format());
+      assertEquals(OldFormats.UNNAMED, cluster.view().format());
     }
   }
 

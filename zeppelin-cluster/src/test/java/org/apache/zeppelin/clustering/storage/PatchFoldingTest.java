@@ -32,6 +32,7 @@ import org.junit.Rule;
 import org.junit.Test;
 import org.junit.experimental.categories.Category;
 import org.junit.rules.TemporaryFolder;
+import org.apache.zeppelin.clustering.migration.OldFormats;
 
 /** Server a saves and folds notes. It is the only replica, and has no session at first. */
 public class PatchFoldingTest {
@@ -63,7 +64,7 @@ public class PatchFoldingTest {
     log.useOwnStorage();
     log.claim(NOTE);
     save("first");
-    log.commit(Commands.raise(Format.PATCHES, "present"));
+    log.commit(Commands.raise(OldFormats.PATCHES, "present"));
     save("patched");
     assertTrue(pointer().isSetPatch());
   }

@@ -24,6 +24,7 @@ import org.junit.After;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
+import org.apache.zeppelin.clustering.migration.OldFormats;
 
 /** Who sees the stored versions of a note. */
 public class VersionReadersTest {
@@ -121,7 +122,7 @@ public class VersionReadersTest {
 
   @Test
   public void theFormatOfTheLastReleaseHasVersionsOnlyForOwners() throws IOException {
-    create(Format.HISTORIES + 1);
+    create(OldFormats.LINEAGE + 1);
     keepVersionFor(new PermissionEntry(ANN, List.of(), List.of(), List.of()));
     changeReaders(version -> VersionReaders.seal(version, Set.of("ann")));
 

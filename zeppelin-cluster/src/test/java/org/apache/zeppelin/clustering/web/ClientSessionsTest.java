@@ -27,13 +27,14 @@ import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.junit.After;
 import org.junit.Before;
 import org.junit.Test;
+import org.apache.zeppelin.clustering.migration.OldFormats;
 
 public class ClientSessionsTest {
 
   private static final String ID = "sample_1";
   private static final String NOTE = "2AAAAAAAA";
 
-  private final InMemoryMetadata metadata = spy(new InMemoryMetadata(Format.TREE));
+  private final InMemoryMetadata metadata = spy(new InMemoryMetadata(OldFormats.TREE));
   private final Permitted rights = mock(Permitted.class);
   private final ClientSessions.Zeppelin zeppelin = mock(ClientSessions.Zeppelin.class);
   private final ClientSessions sessions = new ClientSessions(metadata, rights, zeppelin);

@@ -36,7 +36,7 @@ public final class LaunchMark {
   private final String group;
 
   /**
-   * @param life the token of the life that has committed the claim; empty before format 12
+   * @param life the token of the life that has committed the claim; empty in an old log
    */
   public LaunchMark(ClusterIdentity identity, String life, String interpreterGroupId, long epoch) {
     this.cluster = tagOf(identity);

@@ -22,6 +22,7 @@ import org.apache.zeppelin.clustering.files.DurableFiles;
 import org.apache.zeppelin.clustering.files.PrivateFiles;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.migration.OldFormats;
 
 /**
  * Checks whether a server can start from its storage directory without losing metadata.
@@ -54,7 +55,7 @@ final class StorageDirectory {
   private final int understood;
   private final DurableFiles disk;
   private final RaftFiles raftFiles;
-  private Format format = Format.FIRST;
+  private Format format = OldFormats.UNNAMED;
 
   StorageDirectory(Config settings, RaftGroupId groupId, DurableFiles disk) {
     this.disk = disk;
@@ -75,7 +76,7 @@ final class StorageDirectory {
     }
     try {
       Matcher line = FORMAT_LINE.matcher(Files.readString(marker));
-      return OptionalInt.of(line.find() ? Integer.parseInt(line.group(1)) : Format.FIRST.number());
+      return OptionalInt.of(line.find() ? Integer.parseInt(line.group(1)) : OldFormats.UNNAMED.number());
     } catch (IOException e) {
       throw new MetadataException(
           "Cannot read the file " + marker + ": " + e + ". Check its disk and permissions.", e);
@@ -255,7 +256,7 @@ final class StorageDirectory {
     try {
       Path unfinished = home.resolve(MARKER + ".unfinished");
       String text = String.join("\n", identity) + "\n";
-      if (marked.number() > Format.FIRST.number()) {
+      if (OldFormats.isNamed(marked)) {
         text += FORMAT + marked + "\n";
       }
       disk.write(unfinished, text.getBytes(StandardCharsets.UTF_8));

@@ -16,7 +16,7 @@ public final class ClusterRecovery {
     return identity;
   }
 
-  /** True while a shared storage can have notes whose permissions were on the lost disks. */
+  /** True until an import has locked the notes whose permissions were on the lost disks. */
   public boolean isUnchecked() {
     return unchecked;
   }

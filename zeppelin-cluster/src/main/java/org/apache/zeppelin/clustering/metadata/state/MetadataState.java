@@ -22,6 +22,7 @@ import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.metadata.wire.Session;
 import org.apache.zeppelin.clustering.migration.OldLogs;
+import org.apache.zeppelin.clustering.migration.OldFormats;
 
 /**
  * The complete replicated state at one log index. Immutable: applying a record returns a new state,
@@ -58,7 +59,7 @@ public final class MetadataState implements MetadataView {
   public static MetadataState empty() {
     return new MetadataState(
         0,
-        Format.FIRST,
+        OldFormats.UNNAMED,
         Lineage.NONE,
         EntryTable.empty(),
         SortedTree.empty(),

@@ -26,7 +26,7 @@ public final class RecoveryMark {
     return view.value(Schema.RECOVERY).map(recovery -> "-" + recovery.identity()).orElse("");
   }
 
-  /** True while a shared storage can have notes whose permissions were on the lost disks. */
+  /** True until an import has locked the notes whose permissions were on the lost disks. */
   public static boolean isUnchecked(MetadataView view) {
     return view.value(Schema.RECOVERY).filter(ClusterRecovery::isUnchecked).isPresent();
   }

@@ -30,6 +30,7 @@ import org.apache.zeppelin.clustering.metadata.wire.SnapshotHeader;
 import org.apache.zeppelin.clustering.migration.LockRecords;
 import org.apache.zeppelin.clustering.migration.OldLogs;
 import org.apache.zeppelin.clustering.shaded.thrift.TBase;
+import org.apache.zeppelin.clustering.migration.OldFormats;
 
 /**
  * Writes and reads snapshots of the state. A file consists of:
@@ -68,7 +69,7 @@ public final class SnapshotFile {
               state.entryTree().size(),
               state.sessionTree().size(),
               clients.size());
-      if (state.format().number() > Format.FIRST.number()) {
+      if (OldFormats.isNamed(state.format())) {
         header.setRelease(state.format().release());
       }
       if (OldLogs.hasLives(state.format())) {
@@ -111,7 +112,7 @@ public final class SnapshotFile {
       Format format =
           new Format(
               header.getFormat(),
-              header.isSetRelease() ? header.getRelease() : Format.FIRST.release());
+              header.isSetRelease() ? header.getRelease() : OldFormats.UNNAMED.release());
       format.require(understood);
       require(
           header.getTerm() == term && header.getIndex() == index,

@@ -23,7 +23,7 @@ final class TreeIndex implements NoteTree {
 
   private final SortedTree<String, Place> byId;
 
-  /** Can have a path twice, during a command and in entries of format 3. */
+  /** Can have a path twice, during a command and in an old log. */
   private final SortedTree<Place, Place> byPath;
 
   private static final class Place implements Comparable<Place> {

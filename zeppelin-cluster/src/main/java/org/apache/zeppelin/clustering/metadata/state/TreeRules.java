@@ -228,7 +228,7 @@ final class TreeRules {
       keepRemoved(noteId, millis);
       String path = tree().path(noteId).orElseThrow();
       old.leaveFile(noteId, path);
-      NoteRemoval.keys(noteId, batch.format().number(), this::ids).forEach(batch::delete);
+      NoteRemoval.keys(noteId, old::outlastsRemoval, this::ids).forEach(batch::delete);
       old.markRemoval(noteId, path);
     }
     return null;
@@ -262,15 +262,11 @@ final class TreeRules {
     if (permission == null || !old.recordsRemovals() || KeyCheck.faultOf(key).isPresent()) {
       return;
     }
-    // Each import ends with a change of this entry.
-    Entry imports =
-        batch
-            .entries()
-            .get(old.isShared() ? Schema.STORAGE_LISTED.key("") : Schema.NOTE_STORE.key(""));
+    Entry imports = old.lastImport();
     boolean imported = imports != null && permission.getEpoch() < imports.getVersion();
     boolean changed = permission.getVersion() != permission.getEpoch();
     boolean hidden = !permission.getValue().getPermission().getReaders().isEmpty();
-    boolean reloads = old.isShared() || batch.entries().get(Schema.COPY.key("")) != null;
+    boolean reloads = old.reloadsFiles() || batch.entries().get(Schema.COPY.key("")) != null;
     if (imported || changed || (hidden && reloads) || batch.entries().get(key) != null) {
       batch.put(key, permission.getValue(), null);
     }

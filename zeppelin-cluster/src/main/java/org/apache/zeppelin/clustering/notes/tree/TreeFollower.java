@@ -17,6 +17,7 @@ import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.Session;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.apache.zeppelin.clustering.migration.StorageChange;
 
 /**
  * Keeps this server's list of notes equal to the tree in the metadata. A thread that needs a change
@@ -37,9 +38,9 @@ public final class TreeFollower implements MetadataListener {
     this.local = local;
   }
 
-  /** False while the cluster waits for its change from a shared storage. */
+  /** False while the cluster waits for a {@link StorageChange}. */
   public boolean hasTree(MetadataView view) {
-    return !Format.hasSharedTree(view.format().number());
+    return StorageChange.hasUsableTree(view);
   }
 
   /** The path of a note in this server's list. */

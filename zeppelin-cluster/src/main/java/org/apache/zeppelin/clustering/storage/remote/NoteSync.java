@@ -317,7 +317,7 @@ final class NoteSync {
         || record.filter(last -> last.file.equals(file.digest)).isPresent()) {
       return file;
     }
-    if (RemovedNotes.isLeftByShared(view, noteId)) {
+    if (RemovedNotes.isLeftFromChange(view, noteId)) {
       return new CopyRule.File(place, file.digest, CopyRule.Origin.OURS);
     }
     outside.put(place, read);

@@ -15,6 +15,7 @@ import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.state.RecoveryMark;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.migration.StorageChange;
 
 /**
  * Remembers removed notes while the storage has a file with their ids, and for the time in which a
@@ -38,11 +39,11 @@ final class RemovedNotes {
         || view.has(Schema.COPY_REMOVED, noteId);
   }
 
-  /** Whether a user has removed the note from a shared storage, whose file had not followed. */
-  static boolean isLeftByShared(MetadataView view, String noteId) {
+  /** Whether only the file of a note is left that a user removed before a {@link StorageChange}. */
+  static boolean isLeftFromChange(MetadataView view, String noteId) {
     return view.notes().path(noteId).isEmpty()
         && !view.has(Schema.PERMISSIONS, noteId)
-        && view.value(Schema.FILES, noteId).map(file -> file.getPlaces().isEmpty()).orElse(false);
+        && StorageChange.wasRemoved(view, noteId);
   }
 
   /**
@@ -64,7 +65,7 @@ final class RemovedNotes {
     view.versions(Schema.FILES)
         .forEach(
             (noteId, version) -> {
-              if (!listed.contains(noteId) && isLeftByShared(view, noteId)) {
+              if (!listed.contains(noteId) && isLeftFromChange(view, noteId)) {
                 commands.add(Schema.FILES.remove(noteId, version));
               }
             });

@@ -29,6 +29,7 @@ import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.records.Flag;
 import org.apache.zeppelin.clustering.metadata.state.BackupBatch;
 import org.apache.zeppelin.clustering.outside.Rehearsal;
+import org.apache.zeppelin.clustering.migration.OldBackups;
 
 /**
  * Puts a backup where a stopped server reads it at its next start. It deletes nothing: what is in
@@ -84,13 +85,8 @@ public final class BackupRestore {
 
   /** Reads all files of a backup. Returns what is wrong with it, as clauses. */
   public static List<String> faults(Path backup) throws IOException {
-    if (Files.exists(backup.resolve("shared-storage.txt"))
-        && !Files.exists(backup.resolve(NoteBackup.NOTES))) {
-      throw new IOException(
-          backup
-              + " is the backup of a shared storage, and has no notes. To restore it, copy the files"
-              + " in its directory conf to Zeppelin's conf on each server of a new cluster, before"
-              + " the first start");
+    if (!Files.exists(backup.resolve(NoteBackup.NOTES))) {
+      OldBackups.refuseShared(backup);
     }
     Path permissions = backup.resolve(NoteBackup.CONF).resolve(BackupConf.PERMISSIONS);
     if (!Files.isDirectory(backup.resolve(NoteBackup.NOTES))
@@ -122,10 +118,7 @@ public final class BackupRestore {
   public static List<String> lacks(Path backup) throws IOException {
     return BackupManifest.read(backup)
         .map(manifest -> manifest.lacks)
-        .orElse(
-            List.of(
-                "Revisions, interpreter settings and credentials: an earlier release has written"
-                    + " the backup. This server keeps its own settings and credentials"));
+        .orElse(List.of(OldBackups.LACKS));
   }
 
   /**

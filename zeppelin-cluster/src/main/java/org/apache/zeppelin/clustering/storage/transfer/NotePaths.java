@@ -18,6 +18,7 @@ import org.apache.zeppelin.clustering.metadata.wire.PathEntry;
 import org.apache.zeppelin.clustering.servers.wire.NoteCopies;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.apache.zeppelin.clustering.migration.StorageChange;
 
 /** Lists the paths of the notes in the metadata. Any thread may call. */
 public final class NotePaths {
@@ -47,8 +48,7 @@ public final class NotePaths {
     }
     MetadataView view = metadata.local();
     Map<String, String> paths = new HashMap<>();
-    // Until the format is raised, the paths are those of a shared storage.
-    if (!Format.hasSharedTree(view.format().number())) {
+    if (StorageChange.hasUsableTree(view)) {
       view.notes().forEachStored(paths::put);
     }
     return paths;

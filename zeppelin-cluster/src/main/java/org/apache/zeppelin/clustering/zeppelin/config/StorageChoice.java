@@ -21,6 +21,7 @@ import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.raft.MetadataServer;
 import org.apache.zeppelin.clustering.storage.transfer.ImportMarker;
 import org.apache.zeppelin.clustering.storage.transfer.NoteFiles;
+import org.apache.zeppelin.clustering.migration.OldFormats;
 
 /**
  * Decides what becomes of the storage that Zeppelin's settings name: the cluster only imports it,
@@ -51,7 +52,7 @@ public final class StorageChoice {
    */
   private static final String WAS_MOUNTED_BY_ALL = "uses-shared-storage";
 
-  /** An empty file in zeppelin.cluster.dir. A server that began with a shared storage lacks it. */
+  /** An empty file in zeppelin.cluster.dir. See {@link #beganOwn}. */
   private static final String BEGAN_OWN = "began-with-own-storage";
 
   private final SettingReader reader;
@@ -88,20 +89,13 @@ public final class StorageChoice {
       return false;
     }
     return copy.equals("true")
-        || hasSharedData()
+        || OldFormats.hasSharedData(format, beganOwn())
         || Files.exists(cluster.resolve(WAS_MOUNTED_BY_ALL))
         || Files.exists(directory.resolve(MOUNTED_BY_ALL));
   }
 
-  /** True if an earlier release has left the metadata of a cluster with a shared storage. */
-  private boolean hasSharedData() {
-    return format.isPresent()
-        && !hasOwnData()
-        && (Format.hasSharedTree(format.getAsInt()) || !beganOwn());
-  }
-
   private boolean hasOwnData() {
-    return Format.hasOwnNotes(format.orElse(0));
+    return OldFormats.hasOwnNotes(format.orElse(0));
   }
 
   /**
@@ -110,7 +104,7 @@ public final class StorageChoice {
    * @throws StorageRefusedException with the steps
    */
   void requireDecided() {
-    if (hasSharedData()) {
+    if (OldFormats.hasSharedData(format, beganOwn())) {
       requireConsent();
     } else if (storage.equals("shared")) {
       throw new StorageRefusedException(
@@ -137,7 +131,7 @@ public final class StorageChoice {
       throw new StorageRefusedException(
           "This cluster has a shared storage, which this release does not support. It can move the"
               + " notes to the disks of the servers, but that cannot be undone."
-              + " 1. With the former release, run 'zeppelin-cluster backup', and back up the storage."
+              + " 1. With the earlier release, run 'zeppelin-cluster backup', and back up the storage."
               + " 2. Stop all servers."
               + " 3. On each, run install.sh with --set "
               + Settings.NOTES_STORAGE
@@ -276,14 +270,14 @@ public final class StorageChoice {
     }
   }
 
-  /** False if this server has the metadata of a cluster that once had a shared storage. */
+  /** False if the metadata of this server had notes before the cluster imported any. */
   public boolean beganOwn() {
     return Files.exists(cluster.resolve(BEGAN_OWN));
   }
 
   /**
    * Keeps the choice for later starts. Call this before the metadata is created: without a mark,
-   * new metadata looks like that of the first release, which had only shared storages.
+   * new metadata looks like that of the first release ({@link OldFormats#hasSharedData}).
    */
   public void record() {
     if (format.isEmpty()) {

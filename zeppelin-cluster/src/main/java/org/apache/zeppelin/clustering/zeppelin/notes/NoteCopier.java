@@ -38,6 +38,7 @@ import org.apache.zeppelin.notebook.NoteInfo;
 import org.apache.zeppelin.notebook.exception.CorruptedNoteException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.apache.zeppelin.clustering.migration.StorageChange;
 
 /**
  * Copies notes with their revisions from the former storage to the disks of the servers, several at
@@ -138,14 +139,9 @@ final class NoteCopier {
   boolean isNew(String noteId) throws IOException {
     MetadataView view = metadata.local();
     return view.notes().path(noteId).isEmpty()
-        && changedPath(noteId).filter(List::isEmpty).isEmpty()
+        && !StorageChange.wasRemoved(view, noteId)
         && (!NoteImport.isComplete(metadata)
             || (view.has(Schema.PERMISSIONS, noteId) && report.leftBehind().contains(noteId)));
-  }
-
-  /** The path that a note had in the tree of a shared storage; an empty list for a removal. */
-  private Optional<List<String>> changedPath(String noteId) {
-    return metadata.local().value(Schema.FILES, noteId).map(file -> List.copyOf(file.getPlaces()));
   }
 
   /**
@@ -189,7 +185,7 @@ final class NoteCopier {
       // since. It has applied both, because they were committed before its claim on the note.
       if (isNew(noteId)) {
         FormerNotes.Content content = read.get(noteId);
-        changedPath(noteId).ifPresent(path -> content.setPath(path.get(0)));
+        StorageChange.lastPath(metadata.local(), noteId).ifPresent(content::setPath);
         boolean plain =
             content.note.isPresent()
                 && former.versions(noteId).isEmpty()

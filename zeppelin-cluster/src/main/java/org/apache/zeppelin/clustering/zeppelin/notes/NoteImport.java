@@ -35,6 +35,8 @@ import org.apache.zeppelin.clustering.words.Words;
 import org.apache.zeppelin.notebook.NoteInfo;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.apache.zeppelin.clustering.migration.StorageChange;
+import org.apache.zeppelin.clustering.migration.SharedImport;
 
 /**
  * Copies the notes of the storage that Zeppelin's settings name to the disks of the servers. All
@@ -134,7 +136,7 @@ public final class NoteImport {
     this.schedules = schedules;
     this.conflicts = new ImportConflicts(metadata, servers.id(), storage, former);
     this.copier = new NoteCopier(metadata, storage, claimer, former, conflicts, report);
-    this.shared = new SharedImport(metadata, servers, storage, former);
+    this.shared = new SharedImport(metadata, servers::requireSession, new ChangeSource(storage, former));
   }
 
   /**
@@ -337,8 +339,8 @@ public final class NoteImport {
 
   private void bringHomes(List<NoteInfo> notes) {
     MetadataView view = metadata.local();
-    // Notes from a backup or from the shared storage of this cluster have their homes already.
-    if (view.version(Schema.RESTORE_PROGRESS) == 0 && view.version(Schema.STORAGE_LISTED) == 0) {
+    // Notes from a backup have their homes already, as have those that the cluster had before.
+    if (view.version(Schema.RESTORE_PROGRESS) == 0 && !StorageChange.hadNotes(view)) {
       List<String> real =
           notes.stream()
               .filter(note -> !FormerPermissions.isExample(note.getPath()))

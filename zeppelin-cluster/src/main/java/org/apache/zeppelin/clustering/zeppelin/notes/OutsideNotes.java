@@ -22,6 +22,7 @@ import org.apache.zeppelin.clustering.zeppelin.release.NoteBytes;
 import org.apache.zeppelin.clustering.zeppelin.release.NoteLoads;
 import org.apache.zeppelin.clustering.zeppelin.release.UnloadableNoteException;
 import org.apache.zeppelin.notebook.Note;
+import org.apache.zeppelin.clustering.migration.StorageChange;
 
 /** Reads the notes for the copy in a remote storage, and takes texts from there. Thread-safe. */
 @TouchesZeppelin("keep a copy of the notes in a remote storage")
@@ -89,12 +90,7 @@ public final class OutsideNotes implements CopiedNotes {
   @Override
   public void add(String noteId, String path, String text, boolean hadPermissions)
       throws IOException {
-    // A user has removed the note from a shared storage, whose file had not followed.
-    if (metadata
-        .local()
-        .value(Schema.FILES, noteId)
-        .map(file -> file.getPlaces().isEmpty())
-        .orElse(false)) {
+    if (StorageChange.wasRemoved(metadata.local(), noteId)) {
       throw new IOException("the note was removed");
     }
     member.adopt(noteId, hadPermissions);

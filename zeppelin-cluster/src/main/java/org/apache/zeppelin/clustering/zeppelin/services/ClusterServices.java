@@ -69,6 +69,8 @@ import org.apache.zeppelin.clustering.zeppelin.config.ComparedSettings;
 import org.apache.zeppelin.clustering.zeppelin.release.Releases;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.apache.zeppelin.clustering.migration.OldFormats;
+import org.apache.zeppelin.clustering.migration.StorageChange;
 
 /**
  * Creates, starts and closes the services that a server needs before Zeppelin is ready: metadata,
@@ -287,7 +289,7 @@ public final class ClusterServices {
     leader.start(metadata);
     try {
       metadataServer.awaitMember(LOGGER::warn);
-      if (stored.orElse(0) < Format.OLDEST_IN_USE) {
+      if (!OldFormats.allowsSessions(stored.orElse(0))) {
         new FormatOffer(metadata, settings.config().get(Format.ACCEPTED), release)
             .await(() -> metadataServer.problem().isEmpty(), LOGGER::warn)
             .ifPresent(
@@ -300,7 +302,7 @@ public final class ClusterServices {
       throw new IllegalStateException("This server was stopped before it joined the cluster", e);
     }
     // A new server learns this only now. Others can still be replaying older formats.
-    if (first && Format.hasSharedTree(metadata.local().format().number())) {
+    if (first && !StorageChange.hasUsableTree(metadata.local())) {
       settings.storage().requireConsent();
     }
     joined = true;

@@ -28,11 +28,12 @@ import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.junit.Test;
 import org.junit.experimental.categories.Category;
+import org.apache.zeppelin.clustering.migration.OldFormats;
 
 /** Tests clusters whose servers support different formats of the log, as during an upgrade. */
 public class FormatTest extends StorageServers {
 
-  private static final int OLD = Format.JOBS;
+  private static final int OLD = OldFormats.JOBS;
   private static final int NEW = Format.UNDERSTOOD;
   private static final String INSTALL = "install zeppelin-cluster 0.3.0 or later";
 
@@ -94,7 +95,7 @@ public class FormatTest extends StorageServers {
 
     stopping.members().lead(newer.serverId());
     commit(older, put("note/before", "x"));
-    Command later = Schema.LAST_PERMISSIONS.remove("a");
+    Command later = Schema.LOCK_OUTS.remove("a");
     refused = assertThrows(ExecutionException.class, () -> commit(newer, later));
     assertTrue(refused.getMessage(), refused.getMessage().contains("Finish the upgrade"));
     commit(newer, raise(NEW, "0.3.0"));

@@ -28,6 +28,7 @@ import org.apache.zeppelin.clustering.metadata.wire.TreeStep;
 import org.junit.Test;
 import org.junit.runner.RunWith;
 import org.junit.runners.Parameterized;
+import org.apache.zeppelin.clustering.migration.OldFormats;
 
 /**
  * Tests what the state machine deletes and reports, in the formats of 0.4.0 and in the next ones.
@@ -44,7 +45,7 @@ public class NoteRemovalTest {
 
   @Parameterized.Parameters(name = "format={0}")
   public static List<Integer> formats() {
-    return List.of(10, 11, 12, 13);
+    return List.of(10, 11, 12, 13, Format.UNDERSTOOD);
   }
 
   private static Command permit(String noteId) {
@@ -111,7 +112,7 @@ public class NoteRemovalTest {
               "lock/run-plan/n",
               "lock/ran/n/r"));
     }
-    if (!Format.hasOwnNotes(format)) {
+    if (!OldFormats.hasOwnNotes(format)) {
       expected.addAll(List.of("file/n", "note/n", "permission/n"));
     }
     if (format == 12) {

@@ -14,6 +14,7 @@ import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.NoteEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.junit.Test;
+import org.apache.zeppelin.clustering.migration.OldFormats;
 
 /** Compares the maintained numbers of processes with a count of all entries. */
 public class ProcessCountsTest {
@@ -74,7 +75,7 @@ public class ProcessCountsTest {
     MetadataState state =
         MetadataState.of(
             5,
-            Format.FIRST,
+            OldFormats.UNNAMED,
             Lineage.NONE,
             List.of(
                 new Entry("process/a", process("s1", "ann"), 1, 1, 1),

@@ -37,6 +37,7 @@ import org.apache.zeppelin.clustering.metadata.wire.TreeStep;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
+import org.apache.zeppelin.clustering.migration.OldFormats;
 
 /** Tests the commands of the tree of notes, in the formats of both storages. */
 public class TreeRulesTest {
@@ -307,7 +308,7 @@ public class TreeRulesTest {
     for (int seed = 0; seed < 30; seed++) {
       Random random = new Random(seed);
       Model model = new Model(seed % 2 == 0);
-      begin(model.shared ? Format.TREE : Format.UNDERSTOOD);
+      begin(model.shared ? OldFormats.TREE : Format.UNDERSTOOD);
       for (int step = 0; step < 300; step++) {
         NoteTree before = log.state.notes();
         disturb(random, model);
@@ -340,7 +341,7 @@ public class TreeRulesTest {
 
   @Test
   public void aRemovalEndsTheClaimOnlyIfNoFileIsLeft() {
-    for (int format : List.of(Format.TREE, Format.UNDERSTOOD)) {
+    for (int format : List.of(OldFormats.TREE, Format.UNDERSTOOD)) {
       begin(format);
       apply(
           EntryCommands.found("n", 0, "/x"),
@@ -348,14 +349,14 @@ public class TreeRulesTest {
           Commands.put(Keys.firing("n"), EntryValue.firing(new FiringEntry(0, List.of()))));
       apply(Command.tree(new TreeCommand(TreeStep.REMOVE_NOTE, "n")));
       assertEquals(
-          format == Format.TREE ? Set.of(Keys.file("n"), Keys.note("n")) : Set.of(),
+          format == OldFormats.TREE ? Set.of(Keys.file("n"), Keys.note("n")) : Set.of(),
           log.state.versions("").keySet());
     }
   }
 
   @Test
   public void aDraftNeedsAnOpenSessionAndARefusedOneHasNoPermissions() {
-    begin(Format.TREE);
+    begin(OldFormats.TREE);
     assertEquals(ResultCode.NO_SESSION, log.commit(draft("1", "/x", "ended")).getCode());
     apply(draft("1", "/x", "session"));
     Result refused = log.commit(permission("2", List.of()), draft("2", "x/", "session"));
@@ -382,7 +383,7 @@ public class TreeRulesTest {
 
   @Test
   public void oddAndDoublePathsOfFormat3BecomeNormalAndDifferent() throws IOException {
-    begin(Format.OWN_NOTES);
+    begin(OldFormats.OWN_NOTES);
     Map.of("1", "/a/x", "2", "/a//x", "3", "a/ /x", "4", "/a/x_2", "5", "b//y/")
         .forEach(
             (noteId, path) ->
@@ -401,9 +402,9 @@ public class TreeRulesTest {
 
   @Test
   public void aSharedTreeStaysUntilTheStorageChanges() {
-    begin(Format.TREE);
+    begin(OldFormats.TREE);
     apply(EntryCommands.found("1", 0, "/x"));
-    apply(Commands.raise(Format.RECORDS, "test"));
+    apply(Commands.raise(OldFormats.RECORDS, "test"));
     assertEquals(Map.of("1", "/x"), paths());
     apply(Commands.raise(Format.UNDERSTOOD, "test"));
     assertEquals(Map.of(), paths());
@@ -411,7 +412,7 @@ public class TreeRulesTest {
 
   @Test
   public void eachNoteOfASharedTreeIsAwaitedUntilItsImport() {
-    begin(Format.SITES);
+    begin(OldFormats.SITES);
     apply(EntryCommands.found("1", 0, "/x"), EntryCommands.found("2", 0, "/y"));
     apply(Commands.raise(Format.UNDERSTOOD, "test"));
     assertEquals(Set.of(Keys.file("1"), Keys.file("2")), log.state.versions("").keySet());
@@ -422,18 +423,18 @@ public class TreeRulesTest {
   /** Servers replay the logs of earlier releases. */
   @Test
   public void anEarlierFormatAwaitsNoNote() {
-    begin(Format.JOBS);
+    begin(OldFormats.JOBS);
     apply(
         EntryCommands.found("1", 0, "/x"),
         Commands.put(Keys.STORAGE_LISTED, EntryValue.lock(new LockEntry("server", ""))));
-    apply(Commands.raise(Format.JOBS + 1, "test"));
+    apply(Commands.raise(OldFormats.JOBS + 1, "test"));
     assertEquals(Set.of(), log.state.versions("").keySet());
   }
 
   /** The import gives the notes their paths again. */
   @Test
   public void theChangeToOwnStorageEmptiesTheTreeAndKeepsThePermissions() {
-    begin(Format.TREE);
+    begin(OldFormats.TREE);
     apply(
         EntryCommands.found("1", 0, "//x"),
         permission("1", List.of("ann")),

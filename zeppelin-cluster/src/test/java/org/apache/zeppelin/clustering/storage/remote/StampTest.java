@@ -18,6 +18,7 @@ import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.outside.Moment;
 import org.apache.zeppelin.clustering.storage.remote.CopyRule.Origin;
 import org.junit.Test;
+import org.apache.zeppelin.clustering.migration.OldFormats;
 
 /** Who has written a file, as a later reader finds it. */
 public class StampTest {
@@ -60,7 +61,7 @@ public class StampTest {
 
   @Test
   public void aFileOfTheFormerReleaseStaysOursAfterTheUpgrade() {
-    InMemoryMetadata upgraded = new InMemoryMetadata(Format.SITES + 1);
+    InMemoryMetadata upgraded = new InMemoryMetadata(OldFormats.SITES + 1);
     upgraded.apply(Commands.raise(Format.UNDERSTOOD, "test"));
     String hash = Stamp.hash("cluster\n1\nID\n" + Stamp.digest("{\"a\":1}") + "\n/a");
     String file = "{\"clusterCopy\":\"1 " + hash + "\",\"a\":1}";

@@ -12,6 +12,7 @@ import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.StoreEntry;
 import org.apache.zeppelin.clustering.servers.wire.NoteCopies;
 import org.junit.Test;
+import org.apache.zeppelin.clustering.migration.OldFormats;
 
 /** Tests the paths of the notes in own storage. */
 public class NotePathsTest {
@@ -36,7 +37,7 @@ public class NotePathsTest {
   /** The import has not copied these notes yet. */
   @Test
   public void thePathsOfASharedStorageAreNotListed() {
-    for (int format : List.of(Format.TREE, Format.RECORDS, Format.UNDERSTOOD)) {
+    for (int format : List.of(OldFormats.TREE, OldFormats.RECORDS, Format.UNDERSTOOD)) {
       InMemoryMetadata metadata = new InMemoryMetadata(format);
       metadata.addNote("n", "/x");
       assertEquals(

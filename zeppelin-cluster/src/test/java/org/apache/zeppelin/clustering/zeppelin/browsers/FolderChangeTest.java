@@ -9,6 +9,7 @@ import java.util.Set;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
 import org.junit.Test;
+import org.apache.zeppelin.clustering.migration.OldFormats;
 
 /** Tests which notes a user must own to change a folder. */
 public class FolderChangeTest {
@@ -26,7 +27,7 @@ public class FolderChangeTest {
           "other", "/other/seven");
 
   private static Set<String> touched(String operation, String folder, String destination) {
-    InMemoryMetadata metadata = new InMemoryMetadata(Format.TREE);
+    InMemoryMetadata metadata = new InMemoryMetadata(OldFormats.TREE);
     NOTES.forEach(metadata::addNote);
     return FolderChange.of(operation, Optional.ofNullable(folder), Optional.ofNullable(destination))
         .map(metadata.local().notes()::in)

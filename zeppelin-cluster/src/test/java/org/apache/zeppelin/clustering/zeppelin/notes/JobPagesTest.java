@@ -38,6 +38,7 @@ import org.apache.zeppelin.service.ServiceContext;
 import org.apache.zeppelin.service.SimpleServiceCallback;
 import org.apache.zeppelin.user.AuthenticationInfo;
 import org.junit.Test;
+import org.apache.zeppelin.clustering.migration.OldFormats;
 
 public class JobPagesTest {
 
@@ -78,7 +79,7 @@ public class JobPagesTest {
 
   @Test
   public void listLeavesOutANoteThatWasRemovedAfterItsJobWasRead() throws IOException {
-    InMemoryMetadata metadata = new InMemoryMetadata(Format.TREE);
+    InMemoryMetadata metadata = new InMemoryMetadata(OldFormats.TREE);
     metadata.setOwners("kept", "ann");
     ClusterServices services = mock(ClusterServices.class, RETURNS_DEEP_STUBS);
     when(services.config()).thenReturn(Config.DEFAULTS);

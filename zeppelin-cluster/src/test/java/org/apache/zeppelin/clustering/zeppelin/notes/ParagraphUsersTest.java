@@ -37,6 +37,7 @@ import org.apache.zeppelin.scheduler.Job;
 import org.apache.zeppelin.user.AuthenticationInfo;
 import org.junit.Before;
 import org.junit.Test;
+import org.apache.zeppelin.clustering.migration.OldFormats;
 
 /** Compares a note in the memory of its owner with what the next owner reads. */
 public class ParagraphUsersTest {
@@ -282,7 +283,7 @@ public class ParagraphUsersTest {
 
   @Test
   public void theEntryEndsWithItsNote() throws IOException {
-    begin(Format.RECORDS);
+    begin(OldFormats.RECORDS);
     assertEquals("ann", userIn(save()));
     metadata.apply(new TreeCommand(TreeStep.REMOVE_NOTE, ID));
     save();

@@ -47,6 +47,7 @@ import org.junit.runner.RunWith;
 import org.junit.runners.Parameterized;
 import org.junit.runners.Parameterized.Parameter;
 import org.junit.runners.Parameterized.Parameters;
+import org.apache.zeppelin.clustering.migration.OldFormats;
 
 /**
  * Starts a server with data directories that released jars have written: format 1 by commit
@@ -100,7 +101,7 @@ public class ReleasedDataTest {
   }
 
   private void assertAllIsThere() throws Exception {
-    boolean own = Format.hasOwnNotes(format);
+    boolean own = OldFormats.hasOwnNotes(format);
     if (!own) {
       assertThrows(StorageRefusedException.class, () -> settings("auto"));
     }
@@ -119,15 +120,15 @@ public class ReleasedDataTest {
       assertTrue(Blocking.await(metadata.get(Keys.CREDENTIAL_PREFIX + "anonymous")).isPresent());
       assertTrue(Blocking.await(metadata.get(Keys.SETTING_PREFIX + "md")).isPresent());
       int raised = metadata.local().format().number();
-      assertTrue("lower formats are raised at the start", raised >= Format.OLDEST_IN_USE);
+      assertTrue("lower formats are raised at the start", OldFormats.allowsSessions(raised));
       assertEquals(
           "a shared tree waits for its notes",
-          !own && format >= Format.TREE,
-          Format.hasSharedTree(raised));
-      if (format >= Format.OWN_NOTES) {
+          !own && format >= OldFormats.TREE,
+          OldFormats.hasSharedTree(raised));
+      if (format >= OldFormats.OWN_NOTES) {
         assertTrue(metadata.local().notes().noteAt("/team/kept").isPresent());
       }
-      if (format >= Format.RECORDS) {
+      if (format >= OldFormats.RECORDS) {
         Entry end = metadata.local().list(Keys.PROCESS_END_PREFIX).get(0);
         assertTrue(end.getValue().getProcessEnd().getText().endsWith("it was restarted."));
       }
@@ -137,11 +138,11 @@ public class ReleasedDataTest {
         assertEquals(Map.of(note, "/team/kept"), storage.list());
         assertTrue(new String(storage.read(note), StandardCharsets.UTF_8).contains("%md kept"));
       }
-      if (format >= Format.JOBS) {
+      if (format >= OldFormats.JOBS) {
         assertHomeAndConfAreThere(metadata.local());
         assertJobsAreThere(services, note);
       }
-      if (format >= Format.HISTORIES) {
+      if (format >= OldFormats.LINEAGE) {
         assertLifeScheduleAndRemovalAreThere(metadata.local(), note);
         if (own) {
           assertVersionIsThere(services.storage(), note);
@@ -166,7 +167,7 @@ public class ReleasedDataTest {
 
     Row<PermissionEntry> removed = Iterables.getOnlyElement(view.rows(Schema.LAST_PERMISSIONS));
     assertEquals(List.of("ann", "anonymous"), removed.value().getReaders());
-    if (Format.hasOwnNotes(format)) {
+    if (OldFormats.hasOwnNotes(format)) {
       assertEquals(
           "/team/removed", view.value(Schema.REMOVED_NOTES, removed.id()).orElseThrow().getPath());
     }
@@ -182,7 +183,7 @@ public class ReleasedDataTest {
 
   private void assertJobsAreThere(ClusterServices services, String noteId) throws IOException {
     String json =
-        Format.hasOwnNotes(format)
+        OldFormats.hasOwnNotes(format)
             ? new String(services.storage().read(noteId), StandardCharsets.UTF_8)
             : Files.readString(home.getRoot().toPath().resolve("cluster/kept.zpln"));
     Note note = Note.fromJson(noteId, json);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.apache.zeppelin.clustering.servers;
+package org.apache.zeppelin.clustering.migration;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -22,7 +22,7 @@ import org.apache.zeppelin.clustering.metadata.wire.FileEntry;
  *
  * <ol>
  *   <li>Each server with the new setting reads all notes of the tree, and reports its obstacles.
- *       Nothing has changed yet, so servers can start with the former setting again.
+ *       Nothing has changed yet, so servers can start with the earlier release again.
  *   <li>When no member has an obstacle, the leader raises the format. Each path then becomes an
  *       entry {@code file/}, which the import of the note deletes.
  *   <li>The import is complete when no note is {@link #awaited}.
@@ -34,12 +34,32 @@ public final class StorageChange {
 
   /** True while the tree is that of a shared storage. */
   public static boolean isShared(MetadataView view) {
-    return Format.hasSharedTree(view.format().number()) && view.has(Schema.STORAGE_LISTED);
+    return !hasUsableTree(view) && hadNotes(view);
+  }
+
+  /** Whether the tree has the paths of the notes on the disks of the servers, or none. */
+  public static boolean hasUsableTree(MetadataView view) {
+    return !OldFormats.hasSharedTree(view.format().number());
+  }
+
+  /** Whether the servers may begin to store notes. */
+  public static boolean allowsStore(MetadataView view) {
+    return OldFormats.hasOwnNotes(view.format().number());
+  }
+
+  /** Whether the notes of the import were in the cluster before, with permissions and homes. */
+  public static boolean hadNotes(MetadataView view) {
+    return view.has(Schema.STORAGE_LISTED);
+  }
+
+  /** The format that a server offers at its start. The change is a step of its own after that. */
+  public static int firstOffer(MetadataView view, int understood) {
+    return isShared(view) ? Math.min(understood, OldFormats.LAST_SHARED) : understood;
   }
 
   /** False if this format would give up a shared storage too early. */
-  static boolean permits(MetadataView view, Collection<String> members, int format) {
-    return !Format.hasOwnNotes(format)
+  public static boolean permits(MetadataView view, Collection<String> members, int format) {
+    return !OldFormats.hasOwnNotes(format)
         || !isShared(view)
         || members.stream().allMatch(id -> obstacles(view, id).equals(Optional.of(List.of())));
   }
@@ -50,7 +70,7 @@ public final class StorageChange {
   }
 
   /** The sentences that a server has reported; empty until it has read the notes. */
-  public static Optional<List<String>> obstacles(MetadataView view, String server) {
+  static Optional<List<String>> obstacles(MetadataView view, String server) {
     return view.value(Schema.STORAGE_CHANGES, server);
   }
 
@@ -60,7 +80,7 @@ public final class StorageChange {
    * @param sentences a few short ones, without line breaks
    * @return whether they were new
    */
-  public static boolean report(Metadata metadata, String session, List<String> sentences) {
+  static boolean report(Metadata metadata, String session, List<String> sentences) {
     MetadataView view = metadata.local();
     if (obstacles(view, metadata.serverId()).equals(Optional.of(sentences))) {
       return false;
@@ -79,7 +99,7 @@ public final class StorageChange {
    */
   public static Map<String, String> awaited(MetadataView view) {
     Map<String, String> paths = new TreeMap<>();
-    if (!Format.hasOwnNotes(view.format().number())) {
+    if (!allowsStore(view)) {
       view.notes().forEachStored(paths::put);
       return paths;
     }
@@ -92,6 +112,21 @@ public final class StorageChange {
       }
     }
     return paths;
+  }
+
+  /** Whether a note without a path can still get one from its import. */
+  public static boolean mayArrive(MetadataView view, String noteId) {
+    return view.has(Schema.FILES, noteId);
+  }
+
+  /** The path that the tree had for a note until its import. Its file can have another one. */
+  public static Optional<String> lastPath(MetadataView view, String noteId) {
+    return view.value(Schema.FILES, noteId).flatMap(file -> file.getPlaces().stream().findFirst());
+  }
+
+  /** Whether a user has removed the note from the shared storage, whose file had not followed. */
+  public static boolean wasRemoved(MetadataView view, String noteId) {
+    return view.value(Schema.FILES, noteId).filter(file -> file.getPlaces().isEmpty()).isPresent();
   }
 
   /**

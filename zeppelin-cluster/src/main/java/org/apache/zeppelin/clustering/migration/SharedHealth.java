@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.apache.zeppelin.clustering.web;
+package org.apache.zeppelin.clustering.migration;
 
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -8,23 +8,21 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
-import org.apache.zeppelin.clustering.servers.StorageChange;
 import org.apache.zeppelin.clustering.web.Statement.Level;
 import org.apache.zeppelin.clustering.words.Words;
 
-/** The statement about the change from a shared storage. A pure function. */
-final class SharedHealth {
+/** What health says while the change from a shared storage waits. Immutable. */
+public final class SharedHealth {
 
-  private SharedHealth() {}
+  public static final String EFFECT = "Notes cannot be used meanwhile. Nothing is converted yet.";
+
+  private final List<String> awaited = new ArrayList<>();
+  private final Set<String> steps = new LinkedHashSet<>();
 
   /**
-   * For a server with own storage, while the tree is still that of the shared one.
-   *
    * @param names of the members in sentences, by id
    */
-  static Statement change(MetadataView view, Map<String, String> names) {
-    List<String> awaited = new ArrayList<>();
-    Set<String> steps = new LinkedHashSet<>();
+  public SharedHealth(MetadataView view, Map<String, String> names) {
     new TreeMap<>(names)
         .forEach(
             (id, name) -> {
@@ -39,12 +37,15 @@ final class SharedHealth {
       steps.add("If the settings of zeppelin.notebook.storage have changed, restore them.");
       steps.add("Repair these files, or do without a note: 'zeppelin-cluster give-up NOTE'.");
     }
-    steps.add("To go back, stop all servers, and start release 0.5.0 with its former settings.");
-    return Statement.of(
-        Level.ERROR,
-        "The change to own storage waits"
-            + (awaited.isEmpty() ? "." : " for " + Words.names(awaited, "and") + "."),
-        "Notes cannot be used meanwhile. Nothing is converted yet.",
-        steps.toArray(new String[0]));
+    steps.add("To go back, stop all servers, and start release 0.5.0 with its previous settings.");
+  }
+
+  public String title() {
+    return "The change to own storage waits"
+        + (awaited.isEmpty() ? "." : " for " + Words.names(awaited, "and") + ".");
+  }
+
+  public String[] steps() {
+    return steps.toArray(new String[0]);
   }
 }

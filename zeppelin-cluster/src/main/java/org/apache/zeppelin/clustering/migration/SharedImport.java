@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package org.apache.zeppelin.clustering.zeppelin.notes;
+package org.apache.zeppelin.clustering.migration;
 
 import com.google.common.base.Throwables;
 import java.io.IOException;
@@ -20,20 +20,45 @@ import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
 import org.apache.zeppelin.clustering.servers.Servers;
-import org.apache.zeppelin.clustering.servers.StorageChange;
 import org.apache.zeppelin.clustering.words.Words;
 import org.apache.zeppelin.clustering.zeppelin.release.UnloadableNoteException;
 import org.apache.zeppelin.notebook.NoteInfo;
 import org.apache.zeppelin.notebook.exception.CorruptedNoteException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 
 /**
  * What the import does in addition if the cluster had a shared storage: this server's part of a
  * {@link StorageChange}. For one thread.
  */
-@TouchesZeppelin("import notes from the former storage")
-final class SharedImport {
+public final class SharedImport {
+
+  /** The storage that Zeppelin's settings name, and the disk to which its notes go. */
+  public interface Source {
+    /** The id under which the cluster stores a note of the tree. */
+    String storedId(String noteId);
+
+    /** Returns the stored ids of the notes that have a file. */
+    Set<String> list() throws IOException;
+
+    /** Puts back a file that an interrupted save has left under another name. */
+    void finishSave(String noteId, String path) throws IOException;
+
+    /** Selects the file with this path, if a note has several. */
+    void prefer(String storedId, String path) throws IOException;
+
+    /**
+     * Reads a note of the last list.
+     *
+     * @param length gets its bytes
+     * @return why it cannot be read
+     */
+    Optional<String> read(String storedId, String path, LongConsumer length);
+
+    long freeBytes();
+  }
 
   private static final Logger LOGGER = LoggerFactory.getLogger(SharedImport.class);
 
@@ -41,22 +66,23 @@ final class SharedImport {
   private static final int SENTENCE_CHARS = 500;
 
   private final Metadata metadata;
-  private final Servers servers;
-  private final OwnNotebookRepo storage;
-  private final FormerNotes former;
+  private final Supplier<String> session;
+  private final Source source;
 
   /** The lengths of the notes that this server has read, by id. */
   private final Map<String, Long> read = new HashMap<>();
 
-  SharedImport(Metadata metadata, Servers servers, OwnNotebookRepo storage, FormerNotes former) {
+  /**
+   * @param session of this server; throws if it has none
+   */
+  public SharedImport(Metadata metadata, Supplier<String> session, Source source) {
     this.metadata = metadata;
-    this.servers = servers;
-    this.storage = storage;
-    this.former = former;
+    this.session = session;
+    this.source = source;
   }
 
   /** Reads the notes of the tree and reports the obstacles, while the storage is still shared. */
-  void check() {
+  public void check() {
     MetadataView view = metadata.local();
     if (!StorageChange.isShared(view)) {
       return;
@@ -68,11 +94,11 @@ final class SharedImport {
       obstacles.add("The storage cannot be listed: " + Throwables.getRootCause(e));
     }
     long bytes = read.values().stream().mapToLong(Long::longValue).sum();
-    if (bytes > storage.freeBytes()) {
+    if (bytes > source.freeBytes()) {
       obstacles.add("The disk of zeppelin.cluster.dir has no room for " + Words.size(bytes) + ".");
     }
     obstacles.replaceAll(SharedImport::line);
-    if (StorageChange.report(metadata, servers.requireSession(), obstacles)) {
+    if (StorageChange.report(metadata, session.get(), obstacles)) {
       LOGGER.info("Notes read for the change to own storage obstacles={}", obstacles);
     }
   }
@@ -90,39 +116,23 @@ final class SharedImport {
     if (paths.isEmpty()) {
       return List.of();
     }
-    Map<String, NoteInfo> listed = new HashMap<>();
-    former.list().forEach(note -> listed.put(note.getId(), note));
+    Set<String> listed = source.list();
     List<String> sentences = new ArrayList<>();
     for (Map.Entry<String, String> note : paths.entrySet()) {
       if (sentences.size() == SHOWN_NOTES) {
         sentences.add("Further notes were not tried yet.");
         break;
       }
-      NoteInfo file = listed.get(NotebookDirectory.storedId(note.getKey()));
-      if (file == null && view.version(Schema.NOTE_CLAIMS, note.getKey()) == 0) {
+      String storedId = source.storedId(note.getKey());
+      boolean found = listed.contains(storedId);
+      if (!found && view.version(Schema.NOTE_CLAIMS, note.getKey()) == 0) {
         // The next round finds the file.
-        SharedPlugin.finishSave(storage.former(), note.getKey(), note.getValue());
+        source.finishSave(note.getKey(), note.getValue());
       }
-      (file == null ? Optional.of("the storage has no file of it") : read(note, file))
-          .ifPresent(why -> sentences.add("Note " + name(note) + ": " + why + "."));
+      Optional<String> obstacle = found ? source.read(storedId, note.getValue(), bytes -> read.put(note.getKey(), bytes)) : Optional.of("the storage has no file of it");
+      obstacle.ifPresent(why -> sentences.add("Note " + name(note) + ": " + why + "."));
     }
     return sentences;
-  }
-
-  /** Returns why the note cannot be read. */
-  private Optional<String> read(Map.Entry<String, String> note, NoteInfo file) {
-    try {
-      former.prefer(file.getId(), note.getValue());
-      read.put(note.getKey(), former.read(file).bytes);
-      return Optional.empty();
-    } catch (UnloadableNoteException e) {
-      return Optional.of(e.reason());
-    } catch (CorruptedNoteException e) {
-      // Its message quotes the note.
-      return Optional.of("its file is damaged");
-    } catch (IOException | RuntimeException | OutOfMemoryError | StackOverflowError e) {
-      return Optional.of("its file cannot be read (" + Throwables.getRootCause(e) + ")");
-    }
   }
 
   private static String name(Map.Entry<String, String> note) {
@@ -134,15 +144,15 @@ final class SharedImport {
    *
    * @return the notes that must not stay behind, by their new ids
    */
-  Set<String> prepare(List<String> listed) throws IOException {
+  public Set<String> prepare(List<String> listed) throws IOException {
     MetadataView view = metadata.local();
     Set<String> present = new HashSet<>(listed);
     Set<String> awaited = new HashSet<>();
     for (Map.Entry<String, String> note : StorageChange.awaited(view).entrySet()) {
-      String noteId = NotebookDirectory.storedId(note.getKey());
+      String noteId = source.storedId(note.getKey());
       awaited.add(noteId);
       if (present.contains(noteId)) {
-        former.prefer(noteId, note.getValue());
+        source.prefer(noteId, note.getValue());
       }
       // A file such as "Plan_2A94M5J1Z (1).zpln" gets a new id, and must not become public.
       Optional<Row<PermissionEntry>> permission = view.row(Schema.PERMISSIONS, note.getKey());
@@ -154,12 +164,12 @@ final class SharedImport {
     return awaited;
   }
 
-  /** Fails until each note of the former tree has arrived, or was given up. */
-  void requireArrived() throws IOException {
+  /** Fails until each note of the shared tree has arrived, or was given up. */
+  public void requireArrived() throws IOException {
     MetadataView view = metadata.latest();
     List<String> missing =
         StorageChange.awaited(view).entrySet().stream()
-            .filter(note -> view.notes().path(NotebookDirectory.storedId(note.getKey())).isEmpty())
+            .filter(note -> view.notes().path(source.storedId(note.getKey())).isEmpty())
             .map(SharedImport::name)
             .collect(Collectors.toList());
     if (!missing.isEmpty()) {
