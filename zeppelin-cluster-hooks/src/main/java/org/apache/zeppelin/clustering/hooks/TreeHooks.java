@@ -118,7 +118,7 @@ final class TreeHooks {
     }
   }
 
-  /** Zeppelin would save the note under its new name, and leave the former file. */
+  /** Zeppelin would save the note under its new name, and leave the previous file. */
   static final class Rename {
     @Advice.OnMethodEnter
     static void enter(@Advice.This Note note, @Advice.Argument(0) String name) throws IOException {

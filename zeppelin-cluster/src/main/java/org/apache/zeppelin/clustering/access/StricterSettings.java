@@ -133,7 +133,7 @@ public final class StricterSettings {
 
   /**
    * Commits this server's values, and writes the differences to a file for {@code doctor}, which
-   * has no login. The leader deletes the values of former members.
+   * has no login. The leader deletes the values of previous members.
    *
    * @param directory the value of zeppelin.cluster.dir
    */

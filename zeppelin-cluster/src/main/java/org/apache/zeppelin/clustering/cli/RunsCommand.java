@@ -149,10 +149,12 @@ final class RunsCommand extends ClusterCommand {
     return !wait || is(run, "succeeded") ? ExitStatus.OK : ExitStatus.RUN_FAILED;
   }
 
-  /** Prints the warning about the run's parameters unless it is the former one, and returns it. */
-  private String warn(Json run, String former) {
+  /**
+   * Prints the warning about the run's parameters unless it is the previous one, and returns it.
+   */
+  private String warn(Json run, String previous) {
     String warning = run.get("parameterWarning").text();
-    if (!warning.isEmpty() && !warning.equals(former)) {
+    if (!warning.isEmpty() && !warning.equals(previous)) {
       err().println("Warning: " + Words.printable(warning) + ".");
       err().flush();
     }

@@ -124,7 +124,7 @@ public final class Setting<T> {
         .map(text -> parse(text, Path.of("")));
   }
 
-  /** Like {@link #in}, but empty for an invalid value, which only a former release has saved. */
+  /** Like {@link #in}, but empty for an invalid value, which only an earlier release has saved. */
   public Optional<T> validIn(Map<String, String> properties) {
     try {
       return in(properties);

@@ -142,11 +142,11 @@ public final class Retention {
    * than the list.
    */
   public static void charge(
-      HistoryPointer history, List<SegmentRef> former, List<SegmentRef> present) {
+      HistoryPointer history, List<SegmentRef> earlier, List<SegmentRef> present) {
     SegmentId list = Pointers.target(history.getVersions()).id();
     history.setBytes(
         history.getBytes()
-            + former.stream()
+            + earlier.stream()
                 .filter(segment -> segment.id().isBefore(list) && !present.contains(segment))
                 .mapToLong(SegmentRef::length)
                 .sum());

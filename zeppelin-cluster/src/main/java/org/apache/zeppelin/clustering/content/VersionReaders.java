@@ -59,7 +59,7 @@ public final class VersionReaders {
 
   /**
    * Call this before a note loses its last owners: then everybody can make himself an owner. The
-   * former owners keep the version.
+   * previous owners keep the version.
    */
   public static void seal(StoredRevision version, Set<String> owners) {
     if (!isPublic(version) && !version.isSealed()) {
@@ -74,9 +74,9 @@ public final class VersionReaders {
    *
    * @param successor the new name of the same person, if there is one
    */
-  public static void rename(StoredRevision version, String former, Optional<String> successor) {
+  public static void rename(StoredRevision version, String previous, Optional<String> successor) {
     Set<String> names = named(version);
-    if (names.remove(former)) {
+    if (names.remove(previous)) {
       successor.ifPresent(names::add);
       version.setReaders(names.isEmpty() ? null : new ArrayList<>(names));
     }

@@ -74,10 +74,10 @@ final class Eviction {
     this.others = parts.get(false);
   }
 
-  private Eviction(Eviction former, List<Holder> others) {
-    this.claim = former.claim;
-    this.user = former.user;
-    this.allowedBytes = former.allowedBytes;
+  private Eviction(Eviction previous, List<Holder> others) {
+    this.claim = previous.claim;
+    this.user = previous.user;
+    this.allowedBytes = previous.allowedBytes;
     this.others = others;
   }
 

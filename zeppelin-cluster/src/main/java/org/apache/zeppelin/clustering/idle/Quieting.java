@@ -84,7 +84,7 @@ final class Quieting implements UseCheck {
     Optional<String> work = local.backgroundWork(process, veto == StopCause.Veto.POSSIBLE_WORK);
     String group = process.getInterpreterGroupId();
     if (servers.drain().isPresent() && !work.equals(Optional.ofNullable(awaited.get(group)))) {
-      awaited.compute(group, (any, former) -> work.orElse(null));
+      awaited.compute(group, (any, previous) -> work.orElse(null));
       servers.details().changed();
     }
     return work.isEmpty() && usersIfUnused(entry, true).isPresent();

@@ -97,23 +97,23 @@ public final class NotePlan {
     }
     String formerId = NotebookDirectory.storedId(request.formerId);
     String formerPath = path.substring(0, path.length() - request.formerId.length() - 1);
-    Optional<String> former = facts.pathOf(formerId);
-    boolean unmoved = former.equals(Optional.of(formerPath));
+    Optional<String> previous = facts.pathOf(formerId);
+    boolean unmoved = previous.equals(Optional.of(formerPath));
     if (unmoved && atPath.isEmpty()) {
       id = formerId;
       path = formerPath;
-    } else if (former.isPresent()
+    } else if (previous.isPresent()
         && atPath.isEmpty()
         && (facts.hasTextOfFile(formerId)
-            || former.get().endsWith(formerPath.replaceFirst(".*/", "/")))) {
+            || previous.get().endsWith(formerPath.replaceFirst(".*/", "/")))) {
       throw new IllegalArgumentException(
           "An earlier release has imported a file with this name as the note "
-              + former.get()
+              + previous.get()
               + ". Rename the file or note");
-    } else if (unmoved || (former.isPresent() && atPath.isEmpty())) {
+    } else if (unmoved || (previous.isPresent() && atPath.isEmpty())) {
       warnings.add(
           "An earlier release may have imported this file as "
-              + former.get()
+              + previous.get()
               + ". If so, remove one of the two notes");
     }
   }
@@ -150,7 +150,11 @@ public final class NotePlan {
     }
     result = Result.ADDED;
     permission = firstPermission(request, facts);
-    if (facts.returned().ofRemoved(id).filter(former -> !former.equals(permission)).isPresent()) {
+    if (facts
+        .returned()
+        .ofRemoved(id)
+        .filter(previous -> !previous.equals(permission))
+        .isPresent()) {
       warnings.add("The removed note with this id is deleted for good, with its history");
     }
     if (FormerPermissions.isLock(permission)) {

@@ -126,7 +126,7 @@ public final class InstallReport {
   }
 
   /**
-   * Call this at the start of a server that has metadata, before its files are kept. If a former
+   * Call this at the start of a server that has metadata, before its files are kept. If an earlier
    * release has made it a member, the cluster has its values already, and no conflict is reported.
    */
   public void startsAsMember() throws IOException {
@@ -135,7 +135,7 @@ public final class InstallReport {
     }
   }
 
-  /** True if a former release has made this server a member. */
+  /** True if an earlier release has made this server a member. */
   public boolean wasMember() {
     return Files.exists(files.file(WAS_MEMBER));
   }

@@ -75,8 +75,8 @@ final class Applications {
   }
 
   /**
-   * Ends the applications that were orphans in the former check, too. So a process that was stopped
-   * has time to end by itself, and to delete its files. Also maintains the records.
+   * Ends the applications that were orphans in the previous check, too. So a process that was
+   * stopped has time to end by itself, and to delete its files. Also maintains the records.
    *
    * @param serving the entries of the processes that this server is connected to as their manager
    */
@@ -94,7 +94,7 @@ final class Applications {
         live.isEmpty() && ApplicationRecords.recorded(metadata.local()).isEmpty()
             ? Optional.empty()
             : proofs.get();
-    Set<String> former = suspects;
+    Set<String> previous = suspects;
     suspects = new HashSet<>();
     if (proof.isEmpty()) {
       return;
@@ -103,7 +103,7 @@ final class Applications {
     for (Application application : live) {
       if (application.tags().stream().noneMatch(used::contains)) {
         suspects.add(application.id());
-        if (former.contains(application.id())) {
+        if (previous.contains(application.id())) {
           kill(application, "no interpreter process of the cluster belongs to it");
         }
       }

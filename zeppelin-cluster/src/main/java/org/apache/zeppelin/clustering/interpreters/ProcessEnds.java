@@ -195,8 +195,8 @@ public final class ProcessEnds {
         .map(entry -> entry.value().getText());
   }
 
-  /** A sentence on why a former process of the same group has ended, if that is still known. */
-  public Optional<String> endOfFormer(Variables present, long epoch) {
+  /** A sentence on why a previous process of the same group has ended, if that is still known. */
+  public Optional<String> endOfPrevious(Variables present, long epoch) {
     return metadata
         .local()
         .value(Schema.PROCESS_ENDS, present.process().interpreterGroupId())
@@ -234,7 +234,7 @@ public final class ProcessEnds {
 
   /**
    * Returns why the process has none of the earlier variables: to the first caller, and once for
-   * each other note that had used the former process. Blocks only in these cases.
+   * each other note that had used the previous process. Blocks only in these cases.
    */
   public Optional<String> takeReason(ProcessRef process, String noteId) {
     MetadataView view = metadata.local();

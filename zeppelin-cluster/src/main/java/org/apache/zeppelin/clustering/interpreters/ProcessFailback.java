@@ -67,7 +67,7 @@ final class ProcessFailback {
     }
   }
 
-  /** A pod returns with another address, so the former one never refuses a connection. */
+  /** A pod returns with another address, so the previous one never refuses a connection. */
   private void endMissing() {
     for (Row<ProcessEntry> entry : metadata.local().rows(Schema.PROCESSES)) {
       ProcessEntry process = entry.value();

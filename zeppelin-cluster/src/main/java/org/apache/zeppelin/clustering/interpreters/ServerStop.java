@@ -74,7 +74,7 @@ final class ServerStop {
 
   /** Records that another server stops. Returns true if this one does too. Does not block. */
   boolean otherStops(String session) {
-    stoppedSessions.removeIf(former -> !peers.sessionOpen(former));
+    stoppedSessions.removeIf(previous -> !peers.sessionOpen(previous));
     stoppedSessions.add(session);
     return stopping.get();
   }

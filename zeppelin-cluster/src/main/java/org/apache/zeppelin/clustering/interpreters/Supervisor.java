@@ -30,7 +30,6 @@ import org.apache.zeppelin.clustering.interpreters.life.ProcessLife;
 import org.apache.zeppelin.clustering.interpreters.life.ProcessLife.Phase;
 import org.apache.zeppelin.clustering.interpreters.life.Situation;
 import org.apache.zeppelin.clustering.interpreters.life.StopCause;
-import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
@@ -266,8 +265,7 @@ public final class Supervisor {
   RunningProcess launched(Row<ProcessEntry> claim, LocalProcess process)
       throws StaleException, IOException {
     ProcessRef ref = ProcessCommands.ref(claim);
-    boolean confined =
-        process.isConfined() && metadata.local().format().recordsConfinement();
+    boolean confined = process.isConfined() && metadata.local().format().recordsConfinement();
     Consumer<ProcessEntry> address =
         ProcessCommands.address(process, System.currentTimeMillis())
             .andThen(confined ? entry -> entry.setConfined(true) : entry -> {});

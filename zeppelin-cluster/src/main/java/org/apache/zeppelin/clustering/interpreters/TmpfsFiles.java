@@ -37,7 +37,7 @@ final class TmpfsFiles {
   private final Map<String, Path> names = new HashMap<>();
 
   /** The bytes that each file already had. */
-  private final Map<String, Long> former = new HashMap<>();
+  private final Map<String, Long> previous = new HashMap<>();
 
   private long writtenAtSearch;
 
@@ -60,12 +60,12 @@ final class TmpfsFiles {
           .filter(words -> words.length > 4)
           .forEach(words -> names.remove(words[3] + " " + words[4]));
     }
-    former.keySet().retainAll(names.keySet());
-    names.keySet().forEach(id -> former.putIfAbsent(id, Math.max(0, sizes.get(id) - lately)));
-    former.replaceAll((id, bytes) -> Math.min(bytes, sizes.get(id)));
+    previous.keySet().retainAll(names.keySet());
+    names.keySet().forEach(id -> previous.putIfAbsent(id, Math.max(0, sizes.get(id) - lately)));
+    previous.replaceAll((id, bytes) -> Math.min(bytes, sizes.get(id)));
     // A file can have holes, and other writers.
     return Math.min(
-        written, names.keySet().stream().mapToLong(id -> sizes.get(id) - former.get(id)).sum());
+        written, names.keySet().stream().mapToLong(id -> sizes.get(id) - previous.get(id)).sum());
   }
 
   /** Measures the open files, which may be deleted, and records those that are being written. */

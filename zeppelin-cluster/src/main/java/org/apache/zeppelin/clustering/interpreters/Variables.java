@@ -57,7 +57,7 @@ public final class Variables {
     return ProcessEnds.part(process.interpreterGroupId(), sessionId, name);
   }
 
-  Optional<String> lossOf(long formerEpoch) {
-    return losses.apply(formerEpoch);
+  Optional<String> lossOf(long previousEpoch) {
+    return losses.apply(previousEpoch);
   }
 }

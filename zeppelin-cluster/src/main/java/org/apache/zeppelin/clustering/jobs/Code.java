@@ -123,7 +123,7 @@ public final class Code {
   /** Changes a variable that the code has. Null removes it. */
   Code withVariable(String name, String value) {
     Map<String, String> changed = variables();
-    changed.computeIfPresent(name, (any, former) -> value);
+    changed.computeIfPresent(name, (any, previous) -> value);
     return withVariables(variablesGroup, changed);
   }
 

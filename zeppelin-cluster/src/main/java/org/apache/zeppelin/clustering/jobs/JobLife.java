@@ -81,7 +81,7 @@ public final class JobLife {
   private final JobRecord record;
   private Phase phase;
 
-  /** True if a former owner may have sent the job. */
+  /** True if a previous owner may have sent the job. */
   private boolean continued;
 
   private boolean sent;
@@ -95,7 +95,7 @@ public final class JobLife {
   private String obstacle;
   private Outcome outcome;
 
-  /** A job that starts on this owner, or that a former owner has sent without a record. */
+  /** A job that starts on this owner, or that a previous owner has sent without a record. */
   public JobLife(JobRecord record) {
     this.record = record;
     this.phase = Phase.NEW;
@@ -169,7 +169,7 @@ public final class JobLife {
     return moves(Phase.SENT, Phase.RUNNING);
   }
 
-  /** A former owner has seen the job run, although it may wait in a queue of this one. */
+  /** A previous owner has seen the job run, although it may wait in a queue of this one. */
   public synchronized void wasSavedAsRunning() {
     begun = true;
   }
@@ -284,7 +284,7 @@ public final class JobLife {
     return skipsQueue;
   }
 
-  /** True if a former owner may have sent the job. */
+  /** True if a previous owner may have sent the job. */
   public synchronized boolean isContinued() {
     return continued;
   }

@@ -63,7 +63,7 @@ public final class JobList {
     this.origin = origin;
   }
 
-  /** The list of a former owner. */
+  /** The list of a previous owner. */
   public JobList(Saved saved) {
     this(saved.origin);
     for (JobRecord job : saved.jobs) {
@@ -76,14 +76,14 @@ public final class JobList {
     runs.putAll(inheritedRuns);
   }
 
-  /** Returns the jobs of the former owner, once. Each needs a {@link JobRunner}. */
+  /** Returns the jobs of the previous owner, once. Each needs a {@link JobRunner}. */
   public synchronized List<JobLife> takeInherited() {
     List<JobLife> taken = new ArrayList<>(jobs);
     taken.removeIf(job -> !job.adopt());
     return taken;
   }
 
-  /** Returns the runs of the former owner, once. */
+  /** Returns the runs of the previous owner, once. */
   public synchronized Map<String, RunCode> takeInheritedRuns() {
     Map<String, RunCode> taken = inheritedRuns;
     inheritedRuns = Map.of();
@@ -195,7 +195,7 @@ public final class JobList {
     return job.cancel(cause);
   }
 
-  /** True while a former owner's jobs wait, and a run has not added its own. */
+  /** True while a previous owner's jobs wait, and a run has not added its own. */
   public synchronized boolean lacksStep() {
     return jobs.stream().anyMatch(job -> job.phase() == Phase.INHERITED)
         && stored.containsAll(jobs);

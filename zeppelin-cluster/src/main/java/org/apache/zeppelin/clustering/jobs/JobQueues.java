@@ -146,7 +146,7 @@ public final class JobQueues {
           (job.life().sessionEnded() == Effect.END ? dropped : begun).add(job);
         }
       }
-      // A call to the former process must not hold up the next one.
+      // A call to the previous process must not hold up the next one.
       begun.stream().filter(job -> job.life().wasSent()).forEach(this::leave);
     }
     dropped.forEach(job -> job.apply(Effect.END));

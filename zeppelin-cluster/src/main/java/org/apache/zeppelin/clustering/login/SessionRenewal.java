@@ -12,8 +12,8 @@ import org.eclipse.jetty.server.HttpConnection;
 
 /**
  * Gives a login a new session id, against session fixation: somebody else can have obtained the
- * former id, and set it as the user's cookie. Zeppelin does this for its own form. Shiro's filters,
- * Kerberos and pac4j do not.
+ * previous id, and set it as the user's cookie. Zeppelin does this for its own form. Shiro's
+ * filters, Kerberos and pac4j do not.
  */
 final class SessionRenewal {
 
@@ -29,13 +29,13 @@ final class SessionRenewal {
    */
   static void renewFor(PrincipalCollection user) {
     Subject subject = ThreadContext.getSubject();
-    Session former = subject == null ? null : subject.getSession(false);
-    if (former == null || isLoggedIn(subject, user) || wasCreatedByThisRequest()) {
+    Session previous = subject == null ? null : subject.getSession(false);
+    if (previous == null || isLoggedIn(subject, user) || wasCreatedByThisRequest()) {
       return;
     }
     Map<Object, Object> attributes = new HashMap<>();
-    former.getAttributeKeys().forEach(name -> attributes.put(name, former.getAttribute(name)));
-    former.stop();
+    previous.getAttributeKeys().forEach(name -> attributes.put(name, previous.getAttribute(name)));
+    previous.stop();
     Session renewed;
     try {
       renewed = subject.getSession(true);

@@ -26,17 +26,17 @@ public final class Lineage {
   public static final Lineage NONE = new Lineage(ImmutableList.of(), new Life("", 0, 0, 0));
 
   /** Replicas must agree, so this changes only with the format. */
-  static final int FORMER_LIVES = 1_000;
+  static final int PREVIOUS_LIVES = 1_000;
 
   private static final int TOKEN_CHARS = 12;
 
   /** The oldest first. Nothing changes them. */
-  private final ImmutableList<Life> former;
+  private final ImmutableList<Life> previous;
 
   private final Life present;
 
-  private Lineage(ImmutableList<Life> former, Life present) {
-    this.former = former;
+  private Lineage(ImmutableList<Life> previous, Life present) {
+    this.previous = previous;
     this.present = present;
   }
 
@@ -49,7 +49,7 @@ public final class Lineage {
   /** Returns copies, the oldest first. */
   public List<Life> lives() {
     List<Life> all = new ArrayList<>();
-    former.forEach(life -> all.add(life.deepCopy()));
+    previous.forEach(life -> all.add(life.deepCopy()));
     all.add(present.deepCopy());
     return all;
   }
@@ -61,13 +61,13 @@ public final class Lineage {
    */
   public Lineage after(long term, long index, String client, long leaderMillis) {
     if (!life().isEmpty() && term == present.getTerm()) {
-      return new Lineage(former, present.deepCopy().setLastIndex(index));
+      return new Lineage(previous, present.deepCopy().setLastIndex(index));
     }
     String seed = life() + " " + term + " " + index + " " + client + " " + leaderMillis;
     String token = Hashing.sha256().hashUnencodedChars(seed).toString().substring(0, TOKEN_CHARS);
     ImmutableList<Life> ended =
         ImmutableList.<Life>builder()
-            .addAll(former.subList(former.size() < FORMER_LIVES ? 0 : 1, former.size()))
+            .addAll(previous.subList(previous.size() < PREVIOUS_LIVES ? 0 : 1, previous.size()))
             .add(life().isEmpty() ? new Life("", 0, 0, index - 1) : present)
             .build();
     return new Lineage(ended, new Life(token, term, index, index));
@@ -99,7 +99,7 @@ public final class Lineage {
   private Optional<Life> find(long index) {
     return life().isEmpty() || has(present, index)
         ? Optional.of(present)
-        : former.reverse().stream().filter(life -> has(life, index)).findFirst();
+        : previous.reverse().stream().filter(life -> has(life, index)).findFirst();
   }
 
   private static boolean has(Life life, long index) {

@@ -546,8 +546,7 @@ public final class Schema {
       table("file/<note>", struct(FileEntry.class))
           .backup(DROPPED)
           .writtenBy("migration", "storage.remote", "metadata.state")
-          .about(
-              "a note that waits for its import, or whose file is to be deleted");
+          .about("a note that waits for its import, or whose file is to be deleted");
 
   public static final Table<FileEntry> REMOVALS =
       table("removal/<note>", struct(FileEntry.class))

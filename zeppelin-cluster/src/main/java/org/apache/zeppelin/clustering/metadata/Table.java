@@ -55,7 +55,6 @@ public final class Table<V> {
   /** 0 if every running cluster has the table. */
   int firstFormat;
 
-
   SessionTie sessionTie = SessionTie.NEVER;
 
   /** Whether the removal of a note deletes its rows. */

@@ -7,7 +7,8 @@ import com.google.gson.JsonObject;
  * The owner's mark of a copy or a mirror before {@link OldFormats#LINEAGE}. It has a log index in
  * place of a moment, or nothing. Pure functions.
  *
- * <p>The stamp of a file from that time needs no reader: it is the first two words of a present one.
+ * <p>The stamp of a file from that time needs no reader: it is the first two words of a present
+ * one.
  */
 public final class OldMarks {
 

@@ -10,24 +10,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
-import org.apache.zeppelin.clustering.install.NotebookDirectory;
 import org.apache.zeppelin.clustering.metadata.Blocking;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
-import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.words.Words;
-import org.apache.zeppelin.clustering.zeppelin.release.UnloadableNoteException;
-import org.apache.zeppelin.notebook.NoteInfo;
-import org.apache.zeppelin.notebook.exception.CorruptedNoteException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import java.util.function.LongConsumer;
-import java.util.function.Supplier;
 
 /**
  * What the import does in addition if the cluster had a shared storage: this server's part of a
@@ -129,7 +123,10 @@ public final class SharedImport {
         // The next round finds the file.
         source.finishSave(note.getKey(), note.getValue());
       }
-      Optional<String> obstacle = found ? source.read(storedId, note.getValue(), bytes -> read.put(note.getKey(), bytes)) : Optional.of("the storage has no file of it");
+      Optional<String> obstacle =
+          found
+              ? source.read(storedId, note.getValue(), bytes -> read.put(note.getKey(), bytes))
+              : Optional.of("the storage has no file of it");
       obstacle.ifPresent(why -> sentences.add("Note " + name(note) + ": " + why + "."));
     }
     return sentences;

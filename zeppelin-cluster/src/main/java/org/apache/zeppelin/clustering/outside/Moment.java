@@ -75,7 +75,9 @@ public final class Moment {
     return index;
   }
 
-  /** False for a moment in the part of a log that an old release has written: it is only an index. */
+  /**
+   * False for a moment in the part of a log that an old release has written: it is only an index.
+   */
   public boolean hasLife() {
     return !life.isEmpty();
   }

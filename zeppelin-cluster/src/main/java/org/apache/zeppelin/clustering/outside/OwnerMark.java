@@ -3,8 +3,8 @@ package org.apache.zeppelin.clustering.outside;
 
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
-import org.apache.zeppelin.clustering.words.Words;
 import org.apache.zeppelin.clustering.migration.OldMarks;
+import org.apache.zeppelin.clustering.words.Words;
 
 /**
  * Says which cluster writes a {@link Place}. Other releases read its text, so fields may only be

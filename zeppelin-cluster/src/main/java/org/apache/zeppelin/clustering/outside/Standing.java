@@ -24,7 +24,9 @@ final class Standing {
     WATCHING,
     /** It writes nothing, until an administrator takes the place over. */
     BARRED,
-    /** It may replace the marks of one cluster, once: so the former owner can take a place back. */
+    /**
+     * It may replace the marks of one cluster, once: so the previous owner can take a place back.
+     */
     CLAIMING,
     OWNER
   }

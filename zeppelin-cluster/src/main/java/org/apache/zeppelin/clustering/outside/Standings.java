@@ -111,7 +111,7 @@ public final class Standings {
     }
     PlaceRecord record = entry.get().value();
     if (!record.cluster.equals(identity(view))) {
-      // After "recover", the former cluster can still run, and can have written newer notes.
+      // After "recover", the previous cluster can still run, and can have written newer notes.
       return new Standing(Standing.Kind.BARRED, OwnerMark.UNKNOWN);
     }
     return new Standing(Standing.Kind.valueOf(record.standing), OwnerMark.parse(record.mark));

@@ -44,7 +44,7 @@ public interface LocalRun {
   Step execute(String paragraphId, RunDriver control);
 
   /**
-   * Like {@link #execute}, for the paragraph that a former driver may have sent.
+   * Like {@link #execute}, for the paragraph that a previous driver may have sent.
    *
    * @param mark as given to {@link RunDriver#sends}
    */

@@ -41,6 +41,7 @@ import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ServerState;
+import org.apache.zeppelin.clustering.migration.StorageChange;
 import org.apache.zeppelin.clustering.reconcile.Reconciler;
 import org.apache.zeppelin.clustering.reconcile.Task;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
@@ -51,7 +52,6 @@ import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.threads.Pause;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.apache.zeppelin.clustering.migration.StorageChange;
 
 /**
  * Gives each run that has not ended a {@link RunDriver} on the owner of its note, for which {@code
@@ -231,10 +231,10 @@ public final class RunCoordinator implements Runs, MetadataListener, AutoCloseab
 
   private RunDriver begin(Run run, LocalRun execution) throws IOException {
     String noteId = run.noteId();
-    CompletableFuture<Void> former = driven.get(noteId);
-    if (former != null && ending.contains(noteId)) {
-      // Users may already have seen the end of the former run.
-      former.join();
+    CompletableFuture<Void> previous = driven.get(noteId);
+    if (previous != null && ending.contains(noteId)) {
+      // Users may already have seen the end of the previous run.
+      previous.join();
     }
     if (driven.putIfAbsent(noteId, new CompletableFuture<>()) != null) {
       throw new AlreadyRunningException(noteId);

@@ -164,7 +164,7 @@ public final class RunDriver {
     state.run = state.run.toBuilder().parameterWarning(warning).parameters(parameters).build();
   }
 
-  /** Completes what a former driver has begun. Returns true if the run goes on. */
+  /** Completes what a previous driver has begun. Returns true if the run goes on. */
   private boolean resume() {
     return state.sent.isEmpty()
         || goesOnAfter(checked(local.recover(state.sent, state.mark, this)), true);
@@ -301,7 +301,7 @@ public final class RunDriver {
   }
 
   /**
-   * Takes the place of {@link #sends} for a job that a former driver has committed. Blocks.
+   * Takes the place of {@link #sends} for a job that a previous driver has committed. Blocks.
    *
    * @return why the code must not begin, if it has not arrived yet
    */

@@ -83,8 +83,8 @@ final class RunVariables {
   private Optional<String> lossOfProcess(
       Variables variables, ProcessEnds ends, Predicate<String> sessionOpen) {
     String group = variables.process().interpreterGroupId();
-    long former = state.epochs.getOrDefault(group, variables.process().epoch());
-    if (former == variables.process().epoch()
+    long previous = state.epochs.getOrDefault(group, variables.process().epoch());
+    if (previous == variables.process().epoch()
         || added.contains(group)
         || variables.isDisplayOnly()) {
       return Optional.empty();
@@ -101,7 +101,7 @@ final class RunVariables {
       return Optional.empty();
     }
     String guess = withServer ? "ended with its server." : "exited, or was killed or restarted.";
-    return Optional.of(ends.endOfFormer(variables, former).orElse("Its process has " + guess));
+    return Optional.of(ends.endOfPrevious(variables, previous).orElse("Its process has " + guess));
   }
 
   private Optional<String> lossOfPart(Variables variables, ProcessEnds ends) {

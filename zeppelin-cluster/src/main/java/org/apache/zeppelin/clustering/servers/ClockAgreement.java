@@ -21,7 +21,7 @@ final class ClockAgreement {
 
   private final Map<String, Long> offsets = new HashMap<>();
 
-  /** The time that the servers have used so far, also under a former leader. */
+  /** The time that the servers have used so far, also under a previous leader. */
   private OptionalLong used = OptionalLong.empty();
 
   void put(Heartbeat heartbeat, long tickMillis) {
@@ -56,8 +56,8 @@ final class ClockAgreement {
   /** Of two middle clocks, the one that is nearer to the time used so far. */
   private long median() {
     long[] middle = middle();
-    long former = used.orElse(middle[0]);
-    return former - middle[0] <= middle[1] - former ? middle[0] : middle[1];
+    long previous = used.orElse(middle[0]);
+    return previous - middle[0] <= middle[1] - previous ? middle[0] : middle[1];
   }
 
   private long[] middle() {

@@ -4,7 +4,6 @@ package org.apache.zeppelin.clustering.servers;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
-import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.wire.Session;
 
 /** Determines the format of the metadata that all members support. */

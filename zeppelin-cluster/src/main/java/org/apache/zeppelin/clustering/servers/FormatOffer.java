@@ -8,14 +8,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.apache.zeppelin.clustering.metadata.Blocking;
-import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.RaiseFormatCommand;
-import org.apache.zeppelin.clustering.servers.wire.ClusterLoads;
 import org.apache.zeppelin.clustering.migration.OldFormats;
 import org.apache.zeppelin.clustering.migration.StorageChange;
+import org.apache.zeppelin.clustering.servers.wire.ClusterLoads;
 
 /**
  * Brings new metadata, or that of a release before 0.5.0, to the present format before this server

@@ -31,31 +31,31 @@ final class Destruction {
   private Destruction() {}
 
   /**
-   * Returns why the former text needs a version; empty if it needs none.
+   * Returns why the previous text needs a version; empty if it needs none.
    *
    * @param resultsCount asked only if the save may destroy results
    * @param areKept whether versions have the results with these {@link ResultMarks}
    */
   static Optional<VersionCause> of(
-      byte[] former,
+      byte[] previous,
       byte[] next,
       BooleanSupplier resultsCount,
       Predicate<Set<List<String>>> areKept) {
     // Spares an ordinary edit the parser.
-    if (Patch.keepsAllBut(MUCH, former, next)) {
+    if (Patch.keepsAllBut(MUCH, previous, next)) {
       return Optional.empty();
     }
     try {
       Map<String, String> texts = texts(next);
       long lost =
-          texts(former).entrySet().stream()
+          texts(previous).entrySet().stream()
               .mapToLong(each -> replaced(each.getValue(), texts.getOrDefault(each.getKey(), "")))
               .sum();
       if (lost >= MUCH) {
         return Optional.of(VersionCause.REPLACE_TEXT);
       }
       return resultsCount.getAsBoolean()
-              && !areKept.test(Sets.difference(ResultMarks.of(former), ResultMarks.of(next)))
+              && !areKept.test(Sets.difference(ResultMarks.of(previous), ResultMarks.of(next)))
           ? Optional.of(VersionCause.REPLACE_RESULTS)
           : Optional.empty();
     } catch (IOException | IllegalStateException notANote) {
@@ -67,10 +67,10 @@ final class Destruction {
   }
 
   /** The number of characters from the first to the last one that the next text has changed. */
-  private static int replaced(String former, String next) {
-    int start = Strings.commonPrefix(former, next).length();
-    int end = Strings.commonSuffix(former.substring(start), next.substring(start)).length();
-    return former.length() - start - end;
+  private static int replaced(String previous, String next) {
+    int start = Strings.commonPrefix(previous, next).length();
+    int end = Strings.commonSuffix(previous.substring(start), next.substring(start)).length();
+    return previous.length() - start - end;
   }
 
   /** The text of each paragraph, by id. */

@@ -32,7 +32,6 @@ import org.apache.zeppelin.clustering.heap.NoRoomException;
 import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.heap.TooLargeException;
 import org.apache.zeppelin.clustering.metadata.Blocking;
-import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
@@ -54,8 +53,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps, reads and deletes the automatic versions of notes. A version is a former pointer with its
- * patch, so it copies no content. It is in the same commit as the text that replaces it.
+ * Keeps, reads and deletes the automatic versions of notes. A version is a previous pointer with
+ * its patch, so it copies no content. It is in the same commit as the text that replaces it.
  *
  * <p>Any thread may call. A parameter {@code claim} is the log index of this server's claim on the
  * note. The messages of errors are clauses.
@@ -139,8 +138,8 @@ public final class NoteVersions {
   }
 
   /**
-   * As {@link NoteTexts#save}, with a version of the former text if one is due. The caller excludes
-   * other saves.
+   * As {@link NoteTexts#save}, with a version of the previous text if one is due. The caller
+   * excludes other saves.
    */
   void save(String noteId, long claim, List<Command> commands, byte[] text, boolean mayPatch)
       throws IOException {
@@ -157,17 +156,17 @@ public final class NoteVersions {
         mayPatch,
         (last, with) -> {
           if (last.text() == StoredText.NONE) {
-            // The note is new, or its former text cannot be read.
+            // The note is new, or its previous text cannot be read.
             kept.set(true);
             return inherit(noteId, claim).apply(last, with);
           }
-          byte[] former = last.bytes();
+          byte[] previous = last.bytes();
           Optional<StoredRevision> version =
               due.filter(change -> !change.isEdit())
                   .map(Announcement::version)
-                  .or(() -> beforeDestruction(noteId, announced, former, text))
+                  .or(() -> beforeDestruction(noteId, announced, previous, text))
                   .or(() -> due.map(Announcement::version))
-                  .filter(any -> !Arrays.equals(former, text));
+                  .filter(any -> !Arrays.equals(previous, text));
           kept.set(version.isPresent());
           added.set(kept.get());
           return kept.get()
@@ -184,13 +183,13 @@ public final class NoteVersions {
   }
 
   private Optional<StoredRevision> beforeDestruction(
-      String noteId, List<Announcement> announced, byte[] former, byte[] text) {
+      String noteId, List<Announcement> announced, byte[] previous, byte[] text) {
     if (!retention.keepsChanges()) {
       return Optional.empty();
     }
     String user = announced.isEmpty() ? "" : Iterables.getLast(announced).user();
     return Destruction.of(
-            former, text, () -> losesResultsUnseen(noteId), lost -> areKept(noteId, () -> lost))
+            previous, text, () -> losesResultsUnseen(noteId), lost -> areKept(noteId, () -> lost))
         .map(cause -> cause.describe(user));
   }
 
@@ -579,8 +578,8 @@ public final class NoteVersions {
 
   /**
    * Deletes a revision or version, and those that are lost. Segments and the bases of patches also
-   * have parts of former texts, so all that stays is copied to new segments. Saves of the note wait
-   * meanwhile.
+   * have parts of previous texts, so all that stays is copied to new segments. Saves of the note
+   * wait meanwhile.
    *
    * @param id empty for all revisions and versions
    * @return false if the note has none with this id

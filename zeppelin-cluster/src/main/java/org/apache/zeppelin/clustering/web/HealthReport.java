@@ -21,17 +21,17 @@ import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.records.MirrorState;
 import org.apache.zeppelin.clustering.metadata.records.Run;
+import org.apache.zeppelin.clustering.migration.SharedHealth;
+import org.apache.zeppelin.clustering.migration.StorageChange;
 import org.apache.zeppelin.clustering.outside.Place;
 import org.apache.zeppelin.clustering.servers.ClusterStatus;
 import org.apache.zeppelin.clustering.servers.Servers;
-import org.apache.zeppelin.clustering.migration.StorageChange;
 import org.apache.zeppelin.clustering.servers.wire.FailingOperation;
 import org.apache.zeppelin.clustering.servers.wire.ServerDetails;
 import org.apache.zeppelin.clustering.servers.wire.ServerLoad;
 import org.apache.zeppelin.clustering.storage.OwnStorage;
 import org.apache.zeppelin.clustering.storage.remote.RemoteCopy;
 import org.apache.zeppelin.clustering.web.Statement.Level;
-import org.apache.zeppelin.clustering.migration.SharedHealth;
 
 /**
  * Collects the statements about the health of the cluster from all their sources. Thread-safe; does
@@ -107,7 +107,11 @@ public final class HealthReport {
     if (status.majority() && StorageChange.isShared(status.metadata())) {
       // The other statements would describe a new cluster.
       SharedHealth change = new SharedHealth(status.metadata(), members);
-      health = new ArrayList<>(List.of(Statement.of(Statement.Level.ERROR, change.title(), SharedHealth.EFFECT, change.steps())));
+      health =
+          new ArrayList<>(
+              List.of(
+                  Statement.of(
+                      Statement.Level.ERROR, change.title(), SharedHealth.EFFECT, change.steps())));
     }
     if (!raft.foreign().isEmpty()) {
       List<String> foreign =

@@ -82,7 +82,7 @@ public final class HistoryRequests {
     return notes;
   }
 
-  /** A server of the former release would keep the text in its log. */
+  /** A server of the earlier release would keep the text in its log. */
   private Notes purgeableNotes() {
     Notes notes = notes();
     if (!metadata.local().supports(Schema.PURGE)) {

@@ -33,11 +33,11 @@ import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
+import org.apache.zeppelin.clustering.migration.OldFormats;
 import org.apache.zeppelin.clustering.outside.Proof;
 import org.apache.zeppelin.clustering.probe.Probe;
 import org.apache.zeppelin.clustering.servers.wire.ServerDetails;
 import org.junit.Test;
-import org.apache.zeppelin.clustering.migration.OldFormats;
 
 /** Tests whose a process is if it has no manager, cannot report, or is very old. */
 public class AddressCheckTest {

@@ -28,7 +28,6 @@ import org.apache.zeppelin.clustering.login.ApiTokens.RefusedException;
 import org.apache.zeppelin.clustering.metadata.AppliedLog;
 import org.apache.zeppelin.clustering.metadata.ClusterIdentity;
 import org.apache.zeppelin.clustering.metadata.Commands;
-import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataStatus;
 import org.apache.zeppelin.clustering.metadata.Schema;
@@ -38,9 +37,9 @@ import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
 import org.apache.zeppelin.clustering.metadata.wire.LoginEntry;
 import org.apache.zeppelin.clustering.metadata.wire.LoginPrincipal;
+import org.apache.zeppelin.clustering.migration.OldFormats;
 import org.junit.Before;
 import org.junit.Test;
-import org.apache.zeppelin.clustering.migration.OldFormats;
 
 /** Two servers that apply the log only when they must. A user can have 2 tokens, for 40 days. */
 public class ApiTokensTest {

@@ -7,14 +7,13 @@ import static org.junit.Assert.assertTrue;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.apache.zeppelin.clustering.fixtures.ReleasedFiles;
 import org.apache.zeppelin.clustering.metadata.state.MetadataState;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
-import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
+import org.apache.zeppelin.clustering.metadata.wire.LockOutEntry;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.junit.Test;
-import org.apache.zeppelin.clustering.fixtures.ReleasedFiles;
-import org.apache.zeppelin.clustering.metadata.wire.LockOutEntry;
 
 /** A server proposes commands while its own state has the format of release 0.5.0. */
 public class FormatGuardTest {
@@ -40,7 +39,8 @@ public class FormatGuardTest {
   @Test
   public void noCommandForALaterTableReachesTheLog() {
     for (Command command :
-        List.of(NEW.put("a", LOCKED), NEW.set("a", 0, LOCKED), NEW.remove("a"), NEW.require("a", 0))) {
+        List.of(
+            NEW.put("a", LOCKED), NEW.set("a", 0, LOCKED), NEW.remove("a"), NEW.require("a", 0))) {
       String refusal =
           assertThrows(MetadataException.class, () -> commit(Schema.LEADER.put("a:1"), command))
               .getMessage();

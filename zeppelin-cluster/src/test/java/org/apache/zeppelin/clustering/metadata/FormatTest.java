@@ -6,8 +6,8 @@ import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 
 import java.util.stream.IntStream;
-import org.junit.Test;
 import org.apache.zeppelin.clustering.migration.OldFormats;
+import org.junit.Test;
 
 /** Tests what follows from the number of a format. */
 public class FormatTest {

@@ -13,7 +13,6 @@ import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.LockEntry;
 import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
 import org.junit.Test;
-import org.apache.zeppelin.clustering.migration.OldFormats;
 
 /** The rules for a declaration, and the checks with which other tests hold features to them. */
 public class SchemaTest {
@@ -26,8 +25,7 @@ public class SchemaTest {
       assertTrue(
           table + " needs a key such as name/<note> or name/word",
           table.pattern.matches("(?=.*/)[a-z-]+(/[a-z-]+)?(/<[a-z]+>)*"));
-      assertTrue(
-          table + " needs a known format", table.firstFormat <= Format.UNDERSTOOD);
+      assertTrue(table + " needs a known format", table.firstFormat <= Format.UNDERSTOOD);
       assertNotNull(table + " needs backup()", table.backup);
       assertNotNull(table + " needs writtenBy()", table.writers);
       assertNotNull(table + " needs about()", table.description);

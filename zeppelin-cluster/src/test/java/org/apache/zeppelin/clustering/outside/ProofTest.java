@@ -20,11 +20,11 @@ import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.state.MetadataState;
 import org.apache.zeppelin.clustering.metadata.state.SnapshotFile;
+import org.apache.zeppelin.clustering.migration.OldFormats;
 import org.apache.zeppelin.clustering.outside.Moment.Relation;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
-import org.apache.zeppelin.clustering.migration.OldFormats;
 
 /** The moments of a real state machine that is restarted, rolled back and upgraded. */
 public class ProofTest {

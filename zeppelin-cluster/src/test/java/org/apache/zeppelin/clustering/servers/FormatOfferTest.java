@@ -13,13 +13,13 @@ import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.LeaderDuties;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
+import org.apache.zeppelin.clustering.migration.OldFormats;
 import org.apache.zeppelin.clustering.probe.Probe;
 import org.apache.zeppelin.clustering.servers.wire.Heartbeat;
 import org.apache.zeppelin.clustering.servers.wire.Load;
 import org.junit.After;
 import org.junit.Test;
 import org.mockito.Mockito;
-import org.apache.zeppelin.clustering.migration.OldFormats;
 
 /** Two members whose metadata has format 1. Server a:1 leads. */
 public class FormatOfferTest {

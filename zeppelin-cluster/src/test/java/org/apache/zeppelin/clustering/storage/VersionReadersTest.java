@@ -19,12 +19,12 @@ import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.records.Run;
 import org.apache.zeppelin.clustering.metadata.wire.PermissionEntry;
+import org.apache.zeppelin.clustering.migration.OldFormats;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
 import org.junit.After;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
-import org.apache.zeppelin.clustering.migration.OldFormats;
 
 /** Who sees the stored versions of a note. */
 public class VersionReadersTest {

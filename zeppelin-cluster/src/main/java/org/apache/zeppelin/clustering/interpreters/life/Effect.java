@@ -20,7 +20,7 @@ public final class Effect<P> {
     DELETE,
     /** Makes the process report to this server, after its manager was lost. */
     TAKE_OVER,
-    /** The same, while the former manager still answers the calls of the process. */
+    /** The same, while the previous manager still answers the calls of the process. */
     ACCEPT,
     /** Checks whether a process without a pid answers. */
     PROBE,

@@ -92,8 +92,8 @@ public final class Lives<P> {
   }
 
   /**
-   * A running process of an administrator is left to its former manager, which may return: another
-   * server can only end its interpreters.
+   * A running process of an administrator is left to its previous manager, which may return:
+   * another server can only end its interpreters.
    */
   private static boolean needs(Row<ProcessEntry> entry, Situation now, boolean leading) {
     ProcessEntry process = entry.value();

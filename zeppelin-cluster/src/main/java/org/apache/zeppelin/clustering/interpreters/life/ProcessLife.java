@@ -45,7 +45,7 @@ public final class ProcessLife<P> {
 
   /** See {@code docs/design/interpreters.md} for the transitions. */
   public enum Phase {
-    /** Not managed here. Runs that began here may still use former connections. */
+    /** Not managed here. Runs that began here may still use previous connections. */
     RELEASED,
     /** The process runs, and its address is being committed. */
     LAUNCHING,
@@ -95,11 +95,11 @@ public final class ProcessLife<P> {
   private long takenVersion;
 
   private boolean offered;
-  private String formerManager;
+  private String previousManager;
 
   // The process.
   private P process;
-  private final List<P> formerConnections = new ArrayList<>();
+  private final List<P> previousConnections = new ArrayList<>();
 
   /** Writes the address into the claim; null unless this server has launched the process. */
   private Consumer<ProcessEntry> address;
@@ -377,7 +377,7 @@ public final class ProcessLife<P> {
   /** The success of {@link Kind#TAKE_OVER} or {@link Kind#ACCEPT}. */
   public void connected(Effect<P> effect, P connection, boolean pid) {
     if (effect != work) {
-      formerConnections.add(connection);
+      previousConnections.add(connection);
       return;
     }
     work = null;
@@ -431,7 +431,7 @@ public final class ProcessLife<P> {
                   + " has ended with its server "
                   + (stored().isSilent() && stored().isSetLauncher()
                       ? stored().getLauncher()
-                      : formerManager));
+                      : previousManager));
         } else if (phase != Phase.STOPPING) {
           noAnswer();
         }
@@ -484,7 +484,7 @@ public final class ProcessLife<P> {
 
   private void adopt(boolean byOffer) {
     takenVersion = entry.version();
-    formerManager = stored().getManager();
+    previousManager = stored().getManager();
     exited = false;
     offered = byOffer && !stored().isSilent();
     answers = true;
@@ -540,7 +540,7 @@ public final class ProcessLife<P> {
       if (address != null && !hasEnded()) {
         emit(Kind.LET_GO, null, process);
       }
-      formerConnections.add(process);
+      previousConnections.add(process);
     }
     process = null;
     address = null;
@@ -584,8 +584,8 @@ public final class ProcessLife<P> {
       failChanges(null);
     }
     if (phase == Phase.RELEASED && deleted) {
-      formerConnections.forEach(former -> emit(Kind.DISCONNECT, null, former));
-      formerConnections.clear();
+      previousConnections.forEach(previous -> emit(Kind.DISCONNECT, null, previous));
+      previousConnections.clear();
     }
   }
 
@@ -742,7 +742,7 @@ public final class ProcessLife<P> {
   }
 
   boolean isOver() {
-    return phase == Phase.RELEASED && commit == null && formerConnections.isEmpty();
+    return phase == Phase.RELEASED && commit == null && previousConnections.isEmpty();
   }
 
   /** True if a stop has ended the process, and only reports are left. */
@@ -752,7 +752,7 @@ public final class ProcessLife<P> {
 
   /** False for a process that this server has launched, or has kept over its own restart. */
   public boolean isFromAnotherServer() {
-    return formerManager != null && !formerManager.equals(now.server);
+    return previousManager != null && !previousManager.equals(now.server);
   }
 
   public boolean isServing() {

@@ -21,7 +21,7 @@ public enum StopCause {
   EXITED(Veto.NONE, Runs.UNTOUCHED, Close.NO, "it exited or was killed; its log file is on %s"),
   /** Only its entry has kept the next process from starting, so this one ends at once. */
   REPLACED(Veto.NONE, Runs.UNTOUCHED, Close.NO, "its entry was deleted or replaced"),
-  /** A former manager has begun the stop, or no other server can manage the process. */
+  /** A previous manager has begun the stop, or no other server can manage the process. */
   ABANDONED(Veto.NONE, Runs.UNTOUCHED, Close.NO, "it was being stopped when its server was lost");
 
   /** What prevents the stop. */

@@ -37,7 +37,7 @@ import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 
 /**
  * Makes a stopped server the only member of a cluster with a new identity, which has the metadata
- * of the former one. Its log begins with a snapshot. It deletes nothing. Used by one thread.
+ * of the previous one. Its log begins with a snapshot. It deletes nothing. Used by one thread.
  */
 public final class ForcedCluster {
 
@@ -45,14 +45,14 @@ public final class ForcedCluster {
   private static final String STAGED = ".unfinished";
 
   /**
-   * Log indexes are the epochs of claims, and name the segments of notes. The former cluster can
+   * Log indexes are the epochs of claims, and name the segments of notes. The previous cluster can
    * have used more of them than this disk has.
    */
   private static final long INDEX_GAP = 1_000_000_000L;
 
   private static final long TERM = 1;
 
-  /** No leader has had this term, so the recovery continues no life of the former cluster. */
+  /** No leader has had this term, so the recovery continues no life of the previous cluster. */
   private static final long NO_TERM = 0;
 
   private final Path directory;
@@ -82,7 +82,7 @@ public final class ForcedCluster {
   }
 
   /**
-   * Reads the metadata. After an interrupted {@link #write}, it first puts the former ones back.
+   * Reads the metadata. After an interrupted {@link #write}, it first puts the previous ones back.
    */
   public StoredMetadata read() throws IOException {
     StoredMetadata.requireStopped(directory);
@@ -111,7 +111,7 @@ public final class ForcedCluster {
    * @param changes further commands for the metadata
    * @param linked directories of files that never change, but which the server can delete
    * @param copied other directories to keep as they are
-   * @return a directory with the former data
+   * @return a directory with the previous data
    * @throws IOException with a message for the user
    */
   public Path write(
@@ -137,7 +137,8 @@ public final class ForcedCluster {
     Path marker = directory.resolve(StorageDirectory.MARKER);
     if (Files.exists(marker)) {
       disk.replace(aside.resolve(StorageDirectory.MARKER), Files.readAllBytes(marker));
-      // First, so that the former log does not start under its former name after an interruption.
+      // First, so that the previous log does not start under its previous name after an
+      // interruption.
       disk.replace(marker, StorageDirectory.renamed(marker, members.get(0)));
     }
     disk.move(raft, aside.resolve("raft"));
@@ -145,26 +146,26 @@ public final class ForcedCluster {
     return aside;
   }
 
-  /** Ends everything that the servers of the former cluster were doing. */
+  /** Ends everything that the servers of the previous cluster were doing. */
   private MetadataState detach(
-      MetadataState former, ClusterIdentity identity, List<Command> changes) throws IOException {
+      MetadataState previous, ClusterIdentity identity, List<Command> changes) throws IOException {
     List<Command> commands = new ArrayList<>(changes);
-    former.rows(Schema.PROCESSES).forEach(row -> commands.add(Schema.PROCESSES.remove(row.id())));
-    former
+    previous.rows(Schema.PROCESSES).forEach(row -> commands.add(Schema.PROCESSES.remove(row.id())));
+    previous
         .sessions()
         .forEach(
             session ->
                 commands.add(
                     Command.expireSession(
                         new ExpireSessionCommand(session.getId(), "the cluster was recovered"))));
-    commands.add(OwnIdentity.replace(former, identity));
-    commands.add(RecoveryMark.set(former, identity));
+    commands.add(OwnIdentity.replace(previous, identity));
+    commands.add(RecoveryMark.set(previous, identity));
     Request request = new Request(new RequestId(UUID.randomUUID().toString(), 1, 0), commands);
     ApplyResult applied =
-        former.apply(
+        previous.apply(
             RequestGroup.record(List.of(request), now.toEpochMilli()),
             NO_TERM,
-            former.index() + INDEX_GAP);
+            previous.index() + INDEX_GAP);
     Result result = applied.results().get(0);
     if (result.getCode() != ResultCode.OK) {
       throw new IOException("The metadata cannot be changed: " + result);

@@ -8,8 +8,8 @@ import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
 
 /**
- * Lets entries wait for the answer to the former ones. They then share a message, which costs both
- * servers much more than an entry. Ratis's own limit sends a heartbeat for each entry instead.
+ * Lets entries wait for the answer to the previous ones. They then share a message, which costs
+ * both servers much more than an entry. Ratis's own limit sends a heartbeat for each entry instead.
  */
 class PacedAppender extends ListenerAppender {
 

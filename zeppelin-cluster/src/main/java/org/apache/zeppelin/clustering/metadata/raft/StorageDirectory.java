@@ -76,7 +76,8 @@ final class StorageDirectory {
     }
     try {
       Matcher line = FORMAT_LINE.matcher(Files.readString(marker));
-      return OptionalInt.of(line.find() ? Integer.parseInt(line.group(1)) : OldFormats.UNNAMED.number());
+      return OptionalInt.of(
+          line.find() ? Integer.parseInt(line.group(1)) : OldFormats.UNNAMED.number());
     } catch (IOException e) {
       throw new MetadataException(
           "Cannot read the file " + marker + ": " + e + ". Check its disk and permissions.", e);

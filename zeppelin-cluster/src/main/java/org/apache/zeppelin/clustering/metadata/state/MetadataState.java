@@ -21,8 +21,8 @@ import org.apache.zeppelin.clustering.metadata.wire.Request;
 import org.apache.zeppelin.clustering.metadata.wire.Result;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.metadata.wire.Session;
-import org.apache.zeppelin.clustering.migration.OldLogs;
 import org.apache.zeppelin.clustering.migration.OldFormats;
+import org.apache.zeppelin.clustering.migration.OldLogs;
 
 /**
  * The complete replicated state at one log index. Immutable: applying a record returns a new state,

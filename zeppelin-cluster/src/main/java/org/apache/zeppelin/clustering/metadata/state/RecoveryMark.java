@@ -10,7 +10,7 @@ import org.apache.zeppelin.clustering.metadata.wire.Command;
 
 /**
  * The entry that shows that the metadata come from one survivor. They can then be older than files
- * that the former cluster has written elsewhere.
+ * that the previous cluster has written elsewhere.
  */
 public final class RecoveryMark {
 
@@ -21,7 +21,7 @@ public final class RecoveryMark {
     return put(view, new ClusterRecovery(identity.toString(), true));
   }
 
-  /** Distinguishes backups from those of the former cluster. Empty without a recovery. */
+  /** Distinguishes backups from those of the previous cluster. Empty without a recovery. */
   public static String suffix(MetadataView view) {
     return view.value(Schema.RECOVERY).map(recovery -> "-" + recovery.identity()).orElse("");
   }

@@ -28,9 +28,9 @@ import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.Session;
 import org.apache.zeppelin.clustering.metadata.wire.SnapshotHeader;
 import org.apache.zeppelin.clustering.migration.LockRecords;
+import org.apache.zeppelin.clustering.migration.OldFormats;
 import org.apache.zeppelin.clustering.migration.OldLogs;
 import org.apache.zeppelin.clustering.shaded.thrift.TBase;
-import org.apache.zeppelin.clustering.migration.OldFormats;
 
 /**
  * Writes and reads snapshots of the state. A file consists of:

@@ -63,8 +63,8 @@ final class TreeIndex implements NoteTree {
       return this;
     }
     String noteId = entry.getKey().substring(entry.getKey().indexOf('/') + 1);
-    Place former = byId.get(noteId);
-    SortedTree<Place, Place> others = former == null ? byPath : byPath.remove(former);
+    Place previous = byId.get(noteId);
+    SortedTree<Place, Place> others = previous == null ? byPath : byPath.remove(previous);
     if (after == null) {
       return new TreeIndex(byId.remove(noteId), others);
     }

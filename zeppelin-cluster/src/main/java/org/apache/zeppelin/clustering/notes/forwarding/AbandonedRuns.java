@@ -215,7 +215,7 @@ final class AbandonedRuns implements MetadataListener, SessionListener, AutoClos
     if (abandoned ? lookForJobs(noteId) : ageMillis >= RECHECK_MILLIS) {
       pending.remove(noteId, check);
     } else {
-      // A new owner can still fail to read the note, and a former one can still stop.
+      // A new owner can still fail to read the note, and a previous one can still stop.
       reading.wakeAfter(noteId, RECHECK_MILLIS);
     }
     return true;

@@ -17,6 +17,6 @@ public interface MoveHost {
   /** The open rounds of the note's pages, which the storage does not have. */
   String rounds(String noteId) throws IOException;
 
-  /** Continues the {@link #rounds} of the former owner. */
+  /** Continues the {@link #rounds} of the previous owner. */
   void continueRounds(String noteId, String rounds) throws IOException;
 }

@@ -85,7 +85,7 @@ final class OwnerCalls {
    * has then begun a use of the note, and must end it.
    *
    * @param repeatable true if the request may be executed twice; it is then sent to the next owner
-   *     even if the former one may have received it before it was lost
+   *     even if the previous one may have received it before it was lost
    * @throws IOException if the request failed or could not be completed in time, with a message for
    *     the user
    */

@@ -8,9 +8,9 @@ import java.util.Deque;
 final class ReceivedCalls {
 
   /** More queues than can have calls in transit at the same time. */
-  private static final int MOST_FORMER = 16;
+  private static final int MOST_PREVIOUS = 16;
 
-  private final Deque<String> former = new ArrayDeque<>();
+  private final Deque<String> previous = new ArrayDeque<>();
   private String life = "";
   private long sequence;
 
@@ -32,12 +32,12 @@ final class ReceivedCalls {
     if (next.equals(life)) {
       return true;
     }
-    if (former.contains(next)) {
+    if (previous.contains(next)) {
       return false;
     }
-    former.addLast(life);
-    if (former.size() > MOST_FORMER) {
-      former.removeFirst();
+    previous.addLast(life);
+    if (previous.size() > MOST_PREVIOUS) {
+      previous.removeFirst();
     }
     life = next;
     sequence = 0;

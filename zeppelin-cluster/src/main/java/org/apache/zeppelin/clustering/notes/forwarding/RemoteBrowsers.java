@@ -82,7 +82,7 @@ final class RemoteBrowsers implements MetadataListener {
     boolean queued = false;
     try {
       do {
-        // A closed one is being replaced: the browser is back before its former visit has ended.
+        // A closed one is being replaced: the browser is back before its previous visit has ended.
         seat = seats.computeIfAbsent(browser, this::seat);
         work = seat.handling(call, endOnce);
         queued = seat.execute(work);

@@ -158,7 +158,7 @@ final class Reopener implements SessionListener, AutoCloseable {
 
   /**
    * Opens notes of other servers again. Their owners closed the remote browsers when this server's
-   * former session ended, even if the interruption was short. Does not block.
+   * previous session ended, even if the interruption was short. Does not block.
    */
   @Override
   public void onSessionOpened(String session) {
@@ -166,7 +166,7 @@ final class Reopener implements SessionListener, AutoCloseable {
     renewals.wake();
   }
 
-  /** The views that a former session has opened. */
+  /** The views that a previous session has opened. */
   private Stream<View> outdated() {
     String last = lastSession;
     return session.get().orElse(last).equals(last) ? views.before(last).stream() : Stream.empty();

@@ -15,14 +15,14 @@ import org.apache.zeppelin.clustering.notes.LocalBrowser;
  */
 final class View {
 
-  /** How many former visits can still deliver errors to the browser's user. */
-  private static final int MOST_FORMER = 16;
+  /** How many previous visits can still deliver errors to the browser's user. */
+  private static final int MOST_PREVIOUS = 16;
 
   private final LocalBrowser browser;
   private final Views views;
   private final Object delivery = new Object();
   private final List<Visit> visits = new ArrayList<>();
-  private final Deque<Visit> former = new ArrayDeque<>();
+  private final Deque<Visit> previous = new ArrayDeque<>();
 
   /** The visit in which the browser shows its note; null if it shows no note of another server. */
   private Visit present;
@@ -165,19 +165,19 @@ final class View {
     for (Visit visit : List.copyOf(visits)) {
       if (which.test(visit)) {
         visits.remove(visit);
-        former.add(visit);
+        previous.add(visit);
         views.ended(visit);
       }
     }
-    while (former.size() > MOST_FORMER) {
-      views.forget(former.remove());
+    while (previous.size() > MOST_PREVIOUS) {
+      views.forget(previous.remove());
     }
   }
 
   /** Call this when the browser has disconnected. */
   synchronized void close() {
     looksHere();
-    former.forEach(views::forget);
+    previous.forEach(views::forget);
   }
 
   /**

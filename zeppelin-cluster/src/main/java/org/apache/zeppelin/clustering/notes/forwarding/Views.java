@@ -19,7 +19,7 @@ final class Views {
 
   /**
    * Begins with a random number. After a restart of this server, an owner may still send messages
-   * for browsers of the former process. They must not reach a browser of this process.
+   * for browsers of the previous process. They must not reach a browser of this process.
    */
   private final AtomicLong numbers =
       new AtomicLong(ThreadLocalRandom.current().nextLong(Long.MAX_VALUE / 2));

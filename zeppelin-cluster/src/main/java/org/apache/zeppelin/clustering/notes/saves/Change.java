@@ -24,7 +24,7 @@ public enum Change {
   /** The request adds a revision. Typed text is saved before. */
   REVISION,
 
-  /** The request replaces the note by a revision. A run would save the former note over it. */
+  /** The request replaces the note by a revision. A run would save the previous note over it. */
   RESTORE,
 
   /** The request starts or cancels a run, which saves the note when its status changes. */

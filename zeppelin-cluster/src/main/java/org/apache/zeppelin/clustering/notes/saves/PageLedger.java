@@ -112,7 +112,7 @@ final class PageLedger {
     return newest(rounds, OPEN_PAGES);
   }
 
-  /** Continues the {@link #rounds()} of the former owner. */
+  /** Continues the {@link #rounds()} of the previous owner. */
   synchronized void continueRounds(String text) {
     ENTRY.matcher(text).results().forEach(e -> open(e.group(1), Long.parseLong(e.group(2))));
   }

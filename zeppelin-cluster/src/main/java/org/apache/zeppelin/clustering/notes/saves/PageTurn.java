@@ -98,7 +98,7 @@ public final class PageTurn {
       return ledger.isOpen(page, mark.round) || again();
     }
     if (mark.kind == Mark.Kind.OPEN) {
-      // With the number of a former owner, the page would repeat changes that are saved.
+      // With the number of a previous owner, the page would repeat changes that are saved.
       all.owners.requireConfirmed(noteId);
     }
     leaveTurn = pages.takeTurn();

@@ -91,7 +91,7 @@ public final class RequestContexts {
 
   /**
    * Call this after a change of the note's permissions, before it is acknowledged. A request that
-   * has passed the former check must not get what is written afterwards.
+   * has passed the previous check must not get what is written afterwards.
    *
    * @param millis a client that does not receive its answer must not hold up the change
    * @return false if such a request has not ended in this time
@@ -116,7 +116,7 @@ public final class RequestContexts {
     return server.loaded(noteId).map(note -> pagesOf(note).ledger.rounds()).orElse("");
   }
 
-  /** Lets pages continue the {@link #rounds} of the former owner, without opening the note. */
+  /** Lets pages continue the {@link #rounds} of the previous owner, without opening the note. */
   public void continueRounds(String noteId, String rounds) throws IOException {
     server.loaded(noteId).ifPresent(note -> pagesOf(note).ledger.continueRounds(rounds));
   }

@@ -89,7 +89,8 @@ final class SaveState<A> {
   /**
    * A caller needs a write that begins after this event.
    *
-   * @param source what its write reads; a restored revision shares no write with the former object
+   * @param source what its write reads; a restored revision shares no write with the previous
+   *     object
    */
   void saveAsked(A caller, Object source, Effects<A> effects) {
     queued.put(caller, source);

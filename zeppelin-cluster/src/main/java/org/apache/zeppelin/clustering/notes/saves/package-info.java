@@ -13,7 +13,7 @@
  *       of the change into the note, so that one write has both.
  *   <li>{@link NoteSaver} reports the save to the {@link SaveState} of the note. That lets one
  *       thread write at a time, and answers all whose changes the write contains. The storage
- *       returns when the write is durable, and refuses that of a former owner.
+ *       returns when the write is durable, and refuses that of a previous owner.
  *   <li>At its end, the request saves what Zeppelin has not saved; {@link Change} says what that
  *       can be. Typed text only marks the note as changed, and the next tick saves it.
  *   <li>The state releases the receipt "saved" with the commit that covers the change. If this

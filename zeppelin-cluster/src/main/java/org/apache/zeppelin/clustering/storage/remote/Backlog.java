@@ -53,7 +53,7 @@ final class Backlog {
     Set<String> changed = new TreeSet<>(view.changedSince(seen, Schema.PATHS));
     for (String noteId : changed) {
       Optional<String> path = NoteSync.path(view, noteId).filter(Backlog::isKept);
-      kept.compute(noteId, (id, former) -> path.orElse(null));
+      kept.compute(noteId, (id, previous) -> path.orElse(null));
     }
     changed.addAll(view.changedSince(seen, Schema.CONTENTS));
     changed.addAll(view.changedSince(seen, Schema.COPIED));

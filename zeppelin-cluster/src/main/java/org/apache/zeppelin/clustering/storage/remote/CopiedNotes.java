@@ -34,9 +34,9 @@ public interface CopiedNotes {
   boolean hasText(String noteId, String file) throws IOException;
 
   /**
-   * Replaces the text of a note, and keeps the former one as a revision.
+   * Replaces the text of a note, and keeps the previous one as a revision.
    *
-   * @param digest of the former text, see {@link Stamp#digest}
+   * @param digest of the previous text, see {@link Stamp#digest}
    * @return false if the note has another text, or is in use
    */
   boolean replace(String noteId, String text, String digest) throws IOException;

@@ -125,7 +125,7 @@ final class CopyTerm {
   synchronized OptionalLong compared(String noteId, Optional<String> changed, long nowMillis) {
     failures.remove(noteId);
     conflicts.remove(noteId);
-    outside.compute(noteId, (id, former) -> changed.orElse(null));
+    outside.compute(noteId, (id, previous) -> changed.orElse(null));
     progressMillis = nowMillis;
     doubts.computeIfPresent(
         noteId, (id, doubt) -> nowMillis - doubt.sinceMillis < DOUBT_MILLIS ? doubt : null);

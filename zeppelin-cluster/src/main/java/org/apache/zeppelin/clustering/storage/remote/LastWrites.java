@@ -156,7 +156,7 @@ final class LastWrites {
   }
 
   private boolean copy(String noteId) throws IOException {
-    // The state is read anew, because a fold deletes the segments of a former pointer.
+    // The state is read anew, because a fold deletes the segments of a previous pointer.
     NoteSync sync =
         new NoteSync(sides, sides.metadata.local(), noteId, doubted.getOrDefault(noteId, 0L));
     // A removal leaves no stamp, so a missing file can be that of a removed note.

@@ -226,7 +226,7 @@ final class NoteSync {
     CopyRecord next = new CopyRecord(file.place, file.digest, digest, CopyRecord.DOUBTED);
     LOG.info("Change in the storage taken note={}", noteId);
     while (!commit(Optional.of(next), moved ? List.of(found) : List.of())) {
-      // The revision of the former text is a new version, which the writer can have recorded.
+      // The revision of the previous text is a new version, which the writer can have recorded.
       Optional<Row<CopyRecord>> present = Blocking.await(sides.metadata.row(Schema.COPIED, noteId));
       if (!present.map(Row::value).map(NoteSync::ofFile).equals(record.map(NoteSync::ofFile))) {
         return !moved;
@@ -347,7 +347,7 @@ final class NoteSync {
       case OURS:
         return isUnexplained(file, read);
       case OUTSIDE:
-        return isOfFormerCluster(read);
+        return isOfPreviousCluster(read);
       default:
         return false;
     }
@@ -370,7 +370,7 @@ final class NoteSync {
    * After a restore, a recovery or a take-over, this includes edited files, and those of release
    * 0.4.0.
    */
-  private boolean isOfFormerCluster(String read) {
+  private boolean isOfPreviousCluster(String read) {
     boolean restored = RemoteCopy.hasBegun(view) && !RemoteCopy.isImported(view);
     return (restored || !RecoveryMark.suffix(view).isEmpty() || CopyRecords.isVoid(view, noteId))
         && Stamp.moment(read).filter(moment -> !moment.seenFrom(view).isOurs()).isPresent();

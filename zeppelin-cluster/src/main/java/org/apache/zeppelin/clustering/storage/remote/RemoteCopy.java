@@ -254,7 +254,7 @@ public final class RemoteCopy {
 
   private void beginTerm(MetadataView view, long now) {
     CopyTerm own = new CopyTerm(now);
-    // The former writer can have begun to write any of these notes.
+    // The previous writer can have begun to write any of these notes.
     long until = Standings.writtenUntil(view, Place.COPY);
     backlog.notes().forEach(noteId -> own.doubt(noteId, backlog.places(noteId), until, now));
     open = true;

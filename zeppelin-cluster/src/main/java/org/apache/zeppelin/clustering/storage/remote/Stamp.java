@@ -31,9 +31,9 @@ import org.apache.zeppelin.clustering.storage.transfer.NoteFiles;
  * of that moment, the cluster, the file's name and the text. Zeppelin drops the field when it saves
  * the note, and any other edit, move or copy of the file breaks the hash.
  *
- * <p>If the moment has a life, two words for other clusters follow: the renewal of the owner's mark, which
- * orders the files of successive clusters, and a hash of the text without cluster and path. Pure
- * functions.
+ * <p>If the moment has a life, two words for other clusters follow: the renewal of the owner's
+ * mark, which orders the files of successive clusters, and a hash of the text without cluster and
+ * path. Pure functions.
  */
 public final class Stamp {
 

@@ -120,7 +120,7 @@ public final class StoredFiles {
     Map<String, String> chosen = new HashMap<>();
     for (String noteId : places.keySet()) {
       String stored = NotebookDirectory.storedId(noteId);
-      // A former cluster has given this file another id, and has written its later texts there.
+      // A previous cluster has given this file another id, and has written its later texts there.
       if (stored.equals(noteId) || !places.containsKey(stored)) {
         chosen.put(noteId, newest(noteId));
       }

@@ -28,8 +28,8 @@ import org.apache.zeppelin.clustering.heap.Streamed;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.records.Flag;
 import org.apache.zeppelin.clustering.metadata.state.BackupBatch;
-import org.apache.zeppelin.clustering.outside.Rehearsal;
 import org.apache.zeppelin.clustering.migration.OldBackups;
+import org.apache.zeppelin.clustering.outside.Rehearsal;
 
 /**
  * Puts a backup where a stopped server reads it at its next start. It deletes nothing: what is in
@@ -122,7 +122,7 @@ public final class BackupRestore {
   }
 
   /**
-   * Copies the backup, and only then moves the former data aside.
+   * Copies the backup, and only then moves the previous data aside.
    *
    * @param logins true to bring back logins and API tokens, also those that were ended since
    */
@@ -222,7 +222,7 @@ public final class BackupRestore {
     return NoteFiles.substitutes(backup.resolve(NoteBackup.NOTES));
   }
 
-  /** Only moves the former data aside, for the servers that get the backup from another one. */
+  /** Only moves the previous data aside, for the servers that get the backup from another one. */
   public void empty() throws IOException {
     requireSeparate();
     // Servers can share the directory of notes, to which another one has just restored.

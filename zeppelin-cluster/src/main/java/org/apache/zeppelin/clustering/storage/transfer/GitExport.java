@@ -202,9 +202,9 @@ final class GitExport {
   }
 
   /**
-   * Replaces the former history.
+   * Replaces the previous history.
    *
-   * @param whole false if revisions are missing, which the former history can have
+   * @param whole false if revisions are missing, which the previous history can have
    * @return the checksums of the files, by their names in .git
    */
   Map<String, String> finish(boolean whole) throws IOException {

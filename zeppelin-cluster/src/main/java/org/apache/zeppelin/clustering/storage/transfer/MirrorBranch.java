@@ -305,7 +305,7 @@ public final class MirrorBranch {
     return ref == null ? null : ref.getObjectId();
   }
 
-  /** A crash can leave damaged objects and locks in the former clone. */
+  /** A crash can leave damaged objects and locks in the previous clone. */
   private void create() throws IOException {
     discard();
     Repository created = openClone();

@@ -120,7 +120,7 @@ public final class NoteBackup {
     private List<String> write(List<String> known) throws IOException {
       progress = "Preparing the backup";
       MetadataView view = source.latest();
-      // A recovered cluster can lack what a backup of the former one has.
+      // A recovered cluster can lack what a backup of the previous one has.
       open(store(view).value().getId() + RecoveryMark.suffix(view));
       attempt(view);
       for (int attempt = 2; attempt <= ATTEMPTS && !problems.isEmpty(); attempt++) {
@@ -158,15 +158,15 @@ public final class NoteBackup {
       }
       notes.open(store);
       disk.createDirectory(directory.resolve(CONF));
-      Map<String, String> former =
+      Map<String, String> previous =
           BackupManifest.read(directory).map(manifest -> manifest.files).orElse(Map.of());
-      former.forEach(
+      previous.forEach(
           (name, sum) -> {
             if (NoteFiles.isNote(name)) {
               texts.put(NoteFiles.noteId(name), sum);
             }
           });
-      new BackupManifest(0, List.of(), former).write(directory);
+      new BackupManifest(0, List.of(), previous).write(directory);
     }
 
     private void attempt(MetadataView view) throws IOException {
@@ -321,7 +321,7 @@ public final class NoteBackup {
         progress = "Writing the revisions of note " + number + " of " + paths.size();
         forNote(note.getKey(), () -> addRevisions(git, view, note.getKey(), note.getValue()));
       }
-      // Otherwise the former history stays.
+      // Otherwise the previous history stays.
       if (problems.size() == failed) {
         git.finish(lacks.size() == lacked)
             .forEach((name, sum) -> files.put(NOTES + "/.git/" + name, sum));

@@ -8,17 +8,16 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.content.ImportOrder;
 import org.apache.zeppelin.clustering.metadata.Blocking;
-import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.PathEntry;
+import org.apache.zeppelin.clustering.migration.StorageChange;
 import org.apache.zeppelin.clustering.servers.wire.NoteCopies;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.apache.zeppelin.clustering.migration.StorageChange;
 
 /** Lists the paths of the notes in the metadata. Any thread may call. */
 public final class NotePaths {

@@ -302,7 +302,7 @@ public final class CodeAuthors {
       change.accept(marks);
       String text = marks.text().orElse(null);
       if (!Objects.equals(text, note.getInfo().get(KEY))) {
-        note.getInfo().compute(KEY, (key, former) -> text);
+        note.getInfo().compute(KEY, (key, previous) -> text);
       }
     }
   }

@@ -80,10 +80,10 @@ final class CodeParts {
   void changesSince(CodeParts before, BiConsumer<String, String> changed) {
     parts.forEach(
         (paragraphId, own) -> {
-          Map<String, Object> former = before.parts.getOrDefault(paragraphId, Map.of());
+          Map<String, Object> previous = before.parts.getOrDefault(paragraphId, Map.of());
           own.forEach(
               (part, value) -> {
-                if (!Objects.equals(value, former.get(part))) {
+                if (!Objects.equals(value, previous.get(part))) {
                   changed.accept(paragraphId, part);
                 }
               });

@@ -17,11 +17,10 @@ import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.files.DurableFiles;
 import org.apache.zeppelin.clustering.files.PrivateFiles;
-import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.raft.MetadataServer;
+import org.apache.zeppelin.clustering.migration.OldFormats;
 import org.apache.zeppelin.clustering.storage.transfer.ImportMarker;
 import org.apache.zeppelin.clustering.storage.transfer.NoteFiles;
-import org.apache.zeppelin.clustering.migration.OldFormats;
 
 /**
  * Decides what becomes of the storage that Zeppelin's settings name: the cluster only imports it,

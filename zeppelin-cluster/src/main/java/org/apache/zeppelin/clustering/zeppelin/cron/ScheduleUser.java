@@ -42,7 +42,7 @@ final class ScheduleUser {
   /** Gives the second configuration all parts of the schedule in the first one, also of none. */
   static void copySchedule(Map<String, Object> from, Map<String, Object> to) {
     for (String key : List.of(CRON, USER, ROLES, "releaseresource")) {
-      to.compute(key, (same, former) -> from.get(key));
+      to.compute(key, (same, previous) -> from.get(key));
     }
   }
 

@@ -135,7 +135,7 @@ final class Timetable {
     if (nowMillis < lastMillis - JUMP_MILLIS) {
       rows.clear();
     }
-    long formerMillis = lastMillis;
+    long previousMillis = lastMillis;
     lastMillis = nowMillis;
     rows.keySet().retainAll(schedules.keySet());
     schedules.forEach(
@@ -148,7 +148,7 @@ final class Timetable {
             }
             row = begin(noteId, expression, zone, from);
           } else if (!row.zoneId.equals(zone.getID())) {
-            row = begin(noteId, expression, zone, formerMillis);
+            row = begin(noteId, expression, zone, previousMillis);
           }
           report(noteId, row, nowMillis, due);
         });

@@ -86,7 +86,7 @@ public final class LiveOutput implements MetadataListener {
   private final ThreadLocal<Stream> ofThread = new ThreadLocal<>();
 
   /**
-   * Note, paragraph and former manager of each run whose process got another manager. A paused
+   * Note, paragraph and previous manager of each run whose process got another manager. A paused
    * server forwards the one event of the paragraph that it has received when it resumes.
    */
   private final Map<List<String>, Boolean> overtaken =
@@ -419,7 +419,7 @@ public final class LiveOutput implements MetadataListener {
 
     private void requestOnce() {
       try {
-        // A former owner must not direct the events back to itself.
+        // A previous owner must not direct the events back to itself.
         if (streams.get(key()) == this && owns.test(noteId)) {
           // Returns when the present manager receives the events, and forwards them to this server.
           registry.started(process, noteId, paragraphId, user);

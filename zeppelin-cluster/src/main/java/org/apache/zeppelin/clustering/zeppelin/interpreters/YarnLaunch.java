@@ -33,7 +33,7 @@ public enum YarnLaunch {
   private static final String FORCE_SHUTDOWN = "zeppelin.interpreter.forceShutdown";
   private static final String NOT_FOLLOWED =
       "The cluster neither follows nor kills its applications";
-  private static final String FLINK_FORMER_FILES = "yarn.ship-directories";
+  private static final String FLINK_PREVIOUS_FILES = "yarn.ship-directories";
   private static final String SPARK_FURTHER_FILES = "spark.yarn.dist.files";
 
   final String tagsProperty;
@@ -230,7 +230,7 @@ public enum YarnLaunch {
   private Optional<String> shippedByFlink(Map<String, String> properties, SiteSettings site)
       throws IOException {
     Optional<String> files = ofSite(filesProperty, properties, site);
-    return files.equals(Optional.of("")) ? ofSite(FLINK_FORMER_FILES, properties, site) : files;
+    return files.equals(Optional.of("")) ? ofSite(FLINK_PREVIOUS_FILES, properties, site) : files;
   }
 
   /** The value that Spark or Flink would use. If that is unknown, the module must set none. */

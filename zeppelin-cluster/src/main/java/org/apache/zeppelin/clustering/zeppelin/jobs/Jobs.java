@@ -63,7 +63,7 @@ import org.slf4j.LoggerFactory;
 @TouchesZeppelin("execute the code that was started")
 public final class Jobs {
 
-  /** For a job whose record does not show whether a former owner has sent it. */
+  /** For a job whose record does not show whether a previous owner has sent it. */
   public static final String WAITED =
       "The server on which this paragraph waited was lost. The paragraph has not run, unless it was"
           + " just being started. Check its effects, then run it again.";
@@ -316,7 +316,8 @@ public final class Jobs {
   }
 
   /**
-   * Adds a job that a former owner has sent without a record in the note. The caller must start it.
+   * Adds a job that a previous owner has sent without a record in the note. The caller must start
+   * it.
    *
    * @param id empty to ask for the paragraph's latest job in the process
    * @param group null to let Zeppelin choose it
@@ -469,7 +470,7 @@ public final class Jobs {
   }
 
   /**
-   * Starts the jobs of the note's former owner. They are ahead of all that were added since, but
+   * Starts the jobs of the note's previous owner. They are ahead of all that were added since, but
    * behind the one that its run has sent.
    *
    * @param hasRun true while this server continues a run of the note

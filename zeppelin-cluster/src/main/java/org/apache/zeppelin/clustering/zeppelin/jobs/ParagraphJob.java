@@ -105,7 +105,7 @@ public final class ParagraphJob extends JobRunner {
   private volatile Throwable failure;
 
   /** The status that the end of the job has replaced. */
-  private volatile Job.Status formerStatus;
+  private volatile Job.Status previousStatus;
 
   /** True if the job was cancelled while the paragraph had another, whose result it keeps. */
   private volatile boolean withdrawn;
@@ -128,7 +128,7 @@ public final class ParagraphJob extends JobRunner {
     BrokenHeader.objection(record().code().text()).ifPresent(life::forbid);
   }
 
-  /** A step that a former owner has sent is not in the list yet, and will be first. */
+  /** A step that a previous owner has sent is not in the list yet, and will be first. */
   private boolean isFirst() {
     return list().isShown(life()) || !list().all().contains(life());
   }
@@ -416,7 +416,7 @@ public final class ParagraphJob extends JobRunner {
     return note.isRemoved() || !server.keeps(noteId());
   }
 
-  /** A former owner must neither begin a firing, nor direct the output to itself. */
+  /** A previous owner must neither begin a firing, nor direct the output to itself. */
   public void requireOwner() throws InterpreterException {
     if (!awaitLease()) {
       throw new InterpreterException(Jobs.LEFT);
@@ -536,7 +536,7 @@ public final class ParagraphJob extends JobRunner {
       }
     }
     // Any save that lacks the record of the job must have its status.
-    formerStatus = shown.getStatus();
+    previousStatus = shown.getStatus();
     shown.setStatusWithoutNotification(statusOf(outcome));
   }
 
@@ -571,12 +571,12 @@ public final class ParagraphJob extends JobRunner {
   @Override
   protected void showEnd(Outcome outcome) {
     Job.Status status = statusOf(outcome);
-    // Pages must not show the refusal of a former owner: the next one executes the job.
+    // Pages must not show the refusal of a previous owner: the next one executes the job.
     boolean shows = !withdrawn && (life().wasSent() || !isLost());
     try {
       // Zeppelin shows no second failure to find the interpreter either.
-      if (shows && (formerStatus != status || failure == null) && server.listener() != null) {
-        server.listener().onStatusChange(shown, formerStatus, status);
+      if (shows && (previousStatus != status || failure == null) && server.listener() != null) {
+        server.listener().onStatusChange(shown, previousStatus, status);
       }
     } finally {
       if (!list().isSaved()) {

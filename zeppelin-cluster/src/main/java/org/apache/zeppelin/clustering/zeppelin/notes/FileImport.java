@@ -412,7 +412,7 @@ public final class FileImport implements ClusterActions.Import {
     String noteId = call.getNoteId();
     member.localNotes().save(noteId);
     // Empty if the note cannot be loaded.
-    Optional<Note> former = member.localNotes().inMemory(noteId);
+    Optional<Note> previous = member.localNotes().inMemory(noteId);
     String path = notes.getNotesInfo().get(noteId);
     if (path == null) {
       throw new IOException("There is no note " + noteId);
@@ -420,26 +420,26 @@ public final class FileImport implements ClusterActions.Import {
     String text = new String(call.getBody(), UTF_8);
     JsonObject seen = GSON.fromJson(text, JsonObject.class).getAsJsonObject(FORMER_SCHEDULE);
     if (seen != null
-        && former.isPresent()
-        && !new NoteSchedule(seen).equals(FileFacts.schedule(former.get()))) {
+        && previous.isPresent()
+        && !new NoteSchedule(seen).equals(FileFacts.schedule(previous.get()))) {
       throw new IOException("A user has just changed the schedule of the note. Try again");
     }
     Note note = parse(noteId, path, text);
     if (call.getMethod().equals(LOCKING)) {
       member.lock(noteId);
     }
-    store(note, former, VersionCause.IMPORT, call.getUser());
+    store(note, previous, VersionCause.IMPORT, call.getUser());
     imported(note, call.getUser(), false);
   }
 
-  private void store(Note note, Optional<Note> former, VersionCause cause, String user)
+  private void store(Note note, Optional<Note> previous, VersionCause cause, String user)
       throws IOException {
     // Unlike the automatic version, this never expires, and reaches the Git mirror.
     String revision = cause == VersionCause.RELOAD ? "Before reload" : "Before import";
     String noteId = note.getId();
     storage.checkpoint(noteId, note.getPath(), revision, AuthenticationInfo.ANONYMOUS);
-    // Nothing may save the former object over the new text.
-    former.ifPresent(old -> old.setRemoved(true));
+    // Nothing may save the previous object over the new text.
+    previous.ifPresent(old -> old.setRemoved(true));
     Runnable withdraw = storage.announce(noteId, cause, user);
     try {
       member.saver().save(noteId, note, () -> storage.save(note, AuthenticationInfo.ANONYMOUS));
@@ -451,7 +451,7 @@ public final class FileImport implements ClusterActions.Import {
 
   private void reload(String noteId) throws IOException {
     try {
-      // A follower can apply its own save later, and would read the former text.
+      // A follower can apply its own save later, and would read the previous text.
       Blocking.await(metadata.row(Schema.CONTENTS, noteId));
       member.localNotes().reload(noteId);
     } catch (IOException | RuntimeException e) {

@@ -139,7 +139,7 @@ final class ImportConflicts {
     if (other.isPresent()) {
       return other.get().checksum().equals(own.sum);
     }
-    // The import is complete, or a former release has imported the note.
+    // The import is complete, or an earlier release has imported the note.
     if (own.note.isEmpty()) {
       return false;
     }

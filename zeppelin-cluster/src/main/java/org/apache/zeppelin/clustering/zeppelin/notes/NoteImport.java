@@ -26,6 +26,8 @@ import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.metadata.wire.StoreEntry;
+import org.apache.zeppelin.clustering.migration.SharedImport;
+import org.apache.zeppelin.clustering.migration.StorageChange;
 import org.apache.zeppelin.clustering.notes.NoteClaimer;
 import org.apache.zeppelin.clustering.reconcile.Task;
 import org.apache.zeppelin.clustering.servers.Servers;
@@ -35,8 +37,6 @@ import org.apache.zeppelin.clustering.words.Words;
 import org.apache.zeppelin.notebook.NoteInfo;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.apache.zeppelin.clustering.migration.StorageChange;
-import org.apache.zeppelin.clustering.migration.SharedImport;
 
 /**
  * Copies the notes of the storage that Zeppelin's settings name to the disks of the servers. All
@@ -136,7 +136,8 @@ public final class NoteImport {
     this.schedules = schedules;
     this.conflicts = new ImportConflicts(metadata, servers.id(), storage, former);
     this.copier = new NoteCopier(metadata, storage, claimer, former, conflicts, report);
-    this.shared = new SharedImport(metadata, servers::requireSession, new ChangeSource(storage, former));
+    this.shared =
+        new SharedImport(metadata, servers::requireSession, new ChangeSource(storage, former));
   }
 
   /**

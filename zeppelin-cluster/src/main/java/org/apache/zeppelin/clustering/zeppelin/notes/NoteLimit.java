@@ -79,8 +79,8 @@ public final class NoteLimit {
    */
   public void keepRoom(Paragraph paragraph) {
     if (!isUnfinished(paragraph)) {
-      NoteSize former = NoteSize.of(paragraph.getReturn());
-      cleared.compute(paragraph, (any, older) -> former.bytes() > SMALL_BYTES ? former : null);
+      NoteSize previous = NoteSize.of(paragraph.getReturn());
+      cleared.compute(paragraph, (any, older) -> previous.bytes() > SMALL_BYTES ? previous : null);
     }
   }
 
@@ -90,12 +90,12 @@ public final class NoteLimit {
 
   /** The room that is kept for a paragraph, beyond the output that it has so far. */
   private NoteSize kept(Paragraph paragraph) {
-    NoteSize former = cleared.get(paragraph);
-    if (former == null || !isUnfinished(paragraph)) {
+    NoteSize previous = cleared.get(paragraph);
+    if (previous == null || !isUnfinished(paragraph)) {
       return NoteSize.ZERO;
     }
     NoteSize present = NoteSize.of(paragraph.getReturn());
-    return former.bytes() > present.bytes() ? former.minus(present) : NoteSize.ZERO;
+    return previous.bytes() > present.bytes() ? previous.minus(present) : NoteSize.ZERO;
   }
 
   /** The room that is kept for all paragraphs of a note. */

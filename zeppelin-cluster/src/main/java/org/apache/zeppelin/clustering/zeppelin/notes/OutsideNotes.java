@@ -15,6 +15,7 @@ import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
+import org.apache.zeppelin.clustering.migration.StorageChange;
 import org.apache.zeppelin.clustering.notes.NoteClaimer;
 import org.apache.zeppelin.clustering.storage.OwnStorage;
 import org.apache.zeppelin.clustering.storage.remote.CopiedNotes;
@@ -22,7 +23,6 @@ import org.apache.zeppelin.clustering.zeppelin.release.NoteBytes;
 import org.apache.zeppelin.clustering.zeppelin.release.NoteLoads;
 import org.apache.zeppelin.clustering.zeppelin.release.UnloadableNoteException;
 import org.apache.zeppelin.notebook.Note;
-import org.apache.zeppelin.clustering.migration.StorageChange;
 
 /** Reads the notes for the copy in a remote storage, and takes texts from there. Thread-safe. */
 @TouchesZeppelin("keep a copy of the notes in a remote storage")

@@ -112,13 +112,13 @@ public final class TreeActions {
   }
 
   public void moveNote(String noteId, String to, AuthenticationInfo user) throws IOException {
-    Optional<String> former = local.path(noteId);
+    Optional<String> previous = local.path(noteId);
     move(noteId, to);
     try {
       Optional<Note> note = member.owned(noteId);
       // The text of a note contains its name.
       if (note.isPresent()
-          && !former
+          && !previous
               .map(ZeppelinTree::name)
               .equals(Optional.of(ZeppelinTree.name(local.place(note.get()))))) {
         member.save(note.get(), user);

@@ -61,10 +61,10 @@ final class PageParagraph {
   /** Applies this content. Returns what takes it back, unless the paragraph has changed again. */
   @SuppressWarnings("ReferenceEquality") // A later request can save an equal text or equal values.
   Runnable applyForNow(Paragraph paragraph) {
-    String formerText = paragraph.getText();
-    String formerTitle = paragraph.getTitle();
-    Map<String, Object> formerParams = paragraph.settings.getParams();
-    Map<String, Object> formerConfig = new HashMap<>(paragraph.getConfig());
+    String previousText = paragraph.getText();
+    String previousTitle = paragraph.getTitle();
+    Map<String, Object> previousParams = paragraph.settings.getParams();
+    Map<String, Object> previousConfig = new HashMap<>(paragraph.getConfig());
     applyTo(paragraph);
     Map<String, Object> appliedParams = paragraph.settings.getParams();
     Map<String, Object> appliedConfig = new HashMap<>(paragraph.getConfig());
@@ -73,10 +73,10 @@ final class PageParagraph {
           && paragraph.getText() == text
           && paragraph.settings.getParams() == appliedParams
           && paragraph.getConfig().equals(appliedConfig)) {
-        paragraph.setText(formerText);
-        paragraph.setTitle(formerTitle);
-        paragraph.settings.setParams(formerParams);
-        paragraph.setConfig(formerConfig);
+        paragraph.setText(previousText);
+        paragraph.setTitle(previousTitle);
+        paragraph.settings.setParams(previousParams);
+        paragraph.setConfig(previousConfig);
       }
     };
   }

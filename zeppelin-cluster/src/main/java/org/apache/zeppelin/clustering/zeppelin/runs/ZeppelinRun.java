@@ -173,7 +173,7 @@ public final class ZeppelinRun implements LocalRun {
         .forEach(this::takeResult);
   }
 
-  /** Prepares a run that a former owner has promised to a page. */
+  /** Prepares a run that a previous owner has promised to a page. */
   void promised(RunCode saved) {
     code = saved;
     saved.requested().forEach(this::add);
@@ -181,9 +181,9 @@ public final class ZeppelinRun implements LocalRun {
 
   /** Pages must know the values, or they would take them for the change of a colleague. */
   private void setValues(Paragraph paragraph, Map<String, Object> values) {
-    Map<String, Object> former = paragraph.settings.getParams();
+    Map<String, Object> previous = paragraph.settings.getParams();
     paragraph.settings.setParams(values);
-    if (!former.equals(values) && !note.isPersonalizedMode() && !lost()) {
+    if (!previous.equals(values) && !note.isPersonalizedMode() && !lost()) {
       runs.showToScripts(paragraph);
     }
   }
@@ -634,7 +634,7 @@ public final class ZeppelinRun implements LocalRun {
 
   @Override
   public void conclude(Run ended, RunDriver control) {
-    // Otherwise a former driver has done this.
+    // Otherwise a previous driver has done this.
     if (begun) {
       runs.recovery().showEnd(note, ended, List.copyOf(paragraphIds), code);
       if (awaitSaved(control)) {
@@ -743,7 +743,7 @@ public final class ZeppelinRun implements LocalRun {
       return cancelled.contains(job.life()) && setup.mode != RunSetup.Mode.CALL && !isPersonal();
     }
 
-    /** True unless a former owner has sent the paragraph, and has committed that. */
+    /** True unless a previous owner has sent the paragraph, and has committed that. */
     public boolean commits() {
       return !job.life().isContinued();
     }
@@ -786,13 +786,13 @@ public final class ZeppelinRun implements LocalRun {
     }
 
     private Step await() {
-      Map<String, Object> former = paragraph.settings.getParams();
+      Map<String, Object> previous = paragraph.settings.getParams();
       boolean whole = setup.mode == RunSetup.Mode.NOTE;
       boolean passed = whole && job.interpreter().isEmpty();
       if (whole) {
         // As in Zeppelin, such a run does not wait for the paragraphs of other notes.
         job.life().skipQueue();
-        code.lend(paragraph.getId(), () -> ownValues(former));
+        code.lend(paragraph.getId(), () -> ownValues(previous));
       }
       if (!parameters.given.isEmpty()) {
         paragraph.settings.setParams(parameters.given);
@@ -811,7 +811,7 @@ public final class ZeppelinRun implements LocalRun {
         job.life().forbid("The paragraph was not run: its run has ended or left this server.");
         runs.executions().remove(note.getId(), this);
         if (whole) {
-          setValues(paragraph, ownValues(former));
+          setValues(paragraph, ownValues(previous));
           code.giveBack(paragraph.getId());
         }
         takeResult(paragraph);
@@ -820,10 +820,10 @@ public final class ZeppelinRun implements LocalRun {
     }
 
     /** The form values without those of the run, but with any that a user has chosen meanwhile. */
-    private Map<String, Object> ownValues(Map<String, Object> former) {
+    private Map<String, Object> ownValues(Map<String, Object> previous) {
       Map<String, Object> ofRun =
           job.started() == null ? parameters.given : job.started().settings.getParams();
-      return Code.join(ofRun, former, paragraph.settings.getParams());
+      return Code.join(ofRun, previous, paragraph.settings.getParams());
     }
 
     /** Returns before the end of the job if the run leaves or gives up. */

@@ -291,7 +291,7 @@ public final class ZeppelinRuns implements LocalRuns {
     return new ZeppelinRun(this, note, run, user, setup, false);
   }
 
-  /** Starts the run that a page has got its receipt for, if the former owner has not. */
+  /** Starts the run that a page has got its receipt for, if the previous owner has not. */
   public void startPromised(Note note) {
     JobList list = jobs().listOf(note);
     list.takeInheritedRuns()

@@ -39,6 +39,8 @@ import org.apache.zeppelin.clustering.metadata.raft.MetadataServer;
 import org.apache.zeppelin.clustering.metadata.raft.RaftMetadata;
 import org.apache.zeppelin.clustering.metadata.retry.RetryQueue;
 import org.apache.zeppelin.clustering.metrics.OperationMetrics;
+import org.apache.zeppelin.clustering.migration.OldFormats;
+import org.apache.zeppelin.clustering.migration.StorageChange;
 import org.apache.zeppelin.clustering.notes.SharedDirectoryCheck;
 import org.apache.zeppelin.clustering.probe.ConnectProbe;
 import org.apache.zeppelin.clustering.rpc.DeferredService;
@@ -69,8 +71,6 @@ import org.apache.zeppelin.clustering.zeppelin.config.ComparedSettings;
 import org.apache.zeppelin.clustering.zeppelin.release.Releases;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.apache.zeppelin.clustering.migration.OldFormats;
-import org.apache.zeppelin.clustering.migration.StorageChange;
 
 /**
  * Creates, starts and closes the services that a server needs before Zeppelin is ready: metadata,

@@ -134,7 +134,7 @@ final class Warmer {
     return false;
   }
 
-  /** Also drops the wish, unless it only waits for the end of the former process. */
+  /** Also drops the wish, unless it only waits for the end of the previous process. */
   private boolean mustNotStart(Wish wish) {
     MetadataView view = metadata.local();
     long version = wish.request().settingVersion();

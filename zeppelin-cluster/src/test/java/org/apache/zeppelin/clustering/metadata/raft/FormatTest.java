@@ -26,9 +26,9 @@ import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
+import org.apache.zeppelin.clustering.migration.OldFormats;
 import org.junit.Test;
 import org.junit.experimental.categories.Category;
-import org.apache.zeppelin.clustering.migration.OldFormats;
 
 /** Tests clusters whose servers support different formats of the log, as during an upgrade. */
 public class FormatTest extends StorageServers {

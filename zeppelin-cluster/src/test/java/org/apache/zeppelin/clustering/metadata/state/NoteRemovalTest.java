@@ -25,10 +25,10 @@ import org.apache.zeppelin.clustering.metadata.wire.NoteEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ParagraphUsersEntry;
 import org.apache.zeppelin.clustering.metadata.wire.TreeCommand;
 import org.apache.zeppelin.clustering.metadata.wire.TreeStep;
+import org.apache.zeppelin.clustering.migration.OldFormats;
 import org.junit.Test;
 import org.junit.runner.RunWith;
 import org.junit.runners.Parameterized;
-import org.apache.zeppelin.clustering.migration.OldFormats;
 
 /**
  * Tests what the state machine deletes and reports, in the formats of 0.4.0 and in the next ones.

@@ -7,14 +7,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.apache.zeppelin.clustering.fixtures.Sample;
-import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.Lineage;
 import org.apache.zeppelin.clustering.metadata.wire.Entry;
 import org.apache.zeppelin.clustering.metadata.wire.EntryValue;
 import org.apache.zeppelin.clustering.metadata.wire.NoteEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
-import org.junit.Test;
 import org.apache.zeppelin.clustering.migration.OldFormats;
+import org.junit.Test;
 
 /** Compares the maintained numbers of processes with a count of all entries. */
 public class ProcessCountsTest {

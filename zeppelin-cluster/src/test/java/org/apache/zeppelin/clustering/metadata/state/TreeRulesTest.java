@@ -34,10 +34,10 @@ import org.apache.zeppelin.clustering.metadata.wire.ResultCode;
 import org.apache.zeppelin.clustering.metadata.wire.TreeCommand;
 import org.apache.zeppelin.clustering.metadata.wire.TreeRefusal;
 import org.apache.zeppelin.clustering.metadata.wire.TreeStep;
+import org.apache.zeppelin.clustering.migration.OldFormats;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
-import org.apache.zeppelin.clustering.migration.OldFormats;
 
 /** Tests the commands of the tree of notes, in the formats of both storages. */
 public class TreeRulesTest {

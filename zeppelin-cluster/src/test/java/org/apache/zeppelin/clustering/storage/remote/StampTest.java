@@ -15,10 +15,10 @@ import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.migration.OldFormats;
 import org.apache.zeppelin.clustering.outside.Moment;
 import org.apache.zeppelin.clustering.storage.remote.CopyRule.Origin;
 import org.junit.Test;
-import org.apache.zeppelin.clustering.migration.OldFormats;
 
 /** Who has written a file, as a later reader finds it. */
 public class StampTest {

@@ -6,10 +6,9 @@ import static org.junit.Assert.assertEquals;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
-import org.junit.Test;
 import org.apache.zeppelin.clustering.migration.OldFormats;
+import org.junit.Test;
 
 /** Tests which notes a user must own to change a folder. */
 public class FolderChangeTest {

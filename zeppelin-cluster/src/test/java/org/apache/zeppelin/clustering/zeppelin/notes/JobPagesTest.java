@@ -24,9 +24,9 @@ import java.util.Set;
 import java.util.function.Function;
 import org.apache.zeppelin.clustering.access.Right;
 import org.apache.zeppelin.clustering.config.Config;
-import org.apache.zeppelin.clustering.metadata.Format;
 import org.apache.zeppelin.clustering.metadata.InMemoryMetadata;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
+import org.apache.zeppelin.clustering.migration.OldFormats;
 import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.zeppelin.access.NoteRights;
 import org.apache.zeppelin.clustering.zeppelin.browsers.Subscriptions;
@@ -38,7 +38,6 @@ import org.apache.zeppelin.service.ServiceContext;
 import org.apache.zeppelin.service.SimpleServiceCallback;
 import org.apache.zeppelin.user.AuthenticationInfo;
 import org.junit.Test;
-import org.apache.zeppelin.clustering.migration.OldFormats;
 
 public class JobPagesTest {
 
