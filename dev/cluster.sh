@@ -336,7 +336,8 @@ answers() {
     printf 'GET /api/version HTTP/1.0\r\nHost: %s:%d\r\n\r\n' "$(host "$1")" \
       "$(http_port "$1")" >&3
     IFS= read -r -t 2 line <&3 || exit 1
-    [[ $line =~ ^HTTP/1\.[01]\ (2|30|401|403) ]]
+    # A server that lacks the logins of the others has started, and refuses everything.
+    [[ $line =~ ^HTTP/1\.[01]\ (2|30|401|403) ]] || timeout 2 grep -q 'has no conf/shiro.ini' <&3
   ) 2>/dev/null
 }
 

@@ -121,4 +121,17 @@ public interface ClusterNotes {
 
   /** Returns true if the progress of a paragraph is not for all users, and has been sent. */
   boolean narrowsProgress(Paragraph paragraph, int percent);
+
+  /** True if the copy of the paragraph for its user has a job, and so a status of its own. */
+  boolean keepsUserStatus(Paragraph shared);
+
+  /**
+   * Called before Zeppelin resets the paragraphs of a note that it has parsed.
+   *
+   * @return what to do afterwards; null for nothing
+   */
+  Runnable reads(Note note);
+
+  /** True while the calling thread reads a note in order to continue its running paragraphs. */
+  boolean keepsRunning();
 }

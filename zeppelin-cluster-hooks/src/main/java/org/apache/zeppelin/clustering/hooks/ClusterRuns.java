@@ -99,9 +99,6 @@ public interface ClusterRuns {
   /** Replaces {@code Paragraph.execute}. */
   boolean execute(Paragraph paragraph, String session, boolean blocking);
 
-  /** True if the copy of the paragraph for its user has a job, and so a status of its own. */
-  boolean keepsUserStatus(Paragraph shared);
-
   /** True if the request of the calling thread starts a paragraph. */
   boolean handlesStart();
 
@@ -175,14 +172,4 @@ public interface ClusterRuns {
    * @return true when the module cleans up instead
    */
   boolean noteRemoved(InterpreterSettingManager interpreters, Note note, AuthenticationInfo user);
-
-  /**
-   * Called before Zeppelin resets the paragraphs of a note that it has parsed.
-   *
-   * @return what to do afterwards; null for nothing
-   */
-  Runnable reads(Note note);
-
-  /** True while the calling thread reads a note in order to continue its running paragraphs. */
-  boolean keepsRunning();
 }

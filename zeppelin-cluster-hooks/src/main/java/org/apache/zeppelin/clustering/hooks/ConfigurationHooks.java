@@ -52,7 +52,7 @@ final class ConfigurationHooks {
     @Advice.OnMethodExit(suppress = NoClassDefFoundError.class)
     static void exit(@Advice.Return(readOnly = false) boolean enabled) {
       if (ClusterHooks.cluster() != null) {
-        enabled = ClusterHooks.cluster().runs().keepsRunning();
+        enabled = ClusterHooks.cluster().notes().keepsRunning();
       }
     }
   }

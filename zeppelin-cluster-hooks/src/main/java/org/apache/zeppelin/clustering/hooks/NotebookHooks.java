@@ -230,7 +230,7 @@ final class NotebookHooks {
     @Advice.OnMethodEnter
     static Runnable enter(@Advice.This Note note) {
       Cluster cluster = ClusterHooks.cluster();
-      return cluster == null ? null : cluster.runs().reads(note);
+      return cluster == null ? null : cluster.notes().reads(note);
     }
 
     @Advice.OnMethodExit
@@ -258,7 +258,7 @@ final class NotebookHooks {
     @Advice.OnMethodEnter(skipOn = Advice.OnNonDefaultValue.class)
     static boolean enter(@Advice.This Paragraph paragraph) {
       Cluster cluster = ClusterHooks.cluster();
-      return cluster != null && cluster.runs().keepsUserStatus(paragraph);
+      return cluster != null && cluster.notes().keepsUserStatus(paragraph);
     }
   }
 

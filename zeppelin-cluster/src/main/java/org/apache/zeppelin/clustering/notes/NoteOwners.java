@@ -102,6 +102,12 @@ public final class NoteOwners implements AutoCloseable {
     return claims.keeps(noteId);
   }
 
+  /** A lapsed lease, or a release of the note that fails, is no loss. */
+  public boolean hasLost(String noteId) {
+    return !keeps(noteId)
+        && (servers.session().isEmpty() || known(noteId).filter(self()::equals).isEmpty());
+  }
+
   /** Ids of the notes that this server has claimed. */
   public List<String> owned() {
     return claims.notes();

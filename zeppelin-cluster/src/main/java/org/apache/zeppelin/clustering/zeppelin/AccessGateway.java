@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -39,18 +38,12 @@ final class AccessGateway implements ClusterAccess {
   private final ZeppelinPermissions permissions;
   private final ZeppelinCredentials credentials = new ZeppelinCredentials();
   private final Supplier<ClusterMember> joined;
-  private final BooleanSupplier noCredentialsNeeded;
 
   /**
    * @param joined waits until this server has joined the cluster
-   * @param noCredentialsNeeded see {@link ParagraphRuns#needsNoCredentialsNow}
    */
   AccessGateway(
-      ZeppelinRelease zeppelin,
-      StricterSettings stricter,
-      Supplier<ClusterMember> joined,
-      BooleanSupplier noCredentialsNeeded) {
-    this.noCredentialsNeeded = noCredentialsNeeded;
+      ZeppelinRelease zeppelin, StricterSettings stricter, Supplier<ClusterMember> joined) {
     this.permissions = new ZeppelinPermissions(zeppelin);
     this.joined = joined;
     this.stricter = stricter;
@@ -193,7 +186,9 @@ final class AccessGateway implements ClusterAccess {
       return null;
     }
     // Not empty ones: paragraphs that run at the same time can share the object that gets them.
-    return noCredentialsNeeded.getAsBoolean() ? gateway.at(user, 0) : gateway.get(user);
+    return member().paragraphRuns().needsNoCredentialsNow()
+        ? gateway.at(user, 0)
+        : gateway.get(user);
   }
 
   @Override

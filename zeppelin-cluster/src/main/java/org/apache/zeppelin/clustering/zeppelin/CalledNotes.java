@@ -3,30 +3,29 @@ package org.apache.zeppelin.clustering.zeppelin;
 
 import java.io.IOException;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
 import org.apache.zeppelin.clustering.zeppelin.events.EventGateway;
 
 /** Finds the owners of notes for the calls of interpreter processes. Any thread may call. */
 final class CalledNotes implements EventGateway.Owners {
-  private final Supplier<OpenNotes> notes;
+  private final OpenNotes notes;
 
-  CalledNotes(Supplier<OpenNotes> notes) {
+  CalledNotes(OpenNotes notes) {
     this.notes = notes;
   }
 
   @Override
   public Optional<String> other(String noteId, boolean certain) throws IOException {
-    return notes.get().owners().otherOwner(noteId, certain);
+    return notes.owners().otherOwner(noteId, certain);
   }
 
   @Override
   public Optional<String> keep(String noteId) throws IOException {
-    return notes.get().beginCall(noteId);
+    return notes.beginCall(noteId);
   }
 
   @Override
   public void endKeeping() {
-    notes.get().endUseByRequest();
+    notes.endUseByRequest();
   }
 }

@@ -2,16 +2,16 @@
 package org.apache.zeppelin.clustering.zeppelin;
 
 import java.util.Optional;
+import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.drain.Draining;
-import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
-import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
-import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.notes.NoteReport;
 import org.apache.zeppelin.clustering.notes.forwarding.BackupSaves;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
 import org.apache.zeppelin.clustering.notes.saves.NoteSaver;
 import org.apache.zeppelin.clustering.notes.saves.RequestContexts;
+import org.apache.zeppelin.clustering.rpc.wire.RestAnswer;
+import org.apache.zeppelin.clustering.rpc.wire.RestCall;
 import org.apache.zeppelin.clustering.runs.RunCoordinator;
 import org.apache.zeppelin.clustering.runs.Runs;
 import org.apache.zeppelin.clustering.runs.report.Outbox;
@@ -20,16 +20,17 @@ import org.apache.zeppelin.clustering.storage.remote.RemoteCopy;
 import org.apache.zeppelin.clustering.threads.Parts;
 import org.apache.zeppelin.clustering.zeppelin.browsers.Broadcasts;
 import org.apache.zeppelin.clustering.zeppelin.browsers.Browsers;
+import org.apache.zeppelin.clustering.zeppelin.browsers.IdleNotices;
 import org.apache.zeppelin.clustering.zeppelin.browsers.MessageRouter;
-import org.apache.zeppelin.clustering.zeppelin.browsers.ParagraphNotices;
-import org.apache.zeppelin.clustering.zeppelin.browsers.Subscriptions;
 import org.apache.zeppelin.clustering.zeppelin.cron.ScheduledNotes;
-import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinProcesses;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.ParagraphSends;
+import org.apache.zeppelin.clustering.zeppelin.jobs.Jobs;
 import org.apache.zeppelin.clustering.zeppelin.notes.FileImport;
 import org.apache.zeppelin.clustering.zeppelin.notes.JobPages;
 import org.apache.zeppelin.clustering.zeppelin.notes.NoteCleanup;
 import org.apache.zeppelin.clustering.zeppelin.notes.NoteLimit;
 import org.apache.zeppelin.clustering.zeppelin.notes.Recovery;
+import org.apache.zeppelin.clustering.zeppelin.notes.RestGateway;
 import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinNotes;
 import org.apache.zeppelin.clustering.zeppelin.release.Releases;
 import org.apache.zeppelin.clustering.zeppelin.runs.ZeppelinRuns;
@@ -39,34 +40,32 @@ import org.apache.zeppelin.clustering.zeppelin.warm.Warming;
 import org.apache.zeppelin.socket.NotebookServer;
 
 /**
- * The parts that need Zeppelin's notebook and interpreter settings. They start from the top of the
- * constructor's list, and close from its end. {@link MemberFactory} has their arguments.
+ * The parts that need Zeppelin's notebook and interpreter settings. The constructor builds them in
+ * phases, each from earlier ones, and then lists the order of their start. They close in the
+ * reverse order. {@link MemberFactory} has their arguments.
  */
 @TouchesZeppelin("put the module together from what Zeppelin has made")
-final class ClusterMember {
+final class ClusterMember implements MemberNotes.Later {
 
   private static final long LAST_SAVES_MILLIS = 5_000;
 
   private final Parts parts = new Parts();
   private final ClusterServices services;
   private final Optional<Outbox> webhook;
+  private final RestGateway rest;
+  private final MemberNotes notes;
   private final MemberInterpreters interpreters;
   private final MemberTree tree;
-  private final MemberPages pages;
   private final ZeppelinRuns noteRuns;
   private final Recovery recovery;
-  private final ZeppelinNotes localNotes;
-  private final OpenNotes openNotes;
   private final Broadcasts broadcasts;
   private final MemberAccess access;
   private final NoteLists lists;
-  private final NoteCleanup cleanup;
   private final RunCounts runCounts;
   private final ScheduledNotes cron;
   private final JobPages jobs;
   private final SearchPages search;
   private final NoteLimit noteLimit;
-  private final NoteSaver saver;
   private final MemberRequests requests;
   private final RequestContexts contexts;
   private final BackupSaves backupSaves;
@@ -74,75 +73,123 @@ final class ClusterMember {
   private final MemberHistory history;
   private final Warming warming;
   private final MessageRouter messages;
+  private final ParagraphRuns paragraphRuns;
+  private final RenamedUsers renamedUsers;
 
   ClusterMember(ClusterServices services, MemberFactory make) {
     this.services = services;
     noteLimit = make.noteLimit();
-    parts.onClose(services.servers()::close);
+    rest = make.rest();
     webhook = make.webhook();
-    webhook.ifPresent(outbox -> parts.add(outbox, Outbox::start, Outbox::close));
-    interpreters =
-        parts.add(make.interpreters(), MemberInterpreters::start, MemberInterpreters::close);
-    tree = parts.add(make.tree(), MemberTree::start, MemberTree::close);
-    pages = parts.add(make.pages(interpreters), MemberPages::start, MemberPages::close);
-    noteRuns = make.noteRuns();
-    recovery = make.recovery(interpreters, noteRuns);
-    localNotes = make.localNotes(tree, pages.browsers, recovery);
-    openNotes =
-        parts.add(make.openNotes(localNotes, pages.browsers), OpenNotes::start, OpenNotes::close);
-    broadcasts = new Broadcasts(pages.browsers::isRemote, openNotes::sendTogether);
-    parts.onClose(
-        localNotes.repeatLoads(services.servers().reconciler(), openNotes.owners()::keeps)::close);
-    access =
-        parts.add(
-            make.access(openNotes, pages.subscriptions), MemberAccess::start, MemberAccess::close);
-    lists = new NoteLists(services, tree, access, make::knownNames, interpreters::notebookServer);
 
-    parts.onClose(interpreters.closer()::closeAll);
-    cleanup = parts.add(new NoteCleanup(), NoteCleanup::close);
-    parts.add(noteRuns.coordinator(), RunCoordinator::start, RunCoordinator::close);
-    parts.add(make.lockedOutWork(noteRuns), LockedOutWork::start, LockedOutWork::close);
+    // Notes
+    notes = make.notes(this);
+    MemberPages pages = notes.pages;
+    broadcasts = new Broadcasts(pages.browsers::isRemote, notes.open::sendTogether);
+    history = make.history(notes);
+    search = make.search(notes);
+    jobs = make.jobs(notes);
+    backupSaves = make.backupSaves(notes.saver);
+
+    // Processes, jobs and runs
+    interpreters = make.interpreters(notes.open);
+    IdleNotices idleNotices = new IdleNotices(interpreters.idle().records(), pages.subscriptions);
+    ParagraphSends sends =
+        new ParagraphSends(interpreters.paragraph, interpreters.processes()::prepare);
+    Jobs paragraphJobs = make.paragraphJobs(notes, interpreters, sends);
+    noteRuns =
+        make.noteRuns(
+            new MemberRuns(
+                rest,
+                notes,
+                interpreters,
+                history,
+                paragraphJobs,
+                this::recovery,
+                () -> cron().schedules()));
     runCounts = new RunCounts(noteRuns.coordinator());
     webhook.ifPresent(outbox -> outbox.follow(noteRuns.coordinator()));
-    cron = parts.add(make.cron(openNotes, noteRuns), ScheduledNotes::start, ScheduledNotes::close);
-    jobs = parts.add(make.jobs(localNotes, openNotes, pages.subscriptions), JobPages::close);
-    search = parts.add(make.search(openNotes, tree), SearchPages::start, SearchPages::close);
+    cron = make.cron(notes.open, noteRuns);
+    warming = make.warming(interpreters, notes, noteRuns);
+    NoteCleanup cleanup = new NoteCleanup();
 
-    saver = parts.add(make.saver(openNotes, localNotes), NoteSaver::start, NoteSaver::close);
-    make.connect(tree, openNotes, saver);
-    requests = new MemberRequests(services, localNotes, pages.browsers, cron, saver, make.rights());
-    contexts = new RequestContexts(openNotes.owners(), localNotes, saver, requests);
-    backupSaves = make.backupSaves(saver);
-    imports = make.imports();
-    history = parts.add(make.history(this), MemberHistory::start, MemberHistory::close);
+    // Requests of users
+    requests =
+        new MemberRequests(services, notes.local, pages.browsers, cron, notes.saver, make.rights());
+    contexts = new RequestContexts(notes.open.owners(), notes.local, notes.saver, requests);
+    recovery = make.recovery(paragraphJobs, interpreters, noteRuns, requests, search);
+    access =
+        make.access(
+            notes,
+            new MemberSharing(notes, contexts, history),
+            rights -> lists().showNotes(rights));
+    lists = new NoteLists(services, notes.follower, access, make::knownNames, pages::server);
+    tree = make.tree(notes, access);
+    imports = make.imports(notes, tree, access, search, cron);
+    renamedUsers = make.renamedUsers(notes, cron, history, access);
+    messages =
+        make.messages(interpreters, pages, notes.open, contexts, warming, idleNotices, lists);
+    paragraphRuns =
+        new ParagraphRuns(
+            interpreters.paragraph,
+            sends,
+            paragraphJobs,
+            interpreters,
+            noteRuns,
+            contexts,
+            cron,
+            warming,
+            access,
+            pages.paragraphNotices,
+            cleanup);
+
+    parts.onClose(services.servers()::close);
+    webhook.ifPresent(outbox -> parts.add(outbox, Outbox::start, Outbox::close));
+    parts.add(interpreters, MemberInterpreters::start, MemberInterpreters::close);
+    parts.add(tree, MemberTree::start, MemberTree::close);
+    parts.add(pages, MemberPages::start, MemberPages::close);
+    parts.onStart(idleNotices::start);
+    parts.add(notes.open, OpenNotes::start, OpenNotes::close);
+    parts.onClose(
+        notes.local.repeatLoads(services.servers().reconciler(), notes.open.owners()::keeps)
+            ::close);
+    parts.add(access, MemberAccess::start, MemberAccess::close);
+    parts.onClose(interpreters.closer()::closeAll);
+    parts.add(cleanup, NoteCleanup::close);
+    parts.add(noteRuns.coordinator(), RunCoordinator::start, RunCoordinator::close);
+    parts.add(
+        make.lockedOutWork(noteRuns, interpreters), LockedOutWork::start, LockedOutWork::close);
+    parts.add(cron, ScheduledNotes::start, ScheduledNotes::close);
+    parts.add(jobs, JobPages::close);
+    parts.add(search, SearchPages::start, SearchPages::close);
+    parts.add(notes.saver, NoteSaver::start, NoteSaver::close);
+    parts.add(history, MemberHistory::start, MemberHistory::close);
     parts.onStart(
-        () -> openNotes.followPages(new MemberMoves(services, localNotes, saver, contexts)));
-    make.remoteCopy(imports)
+        () ->
+            notes.open.followPages(new MemberMoves(services, notes.local, notes.saver, contexts)));
+    make.remoteCopy(imports, new MemberCopy(notes, access, cron))
         .ifPresent(copy -> parts.add(copy, RemoteCopy::start, RemoteCopy::finish));
     // For the notes that were not released in time.
-    parts.onClose(() -> saver.flushAll(LAST_SAVES_MILLIS));
-    parts.onClose(openNotes::leave);
-
+    parts.onClose(() -> notes.saver.flushAll(LAST_SAVES_MILLIS));
+    parts.onClose(notes.open::leave);
     parts.onStart(() -> interpreters.stopIdle(noteRuns.coordinator()));
-    parts.add(make.draining(interpreters, openNotes), Draining::start, Draining::close);
-    warming =
-        parts.add(make.warming(interpreters, openNotes, noteRuns), Warming::start, Warming::close);
-    messages = make.messages(interpreters, pages, openNotes, contexts, warming, lists);
+    parts.add(make.draining(interpreters, notes.open), Draining::start, Draining::close);
+    parts.add(warming, Warming::start, Warming::close);
     parts.onStart(() -> join(make));
   }
 
   /** Handles the calls of other servers, then opens the session. */
   private void join(MemberFactory make) {
-    NoteReport notes =
+    NoteReport report =
         new NoteReport(
-            services.metadata(), pages.browsers::watching, interpreters.cluster().runs()::byNote);
-    services.servers().details().add(notes::addTo);
+            services.metadata(), browsers()::watching, interpreters.cluster().runs()::byNote);
+    services.servers().details().add(report::addTo);
     services.servers().details().add(make.facts()::addTo);
     services.service().serve(interpreters.idle());
     services
         .service()
-        .serve(interpreters.cluster().rpc(), openNotes.rpc(), cron.rpc(), jobs, search);
-    services.service().serve(make.admin(interpreters, pages.browsers));
+        .serve(interpreters.cluster().rpc(), notes.open.rpc(), cron.rpc(), jobs, search);
+    services.service().serve(make.admin(interpreters, browsers()));
     services.servers().onJoin("joined-variables", interpreters.events()::sendToJoined);
     services.servers().onJoin("joined-notice", make.notices()::sendToJoined);
     services.servers().requireLine(Releases.line(Releases.presentVersion()));
@@ -157,8 +204,42 @@ final class ClusterMember {
     parts.close();
   }
 
-  Operations operations() {
-    return services.servers().operations();
+  @Override
+  public Recovery recovery() {
+    return recovery;
+  }
+
+  @Override
+  public RestAnswer handleForwarded(RestCall call) {
+    switch (call.getPath()) {
+      case FileImport.CALL:
+        return imports.handle(call);
+      case MemberHistory.CALL:
+        return history.handle(call);
+      default:
+        return backupSaves.handle(call, rest::handle);
+    }
+  }
+
+  @Override
+  public void removed(String noteId) {
+    cron.unschedule(noteId);
+  }
+
+  MemberNotes notes() {
+    return notes;
+  }
+
+  ParagraphRuns paragraphRuns() {
+    return paragraphRuns;
+  }
+
+  RenamedUsers renamedUsers() {
+    return renamedUsers;
+  }
+
+  StoredExports exports() {
+    return new StoredExports(services.storage(), services.config().get(Settings.DIR), notes);
   }
 
   FileImport imports() {
@@ -174,7 +255,7 @@ final class ClusterMember {
   }
 
   Optional<NotebookServer> notebookServer() {
-    return interpreters.notebookServer();
+    return notes.pages.server();
   }
 
   NoteLists lists() {
@@ -189,13 +270,9 @@ final class ClusterMember {
     return interpreters;
   }
 
-  NoteCleanup cleanup() {
-    return cleanup;
-  }
-
   /** The notes in the memory of this server's Zeppelin. */
   ZeppelinNotes localNotes() {
-    return localNotes;
+    return notes.local;
   }
 
   MemberTree tree() {
@@ -206,20 +283,8 @@ final class ClusterMember {
     return broadcasts;
   }
 
-  Subscriptions subscriptions() {
-    return pages.subscriptions;
-  }
-
   Browsers browsers() {
-    return pages.browsers;
-  }
-
-  Metadata metadata() {
-    return services.metadata();
-  }
-
-  ParagraphNotices paragraphNotices() {
-    return pages.paragraphNotices;
+    return notes.pages.browsers;
   }
 
   MessageRouter messages() {
@@ -227,11 +292,11 @@ final class ClusterMember {
   }
 
   OpenNotes openNotes() {
-    return openNotes;
+    return notes.open;
   }
 
   NoteSaver saver() {
-    return saver;
+    return notes.saver;
   }
 
   RequestContexts contexts() {
@@ -246,14 +311,6 @@ final class ClusterMember {
     return access;
   }
 
-  Recovery recovery() {
-    return recovery;
-  }
-
-  String clusterId() {
-    return services.clusterId();
-  }
-
   ZeppelinRuns noteRuns() {
     return noteRuns;
   }
@@ -261,14 +318,6 @@ final class ClusterMember {
   /** The runs of whole notes in the cluster. */
   Runs runs() {
     return noteRuns.coordinator();
-  }
-
-  InterpreterCluster processes() {
-    return interpreters.cluster();
-  }
-
-  ZeppelinProcesses processCalls() {
-    return interpreters.processes();
   }
 
   ScheduledNotes cron() {

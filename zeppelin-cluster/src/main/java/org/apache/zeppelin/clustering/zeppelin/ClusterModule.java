@@ -131,11 +131,11 @@ public final class ClusterModule implements Cluster {
     }
     gateways.audit.use(known);
     ClusterMember member =
-        new MemberFactory(services, zeppelin, gateways, notebook, known, storage).build();
-
+        new ClusterMember(
+            services, new MemberFactory(services, zeppelin, gateways, notebook, known, storage));
     member.start();
     joined.set(member);
-    gateways.start();
+    gateways.start(member);
     Monitoring.publishMetrics(services, member);
     Reconciler reconciler = services.servers().reconciler();
     List<String> problems = services.settings().problems();
@@ -272,7 +272,7 @@ public final class ClusterModule implements Cluster {
 
   @Override
   public ClusterRuns runs() {
-    return gateways.runs;
+    return joined.await().paragraphRuns();
   }
 
   @Override

@@ -19,7 +19,6 @@ import org.apache.zeppelin.clustering.hooks.ClusterRest;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.interpreters.placement.Policies;
-import org.apache.zeppelin.clustering.jobs.JobQueues;
 import org.apache.zeppelin.clustering.login.KnownRoles;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.servers.Peers;
@@ -53,13 +52,10 @@ import org.apache.zeppelin.clustering.zeppelin.cron.QuartzJobs;
 import org.apache.zeppelin.clustering.zeppelin.events.EventConnections;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.AnnouncedAddress;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ConfinedLaunches;
-import org.apache.zeppelin.clustering.zeppelin.interpreters.CurrentParagraph;
-import org.apache.zeppelin.clustering.zeppelin.jobs.Jobs;
 import org.apache.zeppelin.clustering.zeppelin.login.LoginGateway;
 import org.apache.zeppelin.clustering.zeppelin.notes.NoteLimit;
 import org.apache.zeppelin.clustering.zeppelin.notes.RestGateway;
 import org.apache.zeppelin.clustering.zeppelin.release.IndexWrites;
-import org.apache.zeppelin.clustering.zeppelin.release.Parallelism;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
 import org.apache.zeppelin.clustering.zeppelin.settings.ZeppelinHelium;
@@ -85,16 +81,12 @@ final class Gateways implements AutoCloseable {
   private final JoinedMember joined;
   private final ClientSessions clientSessions;
 
-  final CurrentParagraph paragraph;
-  final JobQueues queues = new JobQueues(Parallelism.overlapsJobs());
-
   /**
    * Marks a thread that reads a note in order to continue its runs. For all other threads, Zeppelin
    * marks running paragraphs as ended when it reads the note.
    */
   final ThreadFlag kept = new ThreadFlag();
 
-  final ParagraphRuns runs;
   final ZeppelinHelium helium = new ZeppelinHelium();
   final EventConnections connections = new EventConnections(System::nanoTime);
   final ProcessGateway processes;
@@ -133,17 +125,6 @@ final class Gateways implements AutoCloseable {
     Peers peers = new Peers(services.metadata(), services.clients());
     String serverId = services.servers().id();
     long callMillis = settings.config().get(Settings.CALL_TIMEOUT_MS);
-    this.paragraph =
-        new CurrentParagraph(
-            noteId ->
-                joined
-                    .present()
-                    .filter(member -> member.openNotes().owners().keeps(noteId))
-                    .map(member -> member.interpreters().output())
-                    .orElse(null));
-    this.runs =
-        new ParagraphRuns(
-            paragraph, kept, joined::await, server -> new Jobs(server, queues, paragraph));
     this.processes =
         new ProcessGateway(
             serverId,
@@ -166,9 +147,7 @@ final class Gateways implements AutoCloseable {
             settings.config().get(Settings.NOTE_MAX_BYTES),
             HeapRoom.OWN.maxAcceptedBytes());
     this.notes = new NoteGateway(zeppelin, kept, joined);
-    this.access =
-        new AccessGateway(
-            zeppelin, services.stricter(), joined::await, runs::needsNoCredentialsNow);
+    this.access = new AccessGateway(zeppelin, services.stricter(), joined::await);
     this.rights =
         new NoteRights(settings.zeppelin(), access, access.permissions()::service, versions);
     this.audit = new AuditGateway(serverId, settings.zeppelin(), zeppelin, this::path);
@@ -236,7 +215,7 @@ final class Gateways implements AutoCloseable {
                     rights::allowed,
                     ownsAll,
                     this::path,
-                    path -> joined.await().tree().local().noteAt(path)),
+                    path -> joined.await().notes().list.noteAt(path)),
                 new TokenRequests(() -> logins().tokens(), audit::tokenCreated),
                 homes,
                 new OutsideRequests(services.metadata()),
@@ -247,15 +226,14 @@ final class Gateways implements AutoCloseable {
             clientSessions,
             () -> joined.await().openNotes(),
             () -> joined.await().noteRuns().coordinator(),
-            path -> joined.await().tree().local().noteAt(path),
+            path -> joined.await().notes().list.noteAt(path),
             rights,
             () -> joined.present().ifPresent(member -> member.openNotes().requests().handled()),
             () -> joined.present().map(ClusterMember::contexts),
             user -> logins().requireRoles(user),
             () -> services.unready().isEmpty(),
-            new StoredExports(
-                services.storage(), services.settings().config().get(Settings.DIR), joined),
-            new RenamedUsers(joined, user -> logins().requireRoles(user))::apply);
+            noteId -> joined.await().exports().body(noteId),
+            rename -> joined.await().renamedUsers().apply(rename));
     this.logins =
         parts.add(
             new LoginGateway(services, rest::configuredRoles, this::detached), LoginGateway::close);
@@ -267,7 +245,7 @@ final class Gateways implements AutoCloseable {
   }
 
   private Optional<String> path(String noteId) {
-    return joined.present().flatMap(member -> member.tree().local().path(noteId));
+    return joined.present().flatMap(member -> member.notes().list.path(noteId));
   }
 
   private List<String> backUp(Path directory) throws IOException {
@@ -363,9 +341,9 @@ final class Gateways implements AutoCloseable {
   }
 
   /** Starts the work that needs a member. Call this when this server has joined. */
-  void start() {
+  void start(ClusterMember member) {
     logins.start();
-    own.joined();
+    own.joined(member);
     services.storage().startBackups(this::backUp);
     clientSessions.start(
         services.servers().reconciler(),

@@ -3,6 +3,7 @@ package org.apache.zeppelin.clustering.zeppelin;
 
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.drain.Draining;
 import org.apache.zeppelin.clustering.health.OwnFacts;
@@ -11,33 +12,32 @@ import org.apache.zeppelin.clustering.notes.forwarding.BackupSaves;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
 import org.apache.zeppelin.clustering.notes.saves.NoteSaver;
 import org.apache.zeppelin.clustering.notes.saves.RequestContexts;
-import org.apache.zeppelin.clustering.rpc.wire.RestAnswer;
-import org.apache.zeppelin.clustering.rpc.wire.RestCall;
 import org.apache.zeppelin.clustering.runs.report.Outbox;
 import org.apache.zeppelin.clustering.runs.report.Webhook;
 import org.apache.zeppelin.clustering.servers.Peers;
 import org.apache.zeppelin.clustering.storage.OwnStorage;
 import org.apache.zeppelin.clustering.storage.remote.RemoteCopy;
-import org.apache.zeppelin.clustering.threads.DaemonThreads;
 import org.apache.zeppelin.clustering.web.Notices;
 import org.apache.zeppelin.clustering.web.SessionEntries;
 import org.apache.zeppelin.clustering.zeppelin.access.NoteRights;
 import org.apache.zeppelin.clustering.zeppelin.browsers.Browsers;
+import org.apache.zeppelin.clustering.zeppelin.browsers.IdleNotices;
 import org.apache.zeppelin.clustering.zeppelin.browsers.MessageGate;
 import org.apache.zeppelin.clustering.zeppelin.browsers.MessageRouter;
-import org.apache.zeppelin.clustering.zeppelin.browsers.Subscriptions;
 import org.apache.zeppelin.clustering.zeppelin.config.ClusterSettings;
 import org.apache.zeppelin.clustering.zeppelin.cron.ScheduledNotes;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.ParagraphSends;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ProcessLinks;
+import org.apache.zeppelin.clustering.zeppelin.jobs.Jobs;
 import org.apache.zeppelin.clustering.zeppelin.notes.FileImport;
 import org.apache.zeppelin.clustering.zeppelin.notes.JobPages;
 import org.apache.zeppelin.clustering.zeppelin.notes.NoteLimit;
 import org.apache.zeppelin.clustering.zeppelin.notes.OutsideNotes;
 import org.apache.zeppelin.clustering.zeppelin.notes.OwnNotebookRepo;
-import org.apache.zeppelin.clustering.zeppelin.notes.ParagraphUsers;
 import org.apache.zeppelin.clustering.zeppelin.notes.Recovery;
-import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinNotes;
+import org.apache.zeppelin.clustering.zeppelin.notes.RestGateway;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
+import org.apache.zeppelin.clustering.zeppelin.runs.RunRights;
 import org.apache.zeppelin.clustering.zeppelin.runs.ZeppelinRuns;
 import org.apache.zeppelin.clustering.zeppelin.search.SearchPages;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
@@ -45,14 +45,12 @@ import org.apache.zeppelin.clustering.zeppelin.warm.Forecast;
 import org.apache.zeppelin.clustering.zeppelin.warm.WarmNotes;
 import org.apache.zeppelin.clustering.zeppelin.warm.WarmUp;
 import org.apache.zeppelin.clustering.zeppelin.warm.Warming;
+import org.apache.zeppelin.notebook.AuthorizationService;
 import org.apache.zeppelin.notebook.NoteManager;
 import org.apache.zeppelin.notebook.Notebook;
 import org.apache.zeppelin.notebook.repo.NotebookRepo;
 
-/**
- * Calls the constructors of the parts of a {@link ClusterMember}. A part gets earlier parts as
- * arguments. It reaches later ones through {@link #member}, from its start on.
- */
+/** Calls the constructors of the parts of a {@link ClusterMember}, each with the earlier parts. */
 @TouchesZeppelin("put the module together from what Zeppelin has made")
 final class MemberFactory {
   private final ClusterServices services;
@@ -63,7 +61,6 @@ final class MemberFactory {
   private final NotebookRepo storage;
   private final ClusterSettings settings;
   private final Peers peers;
-  private volatile ClusterMember built;
 
   MemberFactory(
       ClusterServices services,
@@ -80,19 +77,6 @@ final class MemberFactory {
     this.storage = storage;
     this.settings = services.settings();
     this.peers = new Peers(services.metadata(), services.clients());
-  }
-
-  /** Builds the member, and starts none of its parts. Call this once. */
-  ClusterMember build() {
-    built = new ClusterMember(services, this);
-    return built;
-  }
-
-  private ClusterMember member() {
-    if (built == null) {
-      throw new IllegalStateException("A part has used a later one before its start");
-    }
-    return built;
   }
 
   Optional<Outbox> webhook() {
@@ -115,21 +99,19 @@ final class MemberFactory {
         new MemberFacts(services, notebook.getInterpreterSettingManager()), System::nanoTime);
   }
 
-  MemberInterpreters interpreters() {
+  MemberNotes notes(MemberNotes.Later later) {
+    MemberPages pages =
+        new MemberPages(services, zeppelin, gateways, notebook.getInterpreterSettingManager());
+    return new MemberNotes(services, zeppelin, gateways, known, storage, pages, later);
+  }
+
+  MemberInterpreters interpreters(OpenNotes openNotes) {
     return new MemberInterpreters(
-        services,
-        zeppelin,
-        gateways,
-        notebook.getInterpreterSettingManager(),
-        () -> member().openNotes());
+        services, zeppelin, gateways, notebook.getInterpreterSettingManager(), openNotes);
   }
 
-  MemberTree tree() {
-    return new MemberTree(services, zeppelin, known, this::member);
-  }
-
-  MemberPages pages(MemberInterpreters interpreters) {
-    return new MemberPages(services, zeppelin, gateways, interpreters);
+  MemberTree tree(MemberNotes notes, MemberAccess access) {
+    return new MemberTree(services, notes, access, storage);
   }
 
   /** The user's name and roles; empty if the roles are unknown. */
@@ -137,82 +119,77 @@ final class MemberFactory {
     return gateways.logins.knownUserAndRoles(user);
   }
 
-  ZeppelinRuns noteRuns() {
-    return new ZeppelinRuns(
-        services,
-        zeppelin,
-        notebook,
-        gateways.rights,
-        gateways.logins::requireRoles,
-        gateways.audit::scheduledRun,
-        new MemberRuns(gateways, this::member));
+  private RunRights runRights() {
+    return new RunRights(zeppelin, gateways.rights, gateways.logins::requireRoles);
   }
 
-  LockedOutWork lockedOutWork(ZeppelinRuns noteRuns) {
+  Jobs paragraphJobs(MemberNotes notes, MemberInterpreters interpreters, ParagraphSends sends) {
+    return new Jobs(
+        new MemberJobs(services, notes, interpreters, runRights(), gateways.noteLimit, sends),
+        interpreters.queues,
+        interpreters.paragraph);
+  }
+
+  RestGateway rest() {
+    return gateways.rest;
+  }
+
+  ZeppelinRuns noteRuns(MemberRuns member) {
+    return new ZeppelinRuns(
+        services, zeppelin, notebook, runRights(), gateways.audit::scheduledRun, member);
+  }
+
+  LockedOutWork lockedOutWork(ZeppelinRuns noteRuns, MemberInterpreters interpreters) {
     return new LockedOutWork(
         services.metadata(),
         services.servers().reconciler(),
         noteRuns.coordinator(),
-        gateways.queues);
+        interpreters.queues);
   }
 
-  Recovery recovery(MemberInterpreters interpreters, ZeppelinRuns noteRuns) {
+  Recovery recovery(
+      Jobs jobs,
+      MemberInterpreters interpreters,
+      ZeppelinRuns noteRuns,
+      MemberRequests requests,
+      SearchPages search) {
     return new Recovery(
-        gateways.runs.jobs(),
+        jobs,
         notebook,
         zeppelin,
         interpreters.variables(),
         noteId -> SessionEntries.ofNote(noteId, services.metadata().local()),
         noteId -> {
-          member().requests().wasRead(noteId);
-          return member().search().claimed(noteId);
+          requests.wasRead(noteId);
+          return search.claimed(noteId);
         },
         noteRuns.coordinator(),
         noteRuns::startPromised);
   }
 
-  ZeppelinNotes localNotes(MemberTree tree, Browsers browsers, Recovery recovery) {
-    return new ZeppelinNotes(
-        known,
-        storage,
-        tree::find,
-        zeppelin,
-        browsers,
-        tree.follower(),
-        tree.local(),
-        gateways.kept,
-        recovery,
-        new ParagraphUsers(services.metadata(), gateways.logins::roles));
-  }
-
-  OpenNotes openNotes(ZeppelinNotes localNotes, Browsers browsers) {
-    return new OpenNotes(
-        services.metadata(),
-        services.servers(),
-        peers,
-        localNotes,
-        browsers,
-        this::handleForwarded,
-        services.retries()::submit,
-        settings.config(),
-        services.release(),
-        System::nanoTime);
-  }
-
-  MemberAccess access(OpenNotes openNotes, Subscriptions subscriptions) {
+  /**
+   * @param show gets Zeppelin's permissions, and sends the list of notes to the pages
+   */
+  MemberAccess access(
+      MemberNotes notes, MemberSharing sharing, Consumer<AuthorizationService> show) {
     return new MemberAccess(
         services,
-        openNotes.owners(),
+        notes.open.owners(),
         known,
         gateways.access,
-        subscriptions,
-        new MemberSharing(this::member),
-        () -> member().lists().showNotes(gateways.access.permissions().service()));
+        notes.pages.subscriptions,
+        sharing,
+        () -> show.accept(gateways.access.permissions().service()));
   }
 
-  MemberHistory history(ClusterMember member) {
+  MemberHistory history(MemberNotes notes) {
     return new MemberHistory(
-        services.storage(), gateways.versions, services.servers().reconciler(), member);
+        services.storage(), gateways.versions, services.servers().reconciler(), notes);
+  }
+
+  RenamedUsers renamedUsers(
+      MemberNotes notes, ScheduledNotes cron, MemberHistory history, MemberAccess access) {
+    return new RenamedUsers(notes.local, cron, history, access, gateways.logins::requireRoles);
   }
 
   ScheduledNotes cron(OpenNotes openNotes, ZeppelinRuns noteRuns) {
@@ -220,32 +197,26 @@ final class MemberFactory {
         services, zeppelin, known, storage, openNotes, gateways.jobs, noteRuns);
   }
 
-  JobPages jobs(ZeppelinNotes localNotes, OpenNotes openNotes, Subscriptions subscriptions) {
+  JobPages jobs(MemberNotes notes) {
     return new JobPages(
-        services, zeppelin, known, localNotes, openNotes.owners(), gateways.rights, subscriptions);
+        services,
+        zeppelin,
+        known,
+        notes.local,
+        notes.open.owners(),
+        gateways.rights,
+        notes.pages.subscriptions);
   }
 
-  SearchPages search(OpenNotes openNotes, MemberTree tree) {
+  SearchPages search(MemberNotes notes) {
     return new SearchPages(
         services,
         zeppelin,
         known,
-        openNotes,
+        notes.open,
         gateways.searchIndex::get,
         gateways.indexWrites,
-        tree.follower()::catchUp);
-  }
-
-  NoteSaver saver(OpenNotes openNotes, ZeppelinNotes localNotes) {
-    return new NoteSaver(
-        openNotes.owners(),
-        localNotes,
-        DaemonThreads.pool("cluster-note-saves"),
-        services.servers().operations());
-  }
-
-  void connect(MemberTree tree, OpenNotes openNotes, NoteSaver saver) {
-    tree.connect(peers, openNotes, saver, storage);
+        notes.follower::catchUp);
   }
 
   BackupSaves backupSaves(NoteSaver saver) {
@@ -253,17 +224,23 @@ final class MemberFactory {
         services.metadata(), peers, saver, settings.config(), services.release());
   }
 
-  FileImport imports() {
+  FileImport imports(
+      MemberNotes notes,
+      MemberTree tree,
+      MemberAccess access,
+      SearchPages search,
+      ScheduledNotes cron) {
     return new FileImport(
         services.metadata(),
         gateways.noteLimit,
         settings.zeppelin(),
         known,
         gateways.own.repo(),
-        new MemberImports(zeppelin, notebook, gateways.logins, this::member));
+        new MemberImports(
+            zeppelin, notebook, gateways.logins, notes, tree.actions(), access, search, cron));
   }
 
-  Optional<RemoteCopy> remoteCopy(FileImport imports) {
+  Optional<RemoteCopy> remoteCopy(FileImport imports, MemberCopy member) {
     if (!settings.storage().allowsCopy()) {
       return Optional.empty();
     }
@@ -276,8 +253,7 @@ final class MemberFactory {
             services.servers()::session,
             settings.config(),
             gateways.own.files(),
-            new OutsideNotes(
-                services.metadata(), disks, own, imports, new MemberCopy(this::member)),
+            new OutsideNotes(services.metadata(), disks, own, imports, member),
             System::nanoTime));
     return disks.remoteCopy();
   }
@@ -291,7 +267,7 @@ final class MemberFactory {
         System::nanoTime);
   }
 
-  Warming warming(MemberInterpreters interpreters, OpenNotes openNotes, ZeppelinRuns noteRuns) {
+  Warming warming(MemberInterpreters interpreters, MemberNotes notes, ZeppelinRuns noteRuns) {
     return new Warming(
         services,
         interpreters.cluster(),
@@ -311,8 +287,8 @@ final class MemberFactory {
             settings.zeppelin(),
             known,
             storage,
-            openNotes.owners(),
-            interpreters::notebookServer),
+            notes.open.owners(),
+            notes.pages::server),
         noteRuns,
         gateways.logins::roles);
   }
@@ -323,6 +299,7 @@ final class MemberFactory {
       OpenNotes openNotes,
       RequestContexts contexts,
       Warming warming,
+      IdleNotices idleNotices,
       NoteLists lists) {
     return new MessageRouter(
         settings.zeppelin(),
@@ -337,7 +314,7 @@ final class MemberFactory {
         socket -> {
           interpreters.live().opened(socket);
           warming.opened(socket);
-          pages.idleNotices.opened(socket);
+          idleNotices.opened(socket);
         },
         names -> lists.lateList(gateways.access.permissions().service(), names),
         services.servers().operations());
@@ -349,16 +326,5 @@ final class MemberFactory {
 
   Notices notices() {
     return gateways.notices;
-  }
-
-  private RestAnswer handleForwarded(RestCall call) {
-    switch (call.getPath()) {
-      case FileImport.CALL:
-        return member().imports().handle(call);
-      case MemberHistory.CALL:
-        return member().history().handle(call);
-      default:
-        return member().backupSaves().handle(call, gateways.rest::handle);
-    }
   }
 }

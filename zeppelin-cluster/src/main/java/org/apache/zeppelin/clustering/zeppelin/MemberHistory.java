@@ -17,7 +17,6 @@ import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.records.Run;
 import org.apache.zeppelin.clustering.metadata.wire.RemovedEntry;
 import org.apache.zeppelin.clustering.notes.OwnerAction;
-import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
 import org.apache.zeppelin.clustering.notes.wire.StoredRevision;
 import org.apache.zeppelin.clustering.reconcile.Reconciler;
 import org.apache.zeppelin.clustering.reconcile.Task;
@@ -47,20 +46,20 @@ final class MemberHistory implements HistoryRequests.Notes {
 
   private final OwnStorage storage;
   private final VisibleVersions visible;
-  private final ClusterMember member;
+  private final MemberNotes notes;
   private final Task lists;
 
   MemberHistory(
-      OwnStorage storage, VisibleVersions visible, Reconciler reconciler, ClusterMember member) {
+      OwnStorage storage, VisibleVersions visible, Reconciler reconciler, MemberNotes notes) {
     this.visible = visible;
     this.storage = storage;
-    this.member = member;
+    this.notes = notes;
     this.lists = reconciler.task("revision-list", this::showList);
   }
 
   void start() {
     storage.history().onChange(lists::wake);
-    storage.history().followPages(noteId -> member.browsers().unwatched(noteId));
+    storage.history().followPages(noteId -> notes.pages.browsers.unwatched(noteId));
     storage.startExpiry(this::write);
   }
 
@@ -70,8 +69,8 @@ final class MemberHistory implements HistoryRequests.Notes {
 
   /** Zeppelin's pages ask for the list only when they open a note. */
   private boolean showList(String noteId) throws IOException {
-    if (member.openNotes().owners().owns(noteId) && !member.browsers().unwatched(noteId)) {
-      member.subscriptions().tell(noteId, visible.of(noteId).andThen(MemberHistory::message));
+    if (notes.open.owners().owns(noteId) && !notes.pages.browsers.unwatched(noteId)) {
+      notes.pages.subscriptions.tell(noteId, visible.of(noteId).andThen(MemberHistory::message));
     }
     return true;
   }
@@ -87,34 +86,34 @@ final class MemberHistory implements HistoryRequests.Notes {
 
   /** Changes who sees the versions of a note that this server owns. */
   void changeReaders(String noteId, Consumer<StoredRevision> change) throws IOException {
-    member
-        .openNotes()
+    notes
+        .open
         .writer()
         .write(noteId, (session, claim) -> storage.history().changeReaders(noteId, claim, change));
   }
 
   /** See {@link HistoryExpiry.Claims}. */
   private boolean write(String noteId, HistoryExpiry.Write write) throws IOException {
-    OpenNotes notes = member.openNotes();
-    OwnerAction claimed = () -> notes.writer().write(noteId, (session, claim) -> write.run(claim));
-    if (notes.owners().owns(noteId)) {
+    OwnerAction claimed =
+        () -> notes.open.writer().write(noteId, (session, claim) -> write.run(claim));
+    if (notes.open.owners().owns(noteId)) {
       claimed.run();
       return true;
     }
-    return !notes.claimer().whileUnused(List.of(noteId), any -> claimed.run()).isEmpty();
+    return !notes.open.claimer().whileUnused(List.of(noteId), any -> claimed.run()).isEmpty();
   }
 
   void keepBefore(Run run) throws IOException {
-    member
-        .openNotes()
+    notes
+        .open
         .writer()
         .write(run.noteId(), (session, claim) -> storage.history().keepBefore(run, claim));
   }
 
   Optional<String> keepAfter(Run run, UnaryOperator<byte[]> ofRun) throws IOException {
     AtomicReference<Optional<String>> version = new AtomicReference<>();
-    member
-        .openNotes()
+    notes
+        .open
         .writer()
         .write(
             run.noteId(),
@@ -133,13 +132,13 @@ final class MemberHistory implements HistoryRequests.Notes {
         new RestCall(
             noteId, user, "DELETE", CALL, ByteBuffer.wrap(id.orElse("").getBytes(UTF_8)), "");
     try {
-      RestAnswer answer = member.openNotes().requests().forward(call).orElseGet(() -> handle(call));
+      RestAnswer answer = notes.open.requests().forward(call).orElseGet(() -> handle(call));
       if (answer.getStatus() != OK && answer.getStatus() != NOT_FOUND) {
         throw new IOException(new String(answer.getBody(), UTF_8));
       }
       return answer.getStatus() == OK;
     } finally {
-      member.openNotes().requests().handled();
+      notes.open.requests().handled();
     }
   }
 
@@ -151,9 +150,9 @@ final class MemberHistory implements HistoryRequests.Notes {
     RestAnswer answer = new RestAnswer(OK, ByteBuffer.allocate(0));
     try {
       // The user may have deleted the secret from the note a moment ago.
-      member.saver().flush(noteId);
-      member
-          .openNotes()
+      notes.saver.flush(noteId);
+      notes
+          .open
           .writer()
           .write(
               noteId,
@@ -175,11 +174,11 @@ final class MemberHistory implements HistoryRequests.Notes {
   @Override
   public void restore(Row<RemovedEntry> note) throws IOException {
     // This server can still have the removed note in its list, and its former claim.
-    member.tree().follower().catchUp();
-    member.openNotes().releaser().releaseGone();
+    notes.follower.catchUp();
+    notes.open.releaser().releaseGone();
     if (!write(note.id(), claim -> storage.recycleBin().restore(note, claim))) {
       throw new IOException("another server is using it. Try again");
     }
-    member.tree().follower().catchUp();
+    notes.follower.catchUp();
   }
 }

@@ -3,16 +3,18 @@ package org.apache.zeppelin.clustering.zeppelin;
 
 import java.io.IOException;
 import java.util.Set;
-import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.access.Permission;
 import org.apache.zeppelin.clustering.access.ReturnedNotes;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
 import org.apache.zeppelin.clustering.notes.saves.NoteSaver;
+import org.apache.zeppelin.clustering.zeppelin.cron.ScheduledNotes;
 import org.apache.zeppelin.clustering.zeppelin.login.LoginGateway;
 import org.apache.zeppelin.clustering.zeppelin.notes.FileImport;
+import org.apache.zeppelin.clustering.zeppelin.notes.TreeActions;
 import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinNotes;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
+import org.apache.zeppelin.clustering.zeppelin.search.SearchPages;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Notebook;
 import org.apache.zeppelin.user.AuthenticationInfo;
@@ -23,57 +25,62 @@ final class MemberImports implements FileImport.Member {
   private final ZeppelinRelease zeppelin;
   private final Notebook notebook;
   private final LoginGateway logins;
-  private final Supplier<ClusterMember> member;
+  private final MemberNotes notes;
+  private final TreeActions tree;
+  private final MemberAccess access;
+  private final SearchPages search;
+  private final ScheduledNotes cron;
 
   MemberImports(
       ZeppelinRelease zeppelin,
       Notebook notebook,
       LoginGateway logins,
-      Supplier<ClusterMember> member) {
+      MemberNotes notes,
+      TreeActions tree,
+      MemberAccess access,
+      SearchPages search,
+      ScheduledNotes cron) {
     this.zeppelin = zeppelin;
     this.notebook = notebook;
     this.logins = logins;
-    this.member = member;
+    this.notes = notes;
+    this.tree = tree;
+    this.access = access;
+    this.search = search;
+    this.cron = cron;
   }
 
   @Override
   public OpenNotes openNotes() {
-    return member.get().openNotes();
+    return notes.open;
   }
 
   @Override
   public ZeppelinNotes localNotes() {
-    return member.get().localNotes();
+    return notes.local;
   }
 
   @Override
   public NoteSaver saver() {
-    return member.get().saver();
+    return notes.saver;
   }
 
   @Override
   public void add(Note note, AuthenticationInfo user, Permission permission) throws IOException {
     String noteId = note.getId();
-    member
-        .get()
-        .tree()
-        .actions()
-        .add(
-            note,
-            user,
-            session -> member.get().access().gateway().ofRestored(session, noteId, permission));
+    tree.add(note, user, session -> access.gateway().ofRestored(session, noteId, permission));
     // Pages can still show a removed note that had this id, and other permissions.
-    member.get().subscriptions().endUnpermitted(noteId);
+    notes.pages.subscriptions.endUnpermitted(noteId);
   }
 
   @Override
   public void lock(String noteId) throws IOException {
-    member.get().access().permissions().change(noteId, any -> ReturnedNotes.LOCKED);
+    access.permissions().change(noteId, any -> ReturnedNotes.LOCKED);
   }
 
   @Override
   public Permission defaultPermission(AuthenticationInfo user) {
-    return member.get().access().gateway().ofNew(user);
+    return access.gateway().ofNew(user);
   }
 
   @Override
@@ -83,16 +90,16 @@ final class MemberImports implements FileImport.Member {
 
   @Override
   public void move(String noteId, String path, AuthenticationInfo user) throws IOException {
-    member.get().tree().actions().moveNote(noteId, path, user);
+    tree.moveNote(noteId, path, user);
   }
 
   @Override
   public void imported(String noteId, boolean added) throws IOException {
     if (!added) {
       Note note = zeppelin.withNote(notebook, noteId, loaded -> loaded);
-      member.get().notebookServer().ifPresent(server -> server.broadcastNote(note));
+      notes.pages.server().ifPresent(server -> server.broadcastNote(note));
     }
-    member.get().search().imported(noteId);
-    member.get().cron().refreshed(noteId);
+    search.imported(noteId);
+    cron.refreshed(noteId);
   }
 }

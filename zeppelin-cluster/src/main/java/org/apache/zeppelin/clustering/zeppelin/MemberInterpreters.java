@@ -2,7 +2,6 @@
 package org.apache.zeppelin.clustering.zeppelin;
 
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
@@ -16,6 +15,7 @@ import org.apache.zeppelin.clustering.interpreters.ProcessEnds;
 import org.apache.zeppelin.clustering.interpreters.TakeoverCheck;
 import org.apache.zeppelin.clustering.interpreters.applications.ResourceManager;
 import org.apache.zeppelin.clustering.interpreters.placement.Placement;
+import org.apache.zeppelin.clustering.jobs.JobQueues;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.Schema;
@@ -37,6 +37,7 @@ import org.apache.zeppelin.clustering.zeppelin.interpreters.AngularVariables;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.AttachedProcesses;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ConfParagraphs;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ConfinedLaunches;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.CurrentParagraph;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.FormerProcesses;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.InterpreterCloser;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.InterpreterProcessProvider;
@@ -59,6 +60,7 @@ import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinGroups;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinIdle;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinProcesses;
 import org.apache.zeppelin.clustering.zeppelin.jobs.UnknownRoles;
+import org.apache.zeppelin.clustering.zeppelin.release.Parallelism;
 import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
 import org.apache.zeppelin.clustering.zeppelin.settings.SettingsOfMember;
@@ -68,7 +70,6 @@ import org.apache.zeppelin.clustering.zeppelin.warm.Replacement;
 import org.apache.zeppelin.conf.ZeppelinConfiguration.ConfVars;
 import org.apache.zeppelin.interpreter.InterpreterSettingManager;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreterProcessListener;
-import org.apache.zeppelin.socket.NotebookServer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -77,6 +78,9 @@ import org.slf4j.LoggerFactory;
 final class MemberInterpreters implements AutoCloseable {
 
   private static final Logger LOGGER = LoggerFactory.getLogger(MemberInterpreters.class);
+
+  final CurrentParagraph paragraph;
+  final JobQueues queues = new JobQueues(Parallelism.overlapsJobs());
 
   private final Parts parts = new Parts();
   private final ClusterServices services;
@@ -101,16 +105,14 @@ final class MemberInterpreters implements AutoCloseable {
   private final PlainProcesses plain;
   private final IdleProcesses idle;
 
-  /**
-   * @param notes not called before this server starts to handle calls
-   */
   MemberInterpreters(
       ClusterServices services,
       ZeppelinRelease zeppelin,
       Gateways gateways,
       InterpreterSettingManager manager,
-      Supplier<OpenNotes> notes) {
-    Supplier<NoteOwners> owners = () -> notes.get().owners();
+      OpenNotes notes) {
+    NoteOwners owners = notes.owners();
+    this.paragraph = new CurrentParagraph(noteId -> owners.keeps(noteId) ? output() : null);
     this.services = services;
     this.manager = manager;
     ClusterSettings configured = services.settings();
@@ -121,7 +123,7 @@ final class MemberInterpreters implements AutoCloseable {
     SettingVersions versions = (id, index) -> settings().version(id, index);
     ZeppelinGroups groups =
         new ZeppelinGroups(
-            manager, inPlace, versions, gateways.queues, id -> cluster().processes().isWarm(id));
+            manager, inPlace, versions, queues, id -> cluster().processes().isWarm(id));
     this.pods =
         Pods.of(
             configured.zeppelin(), configured.config().get(Settings.PODS_OWNER), manager, launches);
@@ -168,9 +170,7 @@ final class MemberInterpreters implements AutoCloseable {
                 services, manager, groups, cluster.older(), zeppelin, gateways.helium),
             SettingsOfMember::start,
             SettingsOfMember::close);
-    this.variables =
-        new AngularVariables(
-            cluster.processes(), manager, noteId -> owners.get().owns(noteId), gateways.queues);
+    this.variables = new AngularVariables(cluster.processes(), manager, owners::owns, queues);
     long valuesMillis = configured.config().get(Settings.VALUES_TIMEOUT_MS);
     Takeovers takeovers = new Takeovers(group -> cluster.use().askManager(group, valuesMillis));
     parts.onStart(() -> services.metadata().watch(takeovers));
@@ -194,7 +194,7 @@ final class MemberInterpreters implements AutoCloseable {
             cluster.runs(),
             processes::resendOutput,
             this::output,
-            noteId -> owners.get().ownsRenewed(noteId),
+            owners::ownsRenewed,
             noteId -> gateways.notes.personalised(noteId).isPresent(),
             configured
                 .zeppelin()
@@ -227,7 +227,7 @@ final class MemberInterpreters implements AutoCloseable {
             new CalledNotes(notes),
             gateways.audit.log());
     SilentProcesses silence =
-        new SilentProcesses(cluster, gateways.paragraph, live, graceMillis, System::nanoTime);
+        new SilentProcesses(cluster, paragraph, live, graceMillis, System::nanoTime);
     cluster.use().waitWith(silence);
     this.next = new NextProcess(cluster, services.metadata(), manager, versions);
     Forecast forecast = new Forecast(manager, configured.zeppelin(), next, versions);
@@ -238,7 +238,7 @@ final class MemberInterpreters implements AutoCloseable {
             cluster,
             groups,
             inPlace,
-            gateways.paragraph,
+            paragraph,
             conf,
             variables,
             live,
@@ -410,18 +410,8 @@ final class MemberInterpreters implements AutoCloseable {
   }
 
   /** Zeppelin's listener for the output of processes. */
-  RemoteInterpreterProcessListener output() {
+  private RemoteInterpreterProcessListener output() {
     return manager.getRemoteInterpreterProcessListener();
-  }
-
-  /**
-   * The interpreter settings have a reference to Zeppelin's websocket server, because it also
-   * listens to processes.
-   */
-  Optional<NotebookServer> notebookServer() {
-    return Optional.ofNullable(output())
-        .filter(NotebookServer.class::isInstance)
-        .map(NotebookServer.class::cast);
   }
 
   @Override

@@ -4,7 +4,6 @@ package org.apache.zeppelin.clustering.zeppelin;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.health.Operations;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.idle.RunGate;
@@ -20,6 +19,9 @@ import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
 import org.apache.zeppelin.clustering.web.SessionEntries;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ParagraphSends;
 import org.apache.zeppelin.clustering.zeppelin.jobs.JobServer;
+import org.apache.zeppelin.clustering.zeppelin.notes.NoteLimit;
+import org.apache.zeppelin.clustering.zeppelin.runs.RunRights;
+import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
 import org.apache.zeppelin.interpreter.Interpreter;
 import org.apache.zeppelin.interpreter.InterpreterResult;
 import org.apache.zeppelin.interpreter.remote.RemoteInterpreter;
@@ -33,58 +35,72 @@ import org.apache.zeppelin.user.AuthenticationInfo;
 @TouchesZeppelin("execute the code that was started")
 final class MemberJobs implements JobServer {
 
-  private final Supplier<ClusterMember> member;
+  private final ClusterServices services;
+  private final MemberNotes notes;
+  private final MemberInterpreters interpreters;
+  private final RunRights rights;
+  private final NoteLimit noteLimit;
   private final ParagraphSends sends;
 
-  MemberJobs(Supplier<ClusterMember> member, ParagraphSends sends) {
-    this.member = member;
+  MemberJobs(
+      ClusterServices services,
+      MemberNotes notes,
+      MemberInterpreters interpreters,
+      RunRights rights,
+      NoteLimit noteLimit,
+      ParagraphSends sends) {
+    this.services = services;
+    this.notes = notes;
+    this.interpreters = interpreters;
+    this.rights = rights;
+    this.noteLimit = noteLimit;
     this.sends = sends;
   }
 
   @Override
   public String clusterId() {
-    return member.get().clusterId();
+    return services.clusterId();
   }
 
   @Override
   public boolean owns(String noteId) {
-    return member.get().noteRuns().owns(noteId);
+    return notes.open.owners().owns(noteId);
   }
 
   @Override
   public boolean keeps(String noteId) {
-    return !member.get().noteRuns().hasLost(noteId);
+    return !notes.open.owners().hasLost(noteId);
   }
 
   @Override
   public boolean mayRun(String noteId, AuthenticationInfo user) {
-    return member.get().noteRuns().mayRun(noteId, user);
+    return rights.mayRun(noteId, user);
   }
 
   @Override
   public boolean isNamed(String noteId, AuthenticationInfo user) {
-    return member.get().noteRuns().isNamed(noteId, user);
+    return rights.isNamed(noteId, user);
   }
 
   @Override
   public boolean isLockedOut(String user) {
-    return LockOuts.has(member.get().metadata().local(), user);
+    return LockOuts.has(services.metadata().local(), user);
   }
 
   @Override
   public String denial(String user) {
-    return member.get().noteRuns().denial(user);
+    return rights.denial(user);
   }
 
   @Override
   public AuthenticationInfo withPresentRoles(String user) {
-    return member.get().noteRuns().withPresentRoles(user);
+    return rights.withPresentRoles(user);
   }
 
   @Override
   public CompletableFuture<Long> credentialsIndex(String user) {
     try {
-      return member.get().metadata().row(Schema.CREDENTIALS, user).thenApply(Row::versionOf);
+      return services.metadata().row(Schema.CREDENTIALS, user).thenApply(Row::versionOf);
     } catch (RuntimeException e) {
       return CompletableFuture.failedFuture(new MetadataException(e.getMessage()));
     }
@@ -93,26 +109,25 @@ final class MemberJobs implements JobServer {
   @Override
   public void save(Note note) throws IOException {
     changed(note);
-    member.get().saver().flush(note.getId());
-    if (note.isRemoved() || !member.get().openNotes().owners().keeps(note.getId())) {
+    notes.saver.flush(note.getId());
+    if (note.isRemoved() || !notes.open.owners().keeps(note.getId())) {
       throw new IOException("The note has left this server");
     }
   }
 
   @Override
   public void changed(Note note) {
-    member.get().saver().changed(note.getId());
+    notes.saver.changed(note.getId());
   }
 
   @Override
   public ParagraphJobListener listener() {
-    return member.get().notebookServer().orElse(null);
+    return notes.pages.server().orElse(null);
   }
 
   @Override
   public Optional<Long> processWithIds(String group) {
-    return member
-        .get()
+    return services
         .metadata()
         .local()
         .row(Schema.PROCESSES, group)
@@ -125,17 +140,17 @@ final class MemberJobs implements JobServer {
     String ended = "the process of interpreter group " + job.group() + " has ended";
     return processOf(job).isPresent()
         ? Optional.empty()
-        : Optional.of(member.get().processes().losses().last(job.group()).orElse(ended));
+        : Optional.of(interpreters.cluster().losses().last(job.group()).orElse(ended));
   }
 
   private Optional<RunningProcess> processOf(JobRecord job) throws IOException {
-    return member.get().processes().findExisting(job.group()).filter(p -> job.isFor(p.epoch()));
+    return interpreters.cluster().findExisting(job.group()).filter(p -> job.isFor(p.epoch()));
   }
 
   @Override
   public Cancel cancel(JobRecord job, String className) throws IOException {
     return processOf(job)
-        .map(found -> member.get().processCalls().cancel(found, job, className))
+        .map(found -> interpreters.processes().cancel(found, job, className))
         .orElse(Cancel.WANTED);
   }
 
@@ -149,24 +164,22 @@ final class MemberJobs implements JobServer {
   @Override
   public boolean hasLostProcess(JobRecord job, Interpreter used) throws IOException {
     // A client session ends with its process. Nothing would stop the next one.
-    return !isClientSession(job.group())
-        && member.get().interpreters().provider().hasLostProcess(used);
+    return !isClientSession(job.group()) && interpreters.provider().hasLostProcess(used);
   }
 
   @Override
   public boolean hasEndedSession(String group) {
-    return group != null && SessionEntries.hasStopped(group, member.get().metadata().local());
+    return group != null && SessionEntries.hasStopped(group, services.metadata().local());
   }
 
   private boolean isClientSession(String group) {
-    return member.get().metadata().local().has(Schema.CLIENT_SESSIONS, group);
+    return services.metadata().local().has(Schema.CLIENT_SESSIONS, group);
   }
 
   @Override
   public boolean isSilent(String group) {
-    return member
-        .get()
-        .processes()
+    return interpreters
+        .cluster()
         .processes()
         .running(group)
         .filter(ProcessEntry::isSilent)
@@ -175,36 +188,36 @@ final class MemberJobs implements JobServer {
 
   @Override
   public Operations.Attempt countSend(String settingName, String part) {
-    return member.get().operations().begin(Operations.Kind.SEND, settingName, part);
+    return services.servers().operations().begin(Operations.Kind.SEND, settingName, part);
   }
 
   @Override
   public boolean hasConf(String group) {
-    return member.get().processes().conf().isKnown(group);
+    return interpreters.cluster().conf().isKnown(group);
   }
 
   @Override
   public Runnable enter(Paragraph code, String group) {
     if (!isClientSession(group)) {
-      member.get().interpreters().replacement().before(code);
+      interpreters.replacement().before(code);
     }
-    RunGate gate = member.get().interpreters().idle().gate();
+    RunGate gate = interpreters.idle().gate();
     gate.enter(group);
     return () -> gate.leave(group);
   }
 
   @Override
   public void keepRoom(Paragraph shown) {
-    member.get().noteLimit().keepRoom(shown);
+    noteLimit.keepRoom(shown);
   }
 
   @Override
   public Optional<String> reserveRoom(Paragraph shown, InterpreterResult result) {
-    return member.get().noteLimit().reserve(shown, result);
+    return noteLimit.reserve(shown, result);
   }
 
   @Override
   public void releaseRoom(Note note, InterpreterResult result) {
-    member.get().noteLimit().release(note, result);
+    noteLimit.release(note, result);
   }
 }

@@ -14,78 +14,96 @@ import org.apache.zeppelin.clustering.notes.saves.NoteSaver;
 import org.apache.zeppelin.clustering.runs.Schedule;
 import org.apache.zeppelin.clustering.zeppelin.jobs.Jobs;
 import org.apache.zeppelin.clustering.zeppelin.notes.Recovery;
+import org.apache.zeppelin.clustering.zeppelin.notes.RestGateway;
 import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinNotes;
 import org.apache.zeppelin.clustering.zeppelin.runs.ZeppelinRuns;
 import org.apache.zeppelin.socket.NotebookServer;
 
-/** Gives the runs of whole notes the parts that are built after them. */
+/** Connects the runs of whole notes with the other parts of this server. */
 @TouchesZeppelin("put the module together from what Zeppelin has made")
 final class MemberRuns implements ZeppelinRuns.Member {
-  private final Gateways gateways;
-  private final Supplier<ClusterMember> member;
+  private final RestGateway rest;
+  private final MemberNotes notes;
+  private final MemberInterpreters interpreters;
+  private final MemberHistory history;
+  private final Jobs jobs;
+  private final Supplier<Recovery> recovery;
+  private final Supplier<List<Schedule>> schedules;
 
-  MemberRuns(Gateways gateways, Supplier<ClusterMember> member) {
-    this.gateways = gateways;
-    this.member = member;
+  MemberRuns(
+      RestGateway rest,
+      MemberNotes notes,
+      MemberInterpreters interpreters,
+      MemberHistory history,
+      Jobs jobs,
+      Supplier<Recovery> recovery,
+      Supplier<List<Schedule>> schedules) {
+    this.rest = rest;
+    this.notes = notes;
+    this.interpreters = interpreters;
+    this.history = history;
+    this.jobs = jobs;
+    this.recovery = recovery;
+    this.schedules = schedules;
   }
 
   @Override
   public OpenNotes openNotes() {
-    return member.get().openNotes();
+    return notes.open;
   }
 
   @Override
   public ZeppelinNotes localNotes() {
-    return member.get().localNotes();
+    return notes.local;
   }
 
   @Override
   public NoteSaver saver() {
-    return member.get().saver();
+    return notes.saver;
   }
 
   @Override
   public Jobs paragraphJobs() {
-    return gateways.runs.jobs();
+    return jobs;
   }
 
   @Override
   public Recovery recovery() {
-    return member.get().recovery();
+    return recovery.get();
   }
 
   @Override
   public InterpreterCluster processes() {
-    return member.get().processes();
+    return interpreters.cluster();
   }
 
   @Override
   public Optional<NotebookServer> notebookServer() {
-    return member.get().notebookServer();
+    return notes.pages.server();
   }
 
   @Override
   public boolean isStopping() {
-    return member.get().interpreters().closer().isStopping();
+    return interpreters.closer().isStopping();
   }
 
   @Override
   public List<Schedule> schedules() {
-    return member.get().cron().schedules();
+    return schedules.get();
   }
 
   @Override
   public Optional<String> awaitedRun() {
-    return gateways.rest.awaitedRun();
+    return rest.awaitedRun();
   }
 
   @Override
   public Optional<String> keepVersion(Run ended, UnaryOperator<byte[]> ofRun) throws IOException {
-    return member.get().history().keepAfter(ended, ofRun);
+    return history.keepAfter(ended, ofRun);
   }
 
   @Override
   public void keepResults(Run starting) throws IOException {
-    member.get().history().keepBefore(starting);
+    history.keepBefore(starting);
   }
 }

@@ -2,10 +2,10 @@
 package org.apache.zeppelin.clustering.zeppelin;
 
 import java.io.IOException;
-import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.access.Permission;
 import org.apache.zeppelin.clustering.content.VersionReaders;
 import org.apache.zeppelin.clustering.notes.saves.RequestContext;
+import org.apache.zeppelin.clustering.notes.saves.RequestContexts;
 import org.apache.zeppelin.clustering.zeppelin.access.PermissionGateway;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,39 +20,39 @@ final class MemberSharing implements PermissionGateway.Member {
   /** Far longer than a read takes, unless its client stalls. */
   private static final long READ_MILLIS = 10_000;
 
-  private final Supplier<ClusterMember> member;
+  private final MemberNotes notes;
+  private final RequestContexts contexts;
+  private final MemberHistory history;
 
-  MemberSharing(Supplier<ClusterMember> member) {
-    this.member = member;
+  MemberSharing(MemberNotes notes, RequestContexts contexts, MemberHistory history) {
+    this.notes = notes;
+    this.contexts = contexts;
+    this.history = history;
   }
 
   @Override
   public void afterChange(String noteId) {
-    if (!member.get().contexts().awaitReads(noteId, READ_MILLIS)) {
+    if (!contexts.awaitReads(noteId, READ_MILLIS)) {
       LOGGER.warn("Permissions changed during a read that has not ended note={}", noteId);
     }
     // Those reads can have subscribed their pages.
-    member.get().subscriptions().endUnpermitted(noteId);
+    notes.pages.subscriptions.endUnpermitted(noteId);
   }
 
   @Override
   public RequestContext request() {
-    return member.get().contexts().current();
+    return contexts.current();
   }
 
   @Override
   public void beforeSharing(String noteId, Permission present, Permission wanted)
       throws IOException {
-    ClusterMember owner = member.get();
     try {
       // A later save would keep a version with the text that a user has just deleted.
-      owner.saver().flush(noteId);
+      notes.saver.flush(noteId);
       if (wanted.disowns(present)) {
-        owner
-            .history()
-            .changeReaders(
-                noteId,
-                version -> VersionReaders.seal(version, present.names(Permission.Kind.OWNERS)));
+        history.changeReaders(
+            noteId, version -> VersionReaders.seal(version, present.names(Permission.Kind.OWNERS)));
       }
     } catch (IOException e) {
       throw new IOException(

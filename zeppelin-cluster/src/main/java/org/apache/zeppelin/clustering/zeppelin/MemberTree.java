@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.metadata.Blocking;
@@ -19,8 +18,6 @@ import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.Watch;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.PublishCommand;
-import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
-import org.apache.zeppelin.clustering.notes.saves.NoteSaver;
 import org.apache.zeppelin.clustering.notes.tree.ClusterTree;
 import org.apache.zeppelin.clustering.notes.tree.LeftoverRows;
 import org.apache.zeppelin.clustering.notes.tree.TreeFollower;
@@ -31,11 +28,8 @@ import org.apache.zeppelin.clustering.storage.remote.RemoteCopy;
 import org.apache.zeppelin.clustering.zeppelin.access.NoteRights;
 import org.apache.zeppelin.clustering.zeppelin.notes.NoteImport;
 import org.apache.zeppelin.clustering.zeppelin.notes.TreeActions;
-import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinTree;
-import org.apache.zeppelin.clustering.zeppelin.release.ZeppelinRelease;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
 import org.apache.zeppelin.notebook.Note;
-import org.apache.zeppelin.notebook.NoteManager;
 import org.apache.zeppelin.notebook.repo.NotebookRepo;
 import org.apache.zeppelin.user.AuthenticationInfo;
 import org.slf4j.Logger;
@@ -52,44 +46,34 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
 
   private final ClusterServices services;
   private final Metadata metadata;
-  private final Supplier<ClusterMember> member;
-  private final ZeppelinTree local;
+  private final MemberNotes notes;
+  private final MemberAccess access;
   private final TreeFollower follower;
   private final Task checks;
   private final LeftoverRows leftovers;
   private final List<Watch> watches = new ArrayList<>();
-  private TreeActions actions;
+  private final TreeActions actions;
 
-  /**
-   * @param member not called before {@link #start}
-   */
   MemberTree(
-      ClusterServices services,
-      ZeppelinRelease zeppelin,
-      NoteManager known,
-      Supplier<ClusterMember> member) {
+      ClusterServices services, MemberNotes notes, MemberAccess access, NotebookRepo storage) {
     this.services = services;
     this.metadata = services.metadata();
-    this.member = member;
+    this.notes = notes;
+    this.access = access;
+    this.follower = notes.follower;
     Reconciler reconciler = services.servers().reconciler();
     this.checks = reconciler.single("note-tree", this::check).backOff(CHECK_MILLIS, CHECK_MILLIS);
     this.leftovers = new LeftoverRows(metadata, reconciler);
-    this.local = new ZeppelinTree(known, zeppelin, this::listChanged);
-    this.follower = new TreeFollower(metadata, local);
-  }
-
-  /** Creates the classes that need the owners of notes. */
-  void connect(Peers peers, OpenNotes openNotes, NoteSaver saver, NotebookRepo storage) {
     ClusterTree tree =
         new ClusterTree(
             metadata,
             services.servers(),
-            peers,
+            new Peers(metadata, services.clients()),
             follower,
-            openNotes,
+            notes.open,
             services.retries()::submit,
             services.config().get(Settings.NOTES_MAX));
-    actions = new TreeActions(local, tree, storage, saver, this);
+    this.actions = new TreeActions(notes.list, tree, storage, notes.saver, this);
   }
 
   void start() {
@@ -118,7 +102,7 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
   void reload() throws IOException {
     try {
       adopt();
-      Optional<RemoteCopy> copy = member.get().remoteCopy();
+      Optional<RemoteCopy> copy = services.storage().remoteCopy();
       if (copy.isPresent()) {
         copy.get().reload();
         follower.catchUp();
@@ -139,58 +123,37 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
 
   private void adopt() throws IOException {
     MetadataView listed = metadata.latest();
-    member.get().access().adoptAll(listed, listed.notes().in("/"));
-  }
-
-  /** Adds a note to the list if another server has added it a moment ago. */
-  void find(String noteId) {
-    if (noteId == null || local.has(noteId)) {
-      return;
-    }
-    follower.catchUp();
-  }
-
-  /** See {@link TreeFollower#hasTree}. */
-  boolean hasTree() {
-    return follower.hasTree(metadata.local());
+    access.adoptAll(listed, listed.notes().in("/"));
   }
 
   /** Lists have no drafts, and a needless list would delay the next one. */
   @Override
   public void changed(RowChange change) {
     if (change.isIn(Schema.PATHS)) {
-      member.get().access().noteList().changed();
+      access.noteList().changed();
     }
   }
 
   @Override
   public void published(long index, String topic, byte[] payload) {
     if (topic.equals(RELOADED)) {
-      member.get().access().noteList().changed();
+      access.noteList().changed();
     }
-  }
-
-  private void listChanged(List<String> moved, List<String> removed) {
-    member.get().openNotes().moved(moved);
-    member.get().openNotes().listChanged();
-    removed.forEach(member.get().cron()::unschedule);
   }
 
   @Override
   public void save(Note note, AuthenticationInfo user) throws IOException {
-    member.get().localNotes().save(note, user);
+    notes.local.save(note, user);
   }
 
   @Override
   public Optional<Note> owned(String noteId) throws IOException {
-    return member.get().openNotes().owners().keeps(noteId)
-        ? member.get().localNotes().inMemory(noteId)
-        : Optional.empty();
+    return notes.open.owners().keeps(noteId) ? notes.local.inMemory(noteId) : Optional.empty();
   }
 
   @Override
   public List<Command> firstPermissions(String session, String noteId, AuthenticationInfo user) {
-    return member.get().access().gateway().ofNew(session, noteId, user);
+    return access.gateway().ofNew(session, noteId, user);
   }
 
   @Override
@@ -201,15 +164,6 @@ final class MemberTree implements TreeActions.Member, MetadataListener, AutoClos
   @Override
   public void requireRemovable() throws IOException {
     NoteImport.requireComplete(metadata);
-  }
-
-  /** The list of notes in this server's Zeppelin. */
-  ZeppelinTree local() {
-    return local;
-  }
-
-  TreeFollower follower() {
-    return follower;
   }
 
   TreeActions actions() {

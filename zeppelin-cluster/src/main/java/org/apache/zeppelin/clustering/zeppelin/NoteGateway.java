@@ -19,8 +19,10 @@ import org.apache.zeppelin.clustering.storage.transfer.PageReceipts;
 import org.apache.zeppelin.clustering.threads.ThreadFlag;
 import org.apache.zeppelin.clustering.zeppelin.access.CodeAuthors;
 import org.apache.zeppelin.clustering.zeppelin.browsers.PersonalPages;
+import org.apache.zeppelin.clustering.zeppelin.jobs.Jobs;
 import org.apache.zeppelin.clustering.zeppelin.notes.ParagraphUsers;
 import org.apache.zeppelin.clustering.zeppelin.notes.PluginFiles;
+import org.apache.zeppelin.clustering.zeppelin.notes.Recovery;
 import org.apache.zeppelin.clustering.zeppelin.notes.TreeActions;
 import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinNote;
 import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinTree;
@@ -62,7 +64,7 @@ final class NoteGateway implements ClusterNotes {
     if (present.filter(member -> member.contexts().current().lacks(noteId)).isPresent()) {
       return false;
     }
-    present.ifPresent(member -> member.tree().find(noteId));
+    present.ifPresent(member -> member.notes().find(noteId));
     return true;
   }
 
@@ -83,7 +85,7 @@ final class NoteGateway implements ClusterNotes {
 
   @Override
   public boolean isListed(String noteId) {
-    return joined.present().filter(member -> member.tree().local().has(noteId)).isPresent();
+    return joined.present().filter(member -> member.notes().list.has(noteId)).isPresent();
   }
 
   @Override
@@ -330,5 +332,21 @@ final class NoteGateway implements ClusterNotes {
         .ifPresent(
             server -> PersonalPages.send(server, note.getId(), paragraph.getUser(), message));
     return true;
+  }
+
+  @Override
+  public boolean keepsUserStatus(Paragraph shared) {
+    Paragraph own = shared.getUserParagraphMap().get(shared.getUser());
+    return own != null && !Jobs.of(own).isEmpty();
+  }
+
+  @Override
+  public Runnable reads(Note note) {
+    return reading.isSet() ? Recovery.remember(note) : null;
+  }
+
+  @Override
+  public boolean keepsRunning() {
+    return reading.isSet();
   }
 }

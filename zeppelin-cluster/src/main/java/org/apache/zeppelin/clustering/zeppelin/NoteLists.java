@@ -11,6 +11,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
+import org.apache.zeppelin.clustering.notes.tree.TreeFollower;
 import org.apache.zeppelin.clustering.zeppelin.browsers.NoteListJson;
 import org.apache.zeppelin.clustering.zeppelin.services.ClusterServices;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
@@ -24,14 +25,14 @@ import org.apache.zeppelin.socket.NotebookServer;
 @TouchesZeppelin("put the module together from what Zeppelin has made")
 final class NoteLists {
   private final ClusterServices services;
-  private final MemberTree tree;
+  private final TreeFollower tree;
   private final MemberAccess access;
   private final Function<String, Optional<Set<String>>> knownNames;
   private final Supplier<Optional<NotebookServer>> server;
 
   NoteLists(
       ClusterServices services,
-      MemberTree tree,
+      TreeFollower tree,
       MemberAccess access,
       Function<String, Optional<Set<String>>> knownNames,
       Supplier<Optional<NotebookServer>> server) {
@@ -48,7 +49,7 @@ final class NoteLists {
    * @param allowed decides by the permissions of a note
    */
   Optional<List<NoteInfo>> list(Predicate<String> allowed) throws IOException {
-    if (!tree.hasTree()) {
+    if (!hasTree()) {
       return Optional.empty();
     }
     ZeppelinConfiguration configuration = services.settings().zeppelin();
@@ -75,7 +76,7 @@ final class NoteLists {
   }
 
   void showNotes(AuthorizationService permissions) {
-    if (!tree.hasTree()) {
+    if (!hasTree()) {
       server.get().ifPresent(NotebookServer::broadcastNoteListUpdate);
       return;
     }
@@ -89,6 +90,10 @@ final class NoteLists {
     } finally {
       access.permissions().endListing();
     }
+  }
+
+  private boolean hasTree() {
+    return tree.hasTree(services.metadata().local());
   }
 
   /** A user whose roles are unknown keeps the last list. A new one would lack notes. */

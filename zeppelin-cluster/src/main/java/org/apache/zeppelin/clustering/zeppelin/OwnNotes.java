@@ -152,9 +152,7 @@ final class OwnNotes {
   }
 
   /** Starts to import the notes of the former storage. Call this when this server has joined. */
-  void joined() {
-
-    ClusterMember joined = member.get();
+  void joined(ClusterMember joined) {
     repo.afterRead(
         (note, json) -> {
           // A claim or a newer text replaces the note in memory, also during a request.

@@ -14,8 +14,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import org.apache.thrift.TException;
 import org.apache.zeppelin.clustering.hooks.ClusterRuns;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
@@ -27,26 +25,27 @@ import org.apache.zeppelin.clustering.jobs.JobRecord.Kind;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.notes.saves.Change;
 import org.apache.zeppelin.clustering.notes.saves.RequestContext;
+import org.apache.zeppelin.clustering.notes.saves.RequestContexts;
 import org.apache.zeppelin.clustering.notes.saves.Requester;
-import org.apache.zeppelin.clustering.threads.ThreadFlag;
 import org.apache.zeppelin.clustering.zeppelin.access.CredentialGateway;
 import org.apache.zeppelin.clustering.zeppelin.browsers.ParagraphNotices;
+import org.apache.zeppelin.clustering.zeppelin.cron.ScheduledNotes;
 import org.apache.zeppelin.clustering.zeppelin.events.LostStarts;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.CurrentParagraph;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.DisplayOnly;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ParagraphSends;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinIdle;
 import org.apache.zeppelin.clustering.zeppelin.jobs.JobAnswers;
-import org.apache.zeppelin.clustering.zeppelin.jobs.JobServer;
 import org.apache.zeppelin.clustering.zeppelin.jobs.Jobs;
 import org.apache.zeppelin.clustering.zeppelin.jobs.ParagraphJob;
 import org.apache.zeppelin.clustering.zeppelin.jobs.StartedParagraph;
-import org.apache.zeppelin.clustering.zeppelin.notes.Recovery;
+import org.apache.zeppelin.clustering.zeppelin.notes.NoteCleanup;
 import org.apache.zeppelin.clustering.zeppelin.release.DeadPython;
 import org.apache.zeppelin.clustering.zeppelin.release.SharedParagraphs;
 import org.apache.zeppelin.clustering.zeppelin.runs.ZeppelinRun.Execution;
 import org.apache.zeppelin.clustering.zeppelin.runs.ZeppelinRuns;
 import org.apache.zeppelin.clustering.zeppelin.warm.LocalEffects;
+import org.apache.zeppelin.clustering.zeppelin.warm.Warming;
 import org.apache.zeppelin.display.AngularObject;
 import org.apache.zeppelin.interpreter.ConfInterpreter;
 import org.apache.zeppelin.interpreter.Constants;
@@ -86,31 +85,42 @@ final class ParagraphRuns implements ClusterRuns {
   private final CurrentParagraph paragraph;
   private final ParagraphSends sends;
   private final Jobs jobs;
-  private final ThreadFlag kept;
-  private final Supplier<ClusterMember> member;
+  private final MemberInterpreters interpreters;
+  private final ZeppelinRuns runs;
+  private final RequestContexts contexts;
+  private final ScheduledNotes cron;
+  private final Warming warming;
+  private final MemberAccess access;
+  private final ParagraphNotices notices;
+  private final NoteCleanup cleanup;
 
   /** The notices of an outage that no page has shown yet, by note and user. */
   private final Map<String, String> untold =
       CacheBuilder.newBuilder().maximumSize(1_000).<String, String>build().asMap();
 
-  /**
-   * @param member waits until this server has joined the cluster
-   */
   ParagraphRuns(
       CurrentParagraph paragraph,
-      ThreadFlag kept,
-      Supplier<ClusterMember> member,
-      Function<JobServer, Jobs> newJobs) {
+      ParagraphSends sends,
+      Jobs jobs,
+      MemberInterpreters interpreters,
+      ZeppelinRuns runs,
+      RequestContexts contexts,
+      ScheduledNotes cron,
+      Warming warming,
+      MemberAccess access,
+      ParagraphNotices notices,
+      NoteCleanup cleanup) {
     this.paragraph = paragraph;
-    this.sends =
-        new ParagraphSends(paragraph, client -> member.get().processCalls().prepare(client));
-    this.jobs = newJobs.apply(new MemberJobs(member, sends));
-    this.kept = kept;
-    this.member = member;
-  }
-
-  Jobs jobs() {
-    return jobs;
+    this.sends = sends;
+    this.jobs = jobs;
+    this.interpreters = interpreters;
+    this.runs = runs;
+    this.contexts = contexts;
+    this.cron = cron;
+    this.warming = warming;
+    this.access = access;
+    this.notices = notices;
+    this.cleanup = cleanup;
   }
 
   @Override
@@ -121,19 +131,18 @@ final class ParagraphRuns implements ClusterRuns {
       boolean isolated,
       Map<String, Object> parameters)
       throws IOException {
-    member.get().noteRuns().runAll(note, user, blocking, isolated, parameters);
+    runs.runAll(note, user, blocking, isolated, parameters);
   }
 
   @Override
   public void startPage(String noteId, String paragraphs, ServiceContext context)
       throws IOException {
-    ZeppelinRuns runs = member.get().noteRuns();
     if (noteId == null) {
       return;
     }
     // Zeppelin would go on in another thread, and find a note for which MessageGate has checked no
     // right.
-    if (member.get().contexts().current().lacks(noteId) || !runs.listed(noteId)) {
+    if (contexts.current().lacks(noteId) || !runs.listed(noteId)) {
       throw new IOException("No such note: " + noteId);
     }
     runs.startPage(noteId, paragraphs, context);
@@ -142,13 +151,12 @@ final class ParagraphRuns implements ClusterRuns {
   @Override
   public Boolean runPage(ServiceContext context, ServiceCallback<Paragraph> callback)
       throws IOException {
-    return member.get().noteRuns().runPage(context, callback);
+    return runs.runPage(context, callback);
   }
 
   @Override
   public boolean runCalled(String noteId, List<Integer> indices, List<String> ids, String caller)
       throws IOException {
-    ZeppelinRuns runs = member.get().noteRuns();
     if (!runs.listed(noteId) || (!indices.isEmpty() && !ids.isEmpty())) {
       return false;
     }
@@ -166,14 +174,14 @@ final class ParagraphRuns implements ClusterRuns {
       called.add(note.getParagraph(index));
     }
     if (called.isEmpty()) {
-      if (runs.runCalled(noteId, caller, member.get().interpreters().events().runner())) {
+      if (runs.runCalled(noteId, caller, interpreters.events().runner())) {
         return true;
       }
       called.addAll(ZeppelinRuns.paragraphs(note));
     }
     called.removeIf(each -> each.getId().equals(caller));
     if (!called.isEmpty()) {
-      member.get().contexts().admitStarts(noteId, called.size());
+      contexts.admitStarts(noteId, called.size());
       jobs.call(called);
     }
     return true;
@@ -182,7 +190,7 @@ final class ParagraphRuns implements ClusterRuns {
   @Override
   public boolean aborts(Paragraph aborted) {
     Note note = aborted.getNote();
-    RequestContext request = member.get().contexts().current();
+    RequestContext request = contexts.current();
     Optional<Requester> canceller = canceller(request, note.getId());
     // Zeppelin aborts the shared paragraph also in personalised mode.
     Paragraph target =
@@ -191,11 +199,9 @@ final class ParagraphRuns implements ClusterRuns {
             .filter(own -> !Jobs.of(own).isEmpty())
             .orElse(aborted);
     boolean hasJobs = !Jobs.of(target).isEmpty();
-    boolean endsRun =
-        canceller.isPresent() && !note.isRemoved() && member.get().noteRuns().endsWith(target);
+    boolean endsRun = canceller.isPresent() && !note.isRemoved() && runs.endsWith(target);
     try {
-      jobs.cancel(
-          target, endsRun ? member.get().noteRuns().cancelOfPresent(note.getId()) : () -> {});
+      jobs.cancel(target, endsRun ? runs.cancelOfPresent(note.getId()) : () -> {});
     } catch (IOException | RuntimeException e) {
       // The other paragraphs of the request must stop all the same.
       LOGGER.warn("Cancel not saved paragraph={}: {}", target.getId(), e.toString());
@@ -208,10 +214,10 @@ final class ParagraphRuns implements ClusterRuns {
 
   @Override
   public void cancelsAll(String noteId) {
-    RequestContext request = member.get().contexts().current();
+    RequestContext request = contexts.current();
     try {
       if (canceller(request, noteId).isPresent()) {
-        member.get().noteRuns().cancelOfPresent(noteId).run();
+        runs.cancelOfPresent(noteId).run();
       }
     } catch (IOException e) {
       // The paragraphs must stop all the same.
@@ -245,24 +251,17 @@ final class ParagraphRuns implements ClusterRuns {
       Map<String, Object> values,
       String session,
       AuthenticationInfo user) {
-    return jobs.requests(
-        member.get().contexts().current(), paragraphId, text, values, session, user);
+    return jobs.requests(contexts.current(), paragraphId, text, values, session, user);
   }
 
   @Override
   public boolean execute(Paragraph shown, String session, boolean blocking) {
-    return jobs.execute(member.get().contexts().current(), shown, session, blocking);
+    return jobs.execute(contexts.current(), shown, session, blocking);
   }
 
   @Override
   public boolean handlesStart() {
-    return member.get().contexts().current().start().isPresent();
-  }
-
-  @Override
-  public boolean keepsUserStatus(Paragraph shared) {
-    Paragraph own = shared.getUserParagraphMap().get(shared.getUser());
-    return own != null && !Jobs.of(own).isEmpty();
+    return contexts.current().start().isPresent();
   }
 
   @Override
@@ -284,9 +283,9 @@ final class ParagraphRuns implements ClusterRuns {
     if (job.isPresent()) {
       job.get().requireOwner();
     }
-    member.get().cron().begins(context);
-    member.get().warming().runs(started(), interpreter);
-    boolean reached = member.get().interpreters().provider().running(interpreter, context);
+    cron.begins(context);
+    warming.runs(started(), interpreter);
+    boolean reached = interpreters.provider().running(interpreter, context);
     try {
       recordEffects(interpreter);
       if (job.isPresent()) {
@@ -302,7 +301,7 @@ final class ParagraphRuns implements ClusterRuns {
       }
     } catch (InterpreterException | RuntimeException e) {
       if (reached) {
-        member.get().interpreters().provider().ran();
+        interpreters.provider().ran();
       }
       throw e;
     }
@@ -311,7 +310,7 @@ final class ParagraphRuns implements ClusterRuns {
 
   /** Called before and after a paragraph. Before it, the local state may lack a new process. */
   private void recordEffects(RemoteInterpreter interpreter) {
-    LocalEffects effects = member.get().interpreters().effects();
+    LocalEffects effects = interpreters.effects();
     effects.record(started(), interpreter);
     step().ifPresent(step -> effects.warning(started(), interpreter).ifPresent(step::warn));
   }
@@ -357,7 +356,7 @@ final class ParagraphRuns implements ClusterRuns {
   }
 
   private void setCredentials(Interpreter interpreter, AuthenticationInfo user, long index) {
-    CredentialGateway shared = member.get().access().credentials();
+    CredentialGateway shared = access.credentials();
     if (user == null || shared == null || DisplayOnly.is(interpreter)) {
       return;
     }
@@ -372,7 +371,7 @@ final class ParagraphRuns implements ClusterRuns {
 
   /** Empty unless the calling thread's job belongs to a run. */
   private Optional<Execution> step() {
-    return jobs.current().flatMap(member.get().noteRuns()::executionOf);
+    return jobs.current().flatMap(runs::executionOf);
   }
 
   private Variables variablesOf(RemoteInterpreter interpreter, RunningProcess process) {
@@ -381,7 +380,7 @@ final class ParagraphRuns implements ClusterRuns {
         interpreter.getSessionId(),
         DeadPython.languageOf(interpreter.getClassName()),
         DisplayOnly.is(interpreter),
-        epoch -> member.get().processes().losses().recorded(process.interpreterGroupId(), epoch));
+        epoch -> interpreters.cluster().losses().recorded(process.interpreterGroupId(), epoch));
   }
 
   private OptionalLong commitStep(Variables variables) throws InterpreterException {
@@ -392,9 +391,7 @@ final class ParagraphRuns implements ClusterRuns {
   @Override
   public Object answer(Object whole) {
     Object shown = whole instanceof Note ? SharedParagraphs.forReaders((Note) whole) : whole;
-    return member
-        .get()
-        .contexts()
+    return contexts
         .current()
         .requester()
         .map(login -> new JobAnswers(login.user()))
@@ -413,13 +410,13 @@ final class ParagraphRuns implements ClusterRuns {
 
   @Override
   public boolean keepsVariables(RemoteInterpreter interpreter, Client client) {
-    return member.get().interpreters().provider().keepsVariables(interpreter, client);
+    return interpreters.provider().keepsVariables(interpreter, client);
   }
 
   @Override
   public void variableChanged(ManagedInterpreterGroup group, AngularObject<?> variable) {
     if (variable.isGlobal()) {
-      member.get().interpreters().events().sendToOthers(group.getId(), variable);
+      interpreters.events().sendToOthers(group.getId(), variable);
     }
   }
 
@@ -455,18 +452,18 @@ final class ParagraphRuns implements ClusterRuns {
         DeadPython.endOf(
             className,
             answer,
-            () -> member.get().processCalls().findDeadPython(client, sessionId, className));
+            () -> interpreters.processes().findDeadPython(client, sessionId, className));
     if (end.isEmpty()) {
       return;
     }
     Optional<RunningProcess> process = paragraph.process();
     try {
       if (process.isPresent()) {
-        ProcessEnds ends = member.get().interpreters().ends();
+        ProcessEnds ends = interpreters.ends();
         ends.childEnded(
             process.get().ref(), sessionId, DeadPython.languageOf(className), end.get());
       }
-      member.get().processCalls().replaceDeadPython(client, sessionId, className);
+      interpreters.processes().replaceDeadPython(client, sessionId, className);
       DeadPython.explain(answer, end.get());
     } catch (IOException e) {
       LOGGER.warn("End of Python not recorded, the next job retries process={}", process.get(), e);
@@ -478,7 +475,7 @@ final class ParagraphRuns implements ClusterRuns {
     if (job == null) {
       return answer -> {};
     }
-    LostStarts starts = member.get().interpreters().events().lostStarts();
+    LostStarts starts = interpreters.events().lostStarts();
     int failures = starts.count(job.noteId(), job.shown().getId());
     boolean resumed = !job.life().isUnsent();
     BooleanSupplier lostManager = paragraph.process().map(starts::watchManager).orElse(() -> false);
@@ -514,7 +511,7 @@ final class ParagraphRuns implements ClusterRuns {
   public InterpreterResult answered(
       RemoteInterpreter interpreter, boolean reached, InterpreterResult result, Throwable failure) {
     if (reached) {
-      member.get().interpreters().provider().ran();
+      interpreters.provider().ran();
       recordEffects(interpreter);
       tellAboutProcess(interpreter, result);
     }
@@ -533,11 +530,11 @@ final class ParagraphRuns implements ClusterRuns {
   private Optional<String> lossOf(
       RunningProcess process, InterpreterResult result, Throwable failure) {
     if (failure != null) {
-      return member.get().processes().losses().of(process);
+      return interpreters.cluster().losses().of(process);
     }
     // A process that is being stopped still answers, but its error does not name the reason.
     return result.code() == Code.ERROR || result.code() == Code.INCOMPLETE
-        ? member.get().processes().processes().endReason(process)
+        ? interpreters.cluster().processes().endReason(process)
         : Optional.empty();
   }
 
@@ -547,9 +544,8 @@ final class ParagraphRuns implements ClusterRuns {
     }
     String noteId = paragraph.note().get().getId();
     RunningProcess process = paragraph.process().get();
-    ProcessEnds ends = member.get().interpreters().ends();
-    ParagraphNotices notices = member.get().paragraphNotices();
-    LocalEffects effects = member.get().interpreters().effects();
+    ProcessEnds ends = interpreters.ends();
+    LocalEffects effects = interpreters.effects();
     notices.tell(started(), result, () -> effects.explain(started(), interpreter, result));
     notices.tell(started(), result, () -> ends.takeReason(process.ref(), noteId));
     if (result.code() == Code.SUCCESS) {
@@ -566,7 +562,7 @@ final class ParagraphRuns implements ClusterRuns {
     }
     commitStep(null);
     try {
-      member.get().interpreters().conf().begins(interpreter);
+      interpreters.conf().begins(interpreter);
     } catch (IOException | MetadataException e) {
       throw new InterpreterException(e.getMessage(), e);
     }
@@ -575,7 +571,7 @@ final class ParagraphRuns implements ClusterRuns {
   @Override
   public InterpreterResult configured(ConfInterpreter interpreter) throws InterpreterException {
     try {
-      return member.get().interpreters().conf().succeeded(interpreter).orElse(null);
+      return interpreters.conf().succeeded(interpreter).orElse(null);
     } catch (IOException | MetadataException e) {
       throw new InterpreterException(e.getMessage(), e);
     }
@@ -584,16 +580,6 @@ final class ParagraphRuns implements ClusterRuns {
   @Override
   public boolean noteRemoved(
       InterpreterSettingManager interpreters, Note note, AuthenticationInfo user) {
-    return member.get().cleanup().removed(interpreters, note, user);
-  }
-
-  @Override
-  public Runnable reads(Note note) {
-    return kept.isSet() ? Recovery.remember(note) : null;
-  }
-
-  @Override
-  public boolean keepsRunning() {
-    return kept.isSet();
+    return cleanup.removed(interpreters, note, user);
   }
 }

@@ -11,6 +11,8 @@ import org.apache.zeppelin.clustering.content.VersionReaders;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.web.NoteRename;
 import org.apache.zeppelin.clustering.zeppelin.access.CodeAuthors;
+import org.apache.zeppelin.clustering.zeppelin.cron.ScheduledNotes;
+import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinNotes;
 import org.apache.zeppelin.clustering.zeppelin.runs.ZeppelinRuns;
 import org.apache.zeppelin.notebook.Note;
 import org.apache.zeppelin.notebook.Paragraph;
@@ -20,39 +22,45 @@ import org.apache.zeppelin.user.AuthenticationInfo;
 @TouchesZeppelin("give a user another name")
 final class RenamedUsers {
 
-  private final JoinedMember joined;
+  private final ZeppelinNotes notes;
+  private final ScheduledNotes cron;
+  private final MemberHistory history;
+  private final MemberAccess access;
   private final Function<String, Set<String>> roles;
 
-  RenamedUsers(JoinedMember joined, Function<String, Set<String>> roles) {
-    this.joined = joined;
+  RenamedUsers(
+      ZeppelinNotes notes,
+      ScheduledNotes cron,
+      MemberHistory history,
+      MemberAccess access,
+      Function<String, Set<String>> roles) {
+    this.notes = notes;
+    this.cron = cron;
+    this.history = history;
+    this.access = access;
     this.roles = roles;
   }
 
   /** The permissions come last: a colleague must not get a note that still runs as the leaver. */
   void apply(NoteRename rename) throws IOException {
-    ClusterMember member = joined.await();
     String noteId = rename.noteId;
-    Optional<Note> note = member.localNotes().inMemory(noteId);
+    Optional<Note> note = notes.inMemory(noteId);
     if (note.isPresent()) {
       Set<String> newRoles = roles.apply(rename.to);
       boolean ran = renameInParagraphs(note.get(), rename, newRoles);
-      boolean scheduled = member.cron().renameUser(note.get(), rename.from, rename.to, newRoles);
+      boolean scheduled = cron.renameUser(note.get(), rename.from, rename.to, newRoles);
       boolean edited = !rename.handOver && CodeAuthors.rename(note.get(), rename.from, rename.to);
       if (ran || scheduled || edited || rename.stored) {
         // Saves the note, and tells the other servers of its schedule.
-        member.cron().refreshed(noteId);
+        cron.refreshed(noteId);
       }
     }
-    member.localNotes().users().forget(noteId, rename.from);
+    notes.users().forget(noteId, rename.from);
 
     Optional<String> successor = Optional.of(rename.to).filter(any -> !rename.handOver);
-    member
-        .history()
-        .changeReaders(noteId, version -> VersionReaders.rename(version, rename.from, successor));
-    member
-        .access()
-        .permissions()
-        .change(noteId, present -> present.renamed(rename.from, rename.to));
+    history.changeReaders(
+        noteId, version -> VersionReaders.rename(version, rename.from, successor));
+    access.permissions().change(noteId, present -> present.renamed(rename.from, rename.to));
   }
 
   private static boolean renameInParagraphs(Note note, NoteRename rename, Set<String> newRoles) {

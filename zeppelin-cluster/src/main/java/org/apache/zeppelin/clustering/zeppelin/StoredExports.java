@@ -13,7 +13,6 @@ import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.storage.OwnStorage;
 import org.apache.zeppelin.clustering.zeppelin.notes.ExportBody;
 import org.apache.zeppelin.clustering.zeppelin.notes.RestGateway;
-import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinNotes;
 
 /**
  * Exports a note from its storage if it cannot be loaded, or if Zeppelin's copies of its text could
@@ -24,26 +23,25 @@ final class StoredExports implements RestGateway.Exports {
 
   private final OwnStorage storage;
   private final Path directory;
-  private final JoinedMember joined;
+  private final MemberNotes notes;
 
-  StoredExports(OwnStorage storage, Path directory, JoinedMember joined) {
+  StoredExports(OwnStorage storage, Path directory, MemberNotes notes) {
     this.storage = storage;
     this.directory = directory;
-    this.joined = joined;
+    this.notes = notes;
   }
 
   @Override
   public Optional<BodyParts> body(String noteId) throws IOException {
-    ZeppelinNotes notes = joined.await().localNotes();
-    if (!notes.listed(noteId)
+    if (!notes.local.listed(noteId)
         || (storage.length(noteId) <= HeapRoom.OWN.maxCopiedBytes()
-            && notes.inMemory(noteId).isPresent())) {
+            && notes.local.inMemory(noteId).isPresent())) {
       return Optional.empty();
     }
     try {
       return stored(noteId);
     } catch (IOException | MetadataException e) {
-      if (notes.inMemory(noteId).isEmpty()) {
+      if (notes.local.inMemory(noteId).isEmpty()) {
         throw e;
       }
       // Users need a copy most when the storage fails.
@@ -52,7 +50,7 @@ final class StoredExports implements RestGateway.Exports {
   }
 
   private Optional<BodyParts> stored(String noteId) throws IOException {
-    joined.await().saver().flush(noteId);
+    notes.saver.flush(noteId);
     return Optional.of(new ExportBody(storage.stream(noteId), UTF_8, directory));
   }
 }

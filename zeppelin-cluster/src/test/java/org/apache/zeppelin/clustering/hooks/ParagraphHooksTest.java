@@ -85,7 +85,7 @@ public class ParagraphHooksTest {
   public void aPersonalCopyWithAJobKeepsItsStatus() throws Exception {
     Paragraph paragraph = paragraph();
     Paragraph own = paragraph.cloneParagraphForUser("ann");
-    when(cluster.runs().keepsUserStatus(paragraph)).thenReturn(true, false);
+    when(cluster.notes().keepsUserStatus(paragraph)).thenReturn(true, false);
 
     paragraph.setStatusToUserParagraph(Job.Status.ERROR);
     assertEquals(Job.Status.READY, own.getStatus());

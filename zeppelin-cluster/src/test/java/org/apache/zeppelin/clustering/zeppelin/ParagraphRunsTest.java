@@ -31,15 +31,20 @@ import org.apache.zeppelin.clustering.interpreters.RunningProcess;
 import org.apache.zeppelin.clustering.jobs.JobRecord;
 import org.apache.zeppelin.clustering.jobs.TestJob;
 import org.apache.zeppelin.clustering.notes.saves.Change;
+import org.apache.zeppelin.clustering.notes.saves.RequestContexts;
 import org.apache.zeppelin.clustering.notes.saves.Requester;
 import org.apache.zeppelin.clustering.zeppelin.browsers.ParagraphNotices;
+import org.apache.zeppelin.clustering.zeppelin.cron.ScheduledNotes;
 import org.apache.zeppelin.clustering.zeppelin.events.LostStarts;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.CurrentParagraph;
+import org.apache.zeppelin.clustering.zeppelin.interpreters.ParagraphSends;
 import org.apache.zeppelin.clustering.zeppelin.interpreters.ZeppelinProcesses;
 import org.apache.zeppelin.clustering.zeppelin.jobs.Jobs;
 import org.apache.zeppelin.clustering.zeppelin.jobs.ParagraphJob;
 import org.apache.zeppelin.clustering.zeppelin.release.ReceivedParagraphs.Reply;
 import org.apache.zeppelin.clustering.zeppelin.runs.ZeppelinRun.Execution;
+import org.apache.zeppelin.clustering.zeppelin.runs.ZeppelinRuns;
+import org.apache.zeppelin.clustering.zeppelin.warm.Warming;
 import org.apache.zeppelin.interpreter.Interpreter;
 import org.apache.zeppelin.interpreter.InterpreterContext;
 import org.apache.zeppelin.interpreter.InterpreterException;
@@ -58,17 +63,34 @@ import org.junit.function.ThrowingRunnable;
 public class ParagraphRunsTest {
 
   private final CurrentParagraph paragraph = mock(CurrentParagraph.class);
-  private final ClusterMember member = mock(ClusterMember.class, RETURNS_DEEP_STUBS);
+  private final MemberInterpreters interpreters =
+      mock(MemberInterpreters.class, RETURNS_DEEP_STUBS);
+  private final ZeppelinRuns noteRuns = mock(ZeppelinRuns.class);
+  private final ScheduledNotes cron = mock(ScheduledNotes.class);
+  private final MemberAccess access = mock(MemberAccess.class, RETURNS_DEEP_STUBS);
+  private final RequestContexts contexts = mock(RequestContexts.class, RETURNS_DEEP_STUBS);
+  private final ParagraphNotices notices = mock(ParagraphNotices.class);
   private final Jobs jobs = mock(Jobs.class);
   private final ParagraphJob job = mock(ParagraphJob.class, RETURNS_DEEP_STUBS);
   private final Execution step = mock(Execution.class);
   private final InterpreterContext context = InterpreterContext.builder().build();
   private final ParagraphRuns runs =
-      new ParagraphRuns(paragraph, null, () -> member, server -> jobs);
+      new ParagraphRuns(
+          paragraph,
+          new ParagraphSends(paragraph, interpreters.processes()::prepare),
+          jobs,
+          interpreters,
+          noteRuns,
+          contexts,
+          cron,
+          mock(Warming.class),
+          access,
+          notices,
+          null);
 
   private void begin() {
     when(jobs.current()).thenReturn(Optional.of(job));
-    when(member.noteRuns().executionOf(job)).thenReturn(Optional.of(step));
+    when(noteRuns.executionOf(job)).thenReturn(Optional.of(step));
   }
 
   private void assertRefused(String reason) throws Exception {
@@ -78,9 +100,9 @@ public class ParagraphRunsTest {
       assertTrue(refusal.getMessage(), refusal.getMessage().contains(reason));
     }
     // Otherwise the next owner would not run a firing of which nothing has run.
-    verify(member.cron(), never()).begins(any());
-    verify(member.interpreters().provider(), never()).running(any(), any());
-    verify(member.interpreters().conf(), never()).begins(any());
+    verify(cron, never()).begins(any());
+    verify(interpreters.provider(), never()).running(any(), any());
+    verify(interpreters.conf(), never()).begins(any());
   }
 
   @Test
@@ -88,8 +110,8 @@ public class ParagraphRunsTest {
     begin();
     runs.reaches(null, context);
     verify(job).requireOwner();
-    verify(member.cron()).begins(context);
-    verify(member.interpreters().provider()).running(null, context);
+    verify(cron).begins(context);
+    verify(interpreters.provider()).running(null, context);
   }
 
   @Test
@@ -119,7 +141,7 @@ public class ParagraphRunsTest {
     UserCredentials own = new UserCredentials();
     user.setUserCredentials(own);
     when(step.sends(any())).thenReturn(OptionalLong.of(7));
-    when(member.access().credentials()).thenReturn(null);
+    when(access.credentials()).thenReturn(null);
     runs.reaches(null, InterpreterContext.builder().setAuthenticationInfo(user).build());
     assertSame(own, user.getUserCredentials());
   }
@@ -137,8 +159,8 @@ public class ParagraphRunsTest {
     JobRecord record = TestJob.record("owner 1", "p", "group of " + reply, "session");
     record.bind(1, reply != null);
     when(job.record()).thenReturn(record);
-    when(member.processCalls().prepare(any())).thenReturn(Optional.ofNullable(reply));
-    LostStarts starts = member.interpreters().events().lostStarts();
+    when(interpreters.processes().prepare(any())).thenReturn(Optional.ofNullable(reply));
+    LostStarts starts = interpreters.events().lostStarts();
     when(starts.count(any(), any())).thenReturn(5, 5 + failedStarts);
     Client client = mock(Client.class);
     when(client.recv_interpret())
@@ -151,10 +173,10 @@ public class ParagraphRunsTest {
   @Test
   public void aDeadPythonIsReplacedOnlyAfterItsEndIsCommitted() throws Exception {
     when(paragraph.process()).thenReturn(Optional.of(mock(RunningProcess.class)));
-    ZeppelinProcesses calls = member.processCalls();
+    ZeppelinProcesses calls = interpreters.processes();
     when(calls.findDeadPython(any(), any(), any()))
         .thenReturn("The Python process of this interpreter has exited.");
-    ProcessEnds ends = member.interpreters().ends();
+    ProcessEnds ends = interpreters.ends();
     doThrow(new IOException("stopping"))
         .doNothing()
         .when(ends)
@@ -195,7 +217,7 @@ public class ParagraphRunsTest {
     when(job.life().isUnsent()).thenReturn(true);
     when(paragraph.note()).thenReturn(Optional.of(note));
     when(paragraph.process()).thenReturn(Optional.of(mock(RunningProcess.class)));
-    LostStarts starts = member.interpreters().events().lostStarts();
+    LostStarts starts = interpreters.events().lostStarts();
     when(starts.watchManager(any())).thenReturn(() -> false).thenReturn(() -> true);
     resultIn(null, 0);
     verify(step, never()).warn(any());
@@ -204,7 +226,6 @@ public class ParagraphRunsTest {
     runs.answered(null, true, success, null);
 
     List<String> shown = new ArrayList<>();
-    ParagraphNotices notices = member.paragraphNotices();
     doAnswer(call -> call.<Supplier<Optional<String>>>getArgument(2).get().map(shown::add))
         .when(notices)
         .tell(any(), any(), any());
@@ -241,9 +262,9 @@ public class ParagraphRunsTest {
   public void cancelAllEndsOnlyTheRunOfTheAdmittedNote() {
     List<String> cancelled = new ArrayList<>();
     Requester ann = new Requester("note", Change.RUN, "ann", Set::of, Optional.empty(), true);
-    when(member.contexts().current().requester()).thenReturn(Optional.of(ann));
+    when(contexts.current().requester()).thenReturn(Optional.of(ann));
     for (String note : List.of("other", "note")) {
-      when(member.noteRuns().cancelOfPresent(note)).thenReturn(() -> cancelled.add(note));
+      when(noteRuns.cancelOfPresent(note)).thenReturn(() -> cancelled.add(note));
       runs.cancelsAll(note);
     }
     assertEquals(List.of("note"), cancelled);

@@ -150,7 +150,7 @@ public class StorageGatewayTest {
     try (MockedConstruction<NoteImport> imports =
         mockConstruction(NoteImport.class, withSettings().defaultAnswer(RETURNS_DEEP_STUBS))) {
       own.replace(repos);
-      own.joined();
+      own.joined(member);
       assertEquals(1, imports.constructed().size());
 
       repos.get(0).get(NOTE, "/plan", AuthenticationInfo.ANONYMOUS);

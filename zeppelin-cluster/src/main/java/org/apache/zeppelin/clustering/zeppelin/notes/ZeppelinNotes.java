@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apache.zeppelin.clustering.heap.HeapRoom;
 import org.apache.zeppelin.clustering.heap.NoRoomException;
@@ -62,7 +63,7 @@ public final class ZeppelinNotes implements LocalNotes {
   private final ZeppelinTree local;
   private final Consumer<String> find;
   private final ThreadFlag kept;
-  private final Recovery recovery;
+  private final Supplier<Recovery> recovery;
   private final ParagraphUsers users;
 
   /** Why notes that this server has claimed are not in memory. */
@@ -92,7 +93,7 @@ public final class ZeppelinNotes implements LocalNotes {
       TreeFollower tree,
       ZeppelinTree local,
       ThreadFlag kept,
-      Recovery recovery,
+      Supplier<Recovery> recovery,
       ParagraphUsers users) {
     this.notes = notes;
     this.storage = storage;
@@ -126,7 +127,8 @@ public final class ZeppelinNotes implements LocalNotes {
         requireLoadable(noteId);
       } catch (CorruptedNoteException still) {
         // Each load that exhausts the heap stalls the server. Only a run justifies another one.
-        if (Throwables.getRootCause(still) instanceof NoRoomException || recovery.hasRun(noteId)) {
+        if (Throwables.getRootCause(still) instanceof NoRoomException
+            || recovery.get().hasRun(noteId)) {
           throw still;
         }
       }
@@ -219,7 +221,10 @@ public final class ZeppelinNotes implements LocalNotes {
     return kept.call(
         () ->
             zeppelin.withNote(
-                notes, noteId, true, fresh -> recovery.read(noteId, users.restore(noteId, fresh))));
+                notes,
+                noteId,
+                true,
+                fresh -> recovery.get().read(noteId, users.restore(noteId, fresh))));
   }
 
   @Override
@@ -242,7 +247,9 @@ public final class ZeppelinNotes implements LocalNotes {
       Note note = HeapRoom.OWN.withoutWaiting(() -> read(noteId));
       // A claim or a newer text can replace this object during the request. Zeppelin could then
       // read the note again, without the copies of its users.
-      return !note.isPersonalizedMode() && !Recovery.isUnfinished(note) && !recovery.hasRun(note);
+      return !note.isPersonalizedMode()
+          && !Recovery.isUnfinished(note)
+          && !recovery.get().hasRun(note);
     } catch (IOException e) {
       LOGGER.debug("Note not read without a claim note={}", noteId, e);
       return false;
@@ -302,7 +309,7 @@ public final class ZeppelinNotes implements LocalNotes {
   @Override
   public void recover(String noteId) throws IOException {
     try {
-      recovery.recover(noteId);
+      recovery.get().recover(noteId);
     } catch (CorruptedNoteException e) {
       // A damaged note has no runs.
     }
@@ -317,7 +324,7 @@ public final class ZeppelinNotes implements LocalNotes {
 
   /** Like {@link #stored}, with the status that the next owner would show. */
   public Optional<Note> storedWithJobs(String noteId) throws IOException {
-    return kept.call(() -> stored(noteId)).map(note -> recovery.showRecords(noteId, note));
+    return kept.call(() -> stored(noteId)).map(note -> recovery.get().showRecords(noteId, note));
   }
 
   /** Reads a note from the storage, but not into the list. Empty if it was removed. */
@@ -370,12 +377,12 @@ public final class ZeppelinNotes implements LocalNotes {
 
   @Override
   public boolean idle(String noteId) {
-    return !recovery.hasRun(noteId) && canLeave(noteId);
+    return !recovery.get().hasRun(noteId) && canLeave(noteId);
   }
 
   @Override
   public boolean canLeave(String noteId) {
-    if (recovery.drives(noteId)) {
+    if (recovery.get().drives(noteId)) {
       return false;
     }
     try {

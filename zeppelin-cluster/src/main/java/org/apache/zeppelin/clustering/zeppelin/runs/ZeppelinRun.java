@@ -367,7 +367,8 @@ public final class ZeppelinRun implements LocalRun {
       }
     }
     if (showsAll) {
-      CodeAuthors.confirmOrder(note, user.getUser(), () -> runs.isNamed(note.getId(), user));
+      CodeAuthors.confirmOrder(
+          note, user.getUser(), () -> runs.rights().isNamed(note.getId(), user));
     }
   }
 
@@ -383,7 +384,7 @@ public final class ZeppelinRun implements LocalRun {
     if (!unreached.isEmpty()) {
       // Somebody can have confirmed the texts of the page since the start.
       Runnable end =
-          CodeAuthors.edits(note, user.getUser(), runs.isNamed(note.getId(), user), false);
+          CodeAuthors.edits(note, user.getUser(), runs.rights().isNamed(note.getId(), user), false);
       try {
         unreached.values().forEach(changes -> changes.forEach(Runnable::run));
       } finally {
@@ -472,11 +473,11 @@ public final class ZeppelinRun implements LocalRun {
     Optional<AuthenticationInfo> actor =
         Optional.ofNullable(setup.users.get(paragraphId))
             .filter(name -> continued && setup.runners != null && setup.runners.contains(name))
-            .map(runs::withPresentRoles);
+            .map(runs.rights()::withPresentRoles);
     return Stream.concat(checks ? Stream.of(user) : Stream.empty(), actor.stream())
-        .filter(checked -> !runs.mayRun(note.getId(), checked))
+        .filter(checked -> !runs.rights().mayRun(note.getId(), checked))
         .map(AuthenticationInfo::getUser)
-        .map(name -> "The run has stopped, because " + runs.denial(name) + ".")
+        .map(name -> "The run has stopped, because " + runs.rights().denial(name) + ".")
         .findFirst();
   }
 
@@ -487,7 +488,7 @@ public final class ZeppelinRun implements LocalRun {
 
   /** The objects that get the content of a page and the user of the run. */
   private List<Paragraph> changed(Paragraph paragraph) {
-    return isPersonal() && !runs.changesOnlyOwnCopies(note.getId(), user)
+    return isPersonal() && !runs.rights().changesOnlyOwnCopies(note.getId(), user)
         ? List.of(shown(paragraph), paragraph)
         : List.of(shown(paragraph));
   }
@@ -511,7 +512,8 @@ public final class ZeppelinRun implements LocalRun {
       return user;
     }
     return continued
-        ? runs.withPresentRoles(setup.users.getOrDefault(paragraph.getId(), user.getUser()))
+        ? runs.rights()
+            .withPresentRoles(setup.users.getOrDefault(paragraph.getId(), user.getUser()))
         : paragraph.getAuthenticationInfo();
   }
 

@@ -20,23 +20,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import org.apache.zeppelin.clustering.access.Right;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.hooks.TouchesZeppelin;
 import org.apache.zeppelin.clustering.interpreters.InterpreterCluster;
 import org.apache.zeppelin.clustering.jobs.JobLife;
 import org.apache.zeppelin.clustering.jobs.JobList;
 import org.apache.zeppelin.clustering.jobs.RunCode;
-import org.apache.zeppelin.clustering.login.DirectoryException;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.records.Run;
 import org.apache.zeppelin.clustering.metadata.records.RunPlan;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
-import org.apache.zeppelin.clustering.notes.NoteOwners;
 import org.apache.zeppelin.clustering.notes.OwnerAction;
 import org.apache.zeppelin.clustering.notes.forwarding.OpenNotes;
 import org.apache.zeppelin.clustering.notes.saves.NoteSaver;
@@ -46,13 +42,10 @@ import org.apache.zeppelin.clustering.runs.LocalRuns;
 import org.apache.zeppelin.clustering.runs.RunCoordinator;
 import org.apache.zeppelin.clustering.runs.RunLimits;
 import org.apache.zeppelin.clustering.runs.Schedule;
-import org.apache.zeppelin.clustering.servers.Servers;
 import org.apache.zeppelin.clustering.words.Words;
-import org.apache.zeppelin.clustering.zeppelin.access.NoteRights;
 import org.apache.zeppelin.clustering.zeppelin.access.ZeppelinCipher;
 import org.apache.zeppelin.clustering.zeppelin.jobs.Jobs;
 import org.apache.zeppelin.clustering.zeppelin.jobs.ParagraphJob;
-import org.apache.zeppelin.clustering.zeppelin.jobs.UnknownRoles;
 import org.apache.zeppelin.clustering.zeppelin.notes.Recovery;
 import org.apache.zeppelin.clustering.zeppelin.notes.ZeppelinNotes;
 import org.apache.zeppelin.clustering.zeppelin.pages.PageLinks;
@@ -81,7 +74,7 @@ public final class ZeppelinRuns implements LocalRuns {
   private static final DateTimeFormatter START_TIME =
       DateTimeFormatter.ofPattern("yyyy-MM-dd_HH-mm-ss");
 
-  /** The parts of this server that runs need. They are created after this class. */
+  /** The parts of this server that runs need. */
   public interface Member {
     OpenNotes openNotes();
 
@@ -119,8 +112,7 @@ public final class ZeppelinRuns implements LocalRuns {
   private final ClusterServices services;
   private final ZeppelinRelease zeppelin;
   private final Notebook notebook;
-  private final NoteRights rights;
-  private final Function<String, Set<String>> roles;
+  private final RunRights rights;
   private final Consumer<String> onScheduled;
   private final Member member;
   private final RunCoordinator coordinator;
@@ -137,22 +129,19 @@ public final class ZeppelinRuns implements LocalRuns {
   private final Map<String, ZeppelinRun.Execution> executions = new ConcurrentHashMap<>();
 
   /**
-   * @param roles returns the current roles of a user, as a new set
    * @param onScheduled gets the id of a note before its scheduled run begins
    */
   public ZeppelinRuns(
       ClusterServices services,
       ZeppelinRelease zeppelin,
       Notebook notebook,
-      NoteRights rights,
-      Function<String, Set<String>> roles,
+      RunRights rights,
       Consumer<String> onScheduled,
       Member member) {
     this.services = services;
     this.zeppelin = zeppelin;
     this.notebook = notebook;
     this.rights = rights;
-    this.roles = roles;
     this.onScheduled = onScheduled;
     this.member = member;
     this.cipher = ZeppelinCipher.of(services.settings().zeppelin().getCredentialsEncryptKey());
@@ -315,7 +304,7 @@ public final class ZeppelinRuns implements LocalRuns {
     String reason;
     try {
 
-      ZeppelinRun execution = ofPage(note, run.build(), withPresentRoles(code.user()));
+      ZeppelinRun execution = ofPage(note, run.build(), rights.withPresentRoles(code.user()));
       execution.promised(code);
       coordinator.runInBackground(run.build(), execution);
       return true;
@@ -355,8 +344,8 @@ public final class ZeppelinRuns implements LocalRuns {
             .origin(coordinator.originOfCall(caller))
             .build();
     RunSetup setup = new RunSetup(RunSetup.Mode.CALL);
-    AuthenticationInfo user = withPresentRoles(name);
-    setup.permitted = mayRun(noteId, user);
+    AuthenticationInfo user = rights.withPresentRoles(name);
+    setup.permitted = rights.mayRun(noteId, user);
     ZeppelinRun execution = new ZeppelinRun(this, note, run, user, setup, false);
     for (Paragraph paragraph : paragraphs) {
       execution.add(paragraph.getId());
@@ -366,7 +355,7 @@ public final class ZeppelinRuns implements LocalRuns {
     }
     execution.requireConfirmed();
     setup.runners.addAll(setup.users.values());
-    setup.runners.removeIf(other -> !mayRun(noteId, withPresentRoles(other)));
+    setup.runners.removeIf(other -> !rights.mayRun(noteId, rights.withPresentRoles(other)));
     try {
       coordinator.runInBackground(run, execution.takeStart());
       return true;
@@ -442,7 +431,7 @@ public final class ZeppelinRuns implements LocalRuns {
       throws IOException {
     RunSetup setup = new RunSetup(RunSetup.Mode.NOTE);
     setup.startTime = startTime(run);
-    setup.permitted = run.trigger() != Run.Trigger.SCHEDULE || mayRun(note.getId(), user);
+    setup.permitted = run.trigger() != Run.Trigger.SCHEDULE || rights.mayRun(note.getId(), user);
     ZeppelinRun execution = new ZeppelinRun(this, note, run, user, setup, isolated);
     RunSetup.Parameters parameters = new RunSetup.Parameters(given == null ? Map.of() : given);
     for (Paragraph paragraph : paragraphs(note)) {
@@ -529,7 +518,7 @@ public final class ZeppelinRuns implements LocalRuns {
   public LocalRun reopen(Run run, RunPlan plan, String isolation) throws IOException {
     Note note = note(run.noteId());
     RunSetup setup = GSON.fromJson(plan.setup(), RunSetup.class);
-    AuthenticationInfo user = withPresentRoles(run.user());
+    AuthenticationInfo user = rights.withPresentRoles(run.user());
     if (run.trigger() == Run.Trigger.SCHEDULE) {
       // The roles of a schedule are in its note.
       AuthenticationInfo scheduled = userOfSchedule(note);
@@ -606,55 +595,12 @@ public final class ZeppelinRuns implements LocalRuns {
     return paragraphs;
   }
 
-  /** A lapsed lease, or a release of the note that fails, is no loss. */
-  public boolean hasLost(String noteId) {
-    NoteOwners owners = member.openNotes().owners();
-    Servers servers = services.servers();
-    return !owners.keeps(noteId)
-        && (servers.session().isEmpty()
-            || owners.known(noteId).filter(servers.id()::equals).isEmpty());
+  boolean hasLost(String noteId) {
+    return member.openNotes().owners().hasLost(noteId);
   }
 
-  /** True if a user with these names, including those of the roles, may run the note. */
-  public boolean mayRun(String noteId, Set<String> names) {
-    return rights.allows(Right.RUN, noteId, names);
-  }
-
-  /** The REST calls of Zeppelin 0.10 give their user no roles, so those are looked up. */
-  public boolean mayRun(String noteId, AuthenticationInfo user) {
-    return mayRun(noteId, NoteRights.names(user))
-        || (user != null
-            && (user.getRoles() == null || user.getRoles().isEmpty())
-            && mayRun(noteId, NoteRights.names(withPresentRoles(user.getUser()))));
-  }
-
-  /** See {@link NoteRights#isNamed}. Looks up the roles of a user who has none. */
-  public boolean isNamed(String noteId, AuthenticationInfo user) {
-    return rights.isNamed(noteId, NoteRights.names(user))
-        || ((user.getRoles() == null || user.getRoles().isEmpty())
-            && rights.isNamed(noteId, NoteRights.names(withPresentRoles(user.getUser()))));
-  }
-
-  /** True if Zeppelin lets the user change no shared paragraph of this personalised note. */
-  boolean changesOnlyOwnCopies(String noteId, AuthenticationInfo user) {
-    return zeppelin.reservesSharedParagraphsForOwners()
-        && !rights.allows(Right.OWN, noteId, NoteRights.names(user));
-  }
-
-  /** Unknown roles are left out: work that needs no role goes on without the directory. */
-  public AuthenticationInfo withPresentRoles(String user) {
-    try {
-      return new AuthenticationInfo(user, roles.apply(user), "");
-    } catch (DirectoryException e) {
-      return new UnknownRoles(user);
-    }
-  }
-
-  /** Why {@link #mayRun} has denied the user, as a part of a sentence. */
-  public String denial(String user) {
-    return withPresentRoles(user) instanceof UnknownRoles
-        ? UnknownRoles.reason(user)
-        : "user " + user + " may no longer run this note";
+  public RunRights rights() {
+    return rights;
   }
 
   void save(Note note, AuthenticationInfo user) throws IOException {

@@ -391,7 +391,8 @@ public final class Warming implements MetadataListener, AutoCloseable {
   }
 
   private boolean mayRun(AuthenticationInfo user, String noteId) {
-    return runs.listed(noteId) && runs.mayRun(noteId, new HashSet<>(user.getUsersAndRoles()));
+    return runs.listed(noteId)
+        && runs.rights().mayRun(noteId, new HashSet<>(user.getUsersAndRoles()));
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // The task logs its failure.

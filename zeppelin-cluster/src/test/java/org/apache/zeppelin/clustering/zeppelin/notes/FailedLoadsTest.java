@@ -52,7 +52,7 @@ public class FailedLoadsTest {
           null,
           mock(ZeppelinTree.class),
           new ThreadFlag(),
-          recovery,
+          () -> recovery,
           null);
 
   @Before

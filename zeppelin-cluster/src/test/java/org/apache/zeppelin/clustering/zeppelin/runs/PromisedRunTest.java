@@ -53,7 +53,14 @@ public class PromisedRunTest {
     when(member.paragraphJobs().listOf(note)).thenReturn(list);
     when(services.config()).thenReturn(Config.DEFAULTS);
     try (MockedConstruction<RunCoordinator> made = mockConstruction(RunCoordinator.class)) {
-      runs = new ZeppelinRuns(services, null, null, null, user -> new HashSet<>(), null, member);
+      runs =
+          new ZeppelinRuns(
+              services,
+              null,
+              null,
+              new RunRights(null, null, user -> new HashSet<>()),
+              null,
+              member);
       coordinator = made.constructed().get(0);
     }
     when(coordinator.newRun("run", note.getId(), Run.Trigger.BROWSER, "ann")).thenReturn(run);

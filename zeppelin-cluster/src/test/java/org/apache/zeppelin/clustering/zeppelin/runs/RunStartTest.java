@@ -40,7 +40,7 @@ public class RunStartTest {
     when(services.config()).thenReturn(Config.DEFAULTS);
     when(member.saver()).thenReturn(saver);
     try (MockedConstruction<RunCoordinator> made = mockConstruction(RunCoordinator.class)) {
-      runs = new ZeppelinRuns(services, null, null, null, null, null, member);
+      runs = new ZeppelinRuns(services, null, null, null, null, member);
       coordinator = made.constructed().get(0);
     }
     when(coordinator.newRun(any(), any(), any(), any()))

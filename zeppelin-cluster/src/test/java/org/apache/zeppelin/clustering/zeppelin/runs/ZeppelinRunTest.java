@@ -49,7 +49,9 @@ import org.junit.Test;
 public class ZeppelinRunTest {
   private static final String MARK = "job:7:owner 1/group";
 
-  private final ZeppelinRuns runs = mock(ZeppelinRuns.class);
+  private final RunRights rights = mock(RunRights.class);
+  private final ZeppelinRuns runs =
+      when(mock(ZeppelinRuns.class).rights()).thenReturn(rights).getMock();
   private final Recovery recovery = mock(Recovery.class);
   private final RunDriver control = mock(RunDriver.class);
   private final Note note = mock(Note.class);
@@ -71,7 +73,7 @@ public class ZeppelinRunTest {
     when(runs.jobs()).thenReturn(jobs);
     when(runs.recovery()).thenReturn(recovery);
     when(runs.owns("n")).thenAnswer(call -> leased);
-    when(runs.mayRun("n", user)).thenAnswer(call -> leased);
+    when(rights.mayRun("n", user)).thenAnswer(call -> leased);
     when(control.left())
         .thenAnswer(
             call -> {
@@ -255,7 +257,7 @@ public class ZeppelinRunTest {
     Paragraph shared = real.getParagraph("p");
     shared.setText("former");
     shared.setAuthenticationInfo(new AuthenticationInfo("owner"));
-    when(runs.changesOnlyOwnCopies(real.getId(), user)).thenReturn(true);
+    when(rights.changesOnlyOwnCopies(real.getId(), user)).thenReturn(true);
     when(runs.owns(any())).thenReturn(true);
     when(control.givesUp()).thenReturn(true);
     run.add("p", new PageParagraph(Map.of("paragraph", "sent")));
@@ -313,7 +315,7 @@ public class ZeppelinRunTest {
   @Test
   public void rightIsCheckedAgainIfTheLeaseLapsesDuringTheCheck() throws InterruptedException {
     leased = true;
-    when(runs.mayRun("n", user))
+    when(rights.mayRun("n", user))
         .thenAnswer(
             call -> {
               leased = false;
@@ -339,8 +341,8 @@ public class ZeppelinRunTest {
 
   @Test
   public void ownerRefusesAUserWhoHasLostTheRight() throws InterruptedException {
-    when(runs.mayRun("n", user)).thenReturn(false);
-    when(runs.denial("ann")).thenReturn("user ann may no longer run this note");
+    when(rights.mayRun("n", user)).thenReturn(false);
+    when(rights.denial("ann")).thenReturn("user ann may no longer run this note");
 
     executeWithRights();
 
