@@ -19,7 +19,7 @@ enum Intended {
   /** {@link Sequence} restores no revision of a former path. */
   KEPT_REVISIONS("A note keeps its revisions when it is moved"),
   /** {@link Player#observe} expects the schedule of the note. */
-  RESTORED_SCHEDULE("Restoring a revision also applies its schedule"),
+  RESTORED_SCHEDULE("Restoring a revision keeps the present schedule"),
   /** {@link Player#observe} expects the user after the step that sets the schedule. */
   SCHEDULE_USER("A schedule runs as the user who has set it");
 
