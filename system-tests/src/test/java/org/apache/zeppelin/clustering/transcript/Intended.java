@@ -18,7 +18,7 @@ enum Intended {
   MERGED_FOLDERS("Folders that get the same path are merged"),
   /** {@link Sequence} restores no revision of a former path. */
   KEPT_REVISIONS("A note keeps its revisions when it is moved"),
-  /** {@link Player#observe} expects the schedule of the note. */
+  /** {@link Player} sets the present schedule again on the plain Zeppelin. */
   RESTORED_SCHEDULE("Restoring a revision keeps the present schedule"),
   /** {@link Player#observe} expects the user after the step that sets the schedule. */
   SCHEDULE_USER("A schedule runs as the user who has set it");

@@ -87,8 +87,7 @@ final class Player {
         send("PUT", note + "/clear", "");
         break;
       case SCHEDULE:
-        String cron = "0 " + (step.number % 60) + " 1 1 1 ? 2099";
-        send("POST", "/notebook/cron/" + id, Json.object("cron", cron, "releaseResource", true));
+        send("POST", "/notebook/cron/" + id, schedule("0 " + (step.number % 60) + " 1 1 1 ? 2099"));
         break;
       case UNSCHEDULE:
         send("DELETE", "/notebook/cron/" + id, null);
@@ -97,7 +96,7 @@ final class Player {
         commit(id);
         break;
       case REVERT:
-        say("SET_NOTE_REVISION", Json.object("noteId", id, "revisionId", revisions.get(id)));
+        revert(id);
         break;
       case RENAME:
         send("PUT", note + "/rename", Json.object("name", name + "/moved/to" + step.number));
@@ -246,6 +245,26 @@ final class Player {
             JsonObject runs = site.get(server(), "/cluster/runs/" + id).getAsJsonObject();
             return runs.getAsJsonArray("running").size() == 0;
           });
+    }
+  }
+
+  private static JsonObject schedule(String cron) {
+    return Json.object("cron", cron, "releaseResource", true);
+  }
+
+  /** On a plain Zeppelin, an administrator then sets the schedule that the cluster must keep. */
+  private void revert(String id) throws Exception {
+    JsonObject before = send("GET", "/notebook/" + id, null).getAsJsonObject();
+    String cron = Json.field(before.get("config"), "cron");
+    say("SET_NOTE_REVISION", Json.object("noteId", id, "revisionId", revisions.get(id)));
+    if (site.isCluster()) {
+      return;
+    }
+    String path = "/notebook/cron/" + id;
+    if (cron.isEmpty()) {
+      site.require(Sequence.ADMIN, server(), "DELETE", path, null);
+    } else {
+      site.require(Sequence.ADMIN, server(), "POST", path, schedule(cron));
     }
   }
 
