@@ -56,6 +56,11 @@ public final class BackupRestore {
 
     Path notebook();
 
+    /**
+     * Fails if {@link #notebook} would be another directory without the data in {@link #cluster}.
+     */
+    void requireLastingNotebook() throws IOException;
+
     /** Has interpreter.json, the permissions and the credentials. */
     Path conf();
 
@@ -140,6 +145,7 @@ public final class BackupRestore {
           "Nothing was changed. Only a cluster can pause for --rehearsal: set zeppelin.cluster.addr");
     }
     requireSeparate();
+    places.requireLastingNotebook();
     Map<String, byte[]> conf = new LinkedHashMap<>();
     for (String name : BackupConf.FILES) {
       Path file = backup.resolve(NoteBackup.CONF).resolve(name);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.config;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.apache.zeppelin.clustering.config.InvalidSettingException;
@@ -59,6 +60,19 @@ public final class DataPlaces implements BackupRestore.Places {
                     "zeppelin.notebook.storage",
                     "use Zeppelin's default, or copy notebook and conf of the backup to this storage"))
         .normalize();
+  }
+
+  @Override
+  public void requireLastingNotebook() throws IOException {
+    Optional<Path> lost = new StorageChoice(reader, home()).lostCopyDirectory();
+    if (imports() && lost.isPresent()) {
+      throw new IOException(
+          "Nothing was changed. "
+              + lost.get()
+              + " no longer has the copy of the notes. Mount it. If it is lost, set "
+              + Settings.NOTES_REMOTE_COPY
+              + " to true on all servers for a new copy there, or to false for none");
+    }
   }
 
   /** Whether a new cluster would keep a copy in Zeppelin's remote storage. */

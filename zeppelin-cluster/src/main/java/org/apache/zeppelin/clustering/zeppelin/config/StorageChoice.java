@@ -228,6 +228,12 @@ public final class StorageChoice {
     return copyDirectory;
   }
 
+  /** The directory of the copy, if only the data in zeppelin.cluster.dir say that it is one. */
+  Optional<Path> lostCopyDirectory() {
+    return copyDirectory.filter(
+        directory -> !copy.equals("true") && !Files.exists(directory.resolve(MOUNTED_BY_ALL)));
+  }
+
   /** The directory from which this server alone imports notes: its own, or a restored backup. */
   public Optional<Path> formerDirectory() {
     return allowsCopy() ? restoreDirectory().filter(StorageChoice::isFilled) : notebookDirectory();

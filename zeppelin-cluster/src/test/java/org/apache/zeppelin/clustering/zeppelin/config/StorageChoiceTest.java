@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,7 @@ import org.apache.zeppelin.clustering.config.InvalidSettingException;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.config.TestConfig;
 import org.apache.zeppelin.clustering.metadata.Format;
+import org.apache.zeppelin.clustering.storage.transfer.BackupRestore;
 import org.apache.zeppelin.conf.ZeppelinConfiguration;
 import org.junit.Rule;
 import org.junit.Test;
@@ -120,6 +122,35 @@ public class StorageChoiceTest {
     hasRun(Format.UNDERSTOOD);
     Files.delete(mark);
     assertEquals(notebook(), choice().copyDirectory());
+  }
+
+  /** The restore moves the file aside that says that the directory has the copy. */
+  @Test
+  public void aRestoreChangesNothingWhileTheDirectoryOfTheCopyIsLost() throws IOException {
+    Path mark = home.newFolder("notebook", ".zeppelin-cluster").toPath();
+    choice().record();
+    hasRun(Format.UNDERSTOOD);
+    Files.delete(mark);
+    Path backup = home.newFolder("backup", "notebook").toPath().getParent();
+    Files.writeString(backup.resolve("notebook/Plan_2A94M5J1Z.zpln"), "{}");
+    Path member = home.getRoot().toPath().resolve("cluster/member");
+
+    String refusal = assertThrows(IOException.class, () -> restore(backup, "auto")).getMessage();
+    assertHas(refusal, "Nothing was changed", "Mount", COPY + " to true");
+    assertTrue(Files.exists(member));
+
+    restore(backup, "true");
+    assertTrue(Files.exists(member.resolveSibling("restored-notebook/Plan_2A94M5J1Z.zpln")));
+    assertEquals(0, notebook().orElseThrow().toFile().list().length);
+  }
+
+  private void restore(Path backup, String copy) throws IOException {
+    ZeppelinConfiguration zeppelin = settings(Map.of(COPY, copy)).zeppelin();
+    when(zeppelin.getZeppelinHome()).thenReturn(home.getRoot().toString());
+    when(zeppelin.getConfigFSDir(true)).thenReturn("conf");
+    when(zeppelin.getConfDir()).thenReturn("conf");
+    new BackupRestore(new DataPlaces(zeppelin), Instant.EPOCH, line -> {})
+        .restore(backup, null, false);
   }
 
   @Test
