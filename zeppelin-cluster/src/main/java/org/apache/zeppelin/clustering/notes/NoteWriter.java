@@ -44,11 +44,10 @@ public final class NoteWriter {
   @FunctionalInterface
   public interface Write {
     /**
-     * @param session to which the claim is tied
      * @param claim log index of the claim
      * @throws IOException if the note was not saved, with a message for the user
      */
-    void run(String session, long claim) throws IOException;
+    void run(long claim) throws IOException;
   }
 
   /**
@@ -66,7 +65,7 @@ public final class NoteWriter {
               .get(noteId)
               .or(() -> Optional.ofNullable(copying.get().get(noteId)))
               .orElseThrow(() -> notSaved(noteId, "this server no longer owns it"));
-      write.run(claim.session(), claim.version());
+      write.run(claim.version());
     } finally {
       writes.exit(noteId);
     }

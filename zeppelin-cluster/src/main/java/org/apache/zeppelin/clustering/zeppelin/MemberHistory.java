@@ -89,13 +89,12 @@ final class MemberHistory implements HistoryRequests.Notes {
     notes
         .open
         .writer()
-        .write(noteId, (session, claim) -> storage.history().changeReaders(noteId, claim, change));
+        .write(noteId, claim -> storage.history().changeReaders(noteId, claim, change));
   }
 
   /** See {@link HistoryExpiry.Claims}. */
   private boolean write(String noteId, HistoryExpiry.Write write) throws IOException {
-    OwnerAction claimed =
-        () -> notes.open.writer().write(noteId, (session, claim) -> write.run(claim));
+    OwnerAction claimed = () -> notes.open.writer().write(noteId, write::run);
     if (notes.open.owners().owns(noteId)) {
       claimed.run();
       return true;
@@ -104,10 +103,7 @@ final class MemberHistory implements HistoryRequests.Notes {
   }
 
   void keepBefore(Run run) throws IOException {
-    notes
-        .open
-        .writer()
-        .write(run.noteId(), (session, claim) -> storage.history().keepBefore(run, claim));
+    notes.open.writer().write(run.noteId(), claim -> storage.history().keepBefore(run, claim));
   }
 
   Optional<String> keepAfter(Run run, UnaryOperator<byte[]> ofRun) throws IOException {
@@ -115,9 +111,7 @@ final class MemberHistory implements HistoryRequests.Notes {
     notes
         .open
         .writer()
-        .write(
-            run.noteId(),
-            (session, claim) -> version.set(storage.history().keepAfter(run, claim, ofRun)));
+        .write(run.noteId(), claim -> version.set(storage.history().keepAfter(run, claim, ofRun)));
     return version.get();
   }
 
@@ -156,7 +150,7 @@ final class MemberHistory implements HistoryRequests.Notes {
           .writer()
           .write(
               noteId,
-              (session, claim) ->
+              claim ->
                   answer.setStatus(storage.history().purge(noteId, claim, id) ? OK : NOT_FOUND));
       return answer;
     } catch (IOException e) {

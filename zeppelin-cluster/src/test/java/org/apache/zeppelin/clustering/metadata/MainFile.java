@@ -20,7 +20,7 @@ final class MainFile {
 
   private static final String TOP = "org/apache/zeppelin/clustering/";
 
-  /** Such as {@code notes/tree/StorageListing}. */
+  /** Such as {@code notes/tree/TreeFollower}. */
   final String name;
 
   /** The source, without the lines of comments. */

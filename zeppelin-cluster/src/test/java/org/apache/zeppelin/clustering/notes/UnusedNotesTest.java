@@ -59,7 +59,7 @@ public class UnusedNotesTest {
 
   private void write(List<String> noteIds) throws IOException {
     for (String noteId : noteIds) {
-      writer.write(noteId, (session, claim) -> written.add(noteId));
+      writer.write(noteId, claim -> written.add(noteId));
     }
   }
 

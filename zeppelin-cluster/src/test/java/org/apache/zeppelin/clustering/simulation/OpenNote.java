@@ -41,9 +41,7 @@ final class OpenNote implements LoadedNote, SimulatedParagraph.Note {
             server
                 .notes
                 .writer()
-                .write(
-                    id,
-                    (session, claim) -> server.storage.save(id, claim, () -> serialize(claim))));
+                .write(id, claim -> server.storage.save(id, claim, () -> serialize(claim))));
     succeeded.run();
     jobsSaved.run();
   }
@@ -74,8 +72,7 @@ final class OpenNote implements LoadedNote, SimulatedParagraph.Note {
         .writer()
         .write(
             id,
-            (session, claim) ->
-                server.storage.checkpoint(id, claim, "", Optional.empty()).ifPresent(added));
+            claim -> server.storage.checkpoint(id, claim, "", Optional.empty()).ifPresent(added));
   }
 
   /** Nothing can save this object afterwards. */

@@ -191,7 +191,7 @@ final class SimulatedZeppelin extends FollowingNotes {
           }
           return text.bytes();
         };
-    openNotes.writer().write(noteId, (session, claim) -> storage.save(noteId, claim, bytes));
+    openNotes.writer().write(noteId, claim -> storage.save(noteId, claim, bytes));
     jobsSaved.run();
   }
 

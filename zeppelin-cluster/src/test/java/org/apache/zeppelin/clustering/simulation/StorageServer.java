@@ -37,8 +37,9 @@ final class StorageServer extends Member {
     super(log);
     storage = openStorage(promises::newest);
     this.promises = promises;
-    TreeFollower follower = new TreeFollower(metadata, new SimulatedTree(this::listChanged));
-    zeppelin = new StorageZeppelin(this, follower, promises);
+    SimulatedTree list = new SimulatedTree(this::listChanged);
+    TreeFollower follower = new TreeFollower(metadata, list);
+    zeppelin = new StorageZeppelin(this, list, follower, promises);
     notes = connect(zeppelin, zeppelin::handle);
     saver =
         new NoteSaver(

@@ -67,10 +67,13 @@ final class StorageZeppelin extends FollowingNotes implements RequestContexts.Se
   private final Map<String, OpenNote> memory = new HashMap<>();
   private final JobQueues queues = new JobQueues(scheduler.random(2) == 0);
   private final StorageServer server;
+  private final SimulatedTree list;
   private final StoragePromises promises;
 
-  StorageZeppelin(StorageServer server, TreeFollower follower, StoragePromises promises) {
+  StorageZeppelin(
+      StorageServer server, SimulatedTree list, TreeFollower follower, StoragePromises promises) {
     super(follower);
+    this.list = list;
     this.server = server;
     this.promises = promises;
   }
@@ -244,7 +247,7 @@ final class StorageZeppelin extends FollowingNotes implements RequestContexts.Se
 
   @Override
   public boolean listed(String noteId) {
-    return follower.path(noteId).isPresent();
+    return list.paths().containsKey(noteId);
   }
 
   @Override

@@ -42,11 +42,6 @@ public final class TreeFollower implements MetadataListener {
     return StorageChange.hasUsableTree(view);
   }
 
-  /** The path of a note in this server's list. */
-  public Optional<String> path(String noteId) {
-    return Optional.ofNullable(local.paths().get(noteId));
-  }
-
   /** Brings the list to the state that this server has applied. */
   @SuppressWarnings("ReferenceEquality") // An unchanged tree is the same object.
   public void follow() {

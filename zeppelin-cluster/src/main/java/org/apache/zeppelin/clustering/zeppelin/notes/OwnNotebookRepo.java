@@ -225,11 +225,11 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
 
   /** Adds the automatic versions in a backup to a note that is not saved yet. */
   void importVersions(String noteId, HistoryBackup backup) throws IOException {
-    write(noteId, (session, claim) -> storage.history().importFrom(backup, noteId, claim));
+    write(noteId, claim -> storage.history().importFrom(backup, noteId, claim));
   }
 
   void importRemoved(String noteId, HistoryBackup backup) throws IOException {
-    write(noteId, (session, claim) -> storage.recycleBin().importFrom(backup, noteId, claim));
+    write(noteId, claim -> storage.recycleBin().importFrom(backup, noteId, claim));
   }
 
   @Override
@@ -243,7 +243,7 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
             .map(AuthenticationInfo::getUser);
     write(
         noteId,
-        (session, claim) -> {
+        claim -> {
           try {
             storage
                 .checkpoint(noteId, claim, checkpointMsg, author)
@@ -274,7 +274,7 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
 
   /** Adds a revision from the former storage or a backup to a note that is not saved yet. */
   void importRevision(String noteId, StoredRevision name, Streamed text) throws IOException {
-    write(noteId, (session, claim) -> storage.importRevision(noteId, claim, name, text));
+    write(noteId, claim -> storage.importRevision(noteId, claim, name, text));
   }
 
   private static Revision revision(StoredRevision revision) {
@@ -317,7 +317,7 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
     }
     write(
         note.getId(),
-        (session, claim) -> {
+        claim -> {
           try {
             storage.save(note.getId(), claim, () -> text(note));
           } catch (IOException e) {
@@ -339,7 +339,7 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
 
   /** As {@link #importNote}, for a text in UTF-8 that is not parsed. */
   void importText(String noteId, String path, Streamed text) throws IOException {
-    write(noteId, (session, claim) -> storage.importNote(noteId, claim, path, text));
+    write(noteId, claim -> storage.importNote(noteId, claim, path, text));
   }
 
   /** As {@link #importNote}, for small notes without revisions that were claimed together. */
@@ -350,7 +350,7 @@ public final class OwnNotebookRepo implements NotebookRepoWithVersionControl {
       paths.put(note.getId(), note.getPath());
       texts.put(note.getId(), text(note));
     }
-    write(notes.get(0).getId(), (session, claim) -> storage.importNotes(claim, paths, texts));
+    write(notes.get(0).getId(), claim -> storage.importNotes(claim, paths, texts));
   }
 
   private void write(String noteId, NoteWriter.Write write) throws IOException {

@@ -169,7 +169,7 @@ public class DrainedNotesTest extends NoteServers {
           .writer()
           .write(
               NOTE,
-              (session, claim) -> {
+              claim -> {
                 writing.countDown();
                 Await.open(answers);
                 storage.put(NOTE, List.of("late"));

@@ -214,7 +214,7 @@ final class FakeZeppelin extends AnyNotes implements RemoteBrowser.Factory {
         .writer()
         .write(
             noteId,
-            (session, claim) -> {
+            claim -> {
               // As in the real storage, the log refuses the save of a former owner.
               List<Command> owned = List.of(Schema.NOTE_CLAIMS.require(noteId, claim));
               try {
