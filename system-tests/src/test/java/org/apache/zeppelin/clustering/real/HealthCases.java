@@ -212,7 +212,7 @@ public class HealthCases {
     assertTrue(health, health.contains("interpreter broken") && health.contains("Nonsense"));
     assertFalse(health, health.contains(WELL) || health.contains("misused"));
     assertFalse(health, health.contains("private"));
-    assertEquals(health, titles.size(), health.split("\"level\"", -1).length - 1);
+    assertEquals(health, titles.size(), health.split("\"level\":\"error\"", -1).length - 1);
     assertEquals(1, metric(2, "operation_failing.*\"save\""), 0);
     String ofUser = bob.findings(3);
     assertTrue(

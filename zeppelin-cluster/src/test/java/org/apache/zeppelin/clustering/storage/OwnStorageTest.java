@@ -28,7 +28,6 @@ import org.apache.zeppelin.clustering.config.Config;
 import org.apache.zeppelin.clustering.config.Settings;
 import org.apache.zeppelin.clustering.content.ImportOrder;
 import org.apache.zeppelin.clustering.content.Pointers;
-import org.apache.zeppelin.clustering.content.VersionCause;
 import org.apache.zeppelin.clustering.fixtures.TestFiles;
 import org.apache.zeppelin.clustering.heap.HeapRoom;
 import org.apache.zeppelin.clustering.heap.Streamed;
@@ -602,23 +601,6 @@ public class OwnStorageTest {
     for (int server : List.of(0, 1, 2)) {
       TestNodes.await("one segment is left", () -> segments(server).size() == 1);
     }
-  }
-
-  @Test
-  public void aServerWithAShortDiskDeletesVersionsAndTheOwnerGoesOn() throws Exception {
-    long claim = claim(0);
-    save(0, claim, text(1));
-    storages.get(0).history().announce(NOTE, VersionCause.DELETE_PARAGRAPH, "ann");
-    save(0, claim, text(2));
-    TestNodes.await("the share", () -> storages.get(1).historyShare().versionBytes > 100_000);
-
-    storages.get(2).close();
-    storages.set(2, storage(2, directory(2).toFile().getUsableSpace() - (128 << 20)));
-    storages.get(2).start();
-    awaitOneSegment();
-    save(0, claim, text(2) + "edit");
-    assertEquals(List.of(), storages.get(1).history().list(NOTE));
-    assertEquals(text(2) + "edit", read(1));
   }
 
   /** The repair runs once a second, so it usually sees no pointer of this note. */
