@@ -237,10 +237,10 @@ public final class CodeAuthors {
                         + user
                         + ", because "
                         + change
-                        + ". User "
+                        + ". Check the note. Then "
                         + user
-                        + " must confirm the change, or an owner or named writer: check the note,"
-                        + " then use \"Run all\" in its page, or set its schedule again"));
+                        + " must confirm the change with \"Run all\" in its page, or by setting its"
+                        + " schedule again. An owner or a named writer can also do that"));
   }
 
   private static Optional<String> change(

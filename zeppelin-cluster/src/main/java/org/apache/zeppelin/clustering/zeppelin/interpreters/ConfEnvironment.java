@@ -108,8 +108,8 @@ final class ConfEnvironment {
               + names
               + ", because "
               + reason
-              + ". Remove this from the paragraph, and restart the interpreter. An administrator can"
-              + " add it to the interpreter setting");
+              + ". Remove this from the paragraph, which can be another user's, and restart the"
+              + " interpreter. An administrator can add it to the interpreter setting");
     }
   }
 
