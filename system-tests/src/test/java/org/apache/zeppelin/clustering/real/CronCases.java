@@ -315,7 +315,8 @@ public class CronCases {
     note.schedule(1);
     cluster.await("the name", CronCases::metrics, all -> all.contains(note.name));
     note.schedule(1, FAR_AWAY);
-    String listed = note.name + " (" + note.id + ") runs as ann";
+    ann.permit(1, note.id, List.of("ann", "bob"), List.of(), List.of());
+    String listed = note.name + " (" + note.id + ") runs as ann, but bob";
     cluster.await("the schedule", CronCases::doctor, output -> output.contains(listed));
 
     List<String> only = List.of("ann");

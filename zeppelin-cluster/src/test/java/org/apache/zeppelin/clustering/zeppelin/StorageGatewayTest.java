@@ -47,6 +47,7 @@ import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
 import org.mockito.MockedConstruction;
 
+/** Tests how notes pass the hooks on Zeppelin's storages. */
 public class StorageGatewayTest {
 
   private static final String NOTE = "2AAAAAAAA";

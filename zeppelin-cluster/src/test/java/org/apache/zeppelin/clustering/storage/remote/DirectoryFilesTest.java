@@ -17,6 +17,7 @@ import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
 
+/** Tests the files of a copy in a directory. */
 public class DirectoryFilesTest {
 
   @Rule public final TemporaryFolder folder = new TemporaryFolder();

@@ -26,6 +26,7 @@ import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
 
+/** Tests what becomes of Zeppelin's storage, and which starts are refused. */
 public class StorageChoiceTest {
 
   private static final String STORAGE = "zeppelin.cluster.notes.storage";
