@@ -252,7 +252,7 @@ final class Player {
     return Json.object("cron", cron, "releaseResource", true);
   }
 
-  /** On a plain Zeppelin, an administrator then sets the schedule that the cluster must keep. */
+  /** On a plain Zeppelin, this then sets the schedule that the cluster must keep. */
   private void revert(String id) throws Exception {
     JsonObject before = send("GET", "/notebook/" + id, null).getAsJsonObject();
     String cron = Json.field(before.get("config"), "cron");
@@ -261,10 +261,12 @@ final class Player {
       return;
     }
     String path = "/notebook/cron/" + id;
+    String owner = step.note;
     if (cron.isEmpty()) {
-      site.require(Sequence.ADMIN, server(), "DELETE", path, null);
+      site.require(owner, server(), "DELETE", path, null);
     } else {
-      site.require(Sequence.ADMIN, server(), "POST", path, schedule(cron));
+      String user = Json.field(before.get("config"), "cronExecutingUser");
+      site.require(user.isEmpty() ? owner : user, server(), "POST", path, schedule(cron));
     }
   }
 

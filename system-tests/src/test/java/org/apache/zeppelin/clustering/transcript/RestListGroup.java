@@ -93,8 +93,9 @@ final class RestListGroup implements Group {
     script.step(
         "by-path",
         play -> {
-          // Exists since 0.12. Older releases treat "getByPath" as the id of a note.
-          for (int i = 0; i < ALL.size(); i++) {
+          // Both exist since 0.12. Older releases treat these words as the id of a note.
+          boolean exists = play.get("/notebook/capabilities").status == 200;
+          for (int i = 0; exists && i < ALL.size(); i++) {
             play.post("/notebook/getByPath", Json.object("notePath", "/rest-list/deep/one"));
           }
           play.getEverywhere("/notebook/capabilities");
