@@ -93,7 +93,7 @@ final class RestListGroup implements Group {
     script.step(
         "by-path",
         play -> {
-          // Both exist since 0.12. Older releases treat these words as the id of a note.
+          // Release 0.12.1 has both. Older ones can treat these words as the id of a note.
           boolean exists = play.get("/notebook/capabilities").status == 200;
           for (int i = 0; exists && i < ALL.size(); i++) {
             play.post("/notebook/getByPath", Json.object("notePath", "/rest-list/deep/one"));
