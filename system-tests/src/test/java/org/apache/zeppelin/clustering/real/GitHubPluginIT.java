@@ -27,7 +27,13 @@ public class GitHubPluginIT {
         "needs a release with the plugin", System.getProperty("cluster.zeppelin", "").isEmpty());
     Path dir = folder.newFolder().toPath();
     String remote = folder.newFolder("remote.git").toString();
-    Shell.run("git", "init", "-q", "--bare", remote);
+    // The plugin does not start with a remote that lacks the branch.
+    String seed = folder.newFolder().toString();
+    Shell.run("git", "init", "-q", "-b", "master", seed);
+    Shell.run("git", "-C", seed, "config", "user.name", "test");
+    Shell.run("git", "-C", seed, "config", "user.email", "test@localhost");
+    Shell.run("git", "-C", seed, "commit", "-q", "--allow-empty", "-m", "start");
+    Shell.run("git", "clone", "-q", "--bare", seed, remote);
     List<String> site =
         List.of(
             "--set",

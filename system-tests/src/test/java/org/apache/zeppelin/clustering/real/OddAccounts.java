@@ -7,8 +7,11 @@ import org.apache.shiro.realm.SimpleAccountRealm;
 /** Adds accounts that a directory can have, but the syntax of shiro.ini cannot. Servers load it. */
 public final class OddAccounts {
 
-  /** Has each character that a path cannot carry, or that has a meaning in a URL. */
-  static final String ALL_IN_ONE = "jü\\r;g/e n%2f+";
+  /**
+   * Has each character that a path cannot carry, or that has a meaning in a URL. It has no space,
+   * because Zeppelin's interpreter.sh could then not start a process for this user.
+   */
+  static final String ALL_IN_ONE = "jü\\r;g/en%2f+";
 
   static final List<String> NAMES =
       List.of("jürgen", "corp\\kim", "a;b", "ops/lee/", "mary ann", "100%", "c++", "..", "-");
