@@ -63,14 +63,15 @@ public final class LogFiles {
   }
 
   /**
-   * @param prefix of the name of the file to which the path leads
+   * @param prefix of the name of the file to which the path leads, or of a folder around it
    */
   private LogPart read(Path file, String prefix, long offset) throws RefusedException {
     try {
       Path real = file.toRealPath();
-      // A confined process has a directory of its own in there.
-      if (!real.startsWith(own().getParent().toRealPath())
-          || !real.getFileName().toString().startsWith(prefix)
+      Path logs = own().getParent().toRealPath();
+      // A confined process has a directory of its own, and a user's name can have a slash.
+      if (!real.startsWith(logs)
+          || !("/" + logs.relativize(real)).contains("/" + prefix)
           || !Files.isRegularFile(real, LinkOption.NOFOLLOW_LINKS)) {
         throw new RefusedException(file + " is not a log file in Zeppelin's log directory");
       }

@@ -54,6 +54,14 @@ public class LogFilesTest {
   }
 
   @Test
+  public void theLogOfAUserWithASlashIsRead() throws Exception {
+    Path log = directory.resolve("zeppelin-interpreter-sh-ops/lee.log");
+    Files.createDirectories(log.getParent());
+    Files.writeString(log, "started");
+    assertEquals("started", files.ofProcess(log, 0).getText());
+  }
+
+  @Test
   public void theEndOfALogBeginsWithAWholeCharacter() throws Exception {
     Files.writeString(own, "€".repeat(20_000) + "\n");
     LogPart part = files.ofServer(-1);
