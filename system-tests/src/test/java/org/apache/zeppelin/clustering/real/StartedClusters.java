@@ -47,7 +47,7 @@ final class StartedClusters {
     }
   }
 
-  /** Reads the logs of servers, their processes and Hadoop, under names like CLUSTER/n1/FILE. */
+  /** Reads the logs of servers, processes, Hadoop and a rig, under names like CLUSTER/n1/FILE. */
   static Map<Path, byte[]> logs(Path dir) throws IOException {
     Map<Path, byte[]> logs = new HashMap<>();
     for (int server = 1; Files.isDirectory(dir.resolve("n" + server + "/logs")); server++) {
@@ -61,9 +61,12 @@ final class StartedClusters {
             Files.readAllBytes(file));
       }
     }
-    if (Files.isDirectory(dir.resolve("hadoop/logs"))) {
+    for (Path folder : List.of(dir.resolve("hadoop/logs"), dir.resolve("log"))) {
+      if (!Files.isDirectory(folder)) {
+        continue;
+      }
       List<Path> files;
-      try (Stream<Path> all = Files.walk(dir.resolve("hadoop/logs"))) {
+      try (Stream<Path> all = Files.walk(folder)) {
         files = all.filter(Files::isRegularFile).collect(Collectors.toList());
       }
       for (Path file : files) {
