@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.real;
 
+import org.apache.zeppelin.clustering.client.Caller;
+import java.net.http.HttpResponse;
+import java.util.Collections;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.apache.zeppelin.clustering.real.Texts.assertHas;
 import static org.junit.Assert.assertEquals;
@@ -43,6 +46,7 @@ public class NoteSizeCases {
     assertWhole(cluster.get(2, "/notebook/" + note).toString());
     assertHas(
         cluster.callText(2, "POST", "/notebook/import", tooLarge()).body(), "The limit is 43");
+    assertLargeBodiesAreRefusedUnread();
     // The note is above the new limit, but this does not enlarge it.
     cluster.run(2, note, rerun).success();
     try (Browser page = Browser.open(cluster, 2, note)) {
@@ -58,6 +62,28 @@ public class NoteSizeCases {
     replace();
     assertEquals(Map.of(note, "/full"), cluster.notePaths(2));
     assertFalse((cluster.log(1) + cluster.log(2)).contains("OutOfMemoryError"));
+  }
+
+  /** Each body is larger than the heap of server 1. The last one is short, but too deep. */
+  private void assertLargeBodiesAreRefusedUnread() throws Exception {
+    List<byte[]> mebibytes = Collections.nCopies(260, new byte[1 << 20]);
+    String deep = "{\"config\":{\"a\":" + "[".repeat(500) + "]".repeat(500) + "}}";
+    for (String route :
+        List.of(
+            "/notebook/" + note + "/paragraph",
+            "/notebook",
+            "/notebook/import",
+            "/interpreter/setting",
+            "/session",
+            "/cluster/runs/" + note)) {
+      HttpResponse<String> nested = cluster.callText(1, "POST", route, deep);
+      assertEquals(route, 400, nested.statusCode());
+      assertHas(nested.body(), "deeper than 200 levels");
+      HttpResponse<String> large =
+          Caller.http1().upload(cluster.url(1) + "/api" + route, mebibytes, 60);
+      assertEquals(route, 400, large.statusCode());
+      assertHas(large.body(), "larger than");
+    }
   }
 
   private static String tooLarge() {
