@@ -102,6 +102,7 @@ public class OldNotesIT {
     OldNotes.writeDamagedHistory(notebook, "2DAMAGED1", 5);
     OldNotes.write(notebook, "Plan_2A94M5J1Z.zpln", "2A94M5J1Z", "plan");
     OldNotes.write(notebook, "Plan_2A94M5J1Z (1).zpln", "2A94M5J1Z", "second plan");
+    OldNotes.write(notebook, "Unopened_2UNOPENED.zpln", "2UNOPENED", "pelican");
     OldNotes.write(notebook, "a/Twin_2TWIN0001.zpln", "2TWIN0001", "twin");
     OldNotes.write(notebook, "b/Twin_2TWIN0001.zpln", "2TWIN0001", "twin");
     OldNotes.write(notebook, "2OLD00001/note.json", "2OLD00001", "of 0.8");
@@ -117,6 +118,11 @@ public class OldNotesIT {
   @Test
   public void aRevisionWithTheIdOfAnotherNoteIsRestoredToItsOwnNote() throws Exception {
     OldNotes.assertRestoresOnlyTheCopy(cluster, revision);
+  }
+
+  @Test
+  public void searchFindsANoteThatNobodyHasOpened() throws Exception {
+    cluster.awaitBody(2, "/notebook/search?q=pelican", "2UNOPENED");
   }
 
   @Test

@@ -259,7 +259,7 @@ public class NotePlanTest {
   }
 
   @Test
-  public void aFileGetsThePermissionsOfItsRemovedNoteOrSaysThatItDeletesIt() throws IOException {
+  public void aFileGetsThePermissionsOfItsRemovedNoteOrIsRefused() throws IOException {
     List<String> dora = List.of("dora");
     PermissionEntry former = new PermissionEntry(dora, dora, dora, dora);
     InMemoryMetadata metadata = new InMemoryMetadata(Format.UNDERSTOOD);
@@ -272,15 +272,17 @@ public class NotePlanTest {
       trial.view = metadata.local();
       trial.stamped = random.nextBoolean();
       trial.ownStamp = trial.stamped && random.nextBoolean();
-      NotePlan plan = NotePlan.of(trial.request, trial);
-      boolean removed = plan.id().equals("A");
-      boolean foreign = trial.stamped && !trial.ownStamp;
-      if (removed) {
-        assertEquals(foreign ? ReturnedNotes.LOCKED : Permission.of(former), plan.permission());
+      if (trial.request.id.equals("A")) {
+        boolean foreign = trial.stamped && !trial.ownStamp;
         seen.add(foreign);
+        if (foreign) {
+          Exception refusal =
+              assertThrows(IllegalArgumentException.class, () -> NotePlan.of(trial.request, trial));
+          assertTrue(refusal.getMessage(), refusal.getMessage().contains("removed note"));
+        } else {
+          assertEquals(Permission.of(former), NotePlan.of(trial.request, trial).permission());
+        }
       }
-      String warnings = plan.json().get("warnings").toString();
-      assertEquals(warnings, removed && foreign, warnings.contains("removed note"));
     }
     assertEquals(Set.of(true, false), seen);
   }

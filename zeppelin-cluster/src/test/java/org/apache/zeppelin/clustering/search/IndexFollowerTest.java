@@ -11,14 +11,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.zeppelin.clustering.metadata.AppliedLog;
-import org.apache.zeppelin.clustering.metadata.Schema;
-import org.apache.zeppelin.clustering.metadata.records.Flag;
 import org.apache.zeppelin.clustering.metadata.state.Keys;
 import org.junit.Before;
 import org.junit.Rule;
 import org.junit.Test;
 import org.junit.rules.TemporaryFolder;
-import org.junit.runners.Parameterized;
 
 /** Tests which of thousands of notes a server indexes. */
 public class IndexFollowerTest {
@@ -33,7 +30,6 @@ public class IndexFollowerTest {
   private final Set<String> inUse = new HashSet<>();
   private IndexFollower follower;
 
-  @Parameterized.Parameters(name = "own={0}")
   @Before
   public void openAllNotesButOne() throws IOException {
     log.useOwnStorage();
@@ -45,7 +41,7 @@ public class IndexFollowerTest {
       release("n" + i);
     }
     restart();
-    assertEquals(NOTES, run(5).size());
+    assertEquals(NOTES + 1, run(5).size());
   }
 
   private void restart() {
@@ -63,7 +59,6 @@ public class IndexFollowerTest {
 
   private void edit(String noteId) {
     log.claim(noteId);
-    log.commit(Schema.OPENED_NOTES.put(noteId, Flag.SET));
     log.save(noteId);
   }
 
