@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.hooks;
 
-import java.io.IOException;
-
 /** Calls of the JAX-RS filter for the audit log, on the thread that handles the REST call. */
 public interface ClusterAudit {
 
@@ -20,7 +18,7 @@ public interface ClusterAudit {
    *
    * @param path the part after {@code /api/}, still URL-encoded, with the query
    */
-  void passed(String path, ClusterRest.Asker asker, Body body) throws IOException;
+  void passed(String path, ClusterRest.Asker asker, byte[] body);
 
   /** Called on the owner of the call's note, immediately before Zeppelin handles the call. */
   void admitted(ClusterRest.Call call);
@@ -31,10 +29,4 @@ public interface ClusterAudit {
    * @param unavailable true if the answer says that the cluster was not available
    */
   void answered(int status, boolean unavailable);
-
-  /** Reads the body of a request, and leaves it readable for Zeppelin. */
-  @FunctionalInterface
-  interface Body {
-    byte[] read() throws IOException;
-  }
 }

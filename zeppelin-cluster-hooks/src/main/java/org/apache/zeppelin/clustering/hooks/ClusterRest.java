@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.hooks;
 
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
@@ -10,10 +12,13 @@ import java.util.Set;
 public interface ClusterRest {
 
   /**
-   * The limit for a body that is sent to {@code /api/cluster/...}. A longer one is cut one byte
-   * later.
+   * Reads the body of a call to any route.
+   *
+   * @param path the part after {@code /api/}, still URL-encoded
+   * @param declared the length in the header; negative if there is none
+   * @throws IllegalArgumentException if the body is beyond a limit, with a message for the user
    */
-  int maxBodyBytes();
+  byte[] body(String path, long declared, InputStream body) throws IOException;
 
   /**
    * Answers a call to {@code /api/cluster/...}.

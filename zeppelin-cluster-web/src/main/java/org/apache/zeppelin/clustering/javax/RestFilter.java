@@ -4,7 +4,6 @@ package org.apache.zeppelin.clustering.javax;
 import com.google.gson.Gson;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -190,13 +189,26 @@ public final class RestFilter extends AbstractContainerLifecycleListener
     }
     String path = request.getUriInfo().getPath();
     String relative = path.startsWith("/") ? path.substring(1) : path;
-    if (relative.startsWith(PREFIX)) {
-      limitBody(request, cluster.rest().maxBodyBytes());
+    byte[] body = new byte[0];
+    String refusal = null;
+    try {
+      // Jersey's own method fails above 2 GB.
+      String length = request.getHeaderString(HttpHeaders.CONTENT_LENGTH);
+      long declared = length == null ? -1 : Long.parseLong(length);
+      String route = request.getUriInfo().getPath(false);
+      body = cluster.rest().body(route, declared, request.getEntityStream());
+    } catch (IllegalArgumentException e) {
+      refusal = e.getMessage();
     }
+    request.setEntityStream(new ReadOnce(body));
     String query = request.getUriInfo().getRequestUri().getRawQuery();
     if (cluster.caller() == null) {
       String whole = request.getUriInfo().getPath(false) + (query == null ? "" : "?" + query);
-      cluster.audit().passed(whole, new LoggedIn(authentication.get()), () -> copyOfBody(request));
+      cluster.audit().passed(whole, new LoggedIn(authentication.get()), body);
+    }
+    if (refusal != null) {
+      request.abortWith(toResponse(new BadMessageException(400, refusal)));
+      return;
     }
     if (climbs(request.getUriInfo().getPath(false))) {
       request.abortWith(Response.status(Response.Status.BAD_REQUEST).build());
@@ -214,7 +226,6 @@ public final class RestFilter extends AbstractContainerLifecycleListener
     }
     ClusterRest.Answer answer = null;
     if (relative.startsWith(PREFIX)) {
-      byte[] body = request.getEntityStream().readAllBytes();
       answer =
           cluster
               .rest()
@@ -225,10 +236,9 @@ public final class RestFilter extends AbstractContainerLifecycleListener
                   body,
                   new LoggedIn(authentication.get()));
     } else if (replaced) {
-      byte[] body = request.getEntityStream().readAllBytes();
       answer = cluster.rest().answerFor(call(request, body), new LoggedIn(authentication.get()));
     } else if (cluster.rest().aboutNote(request.getUriInfo().getPath(false))) {
-      answer = note(cluster, call(request, copyOfBody(request)));
+      answer = note(cluster, call(request, body));
     } else {
       cluster.rest().begins(request.getMethod(), request.getUriInfo().getPath(false));
     }
@@ -264,19 +274,18 @@ public final class RestFilter extends AbstractContainerLifecycleListener
     return ((ContainerRequest) request).getAbortResponse() != null;
   }
 
-  private static void limitBody(ContainerRequestContext request, int maxBytes) throws IOException {
-    byte[] body = request.getEntityStream().readNBytes(maxBytes + 1);
-    if (body.length > maxBytes) {
-      // A client that is still sending would not receive the refusal.
-      request.getEntityStream().transferTo(OutputStream.nullOutputStream());
+  /** Frees a body when Jersey has read it, because Zeppelin makes further copies of a note. */
+  private static final class ReadOnce extends ByteArrayInputStream {
+    ReadOnce(byte[] body) {
+      super(body);
     }
-    request.setEntityStream(new ByteArrayInputStream(body));
-  }
 
-  private static byte[] copyOfBody(ContainerRequestContext request) throws IOException {
-    byte[] body = request.getEntityStream().readAllBytes();
-    request.setEntityStream(new ByteArrayInputStream(body));
-    return body;
+    @Override
+    public synchronized void close() {
+      buf = new byte[0];
+      pos = 0;
+      count = 0;
+    }
   }
 
   /**

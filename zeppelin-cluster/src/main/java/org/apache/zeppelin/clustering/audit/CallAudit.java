@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.audit;
 
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -9,7 +8,6 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.audit.AuditLine.Outcome;
-import org.apache.zeppelin.clustering.hooks.ClusterAudit;
 import org.apache.zeppelin.clustering.notes.saves.Change;
 import org.apache.zeppelin.clustering.web.NoteRequests;
 
@@ -137,12 +135,12 @@ public final class CallAudit {
    *
    * @param restPath the path as the REST API reads it, with the query
    */
-  public void passed(String restPath, String user, ClusterAudit.Body body) throws IOException {
+  public void passed(String restPath, String user, byte[] body) {
     writeLogin(Outcome.OK);
     passed = true;
     describe(restPath, user);
     if (rule.hasFields()) {
-      rule.addFields(line, new String(body.read(), StandardCharsets.UTF_8), "");
+      rule.addFields(line, new String(body, StandardCharsets.UTF_8), "");
     }
     log.locate(line);
     if (NoteRequests.parts(path)[0].equals("login")) {

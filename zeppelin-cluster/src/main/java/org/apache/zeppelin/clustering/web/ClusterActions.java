@@ -91,17 +91,9 @@ public final class ClusterActions {
         + " bytes. Remove results from the note, or raise zeppelin.cluster.import.max.bytes";
   }
 
-  /** Escapes can triple the size of an imported file. */
-  int maxBodyBytes() {
-    return (int) Math.min(3L * maxFileBytes + (1 << 20), 1 << 30);
-  }
-
   /** A dry run without a path only checks access. */
   Outcome importNote(byte[] content, String user) throws IOException {
     Import ready = imports.get();
-    if (content.length > maxBodyBytes()) {
-      throw new IllegalArgumentException(tooLarge(maxFileBytes));
-    }
     JsonBody body = new JsonBody(content);
     boolean dry = flag(body, "dryRun");
     String path = body.text("path", "");

@@ -1,6 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.web;
 
+import java.io.ByteArrayInputStream;
+import java.io.InputStreamReader;
+import java.io.Reader;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.google.gson.stream.JsonReader;
 import java.io.IOException;
 import java.io.StringReader;
@@ -18,12 +23,17 @@ public final class JsonDepth {
 
   /** Returns whether the text is JSON for Gson and nests at most {@link #MAX} levels. */
   public static boolean sane(String text) {
-    return openAtEnd(text) == 0;
+    return openAtEnd(new StringReader(text)) == 0;
   }
 
   /** Returns whether the text nests deeper than {@link #MAX} levels. False if it is not JSON. */
   public static boolean tooDeep(String text) {
-    return openAtEnd(text) > MAX;
+    return openAtEnd(new StringReader(text)) > MAX;
+  }
+
+  /** The same for a text in UTF-8, without a copy of it. */
+  static boolean tooDeep(byte[] text) {
+    return openAtEnd(new InputStreamReader(new ByteArrayInputStream(text), UTF_8)) > MAX;
   }
 
   /**
@@ -33,8 +43,8 @@ public final class JsonDepth {
    * <p>Uses Gson's own reader in lenient mode. Another parser could disagree with Gson about where
    * strings end, and compute another depth.
    */
-  private static int openAtEnd(String text) {
-    JsonReader reader = new JsonReader(new StringReader(text));
+  private static int openAtEnd(Reader text) {
+    JsonReader reader = new JsonReader(text);
     reader.setLenient(true);
     try {
       return openAfterValue(reader);

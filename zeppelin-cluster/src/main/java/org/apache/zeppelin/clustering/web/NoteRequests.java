@@ -69,12 +69,6 @@ public final class NoteRequests {
         || byPath(parts).equals(Optional.of("{noteId}"));
   }
 
-  /** Returns whether the note is named in the body of the call, not in its path. */
-  public static boolean namesNoteInBody(String path) {
-    String[] parts = parts(path);
-    return byNotePath(parts) || restart(parts);
-  }
-
   /** Returns the right to the note that a call needs. Zeppelin may check for more rights. */
   public static Right right(String method, String path) {
     String[] parts = parts(path);

@@ -159,11 +159,6 @@ public final class RestAnswers {
     return List.copyOf(routes);
   }
 
-  /** The size of the largest valid request. */
-  public int maxBodyBytes() {
-    return actions.maxBodyBytes();
-  }
-
   /**
    * @param method the HTTP method
    * @param path the decoded path after {@code cluster/}

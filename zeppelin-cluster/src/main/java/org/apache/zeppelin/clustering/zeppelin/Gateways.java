@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin;
 
+import org.apache.zeppelin.clustering.web.RequestBodies;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -223,6 +224,10 @@ final class Gateways implements AutoCloseable {
                     services.metadata(), () -> joined.await().history(), rights::allowed, ownsAll),
                 new Rights(services.stricter()::adminRoles),
                 settings.securityWarning().orElse("")),
+            new RequestBodies(
+                settings.config().get(Settings.IMPORT_MAX_BYTES),
+                settings.config().get(Settings.RUNS_PARAMETERS_MAX_BYTES),
+                noteLimit::bytesOfHeaps),
             clientSessions,
             () -> joined.await().openNotes(),
             () -> joined.await().noteRuns().coordinator(),

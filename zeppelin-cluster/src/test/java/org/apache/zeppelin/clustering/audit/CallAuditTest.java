@@ -20,7 +20,7 @@ public class CallAuditTest {
 
   private CallAudit passed(String method, String path, String body) throws IOException {
     CallAudit call = begin(method, path);
-    call.passed(path, "ann", () -> body.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
+    call.passed(path, "ann", body.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
     return call;
   }
 

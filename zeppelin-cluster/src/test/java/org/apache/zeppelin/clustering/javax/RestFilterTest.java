@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.javax;
 
+import java.io.IOException;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyInt;
+import static org.mockito.ArgumentMatchers.anyLong;
 import static org.mockito.Mockito.RETURNS_MOCKS;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
@@ -46,10 +48,10 @@ public class RestFilterTest {
   private RestDispatcher jersey;
 
   @Before
-  public void start() {
+  public void start() throws IOException {
     Cluster cluster = mock(Cluster.class, RETURNS_MOCKS);
     when(cluster.rest()).thenReturn(rest);
-    when(rest.maxBodyBytes()).thenReturn(100);
+    when(rest.body(any(), anyLong(), any())).thenReturn(new byte[0]);
     when(rest.sentStatus(anyInt())).then(call -> call.getArgument(0));
     when(rest.supports(any())).then(call -> NoteRequests.supports(call.getArgument(0)));
     when(rest.answersFor("POST", "session")).thenReturn(true);

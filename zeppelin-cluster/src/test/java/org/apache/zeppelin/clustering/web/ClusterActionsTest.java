@@ -139,15 +139,6 @@ public class ClusterActionsTest {
   }
 
   @Test
-  public void aLargeRequestIsRefusedBeforeItIsParsed() {
-    byte[] cut = new byte[actions.maxBodyBytes() + 1];
-    assertEquals(
-        ClusterActions.tooLarge(100),
-        assertThrows(IllegalArgumentException.class, () -> actions.importNote(cut, "ann"))
-            .getMessage());
-  }
-
-  @Test
   public void aRefusalNamesWhatThePersonHasTyped() {
     assertEquals(
         "The directory must be an absolute path on the server, not 'b'",

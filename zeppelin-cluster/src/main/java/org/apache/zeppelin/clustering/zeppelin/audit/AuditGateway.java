@@ -145,7 +145,7 @@ public final class AuditGateway implements ClusterAudit, HttpChannel.Listener {
   }
 
   @Override
-  public void passed(String path, ClusterRest.Asker asker, Body body) throws IOException {
+  public void passed(String path, ClusterRest.Asker asker, byte[] body) {
     Optional<CallAudit> call = call(asker::name);
     if (call.isPresent()) {
       call.get().passed(path, asker.name(), body);

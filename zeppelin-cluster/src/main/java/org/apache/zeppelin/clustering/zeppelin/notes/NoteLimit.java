@@ -65,12 +65,16 @@ public final class NoteLimit {
                 + ". Raise -Xmx in ZEPPELIN_MEM.");
   }
 
-  /** Members that are offline count too: they can come back, and take over. */
   long bytes() {
+    return setBytes == 0 ? bytesOfHeaps() : Math.min(setBytes, bytesOfHeaps());
+  }
+
+  /** Members that are offline count too: they can come back, and take over. */
+  public long bytesOfHeaps() {
     return metadata.status().servers().stream()
         .flatMap(server -> PublishedLines.NOTE_LIMIT.of(metadata.local(), server).stream())
         .mapToLong(Long::parseLong)
-        .reduce(setBytes == 0 ? ownBytes : Math.min(setBytes, ownBytes), Math::min);
+        .reduce(ownBytes, Math::min);
   }
 
   /**

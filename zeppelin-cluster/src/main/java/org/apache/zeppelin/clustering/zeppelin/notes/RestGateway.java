@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.zeppelin.notes;
 
+import java.io.InputStream;
+import org.apache.zeppelin.clustering.web.RequestBodies;
 import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -30,7 +31,6 @@ import org.apache.zeppelin.clustering.rpc.wire.RestAnswer;
 import org.apache.zeppelin.clustering.rpc.wire.RestCall;
 import org.apache.zeppelin.clustering.runs.RunCoordinator;
 import org.apache.zeppelin.clustering.web.ClientSessions;
-import org.apache.zeppelin.clustering.web.JsonDepth;
 import org.apache.zeppelin.clustering.web.NoteRename;
 import org.apache.zeppelin.clustering.web.NoteRequests;
 import org.apache.zeppelin.clustering.web.RestAnswers;
@@ -54,6 +54,7 @@ public final class RestGateway implements ClusterRest {
           + " restart all servers";
 
   private final RestAnswers answers;
+  private final RequestBodies bodies;
   private final Supplier<OpenNotes> notes;
   private final Supplier<RunCoordinator> runs;
   private final Function<String, Optional<String>> ids;
@@ -96,6 +97,7 @@ public final class RestGateway implements ClusterRest {
    */
   public RestGateway(
       RestAnswers answers,
+      RequestBodies bodies,
       ClientSessions sessions,
       Supplier<OpenNotes> notes,
       Supplier<RunCoordinator> runs,
@@ -117,6 +119,7 @@ public final class RestGateway implements ClusterRest {
     this.handled = handled;
     this.contexts = contexts;
     this.answers = answers;
+    this.bodies = bodies;
     this.notes = notes;
     this.runs = runs;
   }
@@ -143,8 +146,8 @@ public final class RestGateway implements ClusterRest {
   }
 
   @Override
-  public int maxBodyBytes() {
-    return answers.maxBodyBytes();
+  public byte[] body(String path, long declared, InputStream body) throws IOException {
+    return bodies.read(path, declared, body);
   }
 
   @Override
@@ -359,11 +362,6 @@ public final class RestGateway implements ClusterRest {
   }
 
   private Answer route(Call call) {
-    if (NoteRequests.namesNoteInBody(call.path())
-        && JsonDepth.tooDeep(new String(call.body(), StandardCharsets.UTF_8))) {
-      return answer(
-          400, "BAD_REQUEST", "The body is nested deeper than " + JsonDepth.MAX + " levels");
-    }
     Optional<String> noteId = NoteRequests.noteId(call.path(), call.body(), ids);
     if (noteId.isEmpty()) {
       return null;
