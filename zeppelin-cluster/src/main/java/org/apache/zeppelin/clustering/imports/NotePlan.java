@@ -155,7 +155,11 @@ public final class NotePlan {
         .ofRemoved(id)
         .filter(previous -> !previous.equals(permission))
         .isPresent()) {
-      warnings.add("The removed note with this id is deleted for good, with its history");
+      // The history of a removed note passes only to a note with its permissions.
+      throw new IllegalArgumentException(
+          "The file would delete the removed note "
+              + id
+              + " and its history. Restore or purge that note first, or give the file another id");
     }
     if (FormerPermissions.isLock(permission)) {
       warnings.add(LOCKED);
