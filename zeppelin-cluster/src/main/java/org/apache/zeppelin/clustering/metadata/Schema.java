@@ -177,7 +177,7 @@ public final class Schema {
       table("lock/opened/<note>", flag(""))
           .endsWithNote()
           .backup(REBUILT)
-          .writtenBy("notes", "storage")
+          .writtenBy("notes")
           .about("a note that has had an owner; the version is the log index of its last claim");
 
   public static final Table<ImportedFile> IMPORTED_NOTES =

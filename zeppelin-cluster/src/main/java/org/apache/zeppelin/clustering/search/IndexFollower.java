@@ -24,8 +24,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Has this server index each changed note when its owner has released it, also after a downtime.
- * Like Zeppelin, it leaves out notes that nobody has ever opened. A file records the log index that
- * the index has reached, and the notes that still wait.
+ * A file records the log index that the index has reached, and the notes that still wait.
  *
  * <p>One thread calls {@link #run}, at most once a second.
  */
@@ -99,7 +98,7 @@ public final class IndexFollower {
     boolean indexed = false;
     for (String noteId : due.stream().limit(NOTES_PER_RUN).collect(Collectors.toList())) {
       due.remove(noteId);
-      if (view.has(Schema.OPENED_NOTES, noteId) && view.hasNote(noteId) && file.isPresent()) {
+      if (view.hasNote(noteId) && file.isPresent()) {
         indexed |= refresh(view, noteId);
       }
       if (Thread.currentThread().isInterrupted()) {
@@ -136,13 +135,11 @@ public final class IndexFollower {
 
     if (seen == null) {
       long reached = readFile(view);
-      view.versions(Schema.OPENED_NOTES).keySet().stream()
+      view.versions(Schema.CONTENTS).keySet().stream()
           .filter(id -> view.version(Schema.CONTENTS, id) > reached)
           .forEach(due::add);
     } else {
-      view.changedSince(seen, Schema.CONTENTS).stream()
-          .filter(id -> view.version(Schema.OPENED_NOTES, id) > 0)
-          .forEach(due::add);
+      due.addAll(view.changedSince(seen, Schema.CONTENTS));
       view.changedSince(seen, Schema.NOTE_CLAIMS).stream()
           .filter(waiting::remove)
           .forEach(due::add);
@@ -163,7 +160,7 @@ public final class IndexFollower {
       // A later index is that of another cluster.
       return reached <= view.index() ? reached : 0;
     } catch (IOException | NumberFormatException e) {
-      LOG.debug("State of the search index not read, indexing all opened notes", e);
+      LOG.debug("State of the search index not read, indexing all notes", e);
       return 0;
     }
   }

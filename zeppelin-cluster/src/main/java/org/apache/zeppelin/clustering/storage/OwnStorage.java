@@ -29,7 +29,6 @@ import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
 import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.Schema;
-import org.apache.zeppelin.clustering.metadata.records.Flag;
 import org.apache.zeppelin.clustering.metadata.state.RecoveryMark;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
@@ -333,17 +332,9 @@ public final class OwnStorage implements AutoCloseable {
    * @throws IOException if it is not certain that the note was saved; the message is a clause
    */
   public void importNote(String noteId, long claim, String path, Streamed text) throws IOException {
-    texts.saveImported(
-        noteId, claim, ofImported(noteId, path), text, history.inherit(noteId, claim));
+    List<Command> found = List.of(EntryCommands.found(noteId, 0, path));
+    texts.saveImported(noteId, claim, found, text, history.inherit(noteId, claim));
     texts.forget(noteId);
-  }
-
-  /** A note of a backup counts as opened, so that every server adds it to its search index. */
-  private List<Command> ofImported(String noteId, String path) {
-    Command found = EntryCommands.found(noteId, 0, path);
-    return formerPaths.containsKey(noteId)
-        ? List.of(found, Schema.OPENED_NOTES.put(noteId, Flag.SET))
-        : List.of(found);
   }
 
   /**
@@ -355,7 +346,7 @@ public final class OwnStorage implements AutoCloseable {
   public void importNotes(long claim, Map<String, String> paths, Map<String, byte[]> texts)
       throws IOException {
     List<Command> found = new ArrayList<>();
-    paths.forEach((noteId, path) -> found.addAll(ofImported(noteId, path)));
+    paths.forEach((noteId, path) -> found.add(EntryCommands.found(noteId, 0, path)));
     committer.saveNew(claim, texts, found);
   }
 

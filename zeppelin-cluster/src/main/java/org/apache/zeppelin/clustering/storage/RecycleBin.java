@@ -12,7 +12,6 @@ import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataException;
 import org.apache.zeppelin.clustering.metadata.Row;
 import org.apache.zeppelin.clustering.metadata.Schema;
-import org.apache.zeppelin.clustering.metadata.records.Flag;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.ContentEntry;
 import org.apache.zeppelin.clustering.metadata.wire.PurgeEntry;
@@ -75,8 +74,6 @@ public final class RecycleBin {
     with.add(Schema.REMOVED_NOTES.require(noteId, removed.version()));
     with.add(Schema.PERMISSIONS.put(noteId, note.getPermission()));
     with.add(EntryCommands.found(noteId, 0, path(note)));
-    // So that every server adds it to its search index.
-    with.add(Schema.OPENED_NOTES.put(noteId, Flag.SET));
 
     Streamed text = StoppedText.of(Pointers.read(texts.reader(noteId), note.getContent()));
     texts.saveImported(noteId, claim, with, text, history.inherit(noteId, claim));

@@ -137,7 +137,7 @@ public final class SearchPages implements SearchCalls, AutoCloseable {
         zeppelin.isZeppelinSearchUseDisk()
             ? Path.of(zeppelin.getZeppelinSearchIndexPath())
             : settings.notesDirectory().getParent();
-    return Optional.of(directory.resolve(".search-state"))
+    return Optional.of(directory.resolve(".search-progress"))
         .filter(file -> zeppelin.getBoolean(ConfVars.ZEPPELIN_SEARCH_ENABLE));
   }
 
