@@ -122,7 +122,7 @@ public class OldNotesIT {
 
   @Test
   public void searchFindsANoteThatNobodyHasOpened() throws Exception {
-    cluster.awaitBody(2, "/notebook/search?q=pelican", "2UNOPENED");
+    cluster.awaitBody(1, "/notebook/search?q=pelican", "2UNOPENED");
   }
 
   @Test
