@@ -56,10 +56,7 @@ public final class BackgroundWork extends Application {
       throw new ApplicationException("Spark does not tell its jobs: " + e, e);
     }
     if (!work.isEmpty()) {
-      // Zeppelin logs the exception.
-      ApplicationException answer = new ApplicationException(ACTIVE + work);
-      answer.setStackTrace(new StackTraceElement[0]);
-      throw answer;
+      throw ThrownAnswers.unlogged(new ApplicationException(ACTIVE + work));
     }
   }
 

@@ -129,7 +129,7 @@ public final class DeadPython extends Application {
       throw new ApplicationException("Cannot replace the Python interpreter: " + e, e);
     }
     if (reason.isPresent()) {
-      throw new ApplicationException(reason.get());
+      throw ThrownAnswers.unlogged(new ApplicationException(reason.get()));
     }
   }
 

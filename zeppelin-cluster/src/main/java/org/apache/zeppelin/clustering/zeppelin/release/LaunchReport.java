@@ -77,8 +77,7 @@ public final class LaunchReport extends Application {
                         : Integer.valueOf(port)),
                 pids(),
                 String.valueOf(ProcessServer.NAME.read(server))));
-    answer.setStackTrace(new StackTraceElement[0]);
-    throw answer;
+    throw ThrownAnswers.unlogged(answer);
   }
 
   /** Its own pid, and on Linux those of its ancestors. Java 8 has no ProcessHandle. */

@@ -354,7 +354,7 @@ public final class ReceivedParagraphs extends Application {
         return arrival(run);
       }
       if (question == Question.LAST_CALL && accept(run)) {
-        throw new IllegalStateException(Reply.TOO_LATE.text);
+        throw refusal(Reply.TOO_LATE);
       }
       return byRun.containsKey(run) ? find(run) : byParagraph.get(run);
     }
@@ -402,10 +402,10 @@ public final class ReceivedParagraphs extends Application {
         return;
       }
       if (!accept(run)) {
-        throw new IllegalStateException(Reply.REPEATED.text);
+        throw refusal(Reply.REPEATED);
       }
       if (cancelled.contains(run)) {
-        throw new IllegalStateException(Reply.DROPPED.text);
+        throw refusal(Reply.DROPPED);
       }
       Gate gate = new Gate(run, (LazyOpenInterpreter) ProcessServer.JOB_INTERPRETER.read(job));
       ProcessServer.JOB_INTERPRETER.write(job, gate);
@@ -421,6 +421,10 @@ public final class ReceivedParagraphs extends Application {
       AuthenticationInfo user = context.getAuthenticationInfo();
       kept.computeIfAbsent(context.getParagraphId(), any -> new HashMap<>())
           .put(context.getNoteId() + " " + (user == null ? "" : user.getUser()), job);
+    }
+
+    private static IllegalStateException refusal(Reply reply) {
+      return ThrownAnswers.unlogged(new IllegalStateException(reply.text));
     }
 
     /** True once for each run. */
@@ -456,6 +460,6 @@ public final class ReceivedParagraphs extends Application {
   /** Only the message of this exception returns to the server. */
   @Override
   public void unload() throws ApplicationException {
-    throw new ApplicationException(answer);
+    throw ThrownAnswers.unlogged(new ApplicationException(answer));
   }
 }

@@ -84,9 +84,11 @@ import org.apache.zeppelin.resource.Resource;
 import org.apache.zeppelin.scheduler.Job;
 import org.junit.After;
 import org.junit.Before;
+import org.junit.Rule;
 import org.junit.Test;
 import org.junit.experimental.categories.Category;
 import org.junit.function.ThrowingRunnable;
+import org.junit.rules.TemporaryFolder;
 
 /** Tests with real interpreter processes and with other processes of this host. */
 @Category(Slow.class)
@@ -94,6 +96,8 @@ public class FormerProcessesTest {
 
   private static final String GROUP = "sample-shared_process";
   private static final String HOST = "127.0.0.1";
+
+  @Rule public final TemporaryFolder folder = new TemporaryFolder();
 
   private final FormerProcesses former = new FormerProcesses(30_000);
   private final List<Process> started = new ArrayList<>();
@@ -136,11 +140,15 @@ public class FormerProcessesTest {
     return process.exitValue();
   }
 
+  private Path log() {
+    return folder.getRoot().toPath().resolve("processes.log");
+  }
+
   private Process start(String... command) throws IOException {
     Process process =
         new ProcessBuilder(command)
             .redirectErrorStream(true)
-            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+            .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()))
             .start();
     started.add(process);
     return process;
@@ -879,6 +887,26 @@ public class FormerProcessesTest {
     assertFalse(former.report(process).orElseThrow().hasWorkingManager());
     assertTrue(former.callBack(process, HOST, eventPort).orElseThrow().hasManagerIn(view));
     assertTrue(former.callBack(process, "", eventPort).orElseThrow().hasManagerIn(view));
+  }
+
+  @Test
+  public void aProcessLogsItsErrorsButNotItsAnswers() throws Exception {
+    ProcessEntry process = entry(HOST, 0, interpreter().pid()).setPort(port);
+    ParagraphSends sends = new ParagraphSends(current, former::prepare);
+    Unreliable client = connect();
+    assertEquals(Optional.of(Reply.TELLS_STATE), former.prepare(client));
+    assertTrue(former.report(process).isPresent());
+    assertEquals("1 {}", client.run(current, sends, Fate.ONE_LATE));
+    client.afterBreak = job -> job.cancel(Cause.USER);
+    assertTrue(client.run(current, sends, Fate.LOST).contains("was not run"));
+    create(client, Bereaved.class.getName());
+    instance(client, Bereaved.class.getName());
+    assertTrue(former.findDeadPython(client, "other", Bereaved.class.getName()).contains("exited"));
+    assertEquals("", Files.readString(log()));
+
+    assertThrows(
+        InterpreterRPCException.class, () -> client.interpret("session", "No", "", context("p")));
+    assertTrue(Files.readString(log()).contains(" ERROR "));
   }
 
   /** Its manager was lost between the start and the first run. */
