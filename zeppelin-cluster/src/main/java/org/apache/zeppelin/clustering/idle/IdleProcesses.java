@@ -215,7 +215,7 @@ public final class IdleProcesses implements IdleCalls, AutoCloseable {
     }
     watched.keySet().retainAll(uses.keySet());
     watched.values().stream()
-        .filter(it -> !it.warm && local.hasVariables(it.process()))
+        .filter(it -> !it.warm)
         .forEach(it -> ends.rememberUsers(it.entry, quieting.usersHere(it.ref)));
     // An idle process needs no request to the leader: each further run changes its uses.
     boolean allIdle = watched.values().stream().allMatch(it -> it.clock.isIdle());
@@ -417,7 +417,7 @@ public final class IdleProcesses implements IdleCalls, AutoCloseable {
   /**
    * Starts the idle time of a process again, on any server.
    *
-   * @param mayKeep tests the user for whom the process was started
+   * @param mayKeep must accept one of the users of the process
    * @return false if the group has no such running process
    * @throws IOException if its manager does not answer
    */
@@ -425,7 +425,10 @@ public final class IdleProcesses implements IdleCalls, AutoCloseable {
     Optional<RunningProcess> found =
         Blocking.await(metadata.row(Schema.PROCESSES, interpreterGroupId))
             .filter(entry -> entry.value().getState() == ProcessState.RUNNING)
-            .filter(entry -> mayKeep.test(entry.value().getUserName()))
+            .filter(
+                entry ->
+                    ProcessEnds.usage(metadata.local(), entry).getUserNames().stream()
+                        .anyMatch(mayKeep))
             .map(RunningProcess::of);
     if (found.isEmpty()) {
       return false;

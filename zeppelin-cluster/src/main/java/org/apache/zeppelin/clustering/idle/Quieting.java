@@ -150,10 +150,9 @@ final class Quieting implements UseCheck {
   }
 
   ProcessUsage usersHere(ProcessRef process) {
-    String group = process.getInterpreterGroupId();
     ProcessRuns recent = runs.ofProcesses();
     ProcessUsage usage =
-        new ProcessUsage(false, new HashSet<>(recent.notesOf(group)), recent.usersOf(group));
+        new ProcessUsage(false, new HashSet<>(recent.notesIn(process)), recent.usersIn(process));
     ends.addUsers(process, usage);
     return usage;
   }

@@ -284,11 +284,26 @@ public final class ProcessEnds {
             });
   }
 
+  /** The note and the user that have started the process, and those that are recorded for it. */
+  public static ProcessUsage usage(MetadataView view, Row<ProcessEntry> process) {
+    ProcessEntry entry = process.value();
+    Set<String> notes = new TreeSet<>(Set.of(entry.getNoteId()));
+    Set<String> users = new TreeSet<>(Set.of(entry.getUserName()));
+    usersOf(view, entry.getInterpreterGroupId(), process.epoch())
+        .ifPresent(
+            known -> {
+              notes.addAll(known.getNoteIds());
+              users.addAll(known.getUserNames());
+            });
+    return new ProcessUsage(false, notes, users);
+  }
+
   private Optional<ProcessUsersEntry> usersOf(String group, long epoch) {
-    return metadata
-        .local()
-        .value(Schema.PROCESS_USERS, group)
-        .filter(known -> known.getEpoch() == epoch);
+    return usersOf(metadata.local(), group, epoch);
+  }
+
+  private static Optional<ProcessUsersEntry> usersOf(MetadataView view, String group, long epoch) {
+    return view.value(Schema.PROCESS_USERS, group).filter(known -> known.getEpoch() == epoch);
   }
 
   /** Adds notes and users to those that are recorded for the process. Commits only a change. */

@@ -561,7 +561,7 @@ public final class Supervisor {
     for (Map.Entry<ProcessRef, Long> used :
         select(life -> !life.hasEnded(), life -> Map.entry(life.ref(), life.lastUseWallMillis()))) {
       String group = used.getKey().getInterpreterGroupId();
-      List<String> notes = runs.notesOf(group);
+      List<String> notes = runs.notesIn(used.getKey());
       ProcessDetails process =
           new ProcessDetails().setNoteIds(notes.subList(0, Math.min(MOST_NOTES, notes.size())));
       if (used.getValue() != 0) {

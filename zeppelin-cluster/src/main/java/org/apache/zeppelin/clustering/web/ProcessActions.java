@@ -56,7 +56,7 @@ public final class ProcessActions {
     this.startWaitMillis = startWaitMillis;
   }
 
-  /** Starts the idle time again. The process of another user counts as missing. */
+  /** Starts the idle time again. A process that the user has not used counts as missing. */
   Outcome keep(String group, Viewer viewer) throws IOException {
     return idle.get().keep(group, viewer::sees)
         ? Outcome.done("The process of " + group + " is kept. Its idle time starts again", null)

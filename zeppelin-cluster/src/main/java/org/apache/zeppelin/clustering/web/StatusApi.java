@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zeppelin.clustering.access.Right;
 import org.apache.zeppelin.clustering.hooks.ClusterRest.Asker;
+import org.apache.zeppelin.clustering.interpreters.ProcessEnds;
 import org.apache.zeppelin.clustering.metadata.Metadata;
 import org.apache.zeppelin.clustering.metadata.MetadataStatus;
 import org.apache.zeppelin.clustering.metadata.MetadataView;
@@ -144,7 +145,7 @@ public final class StatusApi {
       body.add("events", GSON.toJsonTree(timeline.newest(NEWEST)));
     }
     body.add("homes", GSON.toJsonTree(homes.of(status.metadata(), asker.name())));
-    body.add("processes", lists.processes());
+    body.add("processes", lists.processes(paths));
     body.add("waiting", lists.waiting());
     body.add("notes", lists.notes(paths));
     notices.current().ifPresent(notice -> body.add("notice", GSON.toJsonTree(notice)));
@@ -157,10 +158,10 @@ public final class StatusApi {
     }
     Set<String> noteIds = new HashSet<>();
     status.metadata().rows(Schema.NOTE_CLAIMS).forEach(entry -> noteIds.add(entry.id()));
-    status
-        .metadata()
-        .rows(Schema.PROCESSES)
-        .forEach(entry -> noteIds.add(entry.value().getNoteId()));
+    status.metadata().rows(Schema.PROCESSES).stream()
+        .map(entry -> ProcessEnds.usage(status.metadata(), entry))
+        .filter(usage -> usage.getUserNames().contains(asker.name()))
+        .forEach(usage -> noteIds.addAll(usage.getNoteIds()));
     status.loads().stream()
         .filter(load -> load.isSetDetails() && load.getDetails().isSetProcesses())
         .flatMap(load -> load.getDetails().getProcesses().values().stream())

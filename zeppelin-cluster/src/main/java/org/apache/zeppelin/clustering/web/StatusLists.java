@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.interpreters.ProcessEnds;
 import org.apache.zeppelin.clustering.interpreters.WarmProcesses;
 import org.apache.zeppelin.clustering.metadata.Membership;
 import org.apache.zeppelin.clustering.metadata.Row;
@@ -22,6 +23,7 @@ import org.apache.zeppelin.clustering.metadata.wire.NoteEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.metadata.wire.ServerState;
+import org.apache.zeppelin.clustering.rpc.wire.ProcessUsage;
 import org.apache.zeppelin.clustering.servers.ClusterStatus;
 import org.apache.zeppelin.clustering.servers.MachineReports;
 import org.apache.zeppelin.clustering.servers.RemainingWork;
@@ -114,15 +116,50 @@ final class StatusLists {
     }
   }
 
-  JsonArray processes() {
+  /**
+   * The processes that the viewer has used.
+   *
+   * @param paths returns the path of a note
+   */
+  JsonArray processes(Function<String, Optional<String>> paths) {
     JsonArray all = new JsonArray();
     for (Row<ProcessEntry> entry : status.metadata().rows(Schema.PROCESSES)) {
-      ProcessEntry process = entry.value();
-      if (viewer.sees(process.getUserName())) {
-        all.add(json(entry, process));
+      ProcessUsage usage = ProcessEnds.usage(status.metadata(), entry);
+      if (viewer.seesAny(usage.getUserNames())) {
+        JsonObject json = json(entry, entry.value());
+        addUsers(json, usage, reports.details(entry), paths);
+        all.add(json);
       }
     }
     return all;
+  }
+
+  /** The notes of the latest runs come first. */
+  private void addUsers(
+      JsonObject json,
+      ProcessUsage usage,
+      ProcessDetails details,
+      Function<String, Optional<String>> paths) {
+    Set<String> ids = new LinkedHashSet<>();
+    if (details.isSetNoteIds()) {
+      ids.addAll(details.getNoteIds());
+    }
+    ids.addAll(usage.getNoteIds());
+    List<String> readable = viewer.readable(ids);
+    json.add("noteIds", GSON.toJsonTree(readable));
+    JsonArray notes = new JsonArray();
+    for (String id : readable) {
+      JsonObject note = new JsonObject();
+      note.addProperty("id", id);
+      paths.apply(id).ifPresent(path -> note.addProperty("path", path));
+      if (note.has("path")) {
+        notes.add(note);
+      }
+    }
+    json.add("notes", notes);
+    if (viewer.admin()) {
+      json.add("users", GSON.toJsonTree(ProcessEnds.limited(usage.getUserNames())));
+    }
   }
 
   private JsonObject json(Row<ProcessEntry> entry, ProcessEntry process) {
@@ -140,13 +177,6 @@ final class StatusLists {
     }
     json.addProperty("runs", runs(process.getInterpreterGroupId()));
     ProcessDetails details = reports.details(entry);
-    // The note that started the process is known before its manager reports.
-    Set<String> notes = new LinkedHashSet<>();
-    if (details.isSetNoteIds()) {
-      notes.addAll(details.getNoteIds());
-    }
-    notes.add(process.getNoteId());
-    json.add("noteIds", GSON.toJsonTree(viewer.readable(notes)));
     if (details.isSetLastUseMillis()) {
       json.addProperty("lastUse", ClusterApi.time(details.getLastUseMillis()));
     }

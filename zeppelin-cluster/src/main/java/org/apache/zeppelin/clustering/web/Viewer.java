@@ -32,9 +32,13 @@ final class Viewer {
     return !name.equals("anonymous");
   }
 
-  /** Returns whether the user may see what was started for this user. */
+  /** Returns whether the user may see the processes of this user. */
   boolean sees(String user) {
     return admin || name.equals(user);
+  }
+
+  boolean seesAny(Collection<String> users) {
+    return users.stream().anyMatch(this::sees);
   }
 
   boolean reads(String noteId) {

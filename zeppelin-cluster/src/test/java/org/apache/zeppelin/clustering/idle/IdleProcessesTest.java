@@ -42,6 +42,7 @@ import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.Command;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessUsersEntry;
 import org.apache.zeppelin.clustering.metadata.wire.WarmEntry;
 import org.apache.zeppelin.clustering.rpc.RpcCall;
 import org.apache.zeppelin.clustering.rpc.wire.ClusterService;
@@ -229,6 +230,10 @@ public class IdleProcessesTest {
     idle.close();
     assertFalse(idle.keep("group", "bob"::equals));
     assertTrue(idle.keep("group", "ann"::equals));
+
+    when(view.value(Schema.PROCESS_USERS, "group"))
+        .thenReturn(Optional.of(new ProcessUsersEntry(7, Set.of("note"), Set.of("bob"))));
+    assertTrue("bob has used it", idle.keep("group", "bob"::equals));
   }
 
   @Test
@@ -285,19 +290,20 @@ public class IdleProcessesTest {
                           : Optional.empty());
               return new CompletableFuture<>();
             });
-    when(local.hasVariables(process)).thenReturn(true);
     ProcessRuns runs = cluster.runs().ofProcesses();
-    when(runs.notesOf("group")).thenReturn(List.of("first", "second"));
-    when(runs.usersOf("group")).thenAnswer(call -> new HashSet<>(Set.of("ann", "bob")));
+    when(runs.notesIn(REF)).thenReturn(List.of("first", "second"));
+    when(runs.usersIn(REF)).thenAnswer(call -> new HashSet<>(Set.of("ann", "bob")));
     idle.check();
 
-    when(runs.notesOf("group")).thenReturn(List.of());
-    when(runs.usersOf("group")).thenAnswer(call -> new HashSet<>());
+    when(runs.notesIn(REF)).thenReturn(List.of());
+    when(runs.usersIn(REF)).thenAnswer(call -> new HashSet<>());
     idle.check();
     assertEquals(
         new ProcessUsage(false, Set.of("first", "second"), Set.of("ann", "bob")),
         idle.askUsage(REF, false));
-    assertEquals(Set.of(), idle.askUsage(new ProcessRef("group", 8), false).getNoteIds());
+    ProcessRef next = new ProcessRef("group", 8);
+    when(runs.notesIn(next)).thenReturn(List.of());
+    assertEquals(Set.of(), idle.askUsage(next, false).getNoteIds());
     verify(metadata).commit(any());
 
     when(own.serving()).thenReturn(List.of());

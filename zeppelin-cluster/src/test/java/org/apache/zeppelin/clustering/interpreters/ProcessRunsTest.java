@@ -5,6 +5,7 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.zeppelin.clustering.rpc.wire.ProcessRef;
@@ -39,6 +40,15 @@ public class ProcessRunsTest {
     started("md", "original", "p", "ann");
     started("md", "copy", "p", "bob");
     assertEquals(Optional.of("bob"), runs.userOf("md", "p"));
+  }
+
+  @Test
+  public void aProcessDoesNotInheritTheUsersOfAnEarlierOne() {
+    started("md", "n1", "p1", "ann");
+    ProcessRef next = new ProcessRef("md", 2);
+    runs.started(new RunParam(next, "n2", "p2", "server").setUserName("bob"));
+    assertEquals(Set.of("bob"), runs.usersIn(next));
+    assertEquals(List.of("n2"), runs.notesIn(next));
   }
 
   @Test

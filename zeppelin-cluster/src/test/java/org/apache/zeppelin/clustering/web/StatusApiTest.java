@@ -30,6 +30,7 @@ import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.records.Run;
 import org.apache.zeppelin.clustering.metadata.wire.HomeEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessUsersEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ServerEntry;
 import org.apache.zeppelin.clustering.runs.RunLimits;
 import org.apache.zeppelin.clustering.runs.report.FakeRuns;
@@ -237,6 +238,37 @@ public class StatusApiTest {
       assertFalse(hidden, status.has(hidden));
     }
     assertFalse(status.toString(), status.toString().contains("10.0.0."));
+  }
+
+  /** Eve has started the process in her note, which is closed. Ann has used it in n1. */
+  private void share() {
+    log.process(
+        TestLog.process("eve", ProcessState.RUNNING, SERVERS.get(0))
+            .setInterpreterGroupId("a-shared_process")
+            .setNoteId("closed"));
+    long epoch = log.state().row(Schema.PROCESSES, "a-shared_process").orElseThrow().epoch();
+    log.apply(
+        Schema.PROCESS_USERS.put(
+            "a-shared_process", new ProcessUsersEntry(epoch, Set.of("n1"), Set.of("ann"))));
+    status(true, List.of());
+  }
+
+  @Test
+  public void aSharedProcessIsListedForItsUsersWithTheNotesThatTheyMayRead() {
+    share();
+    JsonObject shared = first(status("ann", false), "processes");
+    assertEquals("a-shared_process", shared.get("interpreterGroupId").getAsString());
+    assertEquals("[{\"id\":\"n1\",\"path\":\"/team/n1\"}]", shared.get("notes").toString());
+    assertFalse(shared.toString(), shared.toString().contains("closed") || shared.has("users"));
+    assertFalse(status("bob", false).get("processes").toString().contains("a-shared_process"));
+  }
+
+  @Test
+  public void anAdministratorGetsTheUsersOfAProcessAndItsClosedNotes() {
+    share();
+    JsonObject shared = first(status("root", true), "processes");
+    assertEquals("[\"ann\",\"eve\"]", String.valueOf(shared.get("users")));
+    assertTrue(shared.toString(), shared.get("notes").toString().contains("/team/closed"));
   }
 
   @Test
