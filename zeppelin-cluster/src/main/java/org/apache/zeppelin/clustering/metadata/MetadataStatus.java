@@ -15,6 +15,7 @@ public final class MetadataStatus {
   private final List<String> missing;
   private final List<String> foreign;
   private final Map<String, DiskState> disks;
+  private final List<String> returned;
 
   public MetadataStatus(
       Optional<String> leader,
@@ -34,6 +35,19 @@ public final class MetadataStatus {
       List<String> missing,
       List<String> foreign,
       Map<String, DiskState> disks) {
+    this(leader, term, leading, members, missing, foreign, disks, List.of());
+  }
+
+  private MetadataStatus(
+      Optional<String> leader,
+      long term,
+      boolean leading,
+      Membership members,
+      List<String> missing,
+      List<String> foreign,
+      Map<String, DiskState> disks,
+      List<String> returned) {
+    this.returned = List.copyOf(returned);
     this.disks = Map.copyOf(disks);
     this.foreign = List.copyOf(foreign);
     this.leader = leader;
@@ -41,6 +55,15 @@ public final class MetadataStatus {
     this.leading = leading;
     this.members = members;
     this.missing = List.copyOf(missing);
+  }
+
+  public MetadataStatus withReturned(List<String> servers) {
+    return new MetadataStatus(leader, term, leading, members, missing, foreign, disks, servers);
+  }
+
+  /** Members that were missing, and have begun to answer again a moment ago. */
+  public List<String> returned() {
+    return returned;
   }
 
   /** Id of the leader; empty if no leader is known. */

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.apache.zeppelin.clustering.interpreters.Scopes;
 import org.apache.zeppelin.clustering.metadata.Schema;
 import org.apache.zeppelin.clustering.metadata.wire.HistoryCutEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
@@ -126,7 +127,8 @@ final class EventSentences {
   private void process(Optional<ProcessEntry> before, Optional<ProcessEntry> after) {
     ProcessEntry process = after.or(() -> before).orElseThrow();
     String id = process.getInterpreterGroupId();
-    String what = process.getSettingName() + " of " + process.getUserName();
+    String who = id.endsWith("-" + Scopes.SHARED) ? "all users" : process.getUserName();
+    String what = process.getSettingName() + " of " + who;
     boolean ran = before.filter(b -> b.getState() != ProcessState.STARTING).isPresent();
     if (after.isEmpty()) {
       boolean lost = before.filter(ProcessEntry::isSetLost).isPresent();
@@ -134,7 +136,8 @@ final class EventSentences {
         add(PROCESS, id, what + " on " + names.apply(process.getManager()) + " ended.");
       }
     } else if (process.isSetLost() && before.filter(ProcessEntry::isSetLost).isEmpty()) {
-      add(PROCESS, id, what + " was lost." + sentence(process.getLost()));
+      // The field also has the reason of a stop that somebody has asked for.
+      add(PROCESS, id, what + " ended." + sentence(process.getLost()));
     } else if (process.getState() == ProcessState.RUNNING && !ran) {
       add(PROCESS, id, what + " started on " + names.apply(process.getManager()) + ".");
     } else if (ran && !before.get().getManager().equals(process.getManager())) {

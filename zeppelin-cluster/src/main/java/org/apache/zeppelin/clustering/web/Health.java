@@ -64,11 +64,14 @@ final class Health {
     }
     statements.addAll(notes(cluster.servers));
     statements.addAll(disks(cluster.servers));
-    if (!silent.isEmpty()) {
-      statements.add(silent(cluster, silent));
-    }
+    statements.addAll(absent(cluster, silent));
     for (Server server : cluster.servers) {
-      server.drain.filter(drain -> server.answers).ifPresent(d -> statements.add(drain(server, d)));
+      String title = server.name + " is being taken out of service.";
+      server
+          .drain
+          .filter(drain -> server.answers)
+          .map(left -> drain(server, left).tellingUsers(title, "Other servers take over its work."))
+          .ifPresent(statements::add);
     }
     statements.addAll(further);
     if (statements.isEmpty()) {
@@ -289,23 +292,53 @@ final class Health {
     return number == 1 ? "fails" : "fail";
   }
 
+  /** A server votes some seconds before its Zeppelin has started and opens a session. */
+  private static List<Statement> absent(HealthInput cluster, List<String> absent) {
+    if (!absent.isEmpty() && cluster.servers.stream().noneMatch(server -> server.answers)) {
+      // Each of them answers the others, but none has joined yet.
+      return List.of(
+          Statement.of(
+              Level.INFO,
+              "The servers are starting.",
+              "Users can work in some seconds.",
+              "If this takes more than a minute, read the logs of the servers."));
+    }
+    Map<Boolean, List<String>> returned =
+        absent.stream().collect(Collectors.partitioningBy(cluster.returned::contains));
+    List<Statement> statements = new ArrayList<>();
+    if (!returned.get(false).isEmpty()) {
+      statements.add(silent(cluster, returned.get(false)));
+    }
+    if (!returned.get(true).isEmpty()) {
+      statements.add(joining(cluster, returned.get(true)));
+    }
+    return statements;
+  }
+
+  private static Statement joining(HealthInput cluster, List<String> joining) {
+    String names = Words.names(joining, "and");
+    return Statement.of(
+        isPlanned(cluster, joining) ? Level.INFO : Level.WARNING,
+        names + (joining.size() == 1 ? " is" : " are") + " joining the cluster.",
+        "Meanwhile, work goes on with "
+            + Words.names(names(cluster, server -> server.answers), "and")
+            + ".",
+        "If this takes more than a minute, read the log of " + names + ".");
+  }
+
+  private static boolean isPlanned(HealthInput cluster, List<String> absent) {
+    return cluster.restarting.containsAll(absent) && writersToSpare(cluster) >= 0;
+  }
+
   private static Statement silent(HealthInput cluster, List<String> silent) {
     List<String> working = names(cluster, server -> server.answers);
-    if (working.isEmpty()) {
-      // Each of them answers the others, but none has joined yet.
-      return Statement.of(
-          Level.INFO,
-          "The servers are starting.",
-          "Users can work in some seconds.",
-          "If this takes more than a minute, read the logs of the servers.");
-    }
     boolean allVote = cluster.servers.stream().allMatch(server -> server.votes);
     String next =
         working.size() == 1
             ? "If it fails too, "
             : allVote ? "If one of them fails too, " : "If another server with a vote fails, ";
     String names = Words.names(silent, "and");
-    boolean planned = cluster.restarting.containsAll(silent) && writersToSpare(cluster) >= 0;
+    boolean planned = isPlanned(cluster, silent);
     String state =
         planned
             ? (silent.size() == 1 ? " is" : " are") + " away for a restart."
@@ -524,17 +557,13 @@ final class Health {
   }
 
   private static Statement incomplete(String server, int notes) {
-    String effect =
-        "Users do not notice this. Wait until "
-            + server
-            + " has all notes before you stop another server.";
-    return notes == 0
-        ? Statement.of(
-            Level.INFO, server + " compares its notes with those of the other servers.", effect)
-        : Statement.of(
-            Level.INFO,
-            server + " copies missing parts of " + Words.count(notes, "note") + ".",
-            effect);
+    String title =
+        notes == 0
+            ? server + " compares its notes with those of the other servers."
+            : server + " copies missing parts of " + Words.count(notes, "note") + ".";
+    String effect = "Users do not notice this.";
+    String advice = " Wait until " + server + " has all notes before you stop another server.";
+    return Statement.of(Level.INFO, title, effect + advice).tellingUsers(title, effect);
   }
 
   private static Statement importing(int notes, List<String> servers) {

@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.web;
 
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,6 +39,9 @@ final class HealthInput {
   /** The names of the servers that are away for a planned restart, or have just been started. */
   final Set<String> restarting;
 
+  /** The names of the servers whose metadata has begun to answer again a moment ago. */
+  final Set<String> returned;
+
   /**
    * @param answering name of the server that answers
    * @param servers all members
@@ -46,7 +50,7 @@ final class HealthInput {
    */
   HealthInput(
       String answering, List<Server> servers, boolean majority, Optional<Duration> silence) {
-    this(answering, servers, majority, silence, Map.of(), Set.of());
+    this(answering, servers, majority, silence, Map.of(), Set.of(), Set.of());
   }
 
   private HealthInput(
@@ -55,7 +59,9 @@ final class HealthInput {
       boolean majority,
       Optional<Duration> silence,
       Map<String, DiskState> disks,
-      Set<String> restarting) {
+      Set<String> restarting,
+      Set<String> returned) {
+    this.returned = returned;
     this.disks = disks;
     this.restarting = restarting;
     this.answering = answering;
@@ -71,11 +77,17 @@ final class HealthInput {
   HealthInput withDisks(Map<String, DiskState> byId, UnaryOperator<String> name) {
     Map<String, DiskState> named = new TreeMap<>();
     byId.forEach((id, disk) -> named.put(name.apply(id), disk));
-    return new HealthInput(answering, servers, majority, silence, named, restarting);
+    return new HealthInput(answering, servers, majority, silence, named, restarting, returned);
   }
 
   HealthInput withRestarting(Set<String> names) {
-    return new HealthInput(answering, servers, majority, silence, disks, Set.copyOf(names));
+    return new HealthInput(
+        answering, servers, majority, silence, disks, Set.copyOf(names), returned);
+  }
+
+  HealthInput withReturned(Collection<String> names) {
+    return new HealthInput(
+        answering, servers, majority, silence, disks, restarting, Set.copyOf(names));
   }
 
   boolean hangs(Server server) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package org.apache.zeppelin.clustering.web;
 
+import com.google.common.collect.Maps;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -94,7 +95,8 @@ public final class HealthReport {
                 drainWaitMillis,
                 now)
             .withDisks(raft.disks(), id -> names.getOrDefault(id, "a former member"))
-            .withRestarting(restarting(status, names));
+            .withRestarting(restarting(status, names))
+            .withReturned(Maps.filterKeys(names, raft.returned()::contains).values());
     List<Statement> health = new ArrayList<>(Health.of(input, further(status, members)));
     if (!status.majority()) {
       // Only this server's own state is known, and it can be the cause.
@@ -122,7 +124,7 @@ public final class HealthReport {
     }
     return admin
         ? withBackups(health, status.metadata(), names, now)
-        : health.stream().map(Statement::withoutSteps).collect(Collectors.toList());
+        : health.stream().map(Statement::forUsers).collect(Collectors.toList());
   }
 
   /** Known causes come before their effects. */

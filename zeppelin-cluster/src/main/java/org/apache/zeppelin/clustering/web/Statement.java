@@ -20,11 +20,16 @@ final class Statement {
   final String effect;
   final List<String> steps;
 
+  /** What users get instead; null if the title and the effect suit everybody. */
+  private final transient Statement ofUsers;
+
   /**
    * @param effect what this means for users
    * @param steps what an administrator can do, in this order; null if they are hidden
    */
-  private Statement(String level, String title, String effect, List<String> steps) {
+  private Statement(
+      String level, String title, String effect, List<String> steps, Statement ofUsers) {
+    this.ofUsers = ofUsers;
     this.level = level;
     this.title = title;
     this.effect = effect;
@@ -32,15 +37,21 @@ final class Statement {
   }
 
   static Statement of(Level level, String title, String effect, String... steps) {
-    return new Statement(level.name().toLowerCase(Locale.ROOT), title, effect, List.of(steps));
+    String word = level.name().toLowerCase(Locale.ROOT);
+    return new Statement(word, title, effect, List.of(steps), null);
   }
 
   Level level() {
     return Level.valueOf(level.toUpperCase(Locale.ROOT));
   }
 
-  /** Returns a copy for users who are not administrators. */
-  Statement withoutSteps() {
-    return new Statement(level, title, effect, null);
+  /** Use this if the title or the effect tells an administrator what to do. */
+  Statement tellingUsers(String theirTitle, String theirEffect) {
+    return new Statement(level, title, effect, steps, of(level(), theirTitle, theirEffect));
+  }
+
+  /** Returns a copy without instructions, for users who are not administrators. */
+  Statement forUsers() {
+    return ofUsers == null ? new Statement(level, title, effect, null, null) : ofUsers.forUsers();
   }
 }

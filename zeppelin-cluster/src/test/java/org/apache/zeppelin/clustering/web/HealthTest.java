@@ -2,6 +2,7 @@
 package org.apache.zeppelin.clustering.web;
 
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
 import static org.junit.Assert.assertTrue;
 
 import java.time.Duration;
@@ -12,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.zeppelin.clustering.metadata.DiskState;
@@ -29,6 +31,9 @@ import org.junit.Test;
 public class HealthTest {
 
   private static final Duration SEVEN_MINUTES = Duration.ofSeconds(7 * 60 + 20);
+
+  private static final Pattern INSTRUCTION =
+      Pattern.compile("(?i)\\byou\\b|(^|\\. )(do not|wait|start|stop|check|run|read) ");
 
   private static Server server(String name, boolean votes, boolean answers) {
     return new Server(name, votes, answers, Optional.empty(), Optional.empty(), Optional.empty());
@@ -90,6 +95,9 @@ public class HealthTest {
     assertEquals(level, is.level);
     assertEquals(title, is.title);
     assertEquals(effect, is.effect);
+    Statement ofUsers = is.forUsers();
+    String text = ofUsers.title + " " + ofUsers.effect;
+    assertFalse("an instruction for users: " + text, INSTRUCTION.matcher(text).find());
   }
 
   private static void assertWell(int servers, String title, String effect) {
@@ -266,6 +274,22 @@ public class HealthTest {
     assertEquals("host2 is away for a restart.", verdict.get().title);
     five.set(4, down(5));
     assertEquals("warning", verdict.get().level);
+  }
+
+  @Test
+  public void aServerThatVotesAgainIsJoiningUntilItHasASession() {
+    List<Statement> health =
+        Health.of(
+            new HealthInput("host1", List.of(up(1), down(2), down(3)), true, Optional.empty())
+                .withReturned(List.of("host1", "host2")),
+            List.of());
+    assertEquals(2, health.size());
+    assertEquals("host3 does not answer.", health.get(0).title);
+    assertStatement(
+        health.get(1),
+        "warning",
+        "host2 is joining the cluster.",
+        "Meanwhile, work goes on with host1.");
   }
 
   @Test

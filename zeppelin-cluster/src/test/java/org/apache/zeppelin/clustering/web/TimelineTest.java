@@ -11,6 +11,7 @@ import org.apache.zeppelin.clustering.metadata.Commands;
 import org.apache.zeppelin.clustering.metadata.state.MetadataState;
 import org.apache.zeppelin.clustering.metadata.state.StateChange;
 import org.apache.zeppelin.clustering.metadata.state.StateDiff;
+import org.apache.zeppelin.clustering.metadata.wire.ProcessEntry;
 import org.apache.zeppelin.clustering.metadata.wire.ProcessState;
 import org.apache.zeppelin.clustering.metadata.wire.ServerState;
 import org.junit.Test;
@@ -113,7 +114,18 @@ public class TimelineTest {
     log.process(TestLog.process("ann", ProcessState.RUNNING, HOST1));
     log.process(TestLog.process("ann", ProcessState.STOPPING, HOST1).setLost("it was killed"));
     log.apply(Commands.delete("process/spark-ann"));
-    assertEquals(List.of("spark of ann was lost. It was killed."), texts(1));
+    assertEquals(List.of("spark of ann ended. It was killed."), texts(1));
+  }
+
+  @Test
+  public void theStopOfASharedProcessIsNoLossOfTheUserWhoStartedIt() {
+    ProcessEntry shared =
+        TestLog.process("bob", ProcessState.RUNNING, HOST1)
+            .setInterpreterGroupId("spark-shared_process");
+    log.process(shared);
+    log.process(
+        shared.deepCopy().setState(ProcessState.STOPPING).setLost("administrator ann stopped it"));
+    assertEquals(List.of("spark of all users ended. Administrator ann stopped it."), texts(1));
   }
 
   @Test

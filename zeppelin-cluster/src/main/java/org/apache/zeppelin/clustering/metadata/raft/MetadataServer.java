@@ -515,15 +515,16 @@ public final class MetadataServer implements AutoCloseable {
       troubled.put(settings.get(Settings.SERVER), own);
     }
     return new MetadataStatus(
-        Optional.ofNullable(node.leader()).map(membership::name),
-        node.term(),
-        leading,
-        membership.members(),
-        missing,
-        missing.stream()
-            .filter(server -> statusClient.conflict(server).isPresent())
-            .collect(Collectors.toList()),
-        troubled);
+            Optional.ofNullable(node.leader()).map(membership::name),
+            node.term(),
+            leading,
+            membership.members(),
+            missing,
+            missing.stream()
+                .filter(server -> statusClient.conflict(server).isPresent())
+                .collect(Collectors.toList()),
+            troubled)
+        .withReturned(reachability.returned());
   }
 
   /** Called on threads of Ratis, which must not block. */

@@ -30,6 +30,9 @@ final class Reachability {
 
   private static final int ASK_EVERY_MILLIS = 1_000;
 
+  /** The time in which a server that answers again normally opens its session. */
+  private static final long RETURN_NANOS = TimeUnit.MINUTES.toNanos(1);
+
   private static final Logger LOG = LoggerFactory.getLogger(Reachability.class);
 
   /** A field, because Java's logging forgets a logger that nothing refers to, and its filter. */
@@ -52,6 +55,9 @@ final class Reachability {
 
   /** Servers that do not answer. The value is true if the TLS handshake failed. */
   private final Map<String, Boolean> faults = new ConcurrentHashMap<>();
+
+  /** When each server answered again, if it has not failed since. */
+  private final Map<String, Long> returnNanos = new ConcurrentHashMap<>();
 
   private final Set<String> being = ConcurrentHashMap.newKeySet();
   private final ExecutorService askers = DaemonThreads.pool("metadata-reach-ask");
@@ -89,6 +95,11 @@ final class Reachability {
     return others.get().stream().filter(faults::containsKey).collect(Collectors.toList());
   }
 
+  /** Servers that have begun to answer again in the last minute. */
+  List<String> returned() {
+    return List.copyOf(returnNanos.keySet());
+  }
+
   void close() {
     closed = true;
     clock.shutdownNow();
@@ -102,6 +113,7 @@ final class Reachability {
     List<String> present = others.get();
     // A removed server is not polled any more, and would count as unreachable for ever.
     faults.keySet().retainAll(present);
+    returnNanos.values().removeIf(since -> System.nanoTime() - since > RETURN_NANOS);
     for (String server : turns.take(present, voting, voting.contains(self), faults.isEmpty())) {
       // One request at a time: a paused server would accumulate them.
       if (being.add(server)) {
@@ -113,7 +125,9 @@ final class Reachability {
   private void ask(String server) {
     try {
       told.accept(statusClient.ask(server));
-      if (faults.remove(server) != null) {
+      if (faults.containsKey(server)) {
+        returnNanos.put(server, System.nanoTime());
+        faults.remove(server);
         LOG.info("Server answers again server={}", server);
         back.accept(server);
       }
@@ -121,6 +135,7 @@ final class Reachability {
       if (closed) {
         return;
       }
+      returnNanos.remove(server);
       boolean handshake = isHandshake(e);
       if (!Objects.equals(faults.put(server, handshake), handshake)) {
         LOG.warn("Server does not answer server={} reason={}", server, reason(e));
