@@ -85,7 +85,7 @@ final class TokenFilter extends AbstractFilter {
     for (String url : rules.getChainNames()) {
       List<Filter> filters = rules.getChain(url);
       filters.replaceAll(filter -> adapted(filter, clients));
-      filters.add(0, this);
+      filters.addAll(0, List.of(this, new PageLogin()));
     }
   }
 

@@ -40,7 +40,7 @@ const statement = ({level, title, effect, steps, link}) =>
     h('div', null,
       h('h2', null, title),
       effect && h('p', null, effect),
-      link && h('p', null, h('a', {href: ROOT}, link)),
+      link && h('p', null, h('a', {href: `${ROOT}?then=cluster${location.hash}`}, link)),
       steps && steps.length > 0 && h('ol', null, steps.map(step => h('li', null, step)))));
 
 const BACKUP = /^The last good backup of (.+) is (.+) old\.$/;

@@ -2,6 +2,18 @@
 /* Adds the page "Cluster" to the menus of both web interfaces, after "Job". Zeppelin builds them later. */
 (function () {
   var page = location.pathname.replace(/[^/]*$/, '') + 'api/cluster/console/';
+  /* The page sends users here for a login. Both interfaces have the menu only after it. */
+  var BACK = 'zeppelin-cluster-back';
+  var back = null;
+  try {
+    if (location.search === '?then=cluster') {
+      sessionStorage.setItem(BACK, location.hash);
+      history.replaceState(null, '', location.pathname);
+    }
+    back = sessionStorage.getItem(BACK);
+  } catch (blocked) {
+    /* Without a storage, the user stays in Zeppelin. */
+  }
   function add() {
     var job = !document.getElementById('cluster-page') && document.querySelector('li a[href$="#/jobmanager"]');
     if (job) {
@@ -12,6 +24,10 @@
       link.href = page;
       link.textContent = 'Cluster';
       job.closest('li').after(item);
+      if (back !== null) {
+        sessionStorage.removeItem(BACK);
+        location.replace(page + back);
+      }
     }
   }
   new MutationObserver(add).observe(document.documentElement, {childList: true, subtree: true});
