@@ -105,7 +105,7 @@ public class HistoryPageIT {
     picture("removed");
     click("#list button", "Restore");
     click("dialog button", "Restore the note");
-    click("#list [role=status] a", "Sales");
+    click("#done a", "Sales");
     awaitText("Sales of Tuesday");
     SHARED.startIfDown(owner);
     assertEquals("/Reports/Sales", bob.notePaths(owner).get(note));

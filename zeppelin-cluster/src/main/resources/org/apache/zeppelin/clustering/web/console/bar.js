@@ -7,9 +7,12 @@ import {switchTheme} from './theme.js';
 /** Zeppelin's start page. The page of the cluster is at api/cluster/console/ below it. */
 export const ROOT = '../../../';
 
-export const noteLink = note => h('a', {href: `${ROOT}#/notebook/${encodeURIComponent(note.id)}`}, name(note));
+export const noteLink = note => h('a', {href: `${ROOT}#/notebook/${encodeURIComponent(note.id)}`, title: note.path}, name(note));
 
 export const name = note => (note.path || note.id).split('/').pop();
+
+/** Notes in different folders can have the same name, so a question gives the path. */
+export const fullName = note => note.path || note.id;
 
 export const folder = note => (note.path || '').split('/').slice(0, -1).filter(Boolean).join(' / ');
 

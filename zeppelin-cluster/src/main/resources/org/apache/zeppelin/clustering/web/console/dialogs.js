@@ -3,13 +3,21 @@
 import {h} from './dom.js';
 import {LoggedOut, Refused} from './api.js';
 
+/** Says what was done, in a place that is always in the view. It stays until the next question. */
+function tell(message) {
+  document.getElementById('done').replaceChildren(...message
+    ? [h('p', null, message), h('button', {class: 'link', type: 'button', onclick: () => tell()}, 'Dismiss')] : []);
+}
+
 /**
  * @param {Record<string, any>} question title, lines, and optionally: content (elements), yes and no (texts of the buttons), harm (true if
- *   it takes something from users), send (gets the fields of the form, does the action)
+ *   it takes something from users), send (gets the fields of the form, does the action), did (confirms the action, unless
+ *   the result of send has a message)
  * @param done called after the action
  * @return the dialog
  */
-export function ask({title, lines = [], content = [], yes, no = yes ? 'Cancel' : 'Close', harm, send}, done = () => {}) {
+export function ask({title, lines = [], content = [], yes, no = yes ? 'Cancel' : 'Close', harm, send, did}, done = () => {}) {
+  tell();
   const problem = h('p', {class: 'problem', role: 'alert'});
   const confirm = yes && h('button', {class: `btn main ${harm ? 'harm' : ''}`}, yes);
   const dialog = h('dialog', {'aria-labelledby': 'question'},
@@ -30,9 +38,10 @@ export function ask({title, lines = [], content = [], yes, no = yes ? 'Cancel' :
     confirm.disabled = true;
     problem.textContent = '';
     try {
-      await send(new FormData(event.target));
+      const answer = await send(new FormData(event.target));
       dialog.close();
       done();
+      tell(answer?.message || did);
     } catch (error) {
       problem.textContent = error instanceof LoggedOut ? 'You are not logged in.'
         : error instanceof Refused ? error.message

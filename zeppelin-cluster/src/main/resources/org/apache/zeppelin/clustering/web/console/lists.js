@@ -7,9 +7,17 @@ import {notes} from './notes.js';
 import {processes, withoutWaiting} from './processes.js';
 import {removed} from './removed.js';
 import {runs} from './runs.js';
+import {isSorted} from './table.js';
 
 const FIRST = 50;
 const MORE = 25;
+
+/** What a row shows, also under the mouse, without its actions. Its id begins with its kind. */
+const textOf = row => [
+  row.id.replace(/^\w+/, ''),
+  ...[...row.children].filter(cell => !cell.classList.contains('acts')).map(cell => cell.textContent),
+  ...[...row.querySelectorAll('a[title], .others')].map(part => part.title)
+].join(' ').toLowerCase();
 
 /** Keeps which list is open. Calls the function after each change by the user. */
 export function lists(changed) {
@@ -17,8 +25,10 @@ export function lists(changed) {
   const state = {tab: location.hash.slice(1) || 'processes', filter: '', open: null, length: FIRST};
   const runList = runs(changed);
   const removedList = removed(changed);
+  // The first rows that match, or the first in the user's order, can be anywhere in the server's list.
+  const part = id => state.filter || isSorted(id) ? {} : {limit: String(state.length)};
   const refresh = () => Object.entries({runs: runList, removed: removedList})
-    .forEach(([id, list]) => list.follow(state.tab === id ? {filter: state.filter, limit: state.length} : null));
+    .forEach(([id, list]) => list.follow(state.tab === id ? part(id) : null));
   const set = change => {
     Object.assign(state, change);
     changed();
@@ -57,15 +67,20 @@ export function lists(changed) {
     };
     const all = Object.keys(labels);
     const current = all.includes(state.tab) ? state.tab : all[0];
-    const wanted = state.filter.toLowerCase();
+    // A row shows a path in parts, and its name first.
+    const words = state.filter.toLowerCase().split(/[\s/]+/).filter(Boolean);
     const details = {
       ...view,
       open: state.open,
       toggle: id => set({open: state.open === id ? null : id}),
-      matches: row => row.textContent.toLowerCase().includes(wanted),
+      filtered: words.length > 0,
+      matches(row) {
+        const text = words.length > 0 && textOf(row);
+        return words.every(word => text.includes(word));
+      },
       limit: rows => rows.slice(0, state.length),
       rest: (rows, empty) => rows.length === 0
-        ? h('p', {class: 'more'}, wanted ? `Nothing here contains “${state.filter}”.` : empty)
+        ? h('p', {class: 'more'}, words.length > 0 ? `Nothing here contains “${state.filter}”.` : empty)
         : rows.length > state.length && h('p', {class: 'more'},
           h('button', {class: 'link', onclick: () => set({length: state.length + MORE})},
             `Show ${Math.min(MORE, rows.length - state.length)} more`))

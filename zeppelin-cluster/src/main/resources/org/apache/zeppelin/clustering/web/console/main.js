@@ -69,7 +69,7 @@ function top(view, all) {
     health(all),
     status && notice(status, ask, mayAct),
     status && !status.admin && problem !== 'logged out' && h('p', {class: 'quiet'},
-      `You see your own processes, and the open notes and runs that you may read. Users with the role ${status.adminRole} see and change the whole cluster.`));
+      `You see the processes that you use, and the open notes and runs that you may read. Users with the role ${status.adminRole} see and change the whole cluster.`));
 }
 
 function render() {

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 import {h} from './dom.js';
-import {name, noteLink} from './bar.js';
+import {fullName, noteLink} from './bar.js';
 import {icon} from './icons.js';
 import {action, cell, head, number, row, sorted, table, valued} from './table.js';
 import {ago, count, duration, list, percent, since, size, untilThen} from './words.js';
 
 const COLUMNS = ['Interpreter', 'Used by', 'Server', '#Processor', '#Memory', 'Last used', ''];
+const MOST_NAMES = 3;
 
 /** Returns for whom a process runs: all users, one user, or the users of one note. */
 export function scope({interpreterGroupId: group, user, setting}) {
@@ -13,19 +14,24 @@ export function scope({interpreterGroupId: group, user, setting}) {
   return rest === 'shared_process' ? 'all users' : user && rest.startsWith(user) ? user : 'one note';
 }
 
-const notesOf = (process, notes) => notes.filter(note => (process.noteIds || []).includes(note.id));
+/** Only administrators get the users of a shared process. */
+export const usersOf = process =>
+  (process.users || (scope(process) === process.user ? [process.user] : [])).filter(user => user !== 'anonymous');
 
-function usedBy(process, notes) {
-  const ids = process.noteIds || [];
-  const who = scope(process) === process.user ? process.user : '';
-  if (ids.length === 0) {
-    return who || 'Nobody';
+/** Shows the first items. The mouse and the filter find the others. */
+function few(items, shown, text) {
+  const rest = items.slice(MOST_NAMES);
+  const parts = items.slice(0, MOST_NAMES).map(shown);
+  if (rest.length > 0) {
+    parts.push(h('span', {class: 'others', title: rest.map(text).join(', ')}, `${rest.length} more`));
   }
-  const known = notesOf(process, notes);
-  const where = ids.length === 1 && known.length === 1
-    ? noteLink(known[0])
-    : h('span', {title: list(known.map(name))}, `${ids.length} note${ids.length > 1 ? 's' : ''}`);
-  return [who ? `${who} in ` : 'Users of ', where];
+  return parts.map((part, i) => [i > 0 && (i < parts.length - 1 ? ', ' : ' and '), part]);
+}
+
+function usedBy(process) {
+  const users = few(usersOf(process), user => h('bdi', null, user), String);
+  const notes = few(process.notes || [], noteLink, fullName);
+  return notes.length === 0 ? users : [users.length > 0 ? [users, ' in '] : 'Users of ', notes];
 }
 
 export function place(process, names) {
@@ -79,6 +85,8 @@ function detail(process, {names, ask, mayAct}) {
   const facts = [
     ['Process', process.pid > 0 && `${process.pid}, port ${process.port}`],
     ['Started', ago(process.startTime)],
+    ['Users', usersOf(process).length > MOST_NAMES && list(usersOf(process))],
+    ['Notes', process.notes?.length > MOST_NAMES && list(process.notes.map(fullName))],
     ['Group', process.interpreterGroupId],
     ['Application', process.application && application(process.application)],
     ['Diagnosis', process.application?.diagnosis],
@@ -102,7 +110,7 @@ function processRow(process, view) {
     row(`process ${id}`, null,
       head(h('button', {class: 'open', 'aria-expanded': String(open === id), onclick: () => toggle(id)},
         icon('next'), h('span', null, h('b', null, process.setting), ` for ${scope(process)}`))),
-      cell('used', usedBy(process, status.notes)),
+      cell('used', usedBy(process)),
       cell('place', place(process, names)),
       valued(process.cpuUsed, number('', 'cpu', processor(process, status.servers || []))),
       valued(process.memoryUsed, number('', 'size', process.memoryUsed > 0 && size(process.memoryUsed))),
@@ -127,12 +135,13 @@ function waitingRow(start, {names, status, ask, mayAct}) {
   return row(`waiting ${start.interpreterGroupId}`, 'wait',
     head(h('div', {class: 'who'}, icon('wait', 'warning'), h('div', null,
       h('b', null, start.setting), ` for ${scope(start)}`, h('br'),
-      claim && [h('small', null, usedBy(claim, status.notes)), h('br')],
+      claim && [h('small', null, usedBy(claim)), h('br')],
       h('small', null, 'Waiting for ', since(start.since))))),
     h('td', {role: 'cell', colspan: COLUMNS.length - 1},
       'No server has room.', h('ul', null, obstacles),
-      `Stop a process to make room. Otherwise the start fails in ${duration(untilThen(start.until))}.`,
-      idle && [h('br'), `Idle for the longest time: ${idle.setting} (`, usedBy(idle, status.notes), '), last used ',
+      status.admin ? 'Stop a process to make room. Otherwise' : 'If none gets room,',
+      ` the start fails in ${duration(untilThen(start.until))}.`,
+      idle && [h('br'), `Idle for the longest time: ${idle.setting} (`, usedBy(idle), '), last used ',
         ago(idle.lastUse), '. ', mayAct && action('Stop this process', () => ask.stop(idle))]));
 }
 
@@ -162,9 +171,10 @@ export function processes(view) {
   const usual = withoutWaiting(status).sort((a, b) =>
     (a.server || '').localeCompare(b.server || '', 'en', {numeric: true}) || a.interpreterGroupId.localeCompare(b.interpreterGroupId));
   const rows = sorted('processes', COLUMNS, usual.map(process => processRow(process, view)).filter(([first]) => matches(first)));
+  const waiting = (status.waiting || []).map(start => waitingRow(start, view)).filter(matches);
   return [
-    table('processes', COLUMNS, [(status.waiting || []).map(start => waitingRow(start, view)).filter(matches), limit(rows)]),
-    view.rest(rows, 'No interpreter process runs.'),
+    table('processes', COLUMNS, [waiting, limit(rows)]),
+    (rows.length > 0 || waiting.length === 0) && view.rest(rows, 'No interpreter process runs.'),
     status.homes && homes(status.homes),
     status.unused && sums(status.unused)
   ];

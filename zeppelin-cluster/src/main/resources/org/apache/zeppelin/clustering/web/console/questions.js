@@ -5,7 +5,7 @@ import {Refused, call, named, path} from './api.js';
 import {ROOT, name} from './bar.js';
 import {ask, choice} from './dialogs.js';
 import {followLog} from './log.js';
-import {scope} from './processes.js';
+import {scope, usersOf} from './processes.js';
 import {action} from './table.js';
 import {count, list} from './words.js';
 
@@ -20,12 +20,13 @@ const title = process => {
   return who === 'all users' ? process.setting : `${process.setting} for ${who}`;
 };
 
-function losses(process, notes) {
-  const known = notes.filter(note => (process.noteIds || []).includes(note.id)).map(name);
-  const who = scope(process) === process.user ? process.user
-    : known.length > 0 && known.length <= MOST_NAMES ? `Users of ${list(known)}` : 'Its users';
+function losses(process) {
+  const users = usersOf(process);
+  const notes = (process.notes || []).map(name);
+  const few = names => names.length > 0 && names.length <= MOST_NAMES;
+  const who = few(users) ? list(users) : few(notes) ? `Users of ${list(notes)}` : 'Its users';
   return [
-    `${who} ${who === process.user ? 'loses' : 'lose'} the variables in it.`,
+    `${who} ${users.length === 1 ? 'loses' : 'lose'} the variables in it.`,
     process.runs > 0 ? `${count(process.runs, 'running paragraph')} will be cancelled.` : 'Nothing runs in it now.'
   ];
 }
@@ -62,7 +63,7 @@ function tokens() {
     ask({
       title: `Revoke “${token.name}” of ${token.user}?`,
       lines: ['Programs with this token lose their access.'],
-      yes: 'Revoke token', harm: true,
+      yes: 'Revoke token', harm: true, did: `“${token.name}” is revoked.`,
       send: () => call('DELETE', path('tokens', token.id))
     }, tokens);
   }
@@ -120,7 +121,7 @@ function lockOuts(refresh) {
 }
 
 export function questions(status, names, refresh) {
-  const {servers = [], notes} = status;
+  const {servers = []} = status;
   const voters = servers.filter(server => server.role === 'voter');
   const works = server => server.state !== 'OFFLINE';
   const question = (content, ...request) => ask({...content, send: () => call(...request)}, refresh);
@@ -128,13 +129,13 @@ export function questions(status, names, refresh) {
   return {
     stop: process => question({
       title: `Stop ${title(process)}?`,
-      lines: [...losses(process, notes), 'It starts again when somebody runs a paragraph that needs it.'],
+      lines: [...losses(process), 'It starts again when somebody runs a paragraph that needs it.'],
       yes: `Stop ${title(process)}`, harm: true
     }, 'POST', named('processes', process.interpreterGroupId, '/stop')),
 
     restart: process => question({
       title: `Restart ${title(process)}?`,
-      lines: [...losses(process, notes), 'It starts again at once, on the server with the most room.'],
+      lines: [...losses(process), 'It starts again at once, on the server with the most room.'],
       yes: `Restart ${title(process)}`, harm: true
     }, 'POST', named('processes', process.interpreterGroupId, '/restart')),
 
@@ -170,7 +171,7 @@ export function questions(status, names, refresh) {
           choice('processes', 'stay', true, 'They go on', 'To restart Zeppelin while the machine stays on. Nobody loses anything.'),
           choice('processes', 'restart', false, 'They end, and start again on another server',
             'To switch the machine off. Each ends when nothing runs in it. Its users lose their variables.')),
-        yes: `Drain ${names(server.id)}`,
+        yes: `Drain ${names(server.id)}`, did: `The drain of ${names(server.id)} has begun.`,
         send: form => call('POST', path('servers', server.id, 'drain'), {processes: form.get('processes')})
       }, refresh);
     },
@@ -178,13 +179,13 @@ export function questions(status, names, refresh) {
     cancelDrain: server => question({
       title: `Cancel the drain of ${names(server.id)}?`,
       lines: [`${names(server.id)} accepts notes and processes again.`, 'What has already moved stays where it is.'],
-      yes: 'Cancel the drain'
+      yes: 'Cancel the drain', did: `The drain of ${names(server.id)} is cancelled.`
     }, 'DELETE', path('servers', server.id, 'drain')),
 
     lead: server => question({
       title: `Make ${names(server.id)} the leader?`,
       lines: [`${names(server.id)} leads the cluster instead of ${names((servers.find(one => one.leader) || {}).id)}.`, 'Users notice nothing.'],
-      yes: `Make ${names(server.id)} the leader`
+      yes: `Make ${names(server.id)} the leader`, did: `${names(server.id)} is the leader.`
     }, 'POST', 'leader', {server: server.id}),
 
     remove(server) {
@@ -194,7 +195,7 @@ export function questions(status, names, refresh) {
         lines: [
           `${list(rest.map(other => names(other.id)))} will remain. ${afterwards(rest.length, rest.filter(works).length)}`,
           `${names(server.id)} serves nobody any more, even if it comes back. To use it again, delete its directory zeppelin.cluster.dir and add it.`],
-        yes: `Remove ${names(server.id)}`, harm: true
+        yes: `Remove ${names(server.id)}`, harm: true, did: `${names(server.id)} is removed.`
       }, 'DELETE', path('servers', server.id));
     },
 
@@ -210,7 +211,7 @@ export function questions(status, names, refresh) {
           h('label', null, 'Address of the new server',
             h('input', {class: 'field', name: 'address', required: true, placeholder: 'host:port', pattern: '.+:[0-9]+', autofocus: true, autocomplete: 'off'})),
           h('p', null, 'Users notice nothing.')],
-        yes: 'Add server',
+        yes: 'Add server', did: 'The server is added.',
         send: form => call('POST', 'servers', {address: form.get('address').trim()})
       }, refresh);
     },

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-// The tab "Removed notes". Programs can remove thousands, so the server filters and cuts the list.
+// The tab "Removed notes". Programs can remove thousands, so the server cuts the list unless the user sorts or filters it.
 import {h} from './dom.js';
 import {Refused, call, path} from './api.js';
 import {folder, name, noteLink} from './bar.js';
 import {ask} from './dialogs.js';
 import {icon} from './icons.js';
-import {action, cell, head, isSorted, row, sorted, table, valued} from './table.js';
+import {action, cell, head, row, sorted, table, valued} from './table.js';
 import {purge} from './versions.js';
 import {ago, duration, untilThen} from './words.js';
 
@@ -20,18 +20,15 @@ const COLUMNS = ['Note', 'Removed', 'Kept for', ''];
 export function removed(changed) {
   /** @type {{keptMillis: number, matching: number, notes: RemovedNote[]} | null} */
   let answer = null;
-  /** @type {{filter: string, limit: number} | null} */
+  /** @type {{limit?: string} | null} */
   let selection = null;
-  /** @type {{id: string, path: string} | null} */
-  let restored = null;
   let problem = '';
   let sent = 0;
   let shown = 0;
 
-  /** @param {{filter: string, limit: number} | null} wanted null while another tab is open */
+  /** @param {{limit?: string} | null} wanted null while another tab is open */
   function follow(wanted) {
     selection = wanted;
-    restored = wanted && restored;
     load();
   }
 
@@ -40,7 +37,7 @@ export function removed(changed) {
       return;
     }
     const number = ++sent;
-    const query = new URLSearchParams({filter: selection.filter, ...!isSorted('removed') && {limit: String(selection.limit)}});
+    const query = new URLSearchParams(selection);
     const [body, failure] = await call('GET', `removed?${query}`).then(
       got => [got.body, ''],
       error => [null, error instanceof Refused ? error.message : 'The server does not answer.']);
@@ -55,31 +52,43 @@ export function removed(changed) {
     title: `Restore ${name(note)}?`,
     lines: [`It comes back as ${note.path}, with its permissions and its history.`, 'A schedule stays off until somebody sets it again.'],
     yes: 'Restore the note',
-    send: async () => restored = (await call('POST', path('removed', note.id, 'restore'))).body
+    send: () => call('POST', path('removed', note.id, 'restore'))
+      .then(({body}) => ({message: ['The note ', noteLink(body), ' is back.']}))
   }, load);
 
   /** @param {RemovedNote} note */
   const remove = note => ask({
-    title: `Delete ${name(note)} for good?`,
-    lines: ['Its text, its results and its history are deleted. You cannot undo this.', 'Backups and other copies can still have the note.'],
-    yes: 'Delete for good', harm: true, send: () => purge(`${name(note)} is purged`, path('removed', note.id))
+    title: `Delete ${note.path} for good?`,
+    lines: [['It was removed ', ago(note.removed), '.'],
+      'Its text, its results and its history are deleted. You cannot undo this.', 'Backups and other copies can still have the note.'],
+    yes: 'Delete for good', harm: true, send: () => purge(`${note.path} is purged`, path('removed', note.id))
   }, load);
 
-  /** @param {{works: boolean, limit: (rows: Element[]) => Element[], rest: (rows: {length: number}, empty: string) => Element}} view */
-  const show = ({works, limit, rest}) => [
-    problem && h('p', {class: 'more stale', role: 'alert'}, icon('warning', 'warning'), problem),
-    restored && h('p', {class: 'more', role: 'status'}, 'The note ', noteLink(restored), ' is back.'),
-    answer && h('div', {id: 'removed-list'},
-      table('removed', COLUMNS, limit(sorted('removed', COLUMNS, answer.notes.map(note =>
-        row(`removed ${note.id}`, null,
-          head(h('b', null, name(note)), ' ', h('small', null, folder(note))),
-          cell('when', ago(note.removed)),
-          valued(Date.parse(note.expires), cell('kept', duration(untilThen(note.expires)))),
-          cell('acts', works && [action('Restore', () => restore(note)), action('Delete for good', () => remove(note))])))))),
-      rest({length: answer.matching}, answer.keptMillis > 0
-        ? `You own no note that was removed in the last ${duration(answer.keptMillis / 1000)}.`
-        : 'This cluster keeps no removed notes.'))
-  ];
+  /**
+   * @param {RemovedNote} note
+   * @param {boolean} works
+   */
+  const noteRow = (note, works) => row(`removed ${note.id}`, null,
+    head(h('b', null, name(note)), ' ', h('small', null, folder(note))),
+    cell('when', ago(note.removed)),
+    valued(Date.parse(note.expires), cell('kept', duration(untilThen(note.expires)))),
+    cell('acts', works && [action('Restore', () => restore(note)), action('Delete for good', () => remove(note))]));
+
+  /**
+   * @param {{works: boolean, filtered: boolean, matches: (row: Element) => boolean, limit: (rows: Element[]) => Element[],
+   *   rest: (rows: {length: number}, empty: string) => Element}} view
+   */
+  function show({works, filtered, matches, limit, rest}) {
+    const rows = (answer?.notes ?? []).map(note => noteRow(note, works)).filter(matches);
+    return [
+      problem && h('p', {class: 'more stale', role: 'alert'}, icon('warning', 'warning'), problem),
+      answer && h('div', {id: 'removed-list'},
+        table('removed', COLUMNS, limit(sorted('removed', COLUMNS, rows))),
+        rest(filtered ? rows : {length: answer.matching}, answer.keptMillis > 0
+          ? `You own no note that was removed in the last ${duration(answer.keptMillis / 1000)}.`
+          : 'This cluster keeps no removed notes.'))
+    ];
+  }
 
   return {follow, show};
 }

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-// The tab "Runs". There can be thousands of schedules, so the server filters, sorts and cuts the list.
+// The tab "Runs". There can be thousands of schedules, so the server cuts the list unless the user sorts or filters it.
 import {h} from './dom.js';
 import {LoggedOut, Refused, call, path} from './api.js';
-import {ROOT, folder, name, noteLink} from './bar.js';
+import {ROOT, folder, fullName, name, noteLink} from './bar.js';
 import {ask} from './dialogs.js';
 import {icon} from './icons.js';
-import {action, cell, head, isSorted, row, sorted, table, valued} from './table.js';
+import {action, cell, head, row, sorted, table, valued} from './table.js';
 import {versionLink} from './versions.js';
 import {age, ago, count, duration, list, since, untilThen} from './words.js';
 
@@ -30,16 +30,19 @@ const mark = outcome => icon(...OUTCOMES[outcome].slice(1));
 const clock = time => time && h('time', {datetime: time},
   new Date(time).toLocaleString([], {month: 'short', day: 'numeric', hour: '2-digit', minute: '2-digit'}));
 
-function outcome(run) {
+/** @param latest true if the present note has the results of this run, which an older one has only in its version */
+function outcome(run, latest) {
   const place = `paragraph ${Math.min(run.done + 1, run.paragraphs)} of ${run.paragraphs}`;
-  const link = `${ROOT}#/notebook/${encodeURIComponent(run.noteId)}?paragraph=${encodeURIComponent(run.failedParagraph)}`;
+  const version = run.version ? `/revision/${encodeURIComponent(run.version)}` : '';
+  const href = `${ROOT}#/notebook/${encodeURIComponent(run.noteId)}${version}?paragraph=${encodeURIComponent(run.failedParagraph)}`;
+  const link = text => version || latest ? h('a', {href}, text) : text;
   return [
     h('b', null, run.version ? versionLink(run.noteId, run.version, OUTCOMES[run.outcome][0]) : OUTCOMES[run.outcome][0]),
     run.outcome === 'running' && run.paragraphs > 0 && ` ${place}`,
     // Some runs go on after an error.
     run.failedParagraph && (run.outcome === 'failed' && run.done < run.paragraphs
-      ? [' at ', h('a', {href: link}, place)]
-      : [' after ', h('a', {href: link}, 'an error')]),
+      ? [' at ', link(place)]
+      : [' after ', link('an error')]),
     run.continued && h('span', {class: 'tag'}, 'continued on another server'),
     run.attempt > 1 && h('span', {class: 'tag'}, `attempt ${run.attempt}`)
   ];
@@ -52,10 +55,12 @@ const reason = run => [parameters(run), run.error, run.warning, run.parameterWar
 
 const unfinished = note => [...note.overdue ? [note.overdue] : note.running, note.waiting].filter(Boolean);
 
-function state(run) {
+const isLatest = (run, note) => !run.end || run.id === note.last?.id;
+
+function state(run, note) {
   const running = run.outcome === 'running' || run.outcome === 'overdue';
   return h('div', {class: 'state'}, mark(run.outcome), h('div', null,
-    outcome(run), ' ', h('small', null, run.end ? ago(run.end) : [run.outcome === 'overdue' ? 'running for ' : 'for ', since(run.start || run.due)]),
+    outcome(run, isLatest(run, note)), ' ', h('small', null, run.end ? ago(run.end) : [run.outcome === 'overdue' ? 'running for ' : 'for ', since(run.start || run.due)]),
     running && h('progress', {max: run.paragraphs || 1, value: run.done, 'aria-label': 'Paragraphs that are done'}),
     reason(run)));
 }
@@ -82,7 +87,7 @@ function history(note, {status, names}) {
       valued(seconds(run), cell('duration', run.start && duration(seconds(run)))),
       cell('by', TRIGGERS[run.trigger], run.user && [' ', h('small', null, 'as ', h('bdi', null, run.user))]),
       status.admin && cell('place', list([run.server, ...run.continuedOn].map(names), 'then')),
-      cell('result', h('div', {class: 'state'}, mark(run.outcome), h('div', null, outcome(run), reason(run))))))));
+      cell('result', h('div', {class: 'state'}, mark(run.outcome), h('div', null, outcome(run, isLatest(run, note)), reason(run))))))));
 }
 
 /** Keeps the answer of the server for the tab. Calls the function when there is something new to show. */
@@ -96,7 +101,7 @@ export function runs(changed) {
   let again = false;
   let loaded = -Infinity;
 
-  /** @param wanted filter and limit of the list; null while another tab is open */
+  /** @param wanted the limit of the list, if it has one; null while another tab is open */
   function follow(wanted) {
     selection = wanted;
     if (wanted || performance.now() - loaded > LABEL_MILLIS) {
@@ -115,10 +120,6 @@ export function runs(changed) {
     const rows = selection !== null;
     try {
       const query = new URLSearchParams({...selection || {limit: 0}, ...only !== 'all' && {only}});
-      if (rows && isSorted('runs')) {
-        // The first rows in the user's order can be anywhere in the server's.
-        query.delete('limit');
-      }
       const {body} = await call('GET', `runs?${query}`);
       const shown = body.notes.some(note => note.id === open);
       detail = shown ? (await call('GET', path('runs', open))).body : null;
@@ -142,16 +143,17 @@ export function runs(changed) {
   }
 
   const start = (note, user) => ask({
-    title: `Run ${name(note)} now?`,
+    title: `Run ${fullName(note)} now?`,
     lines: [`All paragraphs run as ${user}, and replace their results.`, note.cron && 'If the schedule is due meanwhile, that run is skipped.'],
-    yes: 'Run the note', send: () => call('POST', path('runs', note.id))
+    yes: 'Run the note', did: `The run of ${name(note)} has started.`, send: () => call('POST', path('runs', note.id))
   }, load);
 
   const cancel = (note, run) => ask({
-    title: `Cancel the run of ${name(note)}?`,
+    title: `Cancel the run of ${fullName(note)}?`,
     lines: [`It runs as ${run.user}, and has done ${run.done} of ${count(run.paragraphs, 'paragraph')}.`,
       'The running paragraph is cancelled, and the later ones do not run.'],
-    yes: 'Cancel the run', no: 'Let it run', harm: true, send: () => call('DELETE', path('runs', note.id, run.id))
+    yes: 'Cancel the run', no: 'Let it run', harm: true, did: `The run of ${name(note)} is being cancelled.`,
+    send: () => call('DELETE', path('runs', note.id, run.id))
   }, load);
 
   function noteRows(note, view) {
@@ -165,7 +167,7 @@ export function runs(changed) {
           h('div', null, noteLink(note), h('small', null, folder(note))))),
         cell('next', next(note)),
         valued(note.outcomes.filter(one => one === 'failed' || one === 'missed').length, cell('last', marks(note))),
-        cell('now', states.length > 0 ? states.map(state) : h('small', null, 'No run yet')),
+        cell('now', states.length > 0 ? states.map(run => state(run, note)) : h('small', null, 'No run yet')),
         cell('acts', note.mayRun && view.works && !problem && (note.running.length > 0
           ? action('Cancel', () => cancel(note, note.running[0]))
           : action('Run now', () => start(note, view.status.user))))),
@@ -175,7 +177,7 @@ export function runs(changed) {
   }
 
   function show(view) {
-    const rows = answer && answer.rows;
+    const rows = answer && answer.rows && answer.notes.map(note => noteRows(note, view)).filter(([first]) => view.matches(first));
     return [
       problem && h('p', {class: 'more stale', role: 'alert'}, icon('warning', 'warning'),
         `${rows ? 'This list is out of date' : 'The runs cannot be shown'}: ${problem}`),
@@ -184,8 +186,9 @@ export function runs(changed) {
           h('button', {class: 'btn', 'aria-pressed': String(chosen.only === only), onclick: () => choose({only})},
             `${text} `, h('b', null, answer.counts[only])))),
       rows && h('div', {id: 'run-list'},
-        table('runs', COLUMNS, view.limit(sorted('runs', COLUMNS, answer.notes.map(note => noteRows(note, view))))),
-        view.rest({length: answer.matching}, answer.counts.all > 0 ? 'There is no such note.' : 'No note has a schedule or has run as a whole.'))
+        table('runs', COLUMNS, view.limit(sorted('runs', COLUMNS, rows))),
+        view.rest(view.filtered ? rows : {length: answer.matching},
+          answer.counts.all > 0 ? 'There is no such note.' : 'No note has a schedule or has run as a whole.'))
     ];
   }
 

@@ -2,7 +2,7 @@
 // Links to the versions of a note, and the dialog in which an owner deletes them.
 import {h} from './dom.js';
 import {Refused, call, path} from './api.js';
-import {ROOT, name} from './bar.js';
+import {ROOT, fullName} from './bar.js';
 import {ask} from './dialogs.js';
 
 /** @type {(noteId: string, version: string, text: string) => Element} */
@@ -48,7 +48,7 @@ export async function chooseHistory() {
 
 /** @param {{id: string, path: string}} note */
 export async function purgeHistory(note) {
-  const title = `Delete history of ${name(note)}`;
+  const title = `Delete history of ${fullName(note)}`;
   /** @type {{mayPurge: boolean, versions: {id: string, time: string, message: string}[]}} */
   let history;
   try {
@@ -67,6 +67,6 @@ export async function purgeHistory(note) {
         history.versions.map(({id, time, message}) => h('option', {value: id}, `${new Date(time).toLocaleString()}: ${message}`)))),
     yes: 'Delete for good', harm: true,
     send: (/** @type {FormData} */ form) =>
-      purge(`The history of ${name(note)} is purged`, path('history', note.id, String(form.get('version'))))
+      purge(`The history of ${fullName(note)} is purged`, path('history', note.id, String(form.get('version'))))
   });
 }
