@@ -2,7 +2,9 @@
 package org.apache.zeppelin.clustering.security;
 
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.security.GeneralSecurityException;
@@ -101,8 +103,15 @@ public final class ClusterTls implements AutoCloseable {
   }
 
   private static String reason(Exception e) {
-    return e instanceof java.nio.file.NoSuchFileException
-        ? "there is no file " + ((java.nio.file.NoSuchFileException) e).getFile()
+    if (e instanceof AccessDeniedException) {
+      return "the user "
+          + System.getProperty("user.name")
+          + " may not read "
+          + ((AccessDeniedException) e).getFile()
+          + ". Make this user the owner of the file, and let it enter the folder";
+    }
+    return e instanceof NoSuchFileException
+        ? "there is no file " + ((NoSuchFileException) e).getFile()
         : String.valueOf(e.getMessage());
   }
 

@@ -30,7 +30,7 @@ final class PrivateFile {
    * to secrets through the group.
    */
   static void requirePrivate(Path file) throws IOException {
-    if (!Files.exists(file)) {
+    if (Files.notExists(file)) {
       throw new NoSuchFileException(file.toString(), null, "there is no such file");
     }
     if (!Files.getFileStore(file).supportsFileAttributeView("posix")) {
