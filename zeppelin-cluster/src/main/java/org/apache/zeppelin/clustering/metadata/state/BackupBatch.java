@@ -37,6 +37,11 @@ public final class BackupBatch {
 
   private BackupBatch() {}
 
+  /** Returns a batch without rows. */
+  public static BackupBatch empty() {
+    return new BackupBatch();
+  }
+
   /** Returns a batch with the only row of a table. */
   public static <V> BackupBatch of(Table<V> table, V value) {
     BackupBatch batch = new BackupBatch();

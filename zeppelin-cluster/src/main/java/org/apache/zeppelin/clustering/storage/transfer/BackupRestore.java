@@ -162,6 +162,10 @@ public final class BackupRestore {
     if (rehearsal) {
       metadata.add(0, BackupBatch.of(Schema.REHEARSAL, Flag.SET));
     }
+    if (metadata.isEmpty() && places.imports()) {
+      // Its commit tells the import that the notes need no files of this machine.
+      metadata.add(BackupBatch.empty());
+    }
     Path staged = places.notebook().resolve(aside.replace(NoteFiles.ASIDE, ".restoring-"));
     if (places.notebook().startsWith(places.cluster()) && !Files.exists(places.cluster())) {
       PrivateFiles.make(Files.createDirectories(places.cluster()));

@@ -273,7 +273,7 @@ public class BackupRestoreTest {
     Path file = backup.resolve("conf").resolve(BackupMetadata.FILE);
     Files.writeString(file, Files.readString(file).replace("lock/", "lokk/"));
     restore().restore(backup, CLEAR, false);
-    assertTrue(Files.notExists(home.resolve("conf").resolve(RestoredMetadata.FILE)));
+    assertEquals("{}\n", Files.readString(home.resolve("conf").resolve(RestoredMetadata.FILE)));
   }
 
   @Test
@@ -285,7 +285,7 @@ public class BackupRestoreTest {
     manifest.write(backup);
     assertEquals(List.of(), BackupRestore.faults(backup));
     restore().restore(backup, CLEAR, false);
-    assertTrue(Files.notExists(home.resolve("conf").resolve(RestoredMetadata.FILE)));
+    assertEquals("{}\n", Files.readString(home.resolve("conf").resolve(RestoredMetadata.FILE)));
   }
 
   @Category(Slow.class)
@@ -629,7 +629,7 @@ public class BackupRestoreTest {
       Files.deleteIfExists(backup.resolve("conf").resolve(BackupMetadata.FILE));
     }
     restore().restore(backup, CLEAR, false);
-    assertFalse(Files.exists(restored));
+    assertEquals("{}\n", Files.readString(restored));
   }
 
   @Test
